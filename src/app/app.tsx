@@ -47,6 +47,7 @@ const SkillsScreen = lazyWithTexts(
 const HandbookScreen = lazyWithTexts(
   async () => (await import('./handbook/handbook-screen.tsx')).HandbookScreen,
   'handbook',
+  'consoles',
 );
 const DesignListScreen = lazyWithTexts(
   async () => (await import('./sandbox/design-list-screen.tsx')).DesignListScreen,
@@ -168,11 +169,10 @@ function Screen({ route }: { readonly route: Route }) {
 /** Lazily loads a screen together with its translations. */
 function lazyWithTexts<P extends object>(
   load: () => Promise<(props: P) => ReactNode>,
-  extraBundle?: 'class' | 'editor' | 'handbook' | 'practice' | 'sandbox',
+  ...extraBundles: readonly ('class' | 'consoles' | 'editor' | 'handbook' | 'practice' | 'sandbox')[]
 ) {
   return lazyView(async () => {
-    const parts = extraBundle === undefined ? [] : [loadTranslations(extraBundle)];
-    const [screen] = await Promise.all([load(), loadTranslations('game'), ...parts]);
+    const [screen] = await Promise.all([load(), loadTranslations('game', ...extraBundles)]);
     return screen;
   });
 }

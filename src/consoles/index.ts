@@ -1,3 +1,4 @@
+export { listProgramDescriptions, windowsErrorCodes } from '#prompt';
 export { ReadOnlyClusterAdministrator } from './cluster-administrator/read-only-cluster-administrator.tsx';
 export { preloadConsoles } from './consoles.ts';
 export { setInitialConsole } from './desktop/desktop-store.ts';

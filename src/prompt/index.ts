@@ -1,4 +1,5 @@
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
+export { listProgramDescriptions } from './program-descriptions.ts';
 export type {
   CommandLinePlan,
   PipedTextFormatter,

@@ -34,6 +34,7 @@ describe('Event Viewer', () => {
     await desk.pick('Action', 'Properties');
     const description = () => properties.getByLabel('Description:').inputValue();
     expect(await description()).toContain('NODE1');
+    expect(await properties.getByText('What to do').count()).toBe(0);
 
     // Step through the later events: the failed node is removed, and its group fails over and comes online.
     const remainingIds = ['1135', '1153', '1201'];

@@ -40,6 +40,26 @@ it('a search result opens a topic whose exercise links back to it', async () => 
   await page.context().close();
 });
 
+it('search finds symptoms, commands and error codes, and labels modern commands', async () => {
+  const page = await open('#/handbook');
+  const search = page.getByRole('searchbox', { name: 'Search' });
+  const first = page.locator('.handbook-search li').first();
+  await search.fill('Get-ClusterLog');
+  await first.getByText('Modern versions').waitFor();
+  await search.fill('error 1326');
+  await first.getByText(/the password is incorrect/).waitFor();
+  await search.fill("node won't join");
+  await first.getByRole('link').press('Enter');
+  await waitForTopic(page, 'A node does not join the cluster');
+  await search.fill('w32tm');
+  await first.getByRole('link').press('Enter');
+  await waitForTopic(page, 'Command reference');
+  await page.getByText('Syntax of w32tm').press('Enter');
+  await page.getByRole('article').getByText('W32TM /RESYNC').waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
 it('help for a console or an event opens over the run and pauses it', async () => {
   const page = await open('#/course');
   await importRun(page, sessionNearEvent('fault.struck', 180_000));

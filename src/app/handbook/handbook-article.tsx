@@ -1,11 +1,13 @@
 import { use } from 'react';
 import { useTranslation } from 'react-i18next';
+import { translate } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { HandbookDiagram } from './drawings/drawing.tsx';
 import { HandbookMarkdown } from './handbook-markdown.tsx';
-import { listWindowsEventsForPage } from './links.ts';
 import { PageLinks, PageNavigationContext } from './page-link.tsx';
 import { getDemoRouteName, type HandbookPageMetadata } from './pages.ts';
+import { listEventEntries, listReferenceEntries, listSymptoms } from './reference-entries.ts';
+import { ReferenceList } from './reference-list.tsx';
 
 /** Renders a page's text, diagrams, demo link, and comparison with current products. */
 export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata }) {
@@ -13,13 +15,16 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
   const { id, see, room, drawn } = page;
   // A tab runs one simulation at a time, so the embedded handbook opens demos in a new tab.
   const isEmbedded = use(PageNavigationContext) !== null;
-  const events = listWindowsEventsForPage(id);
+  const events = listEventEntries(id, translate);
+  const symptoms = listSymptoms(id, translate);
   return (
     <article className="app-card handbook-page" aria-labelledby="handbook-page">
       <h2 id="handbook-page" tabIndex={-1}>
         {t(`page.${id}.title`)}
       </h2>
+      {symptoms.length > 0 && <HandbookMarkdown text={[t('symptomsTitle'), ...symptoms].join('\n- ')} />}
       <HandbookMarkdown text={t(`page.${id}.body`)} />
+      <ReferenceList entries={listReferenceEntries(id, translate)} />
       {drawn !== undefined && (
         <div className="handbook-tiles">
           {drawn.map((one) => (
@@ -52,7 +57,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
       {events.length > 0 && (
         <section>
           <h3>{t('events')}</h3>
-          <p className="handbook-aside">{events.join(' · ')}</p>
+          <ReferenceList entries={events} />
         </section>
       )}
       <section>

@@ -1,17 +1,20 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { translate } from '#i18n';
 import { HandbookArticle } from './handbook-article.tsx';
 import { PageLink } from './page-link.tsx';
 import { handbookPages, type PageId } from './pages.ts';
-import { searchHandbook } from './search.ts';
+import { buildSearchIndex, searchHandbook } from './search.ts';
 import './handbook.css';
 
 /** The handbook's search box, current page and table of contents. */
 export function HandbookBrowser({ page }: { readonly page: string | null }) {
   const { t } = useTranslation('handbook');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes when the language changes
+  const index = useMemo(() => buildSearchIndex(translate), [t]);
   const [query, setQuery] = useState('');
   const shown = handbookPages.find(({ id }) => id === page);
-  const hits = query.trim() === '' ? null : searchHandbook(query, (id, part) => t(`page.${id}.${part}`));
+  const hits = query.trim() === '' ? null : searchHandbook(query, index);
   const count = (hits ?? handbookPages).length;
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -39,10 +42,12 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
         </p>
         {hits !== null && (
           <ul>
-            {hits.map(({ id, sentence }) => (
+            {hits.map(({ id, sentence, isModern }) => (
               <li key={id}>
                 <PageLink id={id} isCurrent={id === page} />
-                <p className="handbook-aside">{sentence}</p>
+                <p className="handbook-aside">
+                  {isModern && <strong className="handbook-modern">{t('modern')}</strong>} {sentence}
+                </p>
               </li>
             ))}
           </ul>

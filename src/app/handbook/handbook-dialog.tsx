@@ -7,7 +7,10 @@ import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import type { HandbookTarget } from './embedded-handbook.tsx';
 
 const EmbeddedHandbook = lazyView(async () => {
-  const [code] = await Promise.all([import('./embedded-handbook.tsx'), loadTranslations('handbook')]);
+  const [code] = await Promise.all([
+    import('./embedded-handbook.tsx'),
+    loadTranslations('handbook', 'consoles'),
+  ]);
   return code.EmbeddedHandbook;
 });
 

@@ -105,11 +105,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       see: ['cluster-exe', 'building', 'group-states', 'node-states'],
     },
     // Facts about cluster.exe: C-1 to C-4
-    { id: 'cluster-exe', room: 'prompt', see: ['cluster-administrator', 'rescue'] },
+    { id: 'cluster-exe', room: 'prompt', see: ['cluster-administrator', 'rescue', 'commands'] },
     // Facts about event logs: V-25, V-58, A-16
-    { id: 'events', room: 'logs', see: ['cluster-log', 'failover-minute'] },
+    { id: 'events', room: 'logs', see: ['cluster-log', 'failover-minute', 'troubleshooting', 'error-codes'] },
     // Facts about the cluster log: Q-12
-    { id: 'cluster-log', room: 'logs', see: ['cluster-service', 'regroup', 'events'] },
+    { id: 'cluster-log', room: 'logs', see: ['cluster-service', 'regroup', 'events', 'error-codes'] },
   ]),
   ...inSection('voting', [
     // Facts about quorum: G-26, Q-1 to Q-9
@@ -284,5 +284,70 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     { id: 'best-practice', room: 'careless', see: ['rolling-upgrade', 'failback', 'requirements'] },
     // The comparison with current products is general knowledge [GK].
     { id: 'then-and-now', room: 'move', see: ['cluster', 'evs', 'quorum'], drawn: ['failover', 'copies'] },
+  ]),
+  ...inSection('troubleshooting', [
+    {
+      id: 'troubleshooting',
+      room: 'logs',
+      see: [
+        'node-does-not-join',
+        'cluster-does-not-start',
+        'group-does-not-come-online',
+        'mailboxes-unavailable',
+        'web-access-fails',
+        'network-partitioned',
+        'failover-is-slow',
+        'memory-fragmentation',
+        'commands',
+        'error-codes',
+      ],
+    },
+    // Facts about joining: F-26, F-27, F-31, V-26, V-29, V-50
+    {
+      id: 'node-does-not-join',
+      room: 'nodes',
+      see: ['troubleshooting', 'service-account', 'directory', 'networks'],
+    },
+    // Facts about forming a cluster, V-3
+    {
+      id: 'cluster-does-not-start',
+      room: 'quorumLog',
+      see: ['troubleshooting', 'rescue', 'quorum', 'hardware'],
+    },
+    // Facts about failed groups, P-7, V-25
+    {
+      id: 'group-does-not-come-online',
+      room: 'address',
+      see: ['troubleshooting', 'dependency', 'owners', 'restart', 'failover-limits'],
+    },
+    // Facts about mailbox access: D-29, D-66, V-85
+    {
+      id: 'mailboxes-unavailable',
+      room: 'logDrive',
+      see: ['troubleshooting', 'evs-checks', 'storage-groups', 'directory'],
+    },
+    // Facts about front-end failures: B-21, J-19, J-25
+    {
+      id: 'web-access-fails',
+      room: 'frontEnds',
+      see: ['troubleshooting', 'front-end', 'convergence', 'affinity'],
+    },
+    // Facts about network failures: W-5 to W-9, V-33, V-36
+    {
+      id: 'network-partitioned',
+      room: 'split',
+      see: ['troubleshooting', 'networks', 'heartbeat', 'arbitration'],
+    },
+    // Facts about failover time, V-39
+    {
+      id: 'failover-is-slow',
+      room: 'seconds',
+      see: ['troubleshooting', 'failover-minute', 'restart', 'evs-checks'],
+    },
+    // Facts about memory fragmentation: L-12, A-40. The event thresholds are from KB325044.
+    { id: 'memory-fragmentation', room: 'active', see: ['troubleshooting', 'active-active', 'evs-limits'] },
+    { id: 'commands', room: 'prompt', see: ['troubleshooting', 'cluster-exe', 'error-codes'] },
+    // Facts about error codes: C-11 to C-13
+    { id: 'error-codes', room: 'logs', see: ['troubleshooting', 'events', 'cluster-log'] },
   ]),
 ];

@@ -1,49 +1,164 @@
+import type { Translate } from '#i18n';
 import { normalizeText } from '../shell/normalize-text.ts';
-import { listWindowsEventsForPage } from './links.ts';
 import { handbookPages, type PageId } from './pages.ts';
-
-/** Returns one part of a page in the reader's language. */
-export type PageTextLookup = (page: PageId, part: 'title' | 'body' | 'today') => string;
+import { listEventEntries, listReferenceEntries, listSymptoms } from './reference-entries.ts';
 
 /** A matching page and the sentence that contains the most search terms. */
 export interface SearchHit {
   readonly id: PageId;
   readonly sentence: string;
+  /** Whether the sentence describes current product versions instead of the simulated ones. */
+  readonly isModern: boolean;
+}
+
+/** A sentence or reference entry that a result can quote. `text` and `names` are normalized. */
+interface Passage extends Omit<SearchHit, 'id'> {
+  readonly text: string;
+  readonly names: readonly string[];
+}
+
+interface IndexedPage {
+  readonly id: PageId;
+  readonly title: string;
+  /** The terms that the page defines in bold. */
+  readonly terms: readonly string[];
+  /** The title and prose. */
+  readonly text: string;
+  readonly sentences: readonly Passage[];
+  readonly entries: readonly Passage[];
+  readonly symptoms: readonly Passage[];
+}
+
+/** The handbook's searchable text in one language. */
+export interface SearchIndex {
+  readonly pages: readonly IndexedPage[];
+  /** Words that do not identify a topic, such as articles, auxiliary verbs and negations. */
+  readonly fillers: ReadonlySet<string>;
+}
+
+/** The kinds of match, best first. */
+const matchOrder = [
+  'exactTitle',
+  'exactTerm',
+  'entryName',
+  'symptom',
+  'title',
+  'term',
+  'phrase',
+  'words',
+  'entryText',
+] as const;
+
+/** Indexes every page, together with its events, commands, error codes and symptoms. */
+export function buildSearchIndex(translate: Translate): SearchIndex {
+  const pages = handbookPages.map(({ id }): IndexedPage => {
+    const [title = '', body = '', today = ''] = ['title', 'body', 'today'].map((part) =>
+      translate(`handbook:page.${id}.${part}`, {}),
+    );
+    const prose = `${body}\n${today}`;
+    const entries = [...listEventEntries(id, translate), ...listReferenceEntries(id, translate)];
+    return {
+      id,
+      title: normalizeText(title),
+      terms: (prose.match(/\*\*[^*]+\*\*/g) ?? []).map(normalizeText),
+      // Also index the text without hyphens so that "standalone" matches "stand-alone".
+      text: normalizeText(`${title} ${prose} ${prose.replaceAll('-', '')}`),
+      sentences: [...toPassages(splitSentences(body), false), ...toPassages(splitSentences(today), true)],
+      entries: entries.map(({ names, heading, text, syntax = '' }) => ({
+        sentence: `${heading} · ${text}`,
+        isModern: false,
+        text: normalizeText(`${heading} ${text} ${syntax}`),
+        names: names.map(normalizeText),
+      })),
+      symptoms: toPassages(listSymptoms(id, translate), false),
+    };
+  });
+  return { pages, fillers: new Set(normalizeText(translate('handbook:searchFillers', {})).split(' ')) };
 }
 
 /**
- * Returns the pages that contain every search term. Title matches rank first, followed by pages that define
- * the term in bold.
+ * Returns the pages that contain every search term, and the guides for a described symptom. If there are none,
+ * the search is repeated without filler words, and then with most of a symptom's words instead of all.
  */
-export function searchHandbook(query: string, textOf: PageTextLookup): readonly SearchHit[] {
+export function searchHandbook(query: string, { pages, fillers }: SearchIndex): readonly SearchHit[] {
+  const keywords = normalizeText(query.replace(/\p{L}+n['’]t\b|['’](s|re|ve|ll)\b/giu, ' '))
+    .split(' ')
+    .filter((word) => word !== '' && !fillers.has(word));
+  const attempts = [
+    { phrase: normalizeText(query), share: 1 },
+    { phrase: keywords.join(' '), share: 1 },
+    { phrase: keywords.join(' '), share: 0.6 },
+  ];
+  // In "event 1069" or "error 5", only the number identifies the topic.
+  const isNumber = keywords.length === 1 && /^\d/.test(keywords.join());
+  for (const { phrase, share } of attempts.slice(isNumber ? 1 : 0)) {
+    if (phrase === '') break;
+    const hits = pages.flatMap((page) => matchPage(page, phrase, findSymptom(page, keywords, share)) ?? []);
+    if (hits.length > 0) return hits.toSorted((a, b) => a.rank - b.rank).map(({ hit }) => hit);
+  }
+  return [];
+}
+
+function matchPage(page: IndexedPage, typed: string, symptom: SymptomMatch | null) {
   // Strip a trailing "s" so that a plural matches its singular.
-  const phrase = normalizeText(query).replace(/(?<=\p{L}{2}[^s ])s$/u, '');
+  const phrase = typed.replace(/(?<=\p{L}{2}[^s ])s$/u, '');
   const words = phrase.split(' ');
-  const countIn = (text: string) => words.filter((word) => text.includes(word)).length;
-  const isExactMatch = (name: string) => name === phrase || name === `${phrase}s`;
-  const hits = handbookPages.flatMap(({ id }) => {
-    const title = normalizeText(textOf(id, 'title'));
-    const text = `${textOf(id, 'body')}\n${textOf(id, 'today')}`;
-    const terms = [...(text.match(/\*\*[^*]+\*\*/g) ?? []), ...listWindowsEventsForPage(id)].map(
-      normalizeText,
-    );
-    // Also search without hyphens so that "standalone" matches "stand-alone".
-    const all = [title, normalizeText(text), normalizeText(text.replaceAll('-', '')), ...terms].join(' ');
-    if (countIn(all) < words.length) return [];
-    const ranks = [
-      isExactMatch(title),
-      terms.some(isExactMatch),
-      countIn(title) === words.length,
-      terms.some((term) => term.includes(phrase)),
-      all.includes(phrase),
-      true,
-    ];
-    const [sentence = ''] = splitSentences(text).toSorted(
-      (a, b) => countIn(normalizeText(b)) - countIn(normalizeText(a)),
-    );
-    return [{ id, sentence, rank: ranks.indexOf(true) }];
-  });
-  return hits.toSorted((a, b) => a.rank - b.rank);
+  const hasAllWords = (text: string) => countMatches(text, words) === words.length;
+  const isExact = (name: string) => name === phrase || name === `${phrase}s`;
+  const named = page.entries.find(({ names }) => names.includes(typed));
+  const entry = named ?? page.entries.find(({ text }) => hasAllWords(text));
+  const isInProse = hasAllWords(page.text);
+  const matches = {
+    exactTitle: isExact(page.title),
+    exactTerm: page.terms.some(isExact),
+    entryName: named !== undefined,
+    symptom: symptom !== null,
+    title: hasAllWords(page.title),
+    term: isInProse && page.terms.some((term) => term.includes(phrase)),
+    phrase: isInProse && page.text.includes(phrase),
+    words: isInProse,
+    entryText: entry !== undefined,
+  };
+  const kind = matchOrder.find((one) => matches[one]);
+  if (kind === undefined) return null;
+  const quoted = kind === 'symptom' ? symptom?.passage : named;
+  const { sentence = '', isModern = false } =
+    quoted ?? (isInProse ? bestPassage(page.sentences, words) : entry) ?? {};
+  const rank = matchOrder.indexOf(kind) + (kind === 'symptom' ? (symptom?.distance ?? 0) : 0);
+  return { hit: { id: page.id, sentence, isModern }, rank };
+}
+
+interface SymptomMatch {
+  readonly passage: Passage | undefined;
+  /** Orders the matching guides. It is below 1, and lower if the title or a single symptom has more keywords. */
+  readonly distance: number;
+}
+
+/** Matches a guide whose title and symptoms contain at least two keywords and the given share of them. */
+function findSymptom(page: IndexedPage, keywords: readonly string[], share: number): SymptomMatch | null {
+  if (page.symptoms.length === 0) return null;
+  // Dropping common English and German endings lets "joining" match "join".
+  const stems = keywords.map((word) => word.replace(/(?<=\p{L}{4})(ing|ed|es|en|et|s|e)$/u, ''));
+  const found = countMatches([page.title, ...page.symptoms.map(({ text }) => text)].join(' '), stems);
+  if (found < Math.max(2, stems.length * share)) return null;
+  const passage = bestPassage(page.symptoms, stems);
+  const score = found + countMatches(page.title, stems) + countMatches(passage?.text ?? '', stems);
+  return { passage, distance: 1 / score };
+}
+
+/** Counts the words that occur in the text. A word can match part of a longer word, but a number cannot. */
+function countMatches(text: string, words: readonly string[]): number {
+  return words.filter((word) =>
+    /^\d+$/.test(word) ? ` ${text} `.includes(` ${word} `) : text.includes(word),
+  ).length;
+}
+
+function bestPassage(passages: readonly Passage[], words: readonly string[]): Passage | undefined {
+  return passages.toSorted((a, b) => countMatches(b.text, words) - countMatches(a.text, words))[0];
+}
+
+function toPassages(sentences: readonly string[], isModern: boolean): readonly Passage[] {
+  return sentences.map((sentence) => ({ sentence, isModern, text: normalizeText(sentence), names: [] }));
 }
 
 function splitSentences(text: string): readonly string[] {

@@ -114,3 +114,32 @@ export const germanSearchTerms: Terms = {
   evs: 'EVS',
   'rolling-upgrade': 'Rolling Upgrade',
 };
+
+/** Symptoms as an administrator would type them, keyed by troubleshooting guide. */
+export const englishSymptoms: Terms = {
+  'node-does-not-join':
+    "node won't join, node doesn’t rejoin, node cant join the cluster, node not joining, my node is down after a reboot",
+  'cluster-does-not-start': "cluster won't start, cluster isn't starting, cluster down after power failure",
+  'group-does-not-come-online':
+    "group won't come online, resource stuck in online pending, group doesn't fail over, failover not working",
+  'mailboxes-unavailable':
+    "some users can't open their mailbox, Outlook won't connect, users complain about no email",
+  'web-access-fails': 'OWA sometimes fails, Outlook Web Access intermittent, webmail is down',
+  'network-partitioned': "network partitioned, nodes can't see each other, lost heartbeats",
+  'failover-is-slow': 'slow failover, failover takes too long',
+  'memory-fragmentation': '9582, event 9582, /3GB, memory fragmentation, out of memory',
+  commands: 'w32tm, wlbs',
+  'error-codes': 'net helpmsg, error 1326, 0x80070005',
+};
+
+export const germanSymptoms: Terms = {
+  'node-does-not-join': 'Knoten tritt nicht bei, Knoten kann nicht beitreten',
+  'cluster-does-not-start': 'Cluster startet nicht',
+  'group-does-not-come-online': 'Gruppe geht nicht online, Failover funktioniert nicht',
+  'mailboxes-unavailable': 'Benutzer können Postfach nicht öffnen',
+  'web-access-fails': 'OWA geht manchmal nicht',
+  'network-partitioned': 'Knoten sehen sich nicht, Netzwerk partitioniert',
+  'failover-is-slow': 'Failover ist langsam',
+  'memory-fragmentation': '9582, /3GB, Speicherfragmentierung',
+  'error-codes': 'Fehler 1326',
+};

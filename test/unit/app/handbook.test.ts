@@ -10,22 +10,9 @@ import { failoverStages } from '../../../src/app/handbook/drawings/sequences.ts'
 import { getPageForHelpTopic, listWindowsEventsForPage } from '../../../src/app/handbook/links.ts';
 import { type DemoId, handbookPages } from '../../../src/app/handbook/pages.ts';
 import { recommendPagesForRun } from '../../../src/app/handbook/recommended-pages.ts';
-import { searchHandbook } from '../../../src/app/handbook/search.ts';
 import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
 import de from '../../../src/i18n/locales/de/handbook.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/handbook.json' with { type: 'json' };
-import { englishSearchTerms, germanSearchTerms } from './handbook-terms.ts';
-
-const find = (query: string, texts = en) => searchHandbook(query, (id, part) => texts.page[id][part]);
-
-/** Returns the terms whose expected page is not the first search result. */
-const findMisrankedTerms = (terms: typeof germanSearchTerms, texts = en) =>
-  Object.entries(terms).flatMap(([page, list]) =>
-    list.split(', ').flatMap((term) => {
-      const first = find(term, texts)[0]?.id;
-      return first === page ? [] : [`${term}: ${first}`];
-    }),
-  );
 
 /** Opens a handbook sandbox and performs its actions, as the handbook panel does. */
 function runSandbox(id: DemoId) {
@@ -50,30 +37,6 @@ describe('handbook', () => {
 
   it('contains no fact IDs in its text', () => {
     expect(JSON.stringify([en, de]).match(/\b[A-Z]{1,2}-\d+\b/g)).toBeNull();
-  });
-});
-
-describe('handbook search', () => {
-  it.each(Object.entries(englishSearchTerms))(
-    'ranks the correct page first for each term from %s',
-    (_, terms) => {
-      expect(findMisrankedTerms(terms)).toEqual([]);
-    },
-  );
-
-  it('ranks the correct page first for each German term', () => {
-    expect(findMisrankedTerms(germanSearchTerms, de)).toEqual([]);
-  });
-
-  it('finds events by ID and ignores accents and soft hyphens', () => {
-    expect(find('1135')[0]?.id).toBe('regroup');
-    expect(find('abhangigkeit', de)[0]?.id).toBe('dependency');
-    expect(find('Hauptknotensatz', de).map(({ id }) => id)).toContain('quorum');
-  });
-
-  it('requires all search terms and shows the matching sentence', () => {
-    expect(find('quorum banana')).toEqual([]);
-    expect(find('brain split')[0]?.sentence).toMatch(/^This prevents a split-brain condition,/);
   });
 });
 

@@ -18,6 +18,6 @@ describe('a clean shutdown of the owner node', () => {
     const attendant = findResourceByName(run.world, 'SA (EVS1)');
     expect(attendant && resourceState(run.world, attendant.id)).toBe('Online');
     const stops = listWindowsEvents(run.world, 'NODE1').filter((event) => event.type === 'service.stopped');
-    expect(stops.map((event) => event.eventId)).toEqual([1063]);
+    expect(stops.map((event) => event.eventId)).toEqual([1063, 7036]);
   });
 });

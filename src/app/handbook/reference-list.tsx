@@ -1,0 +1,26 @@
+import { useTranslation } from 'react-i18next';
+import type { ReferenceEntry } from './reference-entries.ts';
+
+/** Lists events, commands or error codes with their explanations. */
+export function ReferenceList({ entries }: { readonly entries: readonly ReferenceEntry[] }) {
+  const { t } = useTranslation('handbook');
+  if (entries.length === 0) return null;
+  return (
+    <dl className="handbook-reference">
+      {entries.map(({ heading, text, syntax }) => (
+        <div key={heading}>
+          <dt>{heading}</dt>
+          <dd>
+            {text}
+            {syntax !== undefined && (
+              <details>
+                <summary>{t('syntax', { name: heading })}</summary>
+                <pre>{syntax}</pre>
+              </details>
+            )}
+          </dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
