@@ -80,6 +80,7 @@ const referenceIds = {
   'Service Control Manager 7013': 'V-50',
   'Service Control Manager 7038': 'V-50',
   'NETLOGON 5719': 'V-53',
+  'Disk 11': 'V-55',
   'Disk 15': 'V-55',
   'MSExchangeCluster 1012': 'V-74',
   'MSExchangeDSAccess 2081': 'V-85',

@@ -13,7 +13,7 @@ export interface ProgramDescription {
 /** The subcommands that have their own syntax help. */
 const subcommandTopics: Readonly<Record<string, readonly string[]>> = {
   cluster: ['node', 'group', 'resource', 'resourceType', 'network', 'netInterface'],
-  net: ['netTime'],
+  net: ['netTime', 'netUser', 'netShare'],
 };
 
 /** Lists the programs alphabetically. A program's syntax help is the message named `help.<program>`. */

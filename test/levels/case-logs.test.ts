@@ -19,6 +19,8 @@ describe('the logs at the start of a case', { timeout: 60_000 }, () => {
     ['28-the-red-light', 'administrator', 'NODE2', 7000, 5],
     ['28-the-red-light', 'clock', 'NODE2', 1070, 1398],
     ['28-the-red-light', 'resolver', 'NODE2', 5719, 1311],
+    ['29-after-the-alarm', 'array', 'NODE1', 1009, 5086],
+    ['31-half-the-house', 'node1-path', 'NODE1', 11, 1167],
     ['31-half-the-house', 'log-drive', 'NODE2', 428, 112],
     ['31-half-the-house', 'dismounted', 'NODE2', 9539, undefined],
     ['32-every-second-click', 'both-stopped', 'WEB1', 6, undefined],

@@ -65,7 +65,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
     'MSExchangeDSAccess 2114',
     'MSExchangeSA 9154',
   ],
-  hardware: ['Tcpip 4201', 'Tcpip 4202', 'Disk 15', 'ClusSvc 1038'],
+  hardware: ['Tcpip 4201', 'Tcpip 4202', 'Disk 11', 'Disk 15', 'ClusSvc 1038'],
   'name-and-address': [
     'Tcpip 4199',
     'ClusSvc 1046',

@@ -112,7 +112,9 @@ const catalog = {
   ],
   'cluster.created': [{ ...INIT, ...info, ...onNode, text: 'cluster.created' }],
   'cluster.formed': [{ ...INIT, ...info, ...onNode, text: 'cluster.formed' }],
-  'node.couldNotJoinOrForm': [{ ...INIT, ...err, ...onNode, text: 'node.couldNotJoinOrForm' }],
+  'node.couldNotJoinOrForm': [
+    { ...INIT, ...err, ...onNode, text: 'node.couldNotJoinOrForm', status: (d) => d.causeStatus },
+  ],
   'node.joinFailed': [
     { ...JOIN, ...err, ...onNode, text: 'node.joinFailed', status: (d) => d.causeStatus ?? 1726 },
   ],

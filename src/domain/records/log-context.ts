@@ -27,6 +27,8 @@ export function resolveStatus(
   return status === undefined ? {} : { status };
 }
 
+const QUORUM_NOT_FOUND = 5086;
+
 /** The services that run only while a resource of the given type is online on the node. */
 const serviceByResourceType: Readonly<Record<string, string>> = {
   'Microsoft Exchange System Attendant': 'Microsoft Exchange System Attendant',
@@ -63,8 +65,11 @@ export class LogContext {
 
   private causeStatusOf({ type, at }: DomainEvent, index: number): number | undefined {
     const { events } = this.world;
+    const previous = events[index - 1];
+    // A node that finds no sponsor tries to form the cluster, which fails without the quorum resource (N-24).
+    if (type === 'node.couldNotJoinOrForm')
+      return previous?.type === 'node.joinFailed' ? undefined : QUORUM_NOT_FOUND;
     if (type === 'node.joinFailed') {
-      const previous = events[index - 1];
       return previous?.type === 'clock.skewed' && previous.at === at
         ? failureStatus('clockSkewed')
         : undefined;

@@ -9,10 +9,10 @@ export type WindowsLogName = 'System' | 'Application' | 'Security';
 export type WindowsEventLevel = 'information' | 'warning' | 'error' | 'successAudit';
 
 /**
- * The event data field that identifies which computer logs an entry. `port` selects the port's owner, and
- * `members` is a list of computers.
+ * The event data field that identifies which computer logs an entry. `members` is a list of computers.
+ * `port` selects the owner of a network adapter's port, and `storagePort` the owner of a Fibre Channel port.
  */
-export type EventLogNodeSelector = 'node' | 'on' | 'to' | 'port' | 'members';
+export type EventLogNodeSelector = 'node' | 'on' | 'to' | 'port' | 'storagePort' | 'members';
 
 /** Describes a Windows event that is generated from a domain event. */
 export interface WindowsEventDefinition<T extends DomainEventType> {
@@ -41,6 +41,7 @@ const warning = { level: 'warning' } as const;
 const error = { level: 'error' } as const;
 const onNode = { loggedOn: 'node' } as const;
 const onMember = { loggedOn: 'on' } as const;
+const withCause = { status: (data: { readonly causeStatus?: number }) => data.causeStatus } as const;
 const serviceStateChange = { eventId: 7036, ...controlManager, ...information, ...onNode } as const; // [GK]
 
 const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean =>
@@ -67,13 +68,16 @@ const catalog = {
   'account.loggedOff': [{ eventId: 538, ...security, ...onNode }], // [GK]
   'clock.skewed': [{ eventId: 36, source: 'W32Time', log: 'System', ...warning, ...onNode }], // V-61
   'link.up': [{ eventId: 4201, ...tcpip, ...information, loggedOn: 'port' }], // V-62
-  'link.down': [{ eventId: 4202, ...tcpip, ...information, loggedOn: 'port' }], // V-62
+  'link.down': [
+    { eventId: 4202, ...tcpip, ...information, loggedOn: 'port' }, // V-62
+    { eventId: 11, source: 'Disk', log: 'System', ...error, loggedOn: 'storagePort', status: 1167 }, // V-55
+  ],
   'connection.addressConflict': [{ eventId: 4199, ...tcpip, ...error, ...onNode }], // V-54
   'volume.corrupted': [{ eventId: 55, source: 'Ntfs', log: 'System', ...error, ...onNode, status: 1393 }], // V-57
   // Membership and quorum
   'cluster.formed': [{ eventId: 1061, ...cluster, ...information, ...onNode }, serviceStateChange], // V-23
   'node.joined': [{ eventId: 1062, ...cluster, ...information, ...onNode }, serviceStateChange], // V-23
-  'node.couldNotJoinOrForm': [{ eventId: 1009, ...cluster, ...error, ...onNode }], // V-3
+  'node.couldNotJoinOrForm': [{ eventId: 1009, ...cluster, ...error, ...onNode, ...withCause }], // V-3
   'node.cleanedUp': [{ eventId: 1063, ...cluster, ...information, ...onNode }], // V-23
   'node.removed': [{ eventId: 1135, ...cluster, ...warning, ...onMember }], // V-38
   'node.quorumLost': [{ eventId: 1177, ...cluster, ...error, ...onNode, status: 5086 }], // V-43
@@ -170,22 +174,8 @@ const catalog = {
   ],
   'resource.adapterInvalid': [{ eventId: 1048, ...cluster, ...error, ...onNode, status: 5035 }], // V-15
   'resource.shareFailed': [
-    {
-      eventId: 1053,
-      ...cluster,
-      ...error,
-      ...onNode,
-      status: (data) => data.causeStatus,
-      when: (data) => !data.made,
-    }, // V-20
-    {
-      eventId: 1055,
-      ...cluster,
-      ...error,
-      ...onNode,
-      status: (data) => data.causeStatus,
-      when: (data) => data.made,
-    }, // V-20
+    { eventId: 1053, ...cluster, ...error, ...onNode, ...withCause, when: (data) => !data.made }, // V-20
+    { eventId: 1055, ...cluster, ...error, ...onNode, ...withCause, when: (data) => data.made }, // V-20
   ],
   'resource.mountPointInvalid': [{ eventId: 1183, ...cluster, ...error, ...onNode, status: 3 }], // L-15
   'resource.diskNotFound': [
@@ -212,14 +202,7 @@ const catalog = {
   // Exchange
   'exchange.serviceDied': [{ eventId: 7031, ...controlManager, ...error, ...onNode, status: 1067 }], // V-51
   'exchange.checkFailed': [
-    {
-      eventId: 1012,
-      source: 'MSExchangeCluster',
-      log: 'Application',
-      ...error,
-      ...onNode,
-      status: (data) => data.causeStatus,
-    }, // V-74
+    { eventId: 1012, source: 'MSExchangeCluster', log: 'Application', ...error, ...onNode, ...withCause }, // V-74
   ],
   'exchange.noDirectory': [
     { eventId: 2114, ...dsAccess, ...error, ...onNode, status: 1355 }, // V-85
@@ -255,14 +238,7 @@ const catalog = {
     { eventId: 9518, ...store, ...error, ...onNode }, // V-76
   ],
   'exchange.onlineFailed': [
-    {
-      eventId: 1003,
-      source: 'MSExchangeCluster',
-      log: 'Application',
-      ...error,
-      ...onNode,
-      status: (data) => data.causeStatus,
-    }, // V-73
+    { eventId: 1003, source: 'MSExchangeCluster', log: 'Application', ...error, ...onNode, ...withCause }, // V-73
   ],
   'exchange.installed': [
     { eventId: 1000, source: 'Exchange Server Setup', log: 'Application', ...information, ...onNode }, // [SIM]

@@ -1,7 +1,7 @@
 import { ms, type SimTime } from '#kernel';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { DomainEventType } from '../core/event-types.ts';
-import { findNodeByName } from '../core/tables.ts';
+import { findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { nicsOf } from '../windows/computers.ts';
 import { isWindowsResponsive } from '../windows/network.ts';
@@ -64,24 +64,39 @@ function wasRunningInitially(world: World, node: ComputerNode, device: string): 
   return isWindowsResponsive(world, node.id);
 }
 
+/** The names of a computer's network connections and Fibre Channel adapters, keyed by port ID. */
+type AdapterNames = Readonly<Record<'port' | 'storagePort', ReadonlyMap<string, string>>>;
+
+function listAdapterNames(world: World, node: ComputerNode): AdapterNames {
+  const storagePorts = rows(world, 'port').filter(
+    ({ device, portKind }) => device === node.device && portKind === 'fc',
+  );
+  return {
+    port: new Map(nicsOf(world, node).map((nic) => [nic.port, nic.name])),
+    storagePort: new Map(storagePorts.map(({ id, label }) => [id, label])),
+  };
+}
+
 function isLoggedOnNode(
   data: LogParams,
   loggedOn: EventLogNodeSelector,
   node: string,
-  connections: ReadonlyMap<string, string>,
+  adapters: AdapterNames,
 ): boolean {
   if (loggedOn === 'members') return String(data.members).split(', ').includes(node);
-  return loggedOn === 'port' ? connections.has(String(data.port)) : data[loggedOn] === node;
+  return loggedOn === 'port' || loggedOn === 'storagePort'
+    ? adapters[loggedOn].has(String(data.port))
+    : data[loggedOn] === node;
 }
 
 function toWindowsEvent(
   event: DomainEvent,
   data: LogParams,
   entry: AnyEntry,
-  connections: ReadonlyMap<string, string>,
+  adapters: AdapterNames,
 ): WindowsEvent {
   const { eventId, log, source, level } = entry;
-  const connection = connections.get(String(data.port));
+  const connection = adapters.port.get(String(data.port)) ?? adapters.storagePort.get(String(data.port));
   const params = connection === undefined ? data : { ...data, connection };
   return {
     id: `${event.id}.${eventId}`,
@@ -101,7 +116,7 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
   const node = findNodeByName(world, nodeName);
   if (node === undefined) return [];
   const device = world.entities.device[node.device]?.name ?? '';
-  const connections = new Map<string, string>(nicsOf(world, node).map((nic) => [nic.port, nic.name]));
+  const adapters = listAdapterNames(world, node);
   const found: WindowsEvent[] = [];
   let running = wasRunningInitially(world, node, device);
   const context = new LogContext(world);
@@ -117,8 +132,8 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
     if (!canLog) continue;
     for (const entry of (windowsEventCatalog[event.type] ?? []) as readonly AnyEntry[]) {
       const matches = entry.when?.(data as never) ?? true;
-      if (matches && isLoggedOnNode(data, entry.loggedOn, node.name, connections))
-        found.push(toWindowsEvent(event, data, entry, connections));
+      if (matches && isLoggedOnNode(data, entry.loggedOn, node.name, adapters))
+        found.push(toWindowsEvent(event, data, entry, adapters));
     }
   }
   if (running) spans.push([since, ms(Number.POSITIVE_INFINITY)]);
