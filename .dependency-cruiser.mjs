@@ -33,7 +33,7 @@ export const FOLDERS = {
     node: true,
   },
   authoring: {
-    imports: ['session', 'levels', 'files', 'domain', 'domain/selectors', 'kernel'],
+    imports: ['prompt', 'session', 'levels', 'files', 'domain', 'domain/selectors', 'kernel'],
     types: [],
     npm: ['yaml', 'fflate'],
   },

@@ -156,7 +156,7 @@ function Screen({ route }: { readonly route: Route }) {
     case 'trainer':
       return <InstructorScreen classId={route.classId} view={route.view} />;
     case 'briefing':
-      return <BriefingScreen levelId={route.levelId} />;
+      return <BriefingScreen levelId={route.levelId} seed={route.seed} />;
     case 'play':
       return <PlayScreen levelId={route.levelId} seed={route.seed} />;
     case 'debrief':

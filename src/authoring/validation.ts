@@ -23,6 +23,9 @@ export const validationCodes = [
   'notRefused',
   'met',
   'noMedal',
+  'clueMissing',
+  'clueHidden',
+  'clueNormal',
 ] as const;
 
 export type ValidationCode = (typeof validationCodes)[number];

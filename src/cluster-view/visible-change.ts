@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { cableStatusAtPort, deviceOperatingStatus, isSameExceptForTime, rows } from '#domain/selectors';
+import { cableStatusAtPort, isSameExceptForTime, rows, visibleDeviceStatus } from '#domain/selectors';
 import { buildClusterViewModel } from './build-view-model.ts';
 import type { Disclosure } from './disclosure.ts';
 
@@ -12,7 +12,7 @@ export function hasVisibleChange(before: World, after: World, disclosure: Disclo
 function serializeVisibleStates(world: World, disclosure: Disclosure): string {
   return JSON.stringify([
     buildClusterViewModel(world, disclosure),
-    rows(world, 'device').map(({ id }) => deviceOperatingStatus(world, id)),
+    rows(world, 'device').map(({ id }) => visibleDeviceStatus(world, id, disclosure.internals)),
     rows(world, 'cable').map(({ from }) => cableStatusAtPort(world, from)),
   ]);
 }

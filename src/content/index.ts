@@ -5,6 +5,7 @@ export {
   toCanonicalAccountName,
   toCanonicalWindowsPath,
 } from './built-in-names.ts';
+export { describeClue } from './clue-text.ts';
 export { explainClusterLogLine } from './cluster-log-meaning.ts';
 export {
   clusterLogComponentDescriptionKey,

@@ -53,6 +53,7 @@ export { faultSpecs, findAffectedObjectName } from './run/faults/fault-specs.ts'
 export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
+export type * from './records/clue.ts';
 export type * from './run/goal.ts';
 export type * from './run/incident/incident.ts';
 export { causeKinds, causeRoles, incidentStatuses } from './run/incident/incident.ts';

@@ -1,5 +1,6 @@
 import type app from './locales/en/app.json';
 import type audio from './locales/en/audio.json';
+import type caseCoach from './locales/en/case-coach.json';
 import type classTexts from './locales/en/class.json';
 import type clusterLog from './locales/en/cluster-log.json';
 import type clusterView from './locales/en/cluster-view.json';
@@ -71,6 +72,7 @@ export interface Resources {
   'event-reference': typeof eventReference;
   'windows-events': typeof windowsEvents;
   reasons: typeof reasons;
+  'case-coach': typeof caseCoach;
   coach: typeof coach;
   class: typeof classTexts;
   lesson: typeof lesson;

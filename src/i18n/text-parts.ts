@@ -24,6 +24,7 @@ export const chunkByNamespace = {
   audio: 'room',
   'cluster-view': 'room',
   coach: 'room',
+  'case-coach': 'game',
   commands: 'room',
   debrief: 'game',
   editor: 'editor',

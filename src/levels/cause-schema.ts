@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { causeKinds, causeRoles, type WeaknessId, weaknessIds } from '#domain';
+import { clueSchema } from './clue-schema.ts';
 import { objectiveConditionSchema } from './condition-schema.ts';
 import { groupNameSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
 
@@ -42,4 +43,5 @@ export const causeSchema = z.strictObject({
     .default([])
     .describe('The conditions that show that the cause is fixed. Omit them if no repair is needed.'),
   required: z.boolean().default(false).describe('Whether gold requires the cause to be fixed.'),
+  clues: z.array(clueSchema).max(5).default([]).describe('The evidence that leads the trainee to the cause.'),
 });

@@ -1,3 +1,6 @@
+import { causeRoles } from '#domain';
+import { FIXES_PLACEHOLDER } from './cause-text.ts';
+import { reportIfUnknownName } from './compile-script.ts';
 import type { ScriptedMistake, UncheckedLevelData } from './compiled-level.ts';
 import type { LevelErrorCollector } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
@@ -31,6 +34,7 @@ export function parseLevelTextsOrReport(
     texts[language] = text;
     checkObjectiveTexts(language, text, level.objectives, errors);
     checkVariantTexts(language, text, level, errors);
+    checkCauseTexts(language, text, level, errors);
     checkPlaceholders(language, text, level, errors);
   }
   return texts;
@@ -92,6 +96,21 @@ function checkVariantTexts(
       errors.add(['text', language, 'tickets', id], 'text.ticketExtra', { id });
   for (const id of Object.keys(twists))
     if (!ids.includes(id)) errors.add(['text', language, 'twists', id], 'text.twistExtra', { id });
+}
+
+/** Checks that cause texts refer to causes, and that `{fixes:NAME}` refers to a role or a fault. */
+function checkCauseTexts(language: string, text: LevelText, level: LevelFile, errors: LevelErrorCollector): void {
+  const causes = level.causes ?? [];
+  const ids = causes.map(({ id }) => id);
+  for (const id of Object.keys(text.causes ?? {}))
+    reportIfUnknownName(id, ids, 'cause', ['text', language, 'causes', id], errors);
+  const filters = [...new Set([...causeRoles, ...causes.flatMap(({ fault }) => fault ?? [])])];
+  for (const [id, { hints }] of Object.entries(text.objectives))
+    for (const step of hints.flat()) {
+      const filter = FIXES_PLACEHOLDER.exec(step)?.[1];
+      if (filter !== undefined)
+        reportIfUnknownName(filter, filters, 'role or fault', ['text', language, 'objectives', id, 'hints'], errors);
+    }
 }
 
 /** Checks that each faulty run marked `tempting` has debrief text in every language. */

@@ -1,5 +1,6 @@
 import type { WorldSetup } from '#domain';
 import { reportIfUnknownName } from './compile-script.ts';
+import type { CompiledLevel } from './compiled-level.ts';
 import type { LevelErrorCollector } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
 import { listFaultsAndColleagueActions, listVariants } from './variants.ts';
@@ -33,4 +34,11 @@ export function compileCauses(level: LevelFile, errors: LevelErrorCollector): Pi
     };
   });
   return { causes };
+}
+
+/** Collects the clues. They do not affect a run, so they are not part of the setup or the hash. */
+export function compileClues({ causes }: LevelFile): Pick<CompiledLevel, 'clues'> {
+  if (causes === undefined) return {};
+  const declared = causes.filter(({ clues }) => clues.length > 0);
+  return { clues: Object.fromEntries(declared.map(({ id, clues }) => [id, clues])) };
 }

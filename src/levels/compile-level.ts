@@ -10,9 +10,10 @@ import {
   withComponentDependencies,
 } from '#domain';
 import { err, ok, type Result } from '#kernel';
+import { applyCausesToTexts } from './cause-text.ts';
 import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
-import { compileCauses } from './compile-causes.ts';
+import { compileCauses, compileClues } from './compile-causes.ts';
 import { compileFaultyRuns, compileSteps } from './compile-script.ts';
 import { compileColleagueActions, compileVariantPools, toScheduledFault } from './compile-variant-pools.ts';
 import type { LevelSetupSteps, LevelWithFaultyRuns, UncheckedLevelData } from './compiled-level.ts';
@@ -82,7 +83,9 @@ export function compileLevel(
     past,
     ...(twists === null ? {} : { twists }),
     blunders: faultyRuns,
-    texts,
+    ...compileClues(level),
+    // The causes of a level with variants are not known until a seed selects them.
+    texts: twists === null ? applyCausesToTexts(texts, setup.causes) : texts,
   });
 }
 

@@ -1,4 +1,4 @@
-import type { Command, DowntimeKind, Medal, RiskReportingMode, StepCondition, WorldSetup } from '#domain';
+import type { Clue, Command, DowntimeKind, Medal, RiskReportingMode, StepCondition, WorldSetup } from '#domain';
 import type { ConsoleId } from './console-ids.ts';
 import type { LevelText } from './text-schema.ts';
 
@@ -39,6 +39,8 @@ export interface CompiledLevel {
   readonly drawn?: readonly string[];
   /** Maps each selected variant without setup steps to the fault or colleague action that triggers it. */
   readonly brings?: Readonly<Record<string, string>>;
+  /** The clues to each cause of a case, keyed by cause ID. */
+  readonly clues?: Readonly<Record<string, readonly Clue[]>>;
   /** Level text, keyed by language code. */
   readonly texts: Readonly<Record<string, LevelText>>;
 }

@@ -1,4 +1,4 @@
-export { type CauseText, getCauseText } from './cause-text.ts';
+export { applyCausesToTexts, type CauseText, getCauseText, withoutPendingFixes } from './cause-text.ts';
 export type { ChapterId } from './chapters.ts';
 export { compileLevel } from './compile-level.ts';
 export { compileSteps } from './compile-script.ts';

@@ -36,7 +36,7 @@ export const levelTextSchema = z.strictObject({
       z.string(),
       z.strictObject({
         summary: line.optional().describe("What was wrong. Defaults to the variant's description."),
-        fix: z.array(paragraph).min(1).describe('The steps that fix the cause.'),
+        fix: z.array(paragraph).default([]).describe('The steps that fix the cause.'),
         takeaway: paragraph.optional().describe('The lesson that the debrief draws from this cause.'),
         question: line.optional().describe('A guiding question that the coach asks on request.'),
       }),

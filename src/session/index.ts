@@ -15,6 +15,7 @@ export { continueSession, createSession, restoreSessionFromLog } from './create-
 export * from './deprecated.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';
 export { filterByVariants, instantiateLevel, listEncounteredVariants } from './instantiate-level.ts';
+export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
 export { openSave } from './open-save.ts';
 export { createPacer, type Pacer, type PacerHost } from './pacer.ts';

@@ -1,6 +1,7 @@
 import { faultIdStartedBy, type World } from '#domain';
 import { shuffled } from '#kernel';
 import {
+  applyCausesToTexts,
   type CompiledLevel,
   type LevelText,
   type LevelVariant,
@@ -42,7 +43,8 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
     brings: firstIncidentByVariant(drawn.filter((one) => one.past.length === 0)),
     reference: filterByVariants(ids, level.reference),
     tempting,
-    texts: mapValues(level.texts, (text) => applyVariantsToText(text, drawn)),
+    texts: applyCausesToTexts(
+ mapValues(level.texts, (text) => applyVariantsToText(text, drawn)), setup.causes),
   };
 });
 

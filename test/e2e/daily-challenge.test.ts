@@ -10,6 +10,9 @@ it('gives everyone the same daily challenge and includes its link in a shared re
   const browser = await workerBrowser();
   const page = await openGamePage(browser, inject('baseUrl'), '#/course');
   await page.getByRole('link', { name: 'Start challenge' }).click();
+  await page.waitForURL(/#\/brief\/\d\d-[a-z-]+\?seed=\d{8}$/);
+  await page.getByText(/^Situation:/).waitFor();
+  await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForURL(/#\/play\/\d\d-[a-z-]+\?seed=\d{8}$/);
   const other = await newPage(browser, { reducedMotion: true });
   await other.goto(page.url());

@@ -10,8 +10,14 @@ import { useLatestRuns } from '../shell/use-latest-runs.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
 
+interface BriefingProps {
+  readonly levelId: string;
+  /** The seed from the link that opened the briefing, such as the daily challenge's. */
+  readonly seed: number | undefined;
+}
+
 /** Shows the level's briefing and the form that starts or resumes a run. */
-export function BriefingScreen({ levelId }: { readonly levelId: string }) {
+export function BriefingScreen({ levelId, seed }: BriefingProps) {
   const { i18n } = useTranslation('app');
   const { storage } = useServices();
   const level = useResolvedValue(() => loadAnyLevel(storage, levelId), levelId);
@@ -25,7 +31,7 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
         </header>
         <BriefingContent level={level} />
         <div className="briefing-column">
-          <StartForm levelId={levelId} />
+          <StartForm key={seed} levelId={levelId} seed={seed} />
           <BriefingTopologyAndObjectives level={level} />
         </div>
       </main>
@@ -33,12 +39,13 @@ export function BriefingScreen({ levelId }: { readonly levelId: string }) {
   );
 }
 
-function StartForm({ levelId }: { readonly levelId: string }) {
+function StartForm({ levelId, seed: linkedSeed }: BriefingProps) {
   const { t } = useTranslation('app');
   const runs = useLatestRuns();
   const id = useId();
-  const [seed, setSeed] = useState('');
-  const isRunning = runs?.some((run) => run.levelId === levelId && run.outcome === 'running') === true;
+  const [seed, setSeed] = useState(String(linkedSeed ?? ''));
+  const hasRun = runs?.some((run) => run.levelId === levelId && run.outcome === 'running') === true;
+  const isRunning = hasRun && linkedSeed === undefined;
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
   const start = () => {
     if (!isValid) return;

@@ -30,6 +30,7 @@ export function BriefingContent(props: {
       {props.isPlanFirst !== true && plan}
       <BriefingCard area="score" title={t('brief.score')}>
         <p>{t('brief.scoreBody')}</p>
+        {level.setup.causes !== undefined && <p>{t('brief.goldRule')}</p>}
       </BriefingCard>
     </div>
   );

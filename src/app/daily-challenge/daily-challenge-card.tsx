@@ -6,7 +6,7 @@ import { LevelMetadataLine } from '../shell/level-metadata-line.tsx';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { formatUtcDate, getDailyChallenge } from './daily-challenge.ts';
 
-/** A card that links to today's challenge. */
+/** A card that links to the briefing of today's challenge. */
 export function DailyChallengeCard() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTitleLookup();
@@ -24,7 +24,7 @@ export function DailyChallengeCard() {
         <p>{t('day.body')}</p>
         <LevelMetadataLine levelId={today.levelId} />
       </div>
-      <a className="app-button" href={hrefOf({ screen: 'play', ...today })}>
+      <a className="app-button" href={hrefOf({ screen: 'briefing', ...today })}>
         {t('day.go')}
       </a>
     </section>

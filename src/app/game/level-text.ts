@@ -1,13 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { selectTranslation } from '#i18n';
-import type { CompiledLevel, LevelText } from '#levels';
+import { type CompiledLevel, type LevelText, withoutPendingFixes } from '#levels';
 import { fillRunPlaceholders } from '#session';
 
 interface CacheEntry {
   /** The level text as JSON, with its placeholders unresolved. */
   readonly open: string;
-  /** Parsed text, keyed by resolved JSON. Views request it on every frame, but it rarely changes. */
+  /** Parsed text, keyed by pending causes and resolved JSON. Views request it often, but it rarely changes. */
   readonly filled: Map<string, LevelText>;
 }
 
@@ -30,7 +30,9 @@ export function getLocalizedLevelText(
   const { open, filled } = cache.get(found) ?? { open: JSON.stringify(found), filled: new Map() };
   cache.set(found, { open, filled });
   const json = fillRunPlaceholders(open, world);
-  const text = filled.get(json) ?? (JSON.parse(json) as LevelText);
-  filled.set(json, text);
+  const pending = world?.goal.incident?.causes.flatMap(({ id, occurredAt }) => (occurredAt === null ? id : [])) ?? [];
+  const key = `${pending}${json}`;
+  const text = filled.get(key) ?? withoutPendingFixes(JSON.parse(json) as LevelText, pending);
+  filled.set(key, text);
   return text;
 }

@@ -1,5 +1,6 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
@@ -7,19 +8,36 @@ import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { parseEditorPlayMode } from '../store/custom-level-index.ts';
+import { createStore, useStore } from '../store/external-store.ts';
 
 const Coach = lazyView(async () => (await import('../coach/coach.tsx')).Coach);
+const CaseCoach = lazyView(async () => {
+  const [code] = await Promise.all([import('../coach/case-coach.tsx'), loadTranslations('game')]);
+  return code.CaseCoach;
+});
 
-/** Returns the coach's on/off state and a toggle, or null in a skills test, a sandbox or the level editor. */
-export function useCoachToggle({
-  session,
-  isTrial,
-}: Game): { readonly isOn: boolean; toggle(): void } | null {
+/** The game in which the trainee has asked the coach for help. A request does not carry over to other games. */
+const askedIn = createStore<WeakRef<Game> | null>(null);
+
+const isCase = ({ session }: Game): boolean => session.level.setup.causes !== undefined;
+
+/**
+ * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox or the level
+ * editor. In a case, the coach ignores the saved setting and appears only on request.
+ */
+export function useCoachToggle(game: Game) {
+  const { session, isTrial } = game;
   const [{ coach }, change] = useSettings();
-  const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
+  const isAsked = useStore(askedIn)?.deref() === game;
   // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
   if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
-  return { isOn, toggle: () => change({ coach: isOn ? 'off' : 'on' }) };
+  if (isCase(game)) {
+    const toggle = () => askedIn.set(isAsked ? null : new WeakRef(game));
+    return { isOn: isAsked, label: isAsked ? 'coach:switchOff' : 'coach:ask', toggle } as const;
+  }
+  const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
+  const toggle = () => change({ coach: isOn ? 'off' : 'on' });
+  return { isOn, label: isOn ? 'coach:switchOff' : 'coach:switchOn', toggle } as const;
 }
 
 /** Loads and renders the coach when it is turned on. */
@@ -34,7 +52,7 @@ export function LazyCoach(props: {
   return (
     <ErrorBoundary name={t('title')}>
       <Suspense>
-        <Coach {...props} onClose={coach.toggle} />
+        {isCase(props.game) ? <CaseCoach game={props.game} onClose={coach.toggle} /> : <Coach {...props} onClose={coach.toggle} />}
       </Suspense>
     </ErrorBoundary>
   );
@@ -49,7 +67,7 @@ export function CoachOffer({ game }: { readonly game: Game }) {
     // The focused button is about to be removed, so move focus to the heading.
     document.querySelector('h1')?.focus();
   };
-  if (game.session.level.coach !== 'offered' || settings.coach !== 'level') return null;
+  if (game.session.level.coach !== 'offered' || isCase(game) || settings.coach !== 'level') return null;
   return (
     <p className="coach-offer" role="status">
       {t('offer')}{' '}

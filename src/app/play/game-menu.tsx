@@ -76,7 +76,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
       </button>
       {isOpen && (
         <ul className="menu-list app-card">
-          {coach !== null && button(t(coach.isOn ? 'coach:switchOff' : 'coach:switchOn'), coach.toggle)}
+          {coach !== null && button(t(coach.label), coach.toggle)}
           {button(t('room:play.menuHelp'), onHelp)}
           {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
           {hasDebrief && link(t('room:play.menuDebrief'), hrefOf({ screen: 'debrief', levelId }))}

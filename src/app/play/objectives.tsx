@@ -128,8 +128,9 @@ function Hint(props: {
         <span>{text ?? t('objectives.hintNotShown')}</span>
       ) : (
         <ol className="hint-steps">
-          {text.map((step) => (
-            <li key={step}>{step}</li>
+          {text.map((step, index) => (
+            // biome-ignore lint/suspicious/noArrayIndexKey: two causes can have the same fix
+            <li key={index}>{step}</li>
           ))}
         </ol>
       )}

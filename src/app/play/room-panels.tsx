@@ -108,6 +108,7 @@ export function Overlays(props: {
         <WiringPanel
           session={session}
           world={world}
+          showsInternals={props.game.disclosure.internals}
           onOpenScreen={props.onScreen}
           onShowPort={props.onShowPort}
           onParts={props.onParts}

@@ -110,7 +110,8 @@ export function useRoomScene(
 }
 
 function buildAnnotatedRack(world: World, disclosure: Disclosure): RackViewModel {
-  return buildRackViewModel(world, getRackAnnotations(world, getClusterSnapshot(world, disclosure).model));
+  const annotations = getRackAnnotations(world, getClusterSnapshot(world, disclosure).model);
+  return buildRackViewModel(world, annotations, disclosure.internals);
 }
 
 /** Updates the scene when the world, the selection or the language changes. */

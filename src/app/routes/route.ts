@@ -5,7 +5,8 @@ export type Route =
   | { readonly screen: 'title' }
   /** `unknown` is an unrecognized URL fragment for the course map to report. */
   | { readonly screen: 'course'; readonly unknown: string | null }
-  | { readonly screen: 'briefing'; readonly levelId: string }
+  /** `seed` presets the seed of the run that the briefing starts. */
+  | { readonly screen: 'briefing'; readonly levelId: string; readonly seed?: number }
   /** A null seed resumes the run in progress, or starts a new run with a random seed. */
   | { readonly screen: 'play'; readonly levelId: string; readonly seed: number | null }
   | { readonly screen: 'debrief'; readonly levelId: string }
@@ -70,11 +71,11 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   }
   if (screen === 'certificate') return { screen, code: levelId };
   if (!levelIds.includes(levelId) && !CUSTOM_LEVEL_ID.test(levelId)) return unknown;
-  if (screen === 'brief') return { screen: 'briefing', levelId };
   if (screen === 'debrief') return { screen: 'debrief', levelId };
   if (screen === 'editor' && CUSTOM_LEVEL_ID.test(levelId)) return { screen: 'editor', levelId };
-  if (screen !== 'play') return unknown;
   const seed = parseSeed(new URLSearchParams(query).get('seed'));
+  if (screen === 'brief') return { screen: 'briefing', levelId, ...(typeof seed === 'number' ? { seed } : {}) };
+  if (screen !== 'play') return unknown;
   return seed === 'invalid' ? unknown : { screen: 'play', levelId, seed };
 }
 
@@ -103,7 +104,7 @@ export function hrefOf(route: Route): string {
     case 'trainer':
       return instructorHref(route);
     case 'briefing':
-      return `#/brief/${route.levelId}`;
+      return `#/brief/${route.levelId}${route.seed === undefined ? '' : `?seed=${route.seed}`}`;
     case 'debrief':
     case 'editor':
       return `#/${route.screen}/${route.levelId}`;

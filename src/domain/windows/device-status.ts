@@ -5,7 +5,7 @@ import { hasPower, isDeviceOn, portLinkState } from '../hardware/devices.ts';
 import type { PortLinkState } from '../hardware/wiring-types.ts';
 import { computerState, findComputerByDevice } from './computers.ts';
 
-/** The status indicated by a device's front-panel LEDs. */
+/** The state of a device's hardware and, on a server, of Windows. */
 export type DeviceOperatingStatus =
   | 'on'
   | 'off'
@@ -43,4 +43,17 @@ export function deviceOperatingStatus(world: World, device: DeviceId): DeviceOpe
   const state = computerState(world, computer.id);
   if (state === 'running') return 'on';
   return state;
+}
+
+/**
+ * Returns the status that a device's front panel shows. The panel cannot tell that Windows is missing or has
+ * stopped responding, so only `showsInternals` reveals those states.
+ */
+export function visibleDeviceStatus(
+  world: World,
+  device: DeviceId,
+  showsInternals: boolean,
+): DeviceOperatingStatus {
+  const status = deviceOperatingStatus(world, device);
+  return !showsInternals && (status === 'hung' || status === 'noSystem') ? 'on' : status;
 }

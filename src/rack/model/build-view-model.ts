@@ -1,7 +1,6 @@
 import type { Cable, ComputerNode, Device, DeviceId, Disk, Port, World } from '#domain';
 import {
   cableStatusAtPort,
-  deviceOperatingStatus as engineStatus,
   findCableAtPort,
   findComputerByDevice,
   getScsiPortStatus,
@@ -12,6 +11,7 @@ import {
   listDevicePorts,
   portLinkState,
   rows,
+  visibleDeviceStatus,
 } from '#domain/selectors';
 import type {
   CableView,
@@ -32,14 +32,16 @@ const LOAD_PER_DEVICE_PERCENT = 14;
 
 /**
  * Builds the rack room's view model from the world. This function is pure. `annotations` holds the cluster
- * states that the level allows the rack to show.
+ * states that the level allows the rack to show. Without `showsInternals`, a server shows only the state of
+ * its hardware.
  */
 export function buildRackViewModel(
   world: World,
   annotations: ReadonlyMap<DeviceId, ClusterAnnotation> = new Map(),
+  showsInternals = true,
 ): RackViewModel {
   const devices = rows(world, 'device').map((device) =>
-    deviceView(world, device, annotations.get(device.id)),
+    deviceView(world, device, annotations.get(device.id), showsInternals),
   );
   return {
     racks: buildRacks(devices, world.shelf?.units ?? 0),
@@ -63,8 +65,8 @@ function cableView(cable: Cable): CableView {
   return { id: cable.id, cableKind: cable.cableKind, from: cable.from, to: cable.to };
 }
 
-function deviceView(world: World, device: Device, annotation: ClusterAnnotation | undefined): DeviceView {
-  const status = statusOf(world, device, annotation);
+function deviceView(world: World, device: Device, annotation: ClusterAnnotation | undefined, showsInternals: boolean): DeviceView {
+  const status = statusOf(world, device, annotation, showsInternals);
   const powered = hasPower(world, device.id);
   return {
     id: device.id,
@@ -107,8 +109,9 @@ function statusOf(
   world: World,
   device: Device,
   annotation: ClusterAnnotation | undefined,
+  showsInternals: boolean,
 ): DeviceDisplayStatus {
-  const status = engineStatus(world, device.id);
+  const status = visibleDeviceStatus(world, device.id, showsInternals);
   if (status === 'broken') return 'fault';
   if (status === 'shuttingDown') return 'stopping';
   return status === 'on' ? (annotation?.status ?? status) : status;

@@ -47,6 +47,7 @@ export function collectExamSessionContent(
 /** Returns a level for use in an exam, without its solution, hints, coach or lessons. */
 export function stripSolutionAndHints({
   coach: _coach,
+  clues: _clues,
   tempting: _answers,
   ...level
 }: CompiledLevel): CompiledLevel {

@@ -12,6 +12,7 @@ describe('routes', () => {
     { screen: 'exams' },
     { screen: 'sandbox', design: null },
     { screen: 'briefing', levelId: '01-first-cluster' },
+    { screen: 'briefing', levelId: '01-first-cluster', seed: 20_261_224 },
     { screen: 'play', levelId: '02-next', seed: null },
     { screen: 'play', levelId: '01-first-cluster', seed: 7 },
     { screen: 'play', levelId: '01-first-cluster', seed: MAX_SEED },

@@ -1,6 +1,6 @@
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Device, DeviceId, World } from '#domain';
-import { deviceOperatingStatus, findComputerByDevice } from '#domain/selectors';
+import { findComputerByDevice, visibleDeviceStatus } from '#domain/selectors';
 import type { Session } from '#session';
 import {
   submitPowerButtonPress,
@@ -15,12 +15,13 @@ export function DeviceRow(props: {
   readonly session: Session;
   readonly world: World;
   readonly device: Device;
+  readonly showsInternals: boolean;
   readonly onOpenScreen: (node: string) => void;
   readonly onSettings: (device: DeviceId) => void;
 }) {
   const { t } = useTranslation('room');
   const { session, world, device } = props;
-  const status = deviceOperatingStatus(world, device.id);
+  const status = visibleDeviceStatus(world, device.id, props.showsInternals);
   const computer = findComputerByDevice(world, device.id);
   const { name } = device;
   return (

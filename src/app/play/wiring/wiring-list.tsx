@@ -14,6 +14,7 @@ import './wiring.css';
 export function WiringList(props: {
   readonly session: Session;
   readonly world: World;
+  readonly showsInternals: boolean;
   readonly onOpenScreen: (node: string) => void;
   /** Undefined when the rack room cannot be rendered. */
   readonly onShowPort?: ((port: PortId) => void) | undefined;
@@ -41,6 +42,7 @@ export function WiringList(props: {
                 session={session}
                 world={world}
                 device={device}
+                showsInternals={props.showsInternals}
                 onOpenScreen={props.onOpenScreen}
                 onSettings={setSetting}
               />

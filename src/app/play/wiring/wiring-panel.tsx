@@ -10,6 +10,7 @@ import { WiringList } from './wiring-list.tsx';
 export function WiringPanel(props: {
   readonly session: Session;
   readonly world: World;
+  readonly showsInternals: boolean;
   readonly onOpenScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
   readonly onParts: () => void;

@@ -1,0 +1,27 @@
+import type { LocatedClue } from '#domain';
+import type { Translate } from '#i18n';
+
+/** Says where a clue was found, as in "NODE2, System log, event 7000 at 09:02". */
+export function describeClue(
+  clue: LocatedClue,
+  translate: Translate,
+  formatTime: (at: Extract<LocatedClue, { kind: 'event' }>['at']) => string,
+): string {
+  const text = (key: string, params: Readonly<Record<string, string | number>>) =>
+    translate(`debrief:clueText.${key}`, params);
+  if (clue.kind === 'event') {
+    const { computer, id, at } = clue;
+    return text('event', { computer, id, log: text(`log.${clue.log}`, {}), time: formatTime(at) });
+  }
+  if (clue.kind === 'clusterLog')
+    return text('clusterLog', { computer: clue.computer, component: clue.component, time: formatTime(clue.at) });
+  if (clue.kind === 'command') {
+    const { computer, input, shows, lacks } = clue;
+    const line = input === undefined ? clue.line : text('command.withInput', { line: clue.line, input });
+    if (shows !== undefined) return text('command.shows', { computer, line, value: shows });
+    if (lacks !== undefined) return text('command.lacks', { computer, line, value: lacks });
+    return text('command.fails', { computer, line });
+  }
+  if (clue.kind === 'nodeRisk') return text(clue.kind, {});
+  return text('state' in clue ? `${clue.kind}.${clue.state.replace(' ', '')}` : clue.kind, { name: clue.name });
+}

@@ -1,0 +1,68 @@
+import type { SimTime } from '#kernel';
+import type { WindowsLogName } from './windows-event-catalog.ts';
+
+/** An entry in one of a computer's event logs. Without `computer`, any computer can log it. */
+interface EventClue {
+  readonly kind: 'event';
+  readonly id: number;
+  readonly computer?: string | undefined;
+}
+
+/** A line in cluster.log. `entry` is the line's message key. */
+interface ClusterLogClue {
+  readonly kind: 'clusterLog';
+  readonly entry: string;
+  readonly computer?: string | undefined;
+}
+
+/** Evidence that can be observed only while the cause is present. */
+export type StateClue =
+  /** The output contains a name or number (`shows`) or omits one (`lacks`). With neither, the command fails. */
+  | {
+      readonly kind: 'command';
+      readonly computer: string;
+      readonly line: string;
+      /** The line to type into an interactive program, such as `telnet`. */
+      readonly input?: string | undefined;
+      readonly shows?: string | undefined;
+      readonly lacks?: string | undefined;
+    }
+  /** Cluster Administrator shows the object in an abnormal state. */
+  | { readonly kind: 'node'; readonly name: string; readonly state: 'Down' | 'Paused' }
+  | {
+      readonly kind: 'resource';
+      readonly name: string;
+      readonly state: 'Offline' | 'Failed' | 'Online Pending';
+    }
+  /** A node is missing from the resource's possible owners. */
+  | { readonly kind: 'possibleOwners'; readonly name: string }
+  /** The network's role excludes heartbeats. */
+  | { readonly kind: 'networkRole'; readonly name: string }
+  /** The virtual server has a dismounted mailbox store. */
+  | { readonly kind: 'store'; readonly name: string }
+  /** The virtual server's HTTP virtual server requires SSL. */
+  | { readonly kind: 'sslRequired'; readonly name: string }
+  /** The NLB host is stopped. */
+  | { readonly kind: 'nlbHost'; readonly name: string }
+  /** The port has no cable. */
+  | { readonly kind: 'emptyPort'; readonly name: string }
+  /** The port has a cable, but its link light is off. */
+  | { readonly kind: 'linkLight'; readonly name: string }
+  /** The device is not running. */
+  | { readonly kind: 'powerLight'; readonly name: string }
+  /** All of the device's power cables lead to the same power source. */
+  | { readonly kind: 'sharedFeed'; readonly name: string }
+  /** The computer's screen shows that Windows has stopped responding. */
+  | { readonly kind: 'screen'; readonly name: string }
+  /** The "At risk" indicator reports that no other node can take over. */
+  | { readonly kind: 'nodeRisk' };
+
+/** Evidence of a cause, as a level declares it. `{hit}` stands for the target of the cause's fault. */
+export type Clue = EventClue | ClusterLogClue | StateClue;
+
+/** A clue in one run, with its placeholders resolved and its log entry found. */
+export type LocatedClue = { readonly cause: string } & (
+  | StateClue
+  | (EventClue & { readonly computer: string; readonly at: SimTime; readonly log: WindowsLogName })
+  | (ClusterLogClue & { readonly computer: string; readonly at: SimTime; readonly component: string })
+);

@@ -1,0 +1,46 @@
+import { z } from 'zod';
+import type { Clue } from '#domain';
+
+const name = z.string().min(1).max(64);
+const computer = name.describe("A computer name, or {hit} for the target of the cause's fault.");
+const outputValue = z.string().min(1).max(64).optional();
+
+const namedClue = <Kind extends string>(kind: Kind, description: string) =>
+  z.strictObject({ kind: z.literal(kind), name }).describe(description);
+
+/** The schema for one of a cause's `clues`. */
+export const clueSchema = z.discriminatedUnion('kind', [
+  z
+    .strictObject({ kind: z.literal('event'), id: z.int().min(0), computer: computer.optional() })
+    .describe('An entry in Event Viewer.'),
+  z
+    .strictObject({ kind: z.literal('clusterLog'), entry: name, computer: computer.optional() })
+    .describe('A line in cluster.log.'),
+  z
+    .strictObject({
+      kind: z.literal('command'),
+      computer,
+      line: z.string().min(1).max(200),
+      input: z.string().min(1).max(200).optional(),
+      shows: outputValue,
+      lacks: outputValue,
+    })
+    .describe('A command whose output shows or lacks a name or number. With neither key, the command fails.'),
+  z
+    .strictObject({ kind: z.literal('node'), name, state: z.enum(['Down', 'Paused']) })
+    .describe("A node's state in Cluster Administrator."),
+  z
+    .strictObject({ kind: z.literal('resource'), name, state: z.enum(['Offline', 'Failed', 'Online Pending']) })
+    .describe("A resource's state in Cluster Administrator."),
+  namedClue('possibleOwners', 'A resource whose possible owners do not include every node.'),
+  namedClue('networkRole', 'A network whose role excludes heartbeats.'),
+  namedClue('store', 'A virtual server with a dismounted mailbox store.'),
+  namedClue('sslRequired', 'A virtual server whose HTTP virtual server requires SSL.'),
+  namedClue('nlbHost', 'A stopped NLB host.'),
+  namedClue('emptyPort', 'A port without a cable.'),
+  namedClue('linkLight', 'A connected port whose link light is off.'),
+  namedClue('powerLight', 'A device that is not running.'),
+  namedClue('sharedFeed', 'A device whose power cables all lead to the same power source.'),
+  namedClue('screen', 'A computer whose screen shows that Windows has stopped responding.'),
+  z.strictObject({ kind: z.literal('nodeRisk') }).describe('A node risk in the "At risk" indicator.'),
+]) satisfies z.ZodType<Clue>;
