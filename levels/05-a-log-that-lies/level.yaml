@@ -89,3 +89,4 @@ causes:
     components: ["Disk Q:", Cluster Group]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1148, computer: NODE1 }]

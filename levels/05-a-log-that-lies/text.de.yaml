@@ -26,12 +26,7 @@ objectives:
         Der Knoten kann auf den Quorumdatenträger zugreifen, aber das Quorumprotokoll ist beschädigt. Mit
         einem Startparameter des Clusterdienstes können Sie das Protokoll aus der lokalen Kopie der
         Clusterdatenbank neu erstellen.
-      - - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
-        - >-
-          Öffnen Sie unter „Dienste“ die Eigenschaften von „Clusterdienst“. Starten Sie den Dienst mit dem
-          Parameter /resetquorumlog. Alternativ können Sie an der Eingabeaufforderung net start clussvc
-          /resetquorumlog ausführen.
-        - Warten Sie, bis die Gruppen online sind.
+      - - "{fixes}"
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -40,6 +35,15 @@ objectives:
         Auf dem zweiten Knoten ist kein Startparameter nötig. Beim Beitritt wird die Clusterdatenbank vom
         laufenden Knoten übertragen.
       - Schalten Sie NODE2 ein und warten Sie, bis er den Status „Aktiv“ hat.
+causes:
+  quorum-log:
+    summary: Der Stromausfall hatte das Quorumprotokoll beschädigt.
+    fix:
+      - Schalten Sie NODE1 ein und warten Sie, bis Windows gestartet ist.
+      - >-
+        Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /resetquorumlog aus. Verwenden Sie
+        diesen Parameter nicht auf NODE2.
+    question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
 lessons:
   - >-
     Das Quorumprotokoll enthält die Konfigurationsänderungen seit dem letzten Prüfpunkt. Wenn dieses Protokoll

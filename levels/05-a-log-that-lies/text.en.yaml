@@ -25,11 +25,7 @@ objectives:
       - >-
         The node can access the quorum disk, but the quorum log is corrupted. The Cluster service has a start
         parameter that rebuilds the log from the local copy of the cluster database.
-      - - Turn on NODE1 and wait for Windows to start.
-        - >-
-          In Services, open the Cluster Service properties. Enter /resetquorumlog as the start parameter, and
-          then start the service. Alternatively, run net start clussvc /resetquorumlog at a command prompt.
-        - Wait for the groups to come online.
+      - - "{fixes}"
   redundancy:
     title: Restore redundancy
     hints:
@@ -38,6 +34,15 @@ objectives:
         The second node does not need a start parameter. When the node joins, it receives the cluster database
         from the running node.
       - Turn on NODE2 and wait until its state is Up.
+causes:
+  quorum-log:
+    summary: The power outage corrupted the quorum log.
+    fix:
+      - Turn on NODE1 and wait for Windows to start.
+      - >-
+        At a command prompt on NODE1, run net start clussvc /resetquorumlog. Do not use this parameter on
+        NODE2.
+    question: How far does the Cluster service get before it stops?
 lessons:
   - >-
     The quorum log records configuration changes made since the last checkpoint. The Cluster service stops if

@@ -97,34 +97,40 @@ causes:
     components: [NODE2]
     fixed: [{ kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }]
     required: true
+    clues: [{ kind: nodeRisk }]
   - id: paused
     role: root
     kind: nodePaused
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Paused }]
   - id: disk-owners
     role: root
     kind: possibleOwners
     components: ["Disk S:", EVS1]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk S:" }]
   - id: public-role
     role: root
     kind: networkRole
     components: [Public]
     fixed: [{ kind: heartbeatPath, network: Public }]
     required: true
+    clues: [{ kind: networkRole, name: Public }]
   - id: array-feed
     role: root
     kind: singlePowerFeed
     components: [ARRAY1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
     required: true
+    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
   - id: node2-path
     role: root
     kind: cableUnplugged
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
   - { id: node-lost, role: test, kind: powerLoss, fault: node-lost, fixed: [{ kind: nodeReady }] }

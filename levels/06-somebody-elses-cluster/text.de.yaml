@@ -29,15 +29,7 @@ objectives:
         Kontrollieren Sie im Rack, ob alle Netzteile und Hostbusadapter angeschlossen sind. Prüfen Sie in der
         Clusterverwaltung den Knotenstatus, die Netzwerkrollen und die möglichen Besitzer aller
         EVS1-Ressourcen. Ist die für EVS1 erforderliche Software auf beiden Knoten installiert?
-      - - Schließen Sie PSU2 von ARRAY1 an UPS-A an. Verbinden Sie HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
-        - >-
-          Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
-          fortsetzen“.
-        - Weisen Sie dem Netzwerk Public die Rolle „Alle Kommunikationen (gemischtes Netzwerk)“ zu.
-        - Fügen Sie NODE2 als möglichen Besitzer von Disk S hinzu.
-        - >-
-          Installieren Sie Exchange auf NODE2 unter demselben Pfad wie auf NODE1. Warten Sie, bis Setup
-          abgeschlossen ist.
+      - - "{fixes}"
   survive:
     title: Serverausfall überstehen ({hit:node-lost|aktiver Knoten})
     hints:
@@ -50,11 +42,64 @@ objectives:
       - >-
         Falls EVS1 auf NODE2 nicht startet, ermitteln Sie die betroffene Ressource. Prüfen Sie dann, welche
         Voraussetzung auf diesem Knoten nicht erfüllt ist.
+causes:
+  no-exchange:
+    summary: NODE2 konnte EVS1 nicht übernehmen, weil Exchange dort nicht installiert war.
+    fix:
+      - >-
+        Installieren Sie Exchange auf NODE2 unter demselben Pfad wie auf NODE1. Warten Sie, bis Setup
+        abgeschlossen ist.
+    takeaway: >-
+      Bei einem Failover wechseln nur die Daten den Knoten. Die Exchange-Programmdateien müssen auf jedem
+      Knoten installiert sein, der den virtuellen Server übernehmen soll.
+    question: Ist auf jedem Knoten alles vorhanden, was EVS1 benötigt?
+  paused:
+    summary: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  disk-owners:
+    summary: NODE1 war der einzige mögliche Besitzer von Disk S.
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk S und fügen Sie NODE2 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  public-role:
+    summary: >-
+      Das Netzwerk Public war nur für den Clientzugriff konfiguriert und übertrug daher keine Taktsignale.
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften des Netzwerks Public und wählen Sie „Alle
+        Kommunikationen (gemischtes Netzwerk)“.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  array-feed:
+    summary: ARRAY1 war nur an einen Stromkreis angeschlossen.
+    fix:
+      - Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  node2-path:
+    summary: NODE2 hatte nur einen Speicherpfad.
+    fix:
+      - Verbinden Sie HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  node-lost:
+    summary: "{hit:node-lost|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
 lessons:
   - Fehler an Reservekomponenten bleiben im Normalbetrieb oft unbemerkt. Testen Sie deshalb das Failover.
-  - >-
-    Ein Knoten kann eine Gruppe nur übernehmen, wenn er bei allen Ressourcen der Gruppe als möglicher Besitzer
-    eingetragen ist. Schon eine falsch konfigurierte Ressource kann das Failover verhindern.
-  - >-
-    Ein angehaltener Knoten bleibt auch nach einem Neustart angehalten. Der Knoten ist weiterhin
-    stimmberechtigtes Mitglied des Clusters, übernimmt aber keine Gruppen.

@@ -29,11 +29,7 @@ objectives:
         In the rack, check that every power supply and host bus adapter is connected. In Cluster
         Administrator, check the node states, the network roles, and the possible owners of each EVS1
         resource. Also check that both nodes have the software required to host EVS1.
-      - - Connect PSU2 on ARRAY1 to UPS-A. Connect HBA2 on NODE2 to port B1 on ARRAY1.
-        - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
-        - Set the Public network to “All communications (mixed network)”.
-        - Add NODE2 as a possible owner of Disk S.
-        - Install Exchange on NODE2, using the same path as on NODE1. Wait for Setup to finish.
+      - - "{fixes}"
   survive:
     title: Survive the failure of {hit:node-lost|the active node}
     hints:
@@ -44,13 +40,60 @@ objectives:
       - >-
         If EVS1 fails on NODE2, identify the failed resource. Then determine which prerequisite is missing on
         that node.
+causes:
+  no-exchange:
+    summary: Exchange was not installed on NODE2, so that node could not host EVS1.
+    fix:
+      - Install Exchange on NODE2 in C:\Program Files\Exchsrvr, and wait for Setup to finish.
+    takeaway: >-
+      Only the data moves during a failover. The Exchange program files must be installed on every node that
+      can host the virtual server.
+    question: Does each node have everything that it needs to run EVS1?
+  paused:
+    summary: NODE2 was paused, so no groups could fail over to it.
+    fix:
+      - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
+    takeaway: >-
+      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      node as soon as maintenance is complete.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  disk-owners:
+    summary: NODE1 was the only possible owner of Disk S.
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Disk S resource and add NODE2 to the possible
+        owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  public-role:
+    summary: The Public network was configured for client access only, so it did not carry heartbeats.
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Public network and select “All communications
+        (mixed network)”.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  array-feed:
+    summary: ARRAY1 was connected to only one power feed.
+    fix:
+      - Connect PSU2 on ARRAY1 to a free outlet on UPS-A.
+    takeaway: A second power supply protects a device only if it is connected to a separate power feed.
+    question: Which devices would lose power if one of the two power feeds failed?
+  node2-path:
+    summary: NODE2 had only one storage path.
+    fix:
+      - Connect HBA2 on NODE2 to port B1 on ARRAY1.
+    takeaway: >-
+      Multipathing hides the loss of one storage path from users. Check both paths regularly, because a node
+      that loses its last path also loses its disks.
+    question: How many working paths does each node have to the shared disks?
+  node-lost:
+    summary: "{hit:node-lost|The active node} lost power because both power cables were unplugged."
 lessons:
   - >-
     Problems with standby components can go unnoticed during normal operation. To detect these problems,
     perform a test failover.
-  - >-
-    A node can host a group only if it is a possible owner of every resource in that group. One misconfigured
-    resource is enough to prevent failover.
-  - >-
-    A paused node remains paused after a restart. The node remains a voting member of the cluster but cannot
-    take over any groups.

@@ -134,6 +134,7 @@ causes:
     components: [NODE1, NODE2, Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic2 }]
   - id: public-role
     for: public-role
     role: root
@@ -141,6 +142,7 @@ causes:
     components: [Public]
     fixed: [{ kind: heartbeatPath, network: Public }]
     required: true
+    clues: [{ kind: networkRole, name: Public }]
   - id: no-exchange
     for: no-exchange
     role: root
@@ -148,6 +150,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: noWeakness, weakness: exchangeMissing, subject: NODE2 }]
     required: true
+    clues: [{ kind: nodeRisk }]
   - id: array-feed
     for: array-feed
     role: root
@@ -155,6 +158,7 @@ causes:
     components: [ARRAY1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
     required: true
+    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
   - id: node1-feed
     for: node1-feed
     role: root
@@ -162,6 +166,7 @@ causes:
     components: [NODE1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE1 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/psu1 }]
   - id: same-feed
     for: same-feed
     role: root
@@ -169,6 +174,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE2 }]
     required: true
+    clues: [{ kind: sharedFeed, name: NODE2 }]
   - id: node2-path
     for: node2-path
     role: root
@@ -176,6 +182,7 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
   - id: node1-path
     for: node1-path
     role: root
@@ -183,6 +190,7 @@ causes:
     components: [NODE1, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE1/hba2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/hba2 }]
   - id: disk-owners
     for: disk-owners
     role: root
@@ -190,6 +198,7 @@ causes:
     components: ["Disk S:", EVS1]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk S:" }]
   - id: name-owners
     for: name-owners
     role: root
@@ -197,6 +206,7 @@ causes:
     components: [EVS1 Network Name, EVS1]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: EVS1 Network Name }]
     required: true
+    clues: [{ kind: possibleOwners, name: EVS1 Network Name }]
   - id: paused
     for: paused
     role: root
@@ -204,6 +214,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Paused }]
   - id: stopped
     for: stopped
     role: root
@@ -211,6 +222,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Down }, { kind: event, id: 1063, computer: NODE2 }]
   - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: hang, for: hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: system-disk, for: system-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }

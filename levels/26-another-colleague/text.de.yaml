@@ -31,7 +31,7 @@ objectives:
         Clusterverwaltung den Status der Knoten und Netzwerke, die Netzwerkrollen sowie die möglichen Besitzer
         aller EVS1-Ressourcen. Prüfen Sie zuletzt, ob auf jedem Knoten die für EVS1 erforderliche Software
         installiert ist.
-      - - "{twists}"
+      - - "{fixes}"
   survive:
     title: Nächsten Ausfall überstehen
     hints:
@@ -56,11 +56,107 @@ twists:
     Das Netzwerk Public war nur für den Clientzugriff konfiguriert und übertrug daher keine Taktsignale.
   paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
   stopped: Der Clusterdienst auf NODE2 war beendet worden.
-  power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
-  system-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
+  power: "{hit:failure|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  hang: Auf {hit:failure|dem aktiven Knoten} reagierte Windows nicht mehr.
+  system-disk: In {hit:failure|dem aktiven Knoten} fiel der Systemdatenträger aus.
   power-strip: Die Steckdosenleiste PDU-A fiel aus.
   adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
+causes:
+  heartbeat-cable:
+    fix:
+      - Verbinden Sie die NIC2-Anschlüsse von NODE1 und NODE2 mit einem Crossover-Kabel.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  public-role:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften des Netzwerks Public und wählen Sie „Alle
+        Kommunikationen (gemischtes Netzwerk)“.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  no-exchange:
+    fix:
+      - >-
+        Installieren Sie Exchange auf NODE2 unter demselben Pfad wie auf NODE1. Warten Sie, bis Setup
+        abgeschlossen ist.
+    takeaway: >-
+      Bei einem Failover wechseln nur die Daten den Knoten. Die Exchange-Programmdateien müssen auf jedem
+      Knoten installiert sein, der den virtuellen Server übernehmen soll.
+    question: Ist auf jedem Knoten alles vorhanden, was EVS1 benötigt?
+  array-feed:
+    fix:
+      - Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  node1-feed:
+    fix:
+      - Schließen Sie PSU1 von NODE1 an eine freie Steckdose von PDU-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  same-feed:
+    fix:
+      - >-
+        Stecken Sie das Kabel von PSU2 an NODE2 von PDU-A auf eine freie Steckdose von UPS-A um. Lassen Sie
+        PSU1 angeschlossen.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  node2-path:
+    fix:
+      - Verbinden Sie HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  node1-path:
+    fix:
+      - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  disk-owners:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk S und fügen Sie NODE2 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  name-owners:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource EVS1 Network Name und fügen Sie
+        NODE2 als möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  paused:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  stopped:
+    fix:
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den
+      Clusterdienst beendet, startet Windows ihn nicht automatisch neu.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
 tickets:
   power:
     from: Petra Lang, Buchhaltung

@@ -27,7 +27,7 @@ objectives:
         Each node must also have two storage paths. In Cluster Administrator, check the node states, the
         network states and roles, and the possible owners of every EVS1 resource. Finally, verify that each
         node has the software that EVS1 requires.
-      - - "{twists}"
+      - - "{fixes}"
   survive:
     title: Survive the next failure
     hints:
@@ -50,11 +50,96 @@ twists:
     The Public network was configured for client access only, so it did not carry heartbeats.
   paused: NODE2 was paused, so no groups could fail over to it.
   stopped: The Cluster service was stopped on NODE2.
-  power: The active node lost power because both power cables were unplugged.
-  hang: Windows stopped responding on the active node.
-  system-disk: The system disk in the active node failed.
+  power: "{hit:failure|The active node} lost power because both power cables were unplugged."
+  hang: Windows stopped responding on {hit:failure|the active node}.
+  system-disk: The system disk in {hit:failure|the active node} failed.
   power-strip: Power strip PDU-A failed.
   adapter: The public network adapter in NODE1 failed.
+causes:
+  heartbeat-cable:
+    fix:
+      - Connect the NIC2 ports on NODE1 and NODE2 with a crossover cable.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  public-role:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Public network and select “All communications
+        (mixed network)”.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  no-exchange:
+    fix:
+      - Install Exchange on NODE2 in C:\Program Files\Exchsrvr, and wait for Setup to finish.
+    takeaway: >-
+      Only the data moves during a failover. The Exchange program files must be installed on every node that
+      can host the virtual server.
+    question: Does each node have everything that it needs to run EVS1?
+  array-feed:
+    fix:
+      - Connect PSU2 on ARRAY1 to a free outlet on UPS-A.
+    takeaway: A second power supply protects a device only if it is connected to a separate power feed.
+    question: Which devices would lose power if one of the two power feeds failed?
+  node1-feed:
+    fix:
+      - Connect PSU1 on NODE1 to a free outlet on PDU-A.
+    takeaway: A second power supply protects a device only if it is connected to a separate power feed.
+    question: Which devices would lose power if one of the two power feeds failed?
+  same-feed:
+    fix:
+      - On NODE2, move the PSU2 cable from PDU-A to a free outlet on UPS-A. Leave PSU1 connected.
+    takeaway: A second power supply protects a device only if it is connected to a separate power feed.
+    question: Which devices would lose power if one of the two power feeds failed?
+  node2-path:
+    fix:
+      - Connect HBA2 on NODE2 to port B1 on ARRAY1.
+    takeaway: >-
+      Multipathing hides the loss of one storage path from users. Check both paths regularly, because a node
+      that loses its last path also loses its disks.
+    question: How many working paths does each node have to the shared disks?
+  node1-path:
+    fix:
+      - Connect HBA2 on NODE1 to port B0 on ARRAY1.
+    takeaway: >-
+      Multipathing hides the loss of one storage path from users. Check both paths regularly, because a node
+      that loses its last path also loses its disks.
+    question: How many working paths does each node have to the shared disks?
+  disk-owners:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Disk S resource and add NODE2 to the possible
+        owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  name-owners:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the EVS1 Network Name resource and add NODE2 to the
+        possible owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  paused:
+    fix:
+      - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
+    takeaway: >-
+      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      node as soon as maintenance is complete.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  stopped:
+    fix:
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
+      that an administrator has stopped.
+    question: If the active node failed now, would the other node be able and allowed to take over?
 tickets:
   power:
     from: Petra Lang, Accounting

@@ -148,6 +148,9 @@ causes:
     components: [EVS1 IP Address, EVS1]
     fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
     required: true
+    clues:
+      - { kind: event, id: 1049, computer: NODE2 }
+      - { kind: resource, name: EVS1 IP Address, state: Failed }
   - id: registration
     for: registration
     role: root
@@ -155,6 +158,7 @@ causes:
     components: [dns-service, DC1, EVS1 Network Name]
     fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1196, computer: NODE2 }]
   - id: clock
     for: clock
     role: root
@@ -162,6 +166,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 36, computer: NODE2 }]
   - id: right
     for: right
     role: root
@@ -169,6 +174,9 @@ causes:
     components: [NODE2, service-account]
     fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
     required: true
+    clues:
+      - { kind: resource, name: EVS1 Network Name, state: Failed }
+      - { kind: clusterLog, entry: resource.failed, computer: NODE2 }
   - id: resolver
     for: resolver
     role: root
@@ -176,6 +184,9 @@ causes:
     components: [NODE2]
     fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
     required: true
+    clues:
+      - { kind: event, id: 1211, computer: NODE2 }
+      - { kind: command, computer: NODE2, line: ipconfig /all, shows: "10.1.0.11" }
   - id: hidden-disk
     for: hidden-disk
     role: root
@@ -183,6 +194,7 @@ causes:
     components: [ARRAY1, "Disk S:"]
     fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1034, computer: NODE2 }, { kind: resource, name: "Disk S:", state: Failed }]
   - id: second-name
     for: second-name
     role: root
@@ -190,6 +202,7 @@ causes:
     components: [EVS1 Old Name, EVS1]
     fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1052, computer: NODE2 }]
   - id: hang
     for: hang
     role: trigger
@@ -197,6 +210,7 @@ causes:
     components: [NODE1]
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: screen, name: NODE1 }]
   - id: cords
     for: cords
     role: trigger
@@ -204,6 +218,7 @@ causes:
     components: [NODE1]
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: powerLight, name: NODE1 }, { kind: emptyPort, name: NODE1/psu1 }]
   - id: shut-down
     for: shut-down
     role: trigger
@@ -211,6 +226,7 @@ causes:
     components: [NODE1]
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: powerLight, name: NODE1 }]
   - id: stopped
     for: stopped
     role: trigger
@@ -218,3 +234,4 @@ causes:
     components: [NODE1]
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: event, id: 1063, computer: NODE1 }]

@@ -27,10 +27,7 @@ objectives:
         In Cluster Administrator on NODE2, check the EVS1 resources in dependency order: IP address, network
         name, disk, and Exchange. Read the ClusSvc events for the first failed resource. Is the problem
         specific to this node, or would it affect both nodes?
-      - - "{twists}"
-        - >-
-          Correct the problem, and then bring EVS1 online. To change an IP address or network name, take the
-          group offline first.
+      - - "{fixes:root}"
   redundancy:
     title: Restore redundancy
     hints:
@@ -38,39 +35,115 @@ objectives:
       - >-
         In the rack room, check whether NODE1 has power and is responding. If the node is responding, check
         whether the Cluster service is running.
-      - - >-
-          If Windows has stopped responding, press and hold the power button until the server turns off. To
-          restart the server, press the button again.
-        - >-
-          If NODE1 is off, make sure that PSU1 is connected to PDU-A and PSU2 to UPS-A. Then press the power
-          button.
-        - >-
-          If Windows is running but the Cluster service is stopped, use Cluster Administrator to start the
-          service.
+      - - "{fixes:trigger}"
 twists:
-  address: >-
-    Another computer was using 10.1.0.31, so the EVS1 IP Address resource needed a different address.
-  registration: >-
-    The DNS server was rejecting registrations, so EVS1 Network Name failed. Clearing the “DNS Registration
-    must succeed” check box lets the resource come online.
-  clock: >-
-    The clock on NODE2 was 25 minutes slow, so Kerberos authentication failed for the network name. The
-    clock had to be synchronized with the domain.
-  right: >-
-    On NODE2, svc-cluster did not have the right to act as part of the operating system. After you grant
-    this right, you must restart the Cluster service.
+  address: Another computer was using 10.1.0.31, so the EVS1 IP Address resource failed.
+  registration: The DNS server was rejecting registrations, so EVS1 Network Name failed.
+  clock: The clock on NODE2 was 25 minutes slow, so Kerberos authentication failed for the network name.
+  right: On NODE2, svc-cluster did not have the right to act as part of the operating system.
   resolver: >-
     NODE2 could not locate a domain controller because it was configured with the wrong DNS server address,
     10.1.0.11.
   hidden-disk: >-
     LUN masking on the storage array restricted disk 2 to NODE1, so NODE2 could not access Disk S.
-  second-name: >-
-    EVS1 had a second network name, POST, that conflicted with another computer. The name is no longer
-    needed, so you can delete the EVS1 Old Name resource.
+  second-name: EVS1 had a second, obsolete network name, POST, that conflicted with another computer.
   hang: Windows stopped responding on NODE1.
   cords: Both power cables were unplugged from NODE1.
   shut-down: NODE1 had been shut down.
   stopped: The Cluster service was stopped on NODE1.
+causes:
+  address:
+    fix:
+      - In Cluster Administrator, right-click the EVS1 group and select “Take Offline”.
+      - In the properties of the EVS1 IP Address resource, change the address to 10.1.0.41.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      An IP address conflict follows the group to every node, so failover cannot resolve it. Reserve the
+      addresses of virtual servers.
+    question: Which resource failed first, and what was logged just before it failed?
+  registration:
+    fix:
+      - In Cluster Administrator, right-click the EVS1 group and select “Take Offline”.
+      - In the properties of the EVS1 Network Name resource, clear “DNS Registration must succeed”.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      If DNS registration is required, a DNS problem keeps the Network Name resource offline on every node.
+      Clearing the requirement restores service, but the DNS server still needs repair.
+    question: Which resource failed first, and what was logged just before it failed?
+  clock:
+    fix:
+      - At a command prompt on NODE2, run w32tm /resync.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      By default, Kerberos rejects a computer whose clock is more than five minutes off. When authentication
+      fails on only one node, compare its clock with the domain controller.
+    question: What differs between the node that works and the node that does not?
+  right:
+    fix:
+      - >-
+        On NODE2, open Local Security Policy and select “User Rights Assignment”. Add svc-cluster to the
+        policy Act as part of the operating system.
+      - Stop the Cluster service on NODE2, and then start it again.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      User rights are assigned on each node and take effect at logon. A policy change can therefore go
+      unnoticed until the Cluster service restarts.
+    question: Which resource failed first, and what was logged just before it failed?
+  resolver:
+    fix:
+      - On NODE2, open the TCP/IP properties of the Public connection and change the DNS server to 10.1.0.10.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      A node locates domain controllers through DNS. If you can ping the domain controller by address but
+      authentication fails, check the DNS server with ipconfig /all.
+    question: What differs between the node that works and the node that does not?
+  hidden-disk:
+    fix:
+      - In the wiring list, open the settings of ARRAY1. For disk 2, select “Present to all servers”.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      Every node must be able to access every shared disk. After a change on the storage array, test failover
+      to each node.
+    question: Which resource failed first, and what was logged just before it failed?
+  second-name:
+    fix:
+      - In Cluster Administrator, right-click the EVS1 group and select “Take Offline”.
+      - Delete the EVS1 Old Name resource.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      By default, any resource that keeps failing takes its whole group down. Delete resources that you no
+      longer need.
+    question: Which resource failed first, and what was logged just before it failed?
+  hang:
+    fix:
+      - >-
+        Press and hold the power button on NODE1 until the server turns off. Then press the button again to
+        start it.
+    takeaway: >-
+      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
+      rule it out.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  cords:
+    fix:
+      - On NODE1, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power button.
+    takeaway: >-
+      After a power loss, reconnect both power supplies. One cable is enough to start a server, but it leaves
+      a single point of failure.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  shut-down:
+    fix:
+      - Press the power button on NODE1.
+    takeaway: >-
+      Event 6006 in the System log records a clean shutdown. It tells you that a server was turned off on
+      purpose and did not fail.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  stopped:
+    fix:
+      - Start the Cluster service on NODE1. For example, run net start clussvc on that node.
+    takeaway: >-
+      A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
+      that an administrator has stopped.
+    question: If the active node failed now, would the other node be able and allowed to take over?
 tempting:
   restarts-the-other-node: >-
     Restarting NODE2 does not fix the underlying problem. The group fails again for the same reason, so you

@@ -131,6 +131,7 @@ causes:
     components: [service-account, NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: event, id: 7000, computer: NODE2 }]
   - id: service-right
     for: service-right
     role: root
@@ -138,6 +139,7 @@ causes:
     components: [NODE2, service-account]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: event, id: 7000, computer: NODE2 }]
   - id: administrator
     for: administrator
     role: root
@@ -145,6 +147,9 @@ causes:
     components: [NODE2, service-account]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues:
+      - { kind: event, id: 7000, computer: NODE2 }
+      - { kind: command, computer: NODE2, line: net localgroup Administrators, lacks: svc-cluster }
   - id: clock
     for: clock
     role: root
@@ -152,6 +157,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: event, id: 36, computer: NODE2 }]
   - id: resolver
     for: resolver
     role: root
@@ -159,6 +165,9 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues:
+      - { kind: event, id: 5719, computer: NODE2 }
+      - { kind: command, computer: NODE2, line: ipconfig /all, shows: "10.1.0.11" }
   - id: plug
     for: plug
     role: root
@@ -166,6 +175,7 @@ causes:
     components: [NODE2, Public]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/nic1 }, { kind: event, id: 5719, computer: NODE2 }]
   - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: hang, for: hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: system-disk, for: system-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }

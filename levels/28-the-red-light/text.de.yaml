@@ -30,19 +30,15 @@ objectives:
         Domänencontroller erreichbar ist und die Uhrzeit stimmt. Kontrollieren Sie dann das Kennwort und die
         lokalen Rechte des Kontos. NODE1 ist nicht betroffen, weil der Dienst dort schon seit Wochen
         angemeldet ist.
-      - - "{twists}"
-        - >-
-          Wenn das Kennwort nur in Active Directory geändert wurde, führen Sie auf NODE1 den Befehl cluster
-          /changepassword:NEU,ALT aus. Der Befehl aktualisiert das Kennwort auf allen Knoten.
-        - Nachdem Sie die Ursache behoben haben, starten Sie den Clusterdienst auf NODE2.
+      - - "{fixes}"
   survive:
     title: Nächsten Ausfall überstehen
     hints:
       - Wenn beide Knoten in Betrieb sind, sind keine weiteren Maßnahmen nötig. Warten Sie den Ausfall ab.
       - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
       - >-
-        Wenn EVS1 offline bleibt, prüfen Sie in der Clusterverwaltung den Status von NODE2. Starten Sie bei
-        Bedarf den Clusterdienst auf diesem Knoten.
+        Wenn EVS1 offline bleibt, prüfen Sie in der Clusterverwaltung den Status des Knotens, der nicht
+        ausgefallen ist. Starten Sie dort bei Bedarf den Clusterdienst.
 twists:
   password: >-
     Das Kennwort von svc-cluster war nur in Active Directory geändert worden. Nach einem Neustart konnte
@@ -57,11 +53,81 @@ twists:
   plug: >-
     Das Kabel an NIC1 von NODE2 war abgezogen. Der Knoten erreichte daher weder die Clients noch den
     Domänencontroller.
-  power: Die Stromversorgung von NODE1 fiel aus.
-  hang: Auf NODE1 reagierte Windows nicht mehr.
-  system-disk: Der Systemdatenträger von NODE1 fiel aus.
-  service-crash: Der Clusterdienst auf NODE1 wurde unerwartet beendet.
+  power: "{hit:failure|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  hang: Auf {hit:failure|dem aktiven Knoten} reagierte Windows nicht mehr.
+  system-disk: In {hit:failure|dem aktiven Knoten} fiel der Systemdatenträger aus.
+  service-crash: Der Clusterdienst auf {hit:failure|dem aktiven Knoten} wurde unerwartet beendet.
   adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
+causes:
+  password:
+    fix:
+      - >-
+        Führen Sie auf NODE1 den Befehl cluster /changepassword:Heart-9eat,Heart-8eat aus. Damit legen Sie in
+        Active Directory und auf beiden Knoten ein neues Kennwort fest.
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Mit
+      cluster /changepassword ändern Sie das Kennwort an allen Speicherorten gleichzeitig.
+    question: Was braucht ein Dienst, um sich anzumelden, und welche dieser Voraussetzungen haben Sie geprüft?
+  service-right:
+    fix:
+      - >-
+        Öffnen Sie auf NODE2 die lokale Sicherheitsrichtlinie und wählen Sie „Zuweisen von Benutzerrechten“.
+        Fügen Sie svc-cluster der Richtlinie Anmelden als Dienst hinzu.
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Benutzerrechte werden auf jedem Knoten einzeln zugewiesen und bei der Anmeldung wirksam. Eine geänderte
+      Richtlinie fällt daher oft erst beim nächsten Start des Clusterdienstes auf.
+    question: Was braucht ein Dienst, um sich anzumelden, und welche dieser Voraussetzungen haben Sie geprüft?
+  administrator:
+    fix:
+      - >-
+        Öffnen Sie auf NODE2 die Computerverwaltung und wählen Sie „Lokale Benutzer und Gruppen“. Fügen Sie
+        svc-cluster der Gruppe Administratoren hinzu.
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Das Clusterdienstkonto muss auf jedem Knoten lokaler Administrator sein. Berücksichtigen Sie es in allen
+      Richtlinien, die lokale Gruppenmitgliedschaften einschränken.
+    question: Worin unterscheidet sich der gestörte Knoten von dem, der zuletzt funktioniert hat?
+  clock:
+    fix:
+      - Führen Sie auf NODE2 an der Eingabeaufforderung w32tm /resync aus.
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Kerberos weist einen Computer standardmäßig ab, wenn seine Uhr um mehr als fünf Minuten abweicht.
+      Scheitert die Authentifizierung nur auf einem Knoten, vergleichen Sie dessen Uhrzeit mit der des
+      Domänencontrollers.
+    question: Worin unterscheidet sich der gestörte Knoten von dem, der zuletzt funktioniert hat?
+  resolver:
+    fix:
+      - >-
+        Öffnen Sie auf NODE2 die TCP/IP-Eigenschaften der Verbindung Public und tragen Sie 10.1.0.10 als
+        DNS-Server ein.
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Ein Knoten findet Domänencontroller über DNS. Wenn der Domänencontroller auf einen Ping an seine Adresse
+      antwortet, die Authentifizierung aber scheitert, prüfen Sie den DNS-Server mit ipconfig /all.
+    question: Was braucht ein Dienst, um sich anzumelden, und welche dieser Voraussetzungen haben Sie geprüft?
+  plug:
+    fix:
+      - Verbinden Sie NIC1 von NODE2 mit einem freien Port von LAN-SW1.
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Prüfen Sie zuerst die Verkabelung. Eine erloschene Verbindungs-LED fällt sofort auf und erklärt oft
+      viele Fehler in den Protokollen.
+    question: Welche anderen Computer kann NODE2 erreichen?
 tempting:
   restarts-the-healthy-one: >-
     Ein Neustart von NODE1 behebt den Fehler auf NODE2 nicht. Da NODE1 der einzige funktionierende Knoten ist,
@@ -73,6 +139,3 @@ lessons:
   - >-
     Starten Sie während der Fehlersuche nicht den letzten funktionierenden Knoten neu. Wenn dort dasselbe
     Problem vorliegt, startet der Clusterdienst danach auf keinem Knoten mehr.
-  - >-
-    Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Mit cluster
-    /changepassword ändern Sie das Kennwort an allen Speicherorten gleichzeitig.

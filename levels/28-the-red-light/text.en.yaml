@@ -27,19 +27,15 @@ objectives:
         The Cluster service must log on to the domain when it starts. First verify that the domain controller
         is reachable and that the clocks are synchronized. Then check the account's password and local rights.
         NODE1 is unaffected because its Cluster service logged on weeks ago and has not been restarted since.
-      - - "{twists}"
-        - >-
-          If the password was changed only in Active Directory, open a command prompt on NODE1. To update the
-          password on all nodes, run cluster /changepassword:NEW,OLD.
-        - After you correct the problem, start the Cluster service on NODE2.
+      - - "{fixes}"
   survive:
     title: Survive the next failure
     hints:
       - If both nodes are up, no further action is required. Wait for the failure.
       - On the surviving node, open Event Viewer to see how the cluster responded.
       - >-
-        If EVS1 stays offline, open Cluster Administrator and check the state of NODE2. If necessary, start
-        the Cluster service on that node.
+        If EVS1 stays offline, open Cluster Administrator and check the state of the node that did not fail.
+        If necessary, start the Cluster service on that node.
 twists:
   password: >-
     The svc-cluster password had been changed only in Active Directory, so the Cluster service could not log
@@ -53,11 +49,66 @@ twists:
     10.1.0.11.
   plug: >-
     The cable was unplugged from NIC1 on NODE2, so the node could not reach clients or the domain controller.
-  power: NODE1 lost power.
-  hang: Windows stopped responding on NODE1.
-  system-disk: The system disk in NODE1 failed.
-  service-crash: The Cluster service on NODE1 terminated unexpectedly.
+  power: "{hit:failure|The active node} lost power because both power cables were unplugged."
+  hang: Windows stopped responding on {hit:failure|the active node}.
+  system-disk: The system disk in {hit:failure|the active node} failed.
+  service-crash: The Cluster service on {hit:failure|the active node} terminated unexpectedly.
   adapter: The public network adapter in NODE1 failed.
+causes:
+  password:
+    fix:
+      - >-
+        At a command prompt on NODE1, run cluster /changepassword:Heart-9eat,Heart-8eat to set a new password
+        in Active Directory and on both nodes.
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      The Cluster service account password is stored in Active Directory and on every node. To update the
+      password in all these locations simultaneously, run cluster /changepassword.
+    question: What does a service need in order to log on, and which of these requirements have you verified?
+  service-right:
+    fix:
+      - >-
+        On NODE2, open Local Security Policy and select “User Rights Assignment”. Add svc-cluster to the
+        policy Log on as a service.
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      User rights are assigned on each node and take effect at logon. A policy change can therefore go
+      unnoticed until the Cluster service restarts.
+    question: What does a service need in order to log on, and which of these requirements have you verified?
+  administrator:
+    fix:
+      - >-
+        On NODE2, open Computer Management and select “Local Users and Groups”. Add svc-cluster to the
+        Administrators group.
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      The Cluster service account must be a local administrator on every node. Account for it in any policy
+      that restricts local group membership.
+    question: What differs between the node that works and the node that does not?
+  clock:
+    fix:
+      - At a command prompt on NODE2, run w32tm /resync.
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      By default, Kerberos rejects a computer whose clock is more than five minutes off. When authentication
+      fails on only one node, compare its clock with the domain controller.
+    question: What differs between the node that works and the node that does not?
+  resolver:
+    fix:
+      - On NODE2, open the TCP/IP properties of the Public connection and change the DNS server to 10.1.0.10.
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      A node locates domain controllers through DNS. If you can ping the domain controller by address but
+      authentication fails, check the DNS server with ipconfig /all.
+    question: What does a service need in order to log on, and which of these requirements have you verified?
+  plug:
+    fix:
+      - Connect NIC1 on NODE2 to a free port on LAN-SW1.
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      Check the physical layer first. A dark link light takes seconds to spot and can explain many errors in
+      the logs.
+    question: Which other computers can NODE2 reach?
 tempting:
   restarts-the-healthy-one: >-
     Restarting NODE1 does not fix the problem on NODE2. Because NODE1 is the only working node, the restart causes an
@@ -69,6 +120,3 @@ lessons:
   - >-
     Do not restart the last healthy node while you troubleshoot. If that node has the same problem, neither
     node will be able to start the Cluster service.
-  - >-
-    The Cluster service account password is stored in Active Directory and on every node. To update the
-    password in all these locations simultaneously, run cluster /changepassword.

@@ -131,6 +131,7 @@ causes:
     components: ["Disk Q:", Cluster Group]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1148, computer: NODE1 }]
   - id: log-missing
     for: log-missing
     role: root
@@ -138,6 +139,7 @@ causes:
     components: ["Disk Q:", Cluster Group]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1147, computer: NODE1 }]
   - id: disk-full
     for: disk-full
     role: root
@@ -145,6 +147,7 @@ causes:
     components: ["Disk Q:", Cluster Group]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1022, computer: NODE1 }]
   - id: controller
     for: controller
     role: root
@@ -152,6 +155,7 @@ causes:
     components: [DC1]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 5719, computer: NODE1 }, { kind: powerLight, name: DC1 }]
   - id: array
     for: array
     role: root
@@ -159,6 +163,7 @@ causes:
     components: [ARRAY1]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1009, computer: NODE1 }, { kind: powerLight, name: ARRAY1 }]
   - id: heartbeat-cable
     for: heartbeat-cable
     role: contributing
@@ -166,6 +171,7 @@ causes:
     components: [NODE1, NODE2, Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic2 }]
   - id: array-feed
     for: array-feed
     role: contributing
@@ -173,6 +179,7 @@ causes:
     components: [ARRAY1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
     required: true
+    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
   - id: node2-path
     for: node2-path
     role: contributing
@@ -180,6 +187,7 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
   - id: node2-feed
     for: node2-feed
     role: contributing
@@ -187,6 +195,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/psu1 }]
   - id: paused
     for: paused
     role: contributing
@@ -194,3 +203,4 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Paused }]

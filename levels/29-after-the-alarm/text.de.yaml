@@ -30,16 +30,7 @@ objectives:
         Der Clusterdienst meldet sich an der Domäne an, übernimmt den Quorumdatenträger, liest das
         Quorumprotokoll und bildet den Cluster. Ermitteln Sie, welcher Schritt auf NODE1 fehlschlägt. Die
         Ursache ist entweder ein ausgeschaltetes Gerät oder ein Problem auf dem Quorumdatenträger.
-      - - "{twists}"
-        - >-
-          Schalten Sie alle Geräte ein, die noch nicht in Betrieb sind. Wenn der Clusterdienst danach nicht automatisch gestartet wird, starten Sie ihn auf beiden Knoten manuell.
-        - >-
-          Wenn das Quorumprotokoll beschädigt ist oder fehlt, starten Sie den Clusterdienst auf NODE1 mit
-          /resetquorumlog. Verwenden Sie diesen Parameter nicht auf NODE2.
-        - >-
-          Wenn der Quorumdatenträger voll ist, starten Sie den Dienst mit /fixquorum. Schalten Sie Disk R
-          online und legen Sie diesen Datenträger in den Clustereigenschaften als Quorumressource fest.
-          Starten Sie den Dienst dann ohne Parameter neu.
+      - - "{fixes:root}"
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -47,10 +38,7 @@ objectives:
       - >-
         Prüfen Sie die Verkabelung von NODE1, NODE2 und ARRAY1. Kontrollieren Sie dann in der
         Clusterverwaltung den Status beider Knoten.
-      - - "{twists}"
-        - >-
-          Schließen Sie abgezogene Kabel wieder an. Wenn ein Knoten angehalten ist, wählen Sie „Knoten
-          fortsetzen“.
+      - - "{fixes:contributing}"
 twists:
   heartbeat-cable: >-
     Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
@@ -68,17 +56,91 @@ twists:
   controller: >-
     Der Domänencontroller DC1 war noch ausgeschaltet, sodass sich der Clusterdienst nicht anmelden konnte.
   array: ARRAY1 war noch ausgeschaltet, sodass der Quorumdatenträger nicht verfügbar war.
+causes:
+  log-corrupt:
+    fix:
+      - >-
+        Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /resetquorumlog aus. Verwenden Sie
+        diesen Parameter nicht auf NODE2.
+    takeaway: >-
+      Mit /resetquorumlog wird das Quorumprotokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden
+      Sie den Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
+    question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
+  log-missing:
+    fix:
+      - >-
+        Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /resetquorumlog aus. Verwenden Sie
+        diesen Parameter nicht auf NODE2.
+    takeaway: >-
+      Mit /resetquorumlog wird das Quorumprotokoll aus der lokalen Clusterdatenbank neu erstellt. Verwenden
+      Sie den Parameter nur auf dem Knoten, der zuletzt in Betrieb war.
+    question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
+  disk-full:
+    fix:
+      - Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /fixquorum aus.
+      - >-
+        Schalten Sie in der Clusterverwaltung Disk R online. Wählen Sie in den Clustereigenschaften auf der
+        Registerkarte „Quorum“ Disk R aus.
+      - Beenden Sie den Clusterdienst auf NODE1 und starten Sie ihn ohne Parameter neu.
+    takeaway: >-
+      Mit /fixquorum startet der Clusterdienst ohne Quorumdatenträger, sodass Sie einen anderen auswählen
+      können. Weitere Knoten können erst beitreten, wenn Sie den Dienst wieder normal starten.
+    question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
+  controller:
+    fix:
+      - Drücken Sie den Netzschalter von DC1.
+      - Sobald DC1 läuft, starten Sie den Clusterdienst zuerst auf NODE1 und dann auf NODE2.
+    takeaway: >-
+      Starten Sie nach einem Stromausfall zuerst die Netzwerkgeräte und den Domänencontroller. Schalten Sie
+      dann das Speichersystem ein. Starten Sie zuletzt die Knoten nacheinander.
+    question: Von welchen anderen Geräten hängt der Cluster ab, und haben Sie jedes davon geprüft?
+  array:
+    fix:
+      - Drücken Sie den Netzschalter von ARRAY1. Der Clusterdienst wiederholt den Start automatisch.
+    takeaway: >-
+      Starten Sie nach einem Stromausfall zuerst die Netzwerkgeräte und den Domänencontroller. Schalten Sie
+      dann das Speichersystem ein. Starten Sie zuletzt die Knoten nacheinander.
+    question: Von welchen anderen Geräten hängt der Cluster ab, und haben Sie jedes davon geprüft?
+  heartbeat-cable:
+    fix:
+      - Verbinden Sie die NIC2-Anschlüsse von NODE1 und NODE2 mit einem Crossover-Kabel.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  array-feed:
+    fix:
+      - Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  node2-path:
+    fix:
+      - Verbinden Sie HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  node2-feed:
+    fix:
+      - Schließen Sie PSU1 von NODE2 an eine freie Steckdose von PDU-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  paused:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
 tempting:
   restarts-everything: >-
     Wiederholtes Aus- und Einschalten der Knoten verlängert den Ausfall nur. Da die Ursache außerhalb der
     Knoten liegt, scheitert jeder Start an derselben Stelle.
 lessons:
   - >-
-    Starten Sie nach einem Stromausfall zuerst die Netzwerkgeräte und den Domänencontroller. Schalten Sie dann
-    das Speichersystem ein. Starten Sie zuletzt die Knoten nacheinander.
-  - >-
     Um einen Cluster zu bilden, muss sich der Clusterdienst anmelden, den Quorumdatenträger übernehmen und
     das Quorumprotokoll lesen. Ermitteln Sie anhand der Protokolle den ersten Schritt, der fehlschlägt.
-  - >-
-    Mit /resetquorumlog wird ein neues Quorumprotokoll erstellt. Mit /fixquorum startet der Dienst dagegen
-    ohne Quorumdatenträger. Die beiden Parameter sind nicht austauschbar.

@@ -123,34 +123,42 @@ causes:
     kind: processFailure
     components: [Exchange Information Store Instance - (EVS1)]
     fault: first
+    clues: [{ kind: event, id: 1012 }]
   - id: store-ends
     for: store-ends
     role: root
     kind: processFailure
     components: [Exchange Information Store Instance - (EVS1)]
     fault: first
+    clues: [{ kind: event, id: 7031 }]
   - id: store-replays
     for: store-replays
     role: root
     kind: logReplay
     components: [Exchange Information Store Instance - (EVS1), EVS1]
     fault: first
+    clues:
+      - { kind: event, id: 7031 }
+      - { kind: resource, name: Exchange Information Store Instance - (EVS1), state: Online Pending }
   - id: attendant-sick
     for: attendant-sick
     role: root
     kind: processFailure
     components: [EVS1 System Attendant]
     fault: first
+    clues: [{ kind: event, id: 1012 }]
   - id: monitor-ends
     for: monitor-ends
     role: root
     kind: processFailure
     fault: first
+    clues: [{ kind: event, id: 1146 }]
   - id: service-hangs
     for: service-hangs
     role: root
     kind: clusterServiceStopped
     fault: silence
+    clues: [{ kind: event, id: 7031, computer: "{hit}" }]
   - id: paused
     for: paused
     role: contributing
@@ -158,6 +166,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Paused }]
   - id: stopped
     for: stopped
     role: contributing
@@ -165,6 +174,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Down }, { kind: event, id: 1063, computer: NODE2 }]
   - id: disk-owners
     for: disk-owners
     role: contributing
@@ -172,6 +182,7 @@ causes:
     components: ["Disk S:", EVS1]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk S:" }]
   - id: name-owners
     for: name-owners
     role: contributing
@@ -179,4 +190,5 @@ causes:
     components: [EVS1 Network Name, EVS1]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: EVS1 Network Name }]
     required: true
+    clues: [{ kind: possibleOwners, name: EVS1 Network Name }]
   - { id: second, role: test, kind: windowsHang, fault: second, fixed: [{ kind: nodeReady }] }

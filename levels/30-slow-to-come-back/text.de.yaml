@@ -24,13 +24,11 @@ objectives:
         Warten Sie, bis der Pager einen Alarm meldet. Prüfen Sie dann die Gruppe EVS1 in der
         Clusterverwaltung, ohne etwas zu ändern.
       - >-
-        Der Status „Online ausstehend“ ist kein Fehler. Nach einem Absturz spielt der Informationsspeicher
-        zuerst seine Transaktionsprotokolle ein. Dieser Vorgang wird im Anwendungsprotokoll aufgezeichnet. Der
-        Cluster startet eine ausgefallene Ressource innerhalb von 15 Minuten bis zu dreimal automatisch neu.
-      - - Greifen Sie nicht ein. Der Cluster behebt diese Störung automatisch.
-        - >-
-          Die Wiederherstellung kann bis zu 13 Minuten dauern. Nach einem Neustart des Servers beginnt die
-          Wiederherstellung von vorn.
+        Ein Status wie „Online ausstehend“ ist kein Fehler. Der Cluster startet eine ausgefallene Ressource
+        innerhalb von 15 Minuten bis zu dreimal automatisch neu. Prüfen Sie in den Ereignisprotokollen des
+        aktiven Knotens, ob die Wiederherstellung bereits läuft.
+      - - "{fixes:root}"
+        - Lassen Sie die Simulation laufen und beobachten Sie die Gruppe EVS1 in der Clusterverwaltung.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -38,17 +36,14 @@ objectives:
       - >-
         Prüfen Sie in der Clusterverwaltung den Status von NODE2 und die möglichen Besitzer aller
         EVS1-Ressourcen.
-      - - "{twists}"
-        - >-
-          Beheben Sie dieses Problem in der Clusterverwaltung. Die Benutzer werden dadurch nicht
-          beeinträchtigt.
+      - - "{fixes:contributing}"
   again:
     title: Zweiten Ausfall überstehen
     hints:
       - Weitere Maßnahmen sind nicht nötig. Warten Sie den nächsten Ausfall ab.
       - >-
-        Suchen Sie im Systemprotokoll von NODE2 nach dem Ereignis 1135 und den anschließenden Ereignissen
-        zum Failover der Gruppen.
+        Suchen Sie im Systemprotokoll auf {taker:second|dem verbliebenen Knoten} nach dem Ereignis 1135 und
+        den anschließenden Ereignissen zum Failover der Gruppen.
       - Wenn EVS1 offline bleibt, prüfen Sie, welche Ressource auf welchem Knoten ausgefallen ist.
 twists:
   store-hangs: >-
@@ -62,15 +57,110 @@ twists:
     Die Zustandsprüfung der Systemaufsicht schlug fehl. Der Cluster startete daraufhin alle
     Exchange-Ressourcen neu.
   monitor-ends: >-
-    Der Ressourcenmonitor des aktiven Knotens stürzte ab. Dadurch fielen alle von ihm überwachten Ressourcen
-    aus.
-  service-hangs: >-
-    Der Clusterdienst auf dem aktiven Knoten reagierte nicht mehr. Der Dienst wurde schließlich beendet und
-    neu gestartet.
+    Der Ressourcenmonitor auf {hit:first|dem aktiven Knoten} stürzte ab. Dadurch fielen alle von ihm
+    überwachten Ressourcen aus.
+  service-hangs: Der Clusterdienst auf {hit:silence|dem aktiven Knoten} reagierte nicht mehr.
   paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
   stopped: Der Clusterdienst auf NODE2 war beendet worden.
   disk-owners: NODE1 war der einzige mögliche Besitzer von Disk S.
   name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
+causes:
+  store-hangs:
+    fix:
+      - >-
+        Starten und verschieben Sie nichts. Nach etwa drei Minuten erklärt der Cluster den
+        Informationsspeicher für ausgefallen und startet ihn neu.
+    takeaway: >-
+      Einen Prozess, der nicht mehr reagiert, erkennt der Cluster später als einen abgestürzten, weil er erst
+      eine Zeitüberschreitung abwarten muss.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  store-ends:
+    fix:
+      - Starten und verschieben Sie nichts. Der Cluster startet den Informationsspeicher automatisch neu.
+    takeaway: >-
+      Standardmäßig startet der Cluster eine ausgefallene Ressource innerhalb von 15 Minuten bis zu dreimal
+      auf demselben Knoten neu. Das geht meist schneller als ein Failover.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  store-replays:
+    fix:
+      - >-
+        Starten und verschieben Sie nichts. Der Informationsspeicher geht online, sobald er seine Protokolle
+        eingespielt hat. Das dauert etwa 12 Minuten.
+    takeaway: >-
+      Nach einem Absturz bleibt der Informationsspeicher im Status „Online ausstehend“, solange er seine
+      Transaktionsprotokolle einspielt. Wenn Sie ihn dabei unterbrechen, beginnt er von vorn.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  attendant-sick:
+    fix:
+      - >-
+        Starten und verschieben Sie nichts. Der Cluster startet die Systemaufsicht und die von ihr abhängigen
+        Ressourcen neu.
+    takeaway: >-
+      Die übrigen Exchange-Ressourcen hängen von der Systemaufsicht ab und werden deshalb immer mit ihr neu
+      gestartet.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  monitor-ends:
+    fix:
+      - >-
+        Starten und verschieben Sie nichts. Der Clusterdienst startet einen neuen Ressourcenmonitor und
+        schaltet die Ressourcen wieder online.
+    takeaway: >-
+      Wenn ein Ressourcenmonitor abstürzt, fallen alle seine Ressourcen gleichzeitig aus. Suchen Sie nach
+      Ereignis 1146, bevor Sie die Ressourcen einzeln untersuchen.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  service-hangs:
+    fix:
+      - >-
+        Starten und verschieben Sie nichts. Der blockierte Clusterdienst wird automatisch beendet und neu
+        gestartet.
+    takeaway: >-
+      Wird der Clusterdienst unerwartet beendet, startet ihn der Dienststeuerungs-Manager neu. Ein Neustart
+      von Windows ist nicht nötig.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  paused:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  stopped:
+    fix:
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den
+      Clusterdienst beendet, startet Windows ihn nicht automatisch neu.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  disk-owners:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk S und fügen Sie NODE2 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  name-owners:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource EVS1 Network Name und fügen Sie
+        NODE2 als möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  second:
+    summary: Auf {hit:second|dem aktiven Knoten} reagierte Windows nicht mehr.
 tempting:
   does-not-wait: >-
     Ein Neustart von NODE1 während der Wiederherstellung verlängert den Ausfall. NODE2 kann EVS1 nicht
@@ -83,6 +173,5 @@ lessons:
     Prüfen Sie auch nach einer automatischen Wiederherstellung, ob der passive Knoten die Gruppe hätte
     übernehmen können.
   - >-
-    Wenn Benutzer auf einen Neustart drängen, teilen Sie ihnen mit, wie lange die Wiederherstellung
-    voraussichtlich noch dauert. Erklären Sie zum Beispiel, dass der Server Protokolle einspielt und in 13
-    Minuten wieder verfügbar ist.
+    Wenn Benutzer auf einen Neustart drängen, erklären Sie ihnen, was der Cluster gerade tut und wie lange die
+    Wiederherstellung voraussichtlich noch dauert.

@@ -23,24 +23,25 @@ objectives:
         Wait for a pager alert. Then, in Cluster Administrator, check the EVS1 group without making any
         changes.
       - >-
-        The “Online Pending” state is not an error. After a dirty shutdown, the Information Store replays its
-        transaction logs. The replay is recorded in the Application log. The cluster automatically restarts a
-        failed resource up to three times in 15 minutes.
-      - - Do not intervene. The cluster recovers from this failure automatically.
-        - Allow up to 13 minutes for recovery. If you restart the server, recovery starts over.
+        A pending state is not an error. The cluster automatically restarts a failed resource up to three
+        times in 15 minutes. Check the event logs on the active node to see whether recovery is already in
+        progress.
+      - - "{fixes:root}"
+        - Let the simulation run, and watch the EVS1 group in Cluster Administrator.
   redundancy:
     title: Restore redundancy
     hints:
       - Could EVS1 have failed over to NODE2 during the outage?
       - >-
         In Cluster Administrator, check the state of NODE2 and the possible owners of every EVS1 resource.
-      - - "{twists}"
-        - Use Cluster Administrator to fix this problem. The change does not affect users.
+      - - "{fixes:contributing}"
   again:
     title: Survive a second failure
     hints:
       - No further action is required. Wait for the next failure.
-      - In the System log on NODE2, look for event 1135, followed by the group failover events.
+      - >-
+        In the System log on {taker:second|the surviving node}, look for event 1135, followed by the group
+        failover events.
       - If EVS1 does not come back online, check which resource has failed and which node owns it.
 twists:
   store-hangs: >-
@@ -52,15 +53,98 @@ twists:
   attendant-sick: >-
     The System Attendant failed a health check, so the cluster restarted all Exchange resources.
   monitor-ends: >-
-    The Resource Monitor on the active node crashed, which caused all the resources that it monitored to
-    fail.
-  service-hangs: >-
-    The Cluster service on the active node stopped responding. The service was eventually terminated and
-    restarted.
+    The Resource Monitor on {hit:first|the active node} crashed, which caused all the resources that it
+    monitored to fail.
+  service-hangs: The Cluster service on {hit:silence|the active node} stopped responding.
   paused: NODE2 was paused, so no groups could fail over to it.
   stopped: The Cluster service was stopped on NODE2.
   disk-owners: NODE1 was the only possible owner of Disk S.
   name-owners: NODE1 was the only possible owner of the EVS1 Network Name resource.
+causes:
+  store-hangs:
+    fix:
+      - >-
+        Do not restart or move anything. After about three minutes, the cluster marks the Information Store as
+        failed and restarts it.
+    takeaway: >-
+      The cluster needs longer to detect a process that has stopped responding than one that has crashed,
+      because it must wait for a timeout.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  store-ends:
+    fix:
+      - Do not restart or move anything. The cluster restarts the Information Store automatically.
+    takeaway: >-
+      By default, the cluster restarts a failed resource on the same node up to three times in 15 minutes. A
+      local restart is usually faster than a failover.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  store-replays:
+    fix:
+      - >-
+        Do not restart or move anything. The Information Store comes online after it has replayed its logs,
+        which takes about 12 minutes.
+    takeaway: >-
+      After a dirty shutdown, the Information Store stays in the Online Pending state while it replays its
+      transaction logs. If you interrupt the replay, it starts over.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  attendant-sick:
+    fix:
+      - >-
+        Do not restart or move anything. The cluster restarts the System Attendant and the resources that
+        depend on it.
+    takeaway: The other Exchange resources depend on the System Attendant, so they restart whenever it does.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  monitor-ends:
+    fix:
+      - >-
+        Do not restart or move anything. The Cluster service starts a new Resource Monitor and brings the
+        resources back online.
+    takeaway: >-
+      When a Resource Monitor crashes, all of its resources fail together. Look for event 1146 before you
+      investigate each resource.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  service-hangs:
+    fix:
+      - >-
+        Do not restart or move anything. The unresponsive Cluster service is terminated and restarted
+        automatically.
+    takeaway: >-
+      If the Cluster service terminates unexpectedly, the Service Control Manager restarts it. You do not need
+      to restart Windows.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  paused:
+    fix:
+      - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
+    takeaway: >-
+      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      node as soon as maintenance is complete.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  stopped:
+    fix:
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
+      that an administrator has stopped.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  disk-owners:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Disk S resource and add NODE2 to the possible
+        owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  name-owners:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the EVS1 Network Name resource and add NODE2 to the
+        possible owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  second:
+    summary: Windows stopped responding on {hit:second|the active node}.
 tempting:
   does-not-wait: >-
     Restarting NODE1 during recovery prolongs the outage. Because NODE2 cannot take over, users must wait
@@ -73,5 +157,5 @@ lessons:
     Even if the cluster recovers automatically, check afterward whether the passive node could have taken
     over.
   - >-
-    If users ask for a restart during recovery, give them an estimated recovery time instead. For example,
-    explain that the server is replaying its logs and will be available in 13 minutes.
+    If users ask for a restart during recovery, explain what the cluster is doing and give them an estimated
+    recovery time instead.

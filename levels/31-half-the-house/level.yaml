@@ -119,6 +119,7 @@ causes:
     components: ["Disk T:", EVS2, Exchange Information Store Instance - (EVS2)]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 428 }, { kind: store, name: EVS2 }]
   - id: dismounted
     for: dismounted
     role: root
@@ -126,6 +127,7 @@ causes:
     components: [EVS2, Exchange Information Store Instance - (EVS2)]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: store, name: EVS2 }]
   - id: offline
     for: offline
     role: root
@@ -133,6 +135,7 @@ causes:
     components: [Exchange Information Store Instance - (EVS2), EVS2]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: resource, name: Exchange Information Store Instance - (EVS2), state: Offline }]
   - id: not-restarted
     for: not-restarted
     role: root
@@ -140,6 +143,9 @@ causes:
     components: [Exchange Information Store Instance - (EVS2), EVS2]
     fixed: [{ kind: everyoneServed }, { kind: noWeakness, weakness: restartOff, subject: Exchange Information Store Instance - (EVS2) }]
     required: true
+    clues:
+      - { kind: resource, name: Exchange Information Store Instance - (EVS2), state: Failed }
+      - { kind: event, id: 7031, computer: NODE2 }
   - id: address
     for: address
     role: root
@@ -147,6 +153,7 @@ causes:
     components: [EVS2 IP Address, EVS2]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1049 }, { kind: resource, name: EVS2 IP Address, state: Failed }]
   - id: disk-owners
     for: disk-owners
     role: contributing
@@ -154,6 +161,7 @@ causes:
     components: ["Disk T:", EVS2]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk T:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk T:" }]
   - id: name-owners
     for: name-owners
     role: contributing
@@ -161,6 +169,7 @@ causes:
     components: [EVS1 Network Name, EVS1]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: EVS1 Network Name }]
     required: true
+    clues: [{ kind: possibleOwners, name: EVS1 Network Name }]
   - id: heartbeat-cable
     for: heartbeat-cable
     role: contributing
@@ -168,6 +177,7 @@ causes:
     components: [NODE1, NODE2, Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic2 }]
   - id: node1-path
     for: node1-path
     role: contributing
@@ -175,6 +185,7 @@ causes:
     components: [NODE1, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE1/hba2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/hba2 }]
   - id: array-feed
     for: array-feed
     role: contributing
@@ -182,3 +193,4 @@ causes:
     components: [ARRAY1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
     required: true
+    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]

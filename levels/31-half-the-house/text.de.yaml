@@ -33,12 +33,7 @@ objectives:
         finden Sie jedoch in der Datei cluster.log auf NODE2. Wenn alle Ressourcen online sind, suchen Sie
         nach einem nicht bereitgestellten Postfachspeicher. Die Ursache finden Sie dann im
         Anwendungsprotokoll.
-      - - "{twists}"
-        - >-
-          Wenn das Protokolllaufwerk voll ist, hilft es nicht, die Gruppe zu verschieben. Öffnen Sie im
-          Exchange-System-Manager die Eigenschaften der Speichergruppe und geben Sie Pfade auf Laufwerk U an.
-        - Schalten Sie bei einem IP-Adresskonflikt die Gruppe offline und ändern Sie die Adresse.
-        - Schalten Sie alle Ressourcen online und stellen Sie alle Exchange-Datenbanken bereit.
+      - - "{fixes:root}"
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -47,8 +42,7 @@ objectives:
       - >-
         Prüfen Sie die Verkabelung, den Status der Netzwerke und die möglichen Besitzer aller Ressourcen von
         EVS1 und EVS2.
-      - - "{twists}"
-        - Beheben Sie das verbleibende Problem im laufenden Betrieb.
+      - - "{fixes:contributing}"
 twists:
   disk-owners: >-
     NODE2 war der einzige mögliche Besitzer von Disk T. Für EVS2 war daher kein Failover möglich.
@@ -73,17 +67,103 @@ twists:
   address: >-
     Ein anderer Computer verwendete die Adresse 10.1.0.32. Die Ressource EVS2 IP Address ließ sich daher auf
     keinem Knoten online schalten.
+causes:
+  log-drive:
+    fix:
+      - >-
+        Öffnen Sie im Exchange-System-Manager die Eigenschaften der Speichergruppe von EVS2. Ändern Sie den
+        Protokollpfad und den Systempfad in U:\Exchsrvr\MDBDATA. Die Informationsspeicher werden danach
+        automatisch bereitgestellt.
+    takeaway: >-
+      Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher
+      keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken.
+    question: Beweist der Status einer Ressource, dass die Benutzer ihre Postfächer erreichen?
+  dismounted:
+    fix:
+      - >-
+        Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf den Postfachspeicher von EVS2 und
+        wählen Sie „Informationsspeicher bereitstellen“.
+    takeaway: >-
+      Der Cluster überwacht Ressourcen, aber keine Postfächer. Ein Postfachspeicher kann daher auch dann nicht
+      bereitgestellt sein, wenn alle Ressourcen online sind.
+    question: Beweist der Status einer Ressource, dass die Benutzer ihre Postfächer erreichen?
+  offline:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS2 und wählen Sie
+        „Online schalten“.
+    takeaway: >-
+      Was ein Administrator offline geschaltet hat, startet der Cluster nicht neu, und er meldet auch keinen
+      Fehler. Prüfen Sie nach einer Wartung, ob alle Ressourcen online sind.
+    question: Zeigen die Protokolle einen Ausfall oder eine Änderung, die jemand absichtlich vorgenommen hat?
+  not-restarted:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS2 und wählen Sie
+        „Online schalten“.
+      - >-
+        Wählen Sie in den Eigenschaften der Informationsspeicherressource von EVS2 die Optionen „Neu starten“
+        und „Auf die Gruppe auswirken“.
+    takeaway: >-
+      Eine Ressource ohne automatischen Neustart bleibt ausgefallen, bis Sie sie online schalten. Korrigieren
+      Sie auch die Neustartrichtlinie, sonst führt der nächste Absturz zum selben Ausfall.
+    question: Wie sollte der Cluster auf den Ausfall einer Ressource reagieren, und hat er das getan?
+  address:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS2 und wählen Sie
+        „Offline schalten“.
+      - Ändern Sie in den Eigenschaften der Ressource EVS2 IP Address die Adresse in 10.1.0.42.
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS2 und wählen Sie
+        „Online schalten“.
+    takeaway: >-
+      Ein IP-Adresskonflikt tritt auf jedem Knoten auf und lässt sich daher nicht durch ein Failover beheben.
+      Reservieren Sie die Adressen virtueller Server.
+    question: Welche Ressource ist zuerst ausgefallen, und was wurde unmittelbar davor protokolliert?
+  disk-owners:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk T und fügen Sie NODE1 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  name-owners:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource EVS1 Network Name und fügen Sie
+        NODE2 als möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  heartbeat-cable:
+    fix:
+      - Verbinden Sie die NIC2-Anschlüsse von NODE1 und NODE2 mit einem Crossover-Kabel.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  node1-path:
+    fix:
+      - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  array-feed:
+    fix:
+      - Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
 tempting:
   moves-the-group: >-
     Wenn Sie EVS2 auf den anderen Knoten und zurück verschieben, bleibt die Ursache bestehen. Datenträger,
     IP-Adressen und Einstellungen werden mit der Gruppe verschoben.
 lessons:
-  - >-
-    Der Cluster überwacht Ressourcen, aber keine Postfächer. Der Postfachzugriff kann daher auch dann
-    gestört sein, wenn alle Ressourcen online sind.
-  - >-
-    Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Speicherplatzmangel und Datenfehler lassen
-    sich daher nicht durch Verschieben der Gruppe beheben.
   - >-
     Ermitteln Sie zuerst den Umfang eines Ausfalls. Durch den Vergleich betroffener und nicht betroffener
     Benutzer lässt sich die Ursache oft schneller eingrenzen als mit Protokollen.

@@ -165,6 +165,7 @@ causes:
     components: [WEB1]
     fixed: [{ kind: webResponds, node: WEB1 }]
     required: true
+    clues: [{ kind: command, computer: NODE1, line: telnet WEB1 80, input: GET / }]
   - id: web2-hangs
     for: web2-hangs
     role: root
@@ -172,6 +173,7 @@ causes:
     components: [WEB2]
     fixed: [{ kind: webResponds, node: WEB2 }]
     required: true
+    clues: [{ kind: command, computer: NODE1, line: telnet WEB2 80, input: GET / }]
   - id: both-stopped
     for: both-stopped
     role: root
@@ -179,6 +181,7 @@ causes:
     components: [WEB1, WEB2]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: nlbHost, name: WEB1 }, { kind: nlbHost, name: WEB2 }]
   - id: instance-offline
     for: instance-offline
     role: root
@@ -186,6 +189,7 @@ causes:
     components: [Exchange HTTP Virtual Server Instance - (EVS1), EVS1]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: resource, name: Exchange HTTP Virtual Server Instance - (EVS1), state: Offline }]
   - id: not-restarted
     for: not-restarted
     role: root
@@ -193,6 +197,9 @@ causes:
     components: [Exchange HTTP Virtual Server Instance - (EVS1), EVS1]
     fixed: [{ kind: everyoneServed }, { kind: noWeakness, weakness: restartOff, subject: Exchange HTTP Virtual Server Instance - (EVS1) }]
     required: true
+    clues:
+      - { kind: resource, name: Exchange HTTP Virtual Server Instance - (EVS1), state: Failed }
+      - { kind: event, id: 7031, computer: NODE1 }
   - id: certificate
     for: certificate
     role: root
@@ -200,6 +207,7 @@ causes:
     components: [Exchange HTTP Virtual Server Instance - (EVS1), EVS1]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: sslRequired, name: EVS1 }]
   - id: paused
     for: paused
     role: contributing
@@ -207,6 +215,7 @@ causes:
     components: [NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Paused }]
   - id: heartbeat-cable
     for: heartbeat-cable
     role: contributing
@@ -214,6 +223,7 @@ causes:
     components: [NODE1, NODE2, Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic2 }]
   - id: array-feed
     for: array-feed
     role: contributing
@@ -221,6 +231,7 @@ causes:
     components: [ARRAY1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
     required: true
+    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
   - id: node2-path
     for: node2-path
     role: contributing
@@ -228,3 +239,4 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }]

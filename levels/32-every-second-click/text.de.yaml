@@ -26,16 +26,11 @@ objectives:
         einem der Front-End-Server. Sind alle diese Benutzer betroffen, prüfen Sie die Komponenten, auf die
         beide Server angewiesen sind.
       - >-
-        Der Netzwerklastenausgleich (NLB) erkennt nicht, ob ein Webdienst reagiert. Prüfen Sie daher die
-        Systemprotokolle von WEB1 und WEB2. Kontrollieren Sie außerdem, ob beide Hosts den Status
-        „Zusammengeführt“ haben und die HTTP-Ressource von EVS1 online ist.
-      - - "{twists}"
-        - >-
-          Wenn ein Webdienst nicht reagiert, beenden Sie im Netzwerklastenausgleich-Manager den betroffenen
-          Host. Der andere Host übernimmt daraufhin die Clients. Starten Sie dann den betroffenen Server neu.
-        - >-
-          Starten Sie andernfalls alle beendeten Hosts und schalten Sie die HTTP-Ressource online. Da EVS1
-          kein Zertifikat hat, darf der virtuelle HTTP-Server kein SSL erfordern.
+        Der Netzwerklastenausgleich (NLB) erkennt nicht, ob ein Webdienst reagiert. Testen Sie daher jeden
+        Host einzeln, zum Beispiel mit telnet WEB1 80 und der Eingabe GET /. Kontrollieren Sie außerdem, ob
+        beide Hosts den Status „Zusammengeführt“ haben, und prüfen Sie Status und Einstellungen des virtuellen
+        HTTP-Servers von EVS1.
+      - - "{fixes:root}"
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -43,10 +38,7 @@ objectives:
       - >-
         Die obere Leiste zeigt, wo Redundanz fehlt. Im Netzwerklastenausgleich-Manager sehen Sie, ob beide
         Hosts wieder den Status „Zusammengeführt“ haben.
-      - - "{twists}"
-        - >-
-          Beheben Sie das verbleibende Problem und warten Sie, bis beide Front-End-Server wieder in Betrieb
-          sind.
+      - - "{fixes:contributing}"
 twists:
   paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
   heartbeat-cable: >-
@@ -67,6 +59,93 @@ twists:
     automatischen Neustart deaktiviert hatte.
   certificate: >-
     Der virtuelle HTTP-Server von EVS1 erforderte SSL, obwohl kein Zertifikat installiert war.
+causes:
+  web1-hangs:
+    fix:
+      - >-
+        Klicken Sie im Netzwerklastenausgleich-Manager mit der rechten Maustaste auf WEB1 und wählen Sie „Host
+        steuern“ > „Beenden“. Der andere Host übernimmt die Clients.
+      - Starten Sie WEB1 neu. Der Host tritt dem NLB-Cluster automatisch wieder bei.
+    takeaway: >-
+      NLB erkennt den Ausfall eines Hosts, aber nicht den Ausfall einer Anwendung. Ein Host erhält auch dann
+      weiter Anforderungen, wenn sein Webdienst nicht mehr reagiert.
+    question: Was haben die betroffenen Benutzer gemeinsam, das sie von den übrigen unterscheidet?
+  web2-hangs:
+    fix:
+      - >-
+        Klicken Sie im Netzwerklastenausgleich-Manager mit der rechten Maustaste auf WEB2 und wählen Sie „Host
+        steuern“ > „Beenden“. Der andere Host übernimmt die Clients.
+      - Starten Sie WEB2 neu. Der Host tritt dem NLB-Cluster automatisch wieder bei.
+    takeaway: >-
+      NLB erkennt den Ausfall eines Hosts, aber nicht den Ausfall einer Anwendung. Ein Host erhält auch dann
+      weiter Anforderungen, wenn sein Webdienst nicht mehr reagiert.
+    question: Was haben die betroffenen Benutzer gemeinsam, das sie von den übrigen unterscheidet?
+  both-stopped:
+    fix:
+      - >-
+        Klicken Sie im Netzwerklastenausgleich-Manager mit der rechten Maustaste auf WEB1 und wählen Sie „Host
+        steuern“ > „Starten“. Wiederholen Sie diesen Schritt für WEB2.
+    takeaway: >-
+      Ein beendeter NLB-Host antwortet weiterhin unter seiner eigenen IP-Adresse. Testen Sie die
+      Cluster-IP-Adresse, denn diese verwenden die Clients.
+    question: Welche Komponenten durchläuft eine Anforderung des Browsers, und wie weit kommt sie?
+  instance-offline:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die HTTP-Ressource der Gruppe EVS1
+        und wählen Sie „Online schalten“.
+    takeaway: >-
+      Was ein Administrator offline geschaltet hat, startet der Cluster nicht neu, und er meldet auch keinen
+      Fehler. Prüfen Sie nach einer Wartung, ob alle Ressourcen online sind.
+    question: Welche Komponenten durchläuft eine Anforderung des Browsers, und wie weit kommt sie?
+  not-restarted:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die HTTP-Ressource der Gruppe EVS1
+        und wählen Sie „Online schalten“.
+      - Wählen Sie in den Eigenschaften der HTTP-Ressource die Option „Neu starten“.
+    takeaway: >-
+      Eine Ressource ohne automatischen Neustart bleibt ausgefallen, bis Sie sie online schalten. Korrigieren
+      Sie auch die Neustartrichtlinie, sonst führt der nächste Absturz zum selben Ausfall.
+    question: Welche Komponenten durchläuft eine Anforderung des Browsers, und wie weit kommt sie?
+  certificate:
+    fix:
+      - >-
+        Öffnen Sie im Exchange-System-Manager die Eigenschaften des virtuellen HTTP-Servers von EVS1 und
+        deaktivieren Sie „Sicheren Kanal (SSL) verlangen“.
+    takeaway: >-
+      Front-End-Server verbinden sich über HTTP auf Port 80 mit dem Back-End-Server. Verlangen Sie SSL auf den
+      Front-End-Servern, nicht auf dem Back-End-Server.
+    question: Welche Komponenten durchläuft eine Anforderung des Browsers, und wie weit kommt sie?
+  paused:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  heartbeat-cable:
+    fix:
+      - Verbinden Sie die NIC2-Anschlüsse von NODE1 und NODE2 mit einem Crossover-Kabel.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  array-feed:
+    fix:
+      - Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  node2-path:
+    fix:
+      - Verbinden Sie HBA2 von NODE2 mit Anschluss B1 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
 tempting:
   restarts-the-mail-server: >-
     Bisher ist nur Outlook Web Access gestört. Wenn Sie den aktiven Knoten neu starten, sind auch die
@@ -75,8 +154,5 @@ lessons:
   - >-
     Um eine Störung einzugrenzen, verfolgen Sie eine Anforderung vom Browser bis zum Datenträger. Prüfen Sie
     bei jeder Komponente, für welche Clients sie noch erreichbar ist.
-  - >-
-    NLB erkennt den Ausfall eines Hosts, aber nicht den Ausfall einer Anwendung. Ein Host erhält auch dann
-    weiter Anforderungen, wenn sein Webdienst nicht mehr reagiert.
   - >-
     Vermeiden Sie möglichst Maßnahmen, die den Zugriff bisher nicht betroffener Benutzer unterbrechen.

@@ -25,16 +25,10 @@ objectives:
         If half the Outlook Web Access users are affected, suspect one front-end server. If all Outlook Web
         Access users are affected, suspect a component that both servers rely on.
       - >-
-        Network Load Balancing (NLB) does not detect an unresponsive web service. On WEB1 and WEB2, check the
-        System log for web service errors. Also verify that both hosts have converged and that the EVS1 HTTP
-        resource is online.
-      - - "{twists}"
-        - >-
-          If a web service is not responding, use Network Load Balancing Manager to stop the affected host.
-          The other host takes over its traffic. Then restart the affected server.
-        - >-
-          Otherwise, start any stopped hosts and bring the HTTP resource online. Because EVS1 has no
-          certificate, make sure that its HTTP virtual server does not require SSL.
+        Network Load Balancing (NLB) does not detect an unresponsive web service, so test each host
+        separately. For example, run telnet WEB1 80 and type GET /. Also verify that both hosts have
+        converged, and check the state and settings of the HTTP virtual server on EVS1.
+      - - "{fixes:root}"
   redundancy:
     title: Restore redundancy
     hints:
@@ -42,8 +36,7 @@ objectives:
       - >-
         The top bar shows where redundancy is missing. Network Load Balancing Manager shows whether both
         hosts have converged.
-      - - "{twists}"
-        - Fix the remaining problem, and wait until both front-end servers are back in service.
+      - - "{fixes:contributing}"
 twists:
   paused: NODE2 was paused, so no groups could fail over to it.
   heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
@@ -60,6 +53,86 @@ twists:
     automatic restart.
   certificate: >-
     The HTTP virtual server on EVS1 was configured to require SSL, but no certificate was installed.
+causes:
+  web1-hangs:
+    fix:
+      - >-
+        In Network Load Balancing Manager, right-click WEB1 and select “Control Host” > “Stop”. The other host
+        takes over its clients.
+      - Restart WEB1. It rejoins the NLB cluster automatically.
+    takeaway: >-
+      NLB detects host failures, but not application failures. A host continues to receive traffic even if its
+      web service stops responding.
+    question: What do the affected users have in common that the other users do not?
+  web2-hangs:
+    fix:
+      - >-
+        In Network Load Balancing Manager, right-click WEB2 and select “Control Host” > “Stop”. The other host
+        takes over its clients.
+      - Restart WEB2. It rejoins the NLB cluster automatically.
+    takeaway: >-
+      NLB detects host failures, but not application failures. A host continues to receive traffic even if its
+      web service stops responding.
+    question: What do the affected users have in common that the other users do not?
+  both-stopped:
+    fix:
+      - >-
+        In Network Load Balancing Manager, right-click WEB1 and select “Control Host” > “Start”. Repeat this
+        step for WEB2.
+    takeaway: >-
+      A stopped NLB host still answers on its own IP address. Test the cluster IP address, because that is the
+      one that clients use.
+    question: Which components does a browser request pass through, and how far does it get?
+  instance-offline:
+    fix:
+      - In Cluster Administrator, right-click the HTTP resource in the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      The cluster does not restart a resource that an administrator took offline, and it logs no error. After
+      maintenance, verify that every resource is online.
+    question: Which components does a browser request pass through, and how far does it get?
+  not-restarted:
+    fix:
+      - In Cluster Administrator, right-click the HTTP resource in the EVS1 group and select “Bring Online”.
+      - In the properties of the HTTP resource, select “Restart”.
+    takeaway: >-
+      A resource that is set not to restart stays failed until you bring it online. Restore the restart policy
+      as well, or the next crash causes the same outage.
+    question: Which components does a browser request pass through, and how far does it get?
+  certificate:
+    fix:
+      - >-
+        In Exchange System Manager, open the properties of the HTTP virtual server on EVS1 and clear “Require
+        secure channel (SSL)”.
+    takeaway: >-
+      Front-end servers connect to the back-end server over HTTP on port 80. Require SSL on the front-end
+      servers, not on the back-end server.
+    question: Which components does a browser request pass through, and how far does it get?
+  paused:
+    fix:
+      - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
+    takeaway: >-
+      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      node as soon as maintenance is complete.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  heartbeat-cable:
+    fix:
+      - Connect the NIC2 ports on NODE1 and NODE2 with a crossover cable.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  array-feed:
+    fix:
+      - Connect PSU2 on ARRAY1 to a free outlet on UPS-A.
+    takeaway: A second power supply protects a device only if it is connected to a separate power feed.
+    question: Which devices would lose power if one of the two power feeds failed?
+  node2-path:
+    fix:
+      - Connect HBA2 on NODE2 to port B1 on ARRAY1.
+    takeaway: >-
+      Multipathing hides the loss of one storage path from users. Check both paths regularly, because a node
+      that loses its last path also loses its disks.
+    question: How many working paths does each node have to the shared disks?
 tempting:
   restarts-the-mail-server: >-
     Restarting the active node extends the outage to Outlook users, even though the fault affects only
@@ -68,7 +141,4 @@ lessons:
   - >-
     To isolate a fault, trace the request path from the browser to the disk. Check which clients can reach
     each component along the path.
-  - >-
-    NLB detects host failures, but not application failures. A host continues to receive traffic even if its
-    web service stops responding.
   - Whenever possible, avoid fixes that interrupt service for unaffected users.

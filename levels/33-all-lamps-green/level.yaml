@@ -126,6 +126,7 @@ causes:
     components: [Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: networkRole, name: Private }]
   - id: clients-only
     for: clients-only
     role: root
@@ -133,6 +134,7 @@ causes:
     components: [Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: networkRole, name: Private }]
   - id: no-cable
     for: no-cable
     role: root
@@ -140,6 +142,7 @@ causes:
     components: [Private, NODE2, NODE1]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/nic2 }]
   - id: connection-off
     for: connection-off
     role: root
@@ -147,6 +150,7 @@ causes:
     components: [NODE2, Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: command, computer: NODE2, line: ipconfig, lacks: "192.168.10.2" }]
   - id: other-subnet
     for: other-subnet
     role: root
@@ -154,11 +158,13 @@ causes:
     components: [NODE2, Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: command, computer: NODE2, line: ipconfig, shows: "192.168.11.2" }]
   - id: partition
     role: trigger
     kind: networkPartition
     components: [Public]
     fixed: [{ kind: heartbeatPath, network: Public }]
+    clues: [{ kind: event, id: 1129, computer: NODE1 }]
   - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: hang, for: hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: system-disk, for: system-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }

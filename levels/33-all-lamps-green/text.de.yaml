@@ -35,22 +35,17 @@ objectives:
         NODE1 antwortet dagegen nicht. In diesem Fall sollte das Netzwerk Private die Taktsignale übertragen.
         Vergleichen Sie die Netzwerkrolle und die Verkabelung mit den Angaben unter „Namen und Adressen“.
         Prüfen Sie dann die Verbindungseinstellungen beider Knoten.
-      - - "{twists}"
-        - >-
-          Beheben Sie den Fehler im Netzwerk Private. NODE2 tritt dem Cluster nach ein bis zwei Minuten
-          automatisch wieder bei.
-        - >-
-          Den Switch können Sie nicht selbst konfigurieren. Klicken Sie auf „Techniker rufen“. Wählen Sie „Die
-          Verbindung zwischen den Knoten ist unterbrochen“ und geben Sie das Netzwerk Public an. Nach 20
-          Minuten stehen wieder beide Netzwerke zur Verfügung.
+      - - "{fixes:root}"
+        - Warten Sie, bis NODE2 dem Cluster wieder beitritt. Das dauert ein bis zwei Minuten.
+        - "{fixes:trigger}"
   survive:
     title: Nächsten Ausfall überstehen
     hints:
       - Wenn beide Knoten in Betrieb sind, sind keine weiteren Maßnahmen nötig. Warten Sie den Ausfall ab.
       - In der Ereignisanzeige des verbleibenden Knotens sehen Sie, wie der Cluster reagiert hat.
       - >-
-        Wenn EVS1 offline bleibt, stellen Sie sicher, dass NODE2 in Betrieb ist, und schalten Sie die Gruppe
-        dort online.
+        Wenn EVS1 offline bleibt, stellen Sie sicher, dass der nicht ausgefallene Knoten aktiv ist, und
+        schalten Sie die Gruppe dort online.
 twists:
   unused: Das Netzwerk Private war nicht für die Verwendung im Cluster aktiviert.
   clients-only: >-
@@ -60,11 +55,67 @@ twists:
   other-subnet: >-
     Die Verbindung Private auf NODE2 hatte die Adresse 192.168.11.2 und befand sich damit in einem anderen
     Subnetz als NODE1.
-  power: Die Stromversorgung von NODE1 fiel aus.
-  hang: Auf NODE1 reagierte Windows nicht mehr.
-  system-disk: Der Systemdatenträger von NODE1 fiel aus.
-  service-crash: Der Clusterdienst auf NODE1 wurde unerwartet beendet.
+  power: "{hit:failure|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  hang: Auf {hit:failure|dem aktiven Knoten} reagierte Windows nicht mehr.
+  system-disk: In {hit:failure|dem aktiven Knoten} fiel der Systemdatenträger aus.
+  service-crash: Der Clusterdienst auf {hit:failure|dem aktiven Knoten} wurde unerwartet beendet.
   adapter: Auf NODE1 fiel der Adapter für das öffentliche Netzwerk aus.
+causes:
+  unused:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften des Netzwerks Private. Wählen Sie „Dieses
+        Netzwerk für den Cluster aktivieren“ und „Nur interne Clusterkommunikation (privates Netzwerk)“.
+    takeaway: >-
+      Der Cluster sendet Taktsignale nur über Netzwerke, deren Rolle die interne Kommunikation einschließt.
+      Ein erfolgreicher Ping beweist nicht, dass der Cluster ein Netzwerk verwendet.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  clients-only:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften des Netzwerks Private und wählen Sie „Nur
+        interne Clusterkommunikation (privates Netzwerk)“.
+    takeaway: >-
+      Der Cluster sendet Taktsignale nur über Netzwerke, deren Rolle die interne Kommunikation einschließt.
+      Ein erfolgreicher Ping beweist nicht, dass der Cluster ein Netzwerk verwendet.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  no-cable:
+    fix:
+      - Verbinden Sie die NIC2-Anschlüsse von NODE1 und NODE2 mit einem Crossover-Kabel.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  connection-off:
+    fix:
+      - >-
+        Öffnen Sie auf NODE2 die Netzwerkverbindungen. Klicken Sie mit der rechten Maustaste auf die
+        Verbindung Private und wählen Sie „Aktivieren“.
+    takeaway: >-
+      In der Ausgabe von ipconfig fehlen deaktivierte Verbindungen. Vergleichen Sie deshalb die Ausgaben
+      beider Knoten.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  other-subnet:
+    fix:
+      - >-
+        Öffnen Sie auf NODE2 die TCP/IP-Eigenschaften der Verbindung Private und ändern Sie die IP-Adresse in
+        192.168.10.2.
+    takeaway: >-
+      Der Cluster erkennt ein Netzwerk am Subnetz. Adapter in verschiedenen Subnetzen können auch über ein
+      direktes Kabel keine Taktsignale austauschen.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  partition:
+    summary: >-
+      LAN-SW1 leitete zwischen den Knoten keine Daten mehr weiter. Dadurch war das Netzwerk Public
+      partitioniert.
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die Verbindung zwischen den Knoten ist
+        unterbrochen“. Geben Sie das Netzwerk Public an. Die Reparatur dauert 20 Minuten.
+    takeaway: >-
+      Ein Switch kann den Verkehr zwischen zwei Ports blockieren, obwohl beide Verbindungen bestehen und
+      andere Computer erreichbar bleiben.
+    question: Welche Computer erreicht jeder Knoten über das Netzwerk Public?
 tempting:
   restarts-the-one-that-works: >-
     Wenn Sie die Knoten nacheinander neu starten, wechselt lediglich der aktive Knoten. Die Netzwerkverbindung

@@ -31,18 +31,17 @@ objectives:
         A ping test shows that NODE2 can reach the domain controller over the Public network, but cannot reach
         NODE1. The Private network should provide a second path for heartbeats. Compare the network's role and
         cabling with the values under “Names and addresses”. Then check the connection settings on both nodes.
-      - - "{twists}"
-        - Fix the Private network. NODE2 rejoins the cluster automatically within a minute or two.
-        - >-
-          You cannot reconfigure the switch yourself. Select “Call a technician”. Select “A network link
-          between the nodes is down”, and then specify the Public network. The repair takes 20 minutes and
-          restores the second heartbeat path.
+      - - "{fixes:root}"
+        - Wait for NODE2 to rejoin the cluster, which takes a minute or two.
+        - "{fixes:trigger}"
   survive:
     title: Survive the next failure
     hints:
       - If both nodes are up, no further action is required. Wait for the failure.
       - On the surviving node, open Event Viewer to see how the cluster responded.
-      - If EVS1 stays offline, make sure that NODE2 is up, and then bring the group online on that node.
+      - >-
+        If EVS1 stays offline, make sure that the node that did not fail is up, and then bring the group
+        online on that node.
 twists:
   unused: The Private network was not enabled for cluster use.
   clients-only: >-
@@ -51,11 +50,63 @@ twists:
   connection-off: The Private network connection was disabled on NODE2.
   other-subnet: >-
     The Private connection on NODE2 used 192.168.11.2, which put it on a different subnet from NODE1.
-  power: NODE1 lost power.
-  hang: Windows stopped responding on NODE1.
-  system-disk: The system disk in NODE1 failed.
-  service-crash: The Cluster service on NODE1 terminated unexpectedly.
+  power: "{hit:failure|The active node} lost power because both power cables were unplugged."
+  hang: Windows stopped responding on {hit:failure|the active node}.
+  system-disk: The system disk in {hit:failure|the active node} failed.
+  service-crash: The Cluster service on {hit:failure|the active node} terminated unexpectedly.
   adapter: The public network adapter in NODE1 failed.
+causes:
+  unused:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Private network. Select “Enable this network for
+        cluster use” and “Internal cluster communications only (private network)”.
+    takeaway: >-
+      The cluster sends heartbeats only over networks whose role includes internal communication. A successful
+      ping does not prove that the cluster uses a network.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  clients-only:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Private network and select “Internal cluster
+        communications only (private network)”.
+    takeaway: >-
+      The cluster sends heartbeats only over networks whose role includes internal communication. A successful
+      ping does not prove that the cluster uses a network.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  no-cable:
+    fix:
+      - Connect the NIC2 ports on NODE1 and NODE2 with a crossover cable.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  connection-off:
+    fix:
+      - On NODE2, open Network Connections. Right-click the Private connection and select “Enable”.
+    takeaway: >-
+      The output of ipconfig omits disabled connections. Compare the output on both nodes to find a missing
+      one.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  other-subnet:
+    fix:
+      - >-
+        On NODE2, open the TCP/IP properties of the Private connection and change the IP address to
+        192.168.10.2.
+    takeaway: >-
+      The cluster identifies a network by its subnet. Adapters on different subnets cannot exchange
+      heartbeats, even over a direct cable.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  partition:
+    summary: LAN-SW1 stopped forwarding traffic between the nodes, which partitioned the Public network.
+    fix:
+      - >-
+        Select “Call a technician”, and then select “A network link between the nodes is down”. Specify the
+        Public network. The repair takes 20 minutes.
+    takeaway: >-
+      A switch can block traffic between two ports while both links stay up and other computers remain
+      reachable.
+    question: Which computers can each node reach on the Public network?
 tempting:
   restarts-the-one-that-works: >-
     Restarting the nodes one at a time only changes which node runs the cluster. A restart does not restore

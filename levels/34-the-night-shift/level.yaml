@@ -132,6 +132,7 @@ causes:
     components: [EVS1]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1204, computer: NODE1 }]
   - id: no-kerberos
     for: no-kerberos
     role: root
@@ -139,6 +140,9 @@ causes:
     components: [EVS1 Network Name, EVS1]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues:
+      - { kind: event, id: 1207, computer: NODE1 }
+      - { kind: resource, name: EVS1 Network Name, state: Failed }
   - id: services-stopped
     for: services-stopped
     role: root
@@ -146,6 +150,7 @@ causes:
     components: [NODE1, NODE2]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: event, id: 1063, computer: NODE1 }, { kind: event, id: 1063, computer: NODE2 }]
   - id: array-off
     for: array-off
     role: root
@@ -153,6 +158,7 @@ causes:
     components: [ARRAY1]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: powerLight, name: ARRAY1 }, { kind: event, id: 1038, computer: NODE1 }]
   - id: shut-down
     for: shut-down
     role: root
@@ -160,6 +166,7 @@ causes:
     components: [NODE1, NODE2]
     fixed: [{ kind: everyoneServed }]
     required: true
+    clues: [{ kind: powerLight, name: NODE1 }, { kind: powerLight, name: NODE2 }]
   - id: router
     role: trigger
     kind: gatewayFailure
@@ -171,6 +178,7 @@ causes:
     components: [Public]
     fixed: [{ kind: heartbeatPath, network: Public }]
     required: true
+    clues: [{ kind: networkRole, name: Public }]
   - id: heartbeat-cable
     for: heartbeat-cable
     role: contributing
@@ -178,6 +186,7 @@ causes:
     components: [NODE1, NODE2, Private]
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic2 }]
   - id: node2-path
     for: node2-path
     role: contributing
@@ -185,6 +194,7 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba1 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/hba1 }]
   - id: disk-owners
     for: disk-owners
     role: contributing
@@ -192,6 +202,7 @@ causes:
     components: ["Disk S:", EVS1]
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk S:" }]
   - id: node1-feed
     for: node1-feed
     role: contributing
@@ -199,3 +210,4 @@ causes:
     components: [NODE1]
     fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE1 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/psu1 }]

@@ -30,11 +30,7 @@ objectives:
         Administrative actions, such as stopping a service or taking a group offline, appear in the logs
         without a preceding error. On both nodes, review the System log entries from 3:00 to 4:00 AM. Also
         inspect the devices in the rack.
-      - - "{twists}"
-        - >-
-          Undo the most recent change first. Turn on any server or array that is off. Use Cluster
-          Administrator to start the Cluster service and bring groups online.
-        - If you need to change a Network Name resource, take its group offline first.
+      - - "{fixes:root}"
   redundancy:
     title: Restore redundancy
     hints:
@@ -42,8 +38,7 @@ objectives:
       - >-
         The top bar shows where redundancy is missing. Check the cabling and the possible owners of each
         resource. Then compare the network roles with those under “Names and addresses”.
-      - - "{twists}"
-        - Undo the remaining change.
+      - - "{fixes:contributing}"
 twists:
   public-role: Your colleague had configured the Public network for client access only.
   heartbeat-cable: >-
@@ -58,6 +53,81 @@ twists:
   services-stopped: Your colleague had stopped the Cluster service on both nodes.
   array-off: Your colleague had left ARRAY1 turned off.
   shut-down: Your colleague had shut down both nodes.
+causes:
+  offline:
+    fix:
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      The cluster does not restart a resource that an administrator took offline, and it logs no error. After
+      maintenance, verify that every resource is online.
+    question: Do the logs show a failure, or a change that someone made on purpose?
+  no-kerberos:
+    fix:
+      - In Cluster Administrator, right-click the EVS1 group and select “Take Offline”.
+      - In the properties of the EVS1 Network Name resource, select “Enable Kerberos Authentication”.
+      - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+    takeaway: >-
+      Compare the settings of a failed resource with the documented configuration. A changed setting causes
+      the same failure on every node.
+    question: Does the current configuration match the documented one?
+  services-stopped:
+    fix:
+      - Start the Cluster service on NODE1 and then on NODE2. For example, run net start clussvc on each node.
+    takeaway: >-
+      A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
+      that an administrator has stopped.
+    question: Do the logs show a failure, or a change that someone made on purpose?
+  array-off:
+    fix:
+      - Press the power button on ARRAY1. The Cluster service retries automatically.
+    takeaway: The storage array holds the quorum disk. Without it, neither node can form the cluster.
+    question: Which other devices does the cluster depend on, and have you checked each one?
+  shut-down:
+    fix:
+      - Press the power button on NODE1 and then on NODE2.
+    takeaway: >-
+      Event 6006 in the System log records a clean shutdown. It tells you that a server was turned off on
+      purpose and did not fail.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  router:
+    summary: The router was down from 3:00 to 3:30 AM, which prompted your colleague to change the cluster.
+  public-role:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Public network and select “All communications
+        (mixed network)”.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  heartbeat-cable:
+    fix:
+      - Connect the NIC2 ports on NODE1 and NODE2 with a crossover cable.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  node2-path:
+    fix:
+      - Connect HBA1 on NODE2 to port A1 on ARRAY1.
+    takeaway: >-
+      Multipathing hides the loss of one storage path from users. Check both paths regularly, because a node
+      that loses its last path also loses its disks.
+    question: How many working paths does each node have to the shared disks?
+  disk-owners:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Disk S resource and add NODE2 to the possible
+        owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  node1-feed:
+    fix:
+      - Connect PSU1 on NODE1 to a free outlet on PDU-A.
+    takeaway: A second power supply protects a device only if it is connected to a separate power feed.
+    question: Which devices would lose power if one of the two power feeds failed?
 tempting:
   restarts-everything: >-
     Restarting both nodes before you review the overnight changes wastes time. A restart does not revert

@@ -121,6 +121,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: screen, name: NODE1 }, { kind: event, id: 1135 }]
   - id: first-dark
     for: first-dark
     role: root
@@ -128,6 +129,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: powerLight, name: NODE1 }, { kind: emptyPort, name: NODE1/psu1 }]
   - id: first-plug
     for: first-plug
     role: root
@@ -136,6 +138,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic1 }, { kind: event, id: 4202, computer: NODE1 }]
   - id: first-disks
     for: first-disks
     role: root
@@ -144,6 +147,10 @@ causes:
     fault: first
     fixed: [{ kind: portConnected, port: NODE1/hba1 }, { kind: portConnected, port: NODE1/hba2 }]
     required: true
+    clues:
+      - { kind: emptyPort, name: NODE1/hba1 }
+      - { kind: emptyPort, name: NODE1/hba2 }
+      - { kind: event, id: 1038, computer: NODE1 }
   - id: first-adapter
     for: first-adapter
     role: root
@@ -151,6 +158,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: linkLight, name: NODE1/nic1 }, { kind: event, id: 4202, computer: NODE1 }]
   - { id: then-hangs, for: then-hangs, role: test, kind: windowsHang, fault: second, fixed: [{ kind: nodeReady }] }
   - { id: then-dark, for: then-dark, role: test, kind: powerLoss, fault: second, fixed: [{ kind: nodeReady }] }
   - { id: then-adapter, for: then-adapter, role: test, kind: hardwareFailure, fault: second, fixed: [{ kind: faultMended, fault: second }] }

@@ -37,18 +37,7 @@ objectives:
         Prüfen Sie, ob NODE1 mit Strom versorgt wird und reagiert. Der Knoten benötigt außerdem Zugriff auf
         das LAN und die gemeinsamen Datenträger. Kontrollieren Sie die Kabel und LEDs. Suchen Sie dann im
         Systemprotokoll von NODE2 nach der ersten Warnung.
-      - - >-
-          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
-          ausschaltet. Schalten Sie den Server dann wieder ein.
-        - >-
-          Wenn die Stromkabel abgezogen sind, schließen Sie diese wieder an. Drücken Sie dann den
-          Netzschalter.
-        - >-
-          Wenn an NIC1, HBA1 oder HBA2 das Kabel fehlt, schließen Sie es wieder an. Die Belegung finden Sie
-          unter „Namen und Adressen“.
-        - >-
-          Wenn NIC1 angeschlossen ist, die Verbindungs-LED aber nicht leuchtet, ist der Adapter defekt.
-          Klicken Sie auf „Techniker rufen“. Die Reparatur dauert 20 Minuten.
+      - - "{fixes}"
   second:
     title: Zweiten Ausfall überstehen
     hints:
@@ -63,11 +52,52 @@ twists:
   first-plug: Zuerst löste sich das Netzwerkkabel an NIC1 von NODE1.
   first-disks: Zuerst fielen nacheinander beide Speicherpfade von NODE1 aus.
   first-adapter: Zuerst fiel auf NODE1 der Adapter für das öffentliche Netzwerk aus.
-  then-hangs: Später reagierte Windows auf dem neuen Besitzerknoten von EVS1 nicht mehr.
-  then-dark: Später fiel die Stromversorgung des Knotens aus, der EVS1 übernommen hatte.
+  then-hangs: Später reagierte Windows auf {hit:second|dem aktiven Knoten} nicht mehr.
+  then-dark: Später fiel an {hit:second|dem aktiven Knoten} die Stromversorgung aus.
   then-adapter: Später fiel auf NODE2 der Adapter für das öffentliche Netzwerk aus.
-  then-service: Später stürzte der Clusterdienst auf dem Knoten ab, der EVS1 übernommen hatte.
-  then-system-disk: Später fiel der Systemdatenträger des Knotens aus, der EVS1 übernommen hatte.
+  then-service: Später stürzte der Clusterdienst auf {hit:second|dem aktiven Knoten} ab.
+  then-system-disk: Später fiel in {hit:second|dem aktiven Knoten} der Systemdatenträger aus.
+causes:
+  first-hangs:
+    fix:
+      - >-
+        Halten Sie an NODE1 den Netzschalter gedrückt, bis sich der Server ausschaltet. Schalten Sie ihn dann
+        wieder ein.
+    takeaway: >-
+      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
+      auch den Bildschirm oder senden Sie einen Ping.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  first-dark:
+    fix:
+      - Verbinden Sie an NODE1 PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken Sie dann den Netzschalter.
+    takeaway: >-
+      Schließen Sie nach einem Stromausfall wieder beide Netzteile an. Der Server startet zwar mit einem
+      Kabel, seine Stromversorgung ist dann aber nicht redundant.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  first-plug:
+    fix:
+      - Verbinden Sie NIC1 von NODE1 mit einem freien Port von LAN-SW1.
+    takeaway: >-
+      Prüfen Sie zuerst die Verkabelung. Eine erloschene Verbindungs-LED fällt sofort auf und erklärt oft
+      viele Fehler in den Protokollen.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
+  first-disks:
+    fix:
+      - Verbinden Sie HBA1 von NODE1 mit Anschluss A0 an ARRAY1.
+      - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  first-adapter:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Geben Sie NIC1 von NODE1 an. Die Reparatur dauert 20 Minuten.
+    takeaway: >-
+      Bleibt die Verbindungs-LED auch an einem funktionierenden Switchport dunkel, ist der Adapter defekt.
+      Fordern Sie die Reparatur sofort an, denn bis dahin fehlt die Redundanz.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
 tempting:
   leaves-it-for-monday: >-
     Wenn Sie die Reparatur auf Montag verschieben, bleibt der Cluster ohne Redundanz. Beim zweiten Ausfall

@@ -32,14 +32,7 @@ objectives:
       - >-
         Check whether NODE1 has power, is responding, and can reach the LAN and the shared disks. Inspect the
         cables and LEDs on NODE1. Then, in the System log on NODE2, look for the earliest warning.
-      - - >-
-          If Windows has stopped responding, press and hold the power button until the server turns off. To
-          restart the server, press the button again.
-        - If the power cables are unplugged, reconnect them and press the power button.
-        - If NIC1, HBA1, or HBA2 is unplugged, connect it to the port listed under “Names and addresses”.
-        - >-
-          If NIC1 is connected but its link light is off, the adapter has failed. Select “Call a technician”.
-          The repair takes 20 minutes.
+      - - "{fixes}"
   second:
     title: Survive a second failure
     hints:
@@ -52,11 +45,52 @@ twists:
   first-plug: First, the network cable was unplugged from NIC1 on NODE1.
   first-disks: First, NODE1 lost both storage paths, one after the other.
   first-adapter: First, the public network adapter in NODE1 failed.
-  then-hangs: Later, Windows stopped responding on the node that had taken over EVS1.
-  then-dark: Later, the node that had taken over EVS1 lost power.
+  then-hangs: Later, Windows stopped responding on {hit:second|the active node}.
+  then-dark: Later, {hit:second|the active node} lost power because both power cables were unplugged.
   then-adapter: Later, the public network adapter in NODE2 failed.
-  then-service: Later, the Cluster service crashed on the node that had taken over EVS1.
-  then-system-disk: Later, the system disk failed in the node that had taken over EVS1.
+  then-service: Later, the Cluster service on {hit:second|the active node} terminated unexpectedly.
+  then-system-disk: Later, the system disk in {hit:second|the active node} failed.
+causes:
+  first-hangs:
+    fix:
+      - >-
+        Press and hold the power button on NODE1 until the server turns off. Then press the button again to
+        start it.
+    takeaway: >-
+      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
+      rule it out.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  first-dark:
+    fix:
+      - On NODE1, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power button.
+    takeaway: >-
+      After a power loss, reconnect both power supplies. One cable is enough to start a server, but it leaves
+      a single point of failure.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  first-plug:
+    fix:
+      - Connect NIC1 on NODE1 to a free port on LAN-SW1.
+    takeaway: >-
+      Check the physical layer first. A dark link light takes seconds to spot and can explain many errors in
+      the logs.
+    question: Which link lights do you expect to be on, and are they?
+  first-disks:
+    fix:
+      - Connect HBA1 on NODE1 to port A0 on ARRAY1.
+      - Connect HBA2 on NODE1 to port B0 on ARRAY1.
+    takeaway: >-
+      Multipathing hides the loss of one storage path from users. Check both paths regularly, because a node
+      that loses its last path also loses its disks.
+    question: How many working paths does each node have to the shared disks?
+  first-adapter:
+    fix:
+      - >-
+        Select “Call a technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
+        NODE1. The repair takes 20 minutes.
+    takeaway: >-
+      If the link light stays off on a known good switch port, the adapter has failed. Request the repair
+      immediately, because you have no redundancy until it is complete.
+    question: Which link lights do you expect to be on, and are they?
 tempting:
   leaves-it-for-monday: >-
     Postponing the repair until Monday leaves the cluster without redundancy. When the second failure

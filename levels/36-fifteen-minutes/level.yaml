@@ -120,6 +120,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: powerLight, name: "{hit}" }, { kind: emptyPort, name: "{hit}/psu1" }]
   - id: first-hang
     for: first-hang
     role: root
@@ -127,6 +128,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: screen, name: "{hit}" }, { kind: event, id: 1135 }]
   - id: first-cable
     for: first-cable
     role: root
@@ -135,6 +137,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic1 }, { kind: event, id: 4202, computer: NODE1 }]
   - id: first-port
     for: first-port
     role: root
@@ -143,6 +146,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: linkLight, name: NODE1/nic1 }, { kind: event, id: 4202, computer: NODE1 }]
   - id: second-power
     for: second-power
     role: root
@@ -150,6 +154,7 @@ causes:
     fault: second
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: powerLight, name: "{hit}" }, { kind: emptyPort, name: "{hit}/psu1" }]
   - id: second-hang
     for: second-hang
     role: root
@@ -157,12 +162,14 @@ causes:
     fault: second
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: screen, name: "{hit}" }, { kind: event, id: 1135 }]
   - id: second-disk
     for: second-disk
     role: root
     kind: systemDiskFailure
     fault: second
     fixed: [{ kind: nodeReady }]
+    clues: [{ kind: event, id: 1135 }, { kind: systemDisk, name: "{hit}" }]
   - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
   - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
   - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }

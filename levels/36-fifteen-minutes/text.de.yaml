@@ -41,29 +41,84 @@ objectives:
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
         sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
         einen Techniker. Geben Sie dabei Art und Ort der Störung an.
-      - - >-
-          Wenn die Stromkabel abgezogen sind, schließen Sie diese wieder an. Drücken Sie dann den
-          Netzschalter.
+      - - "{fixes}"
         - >-
-          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
-          ausschaltet. Schalten Sie den Server dann wieder ein.
-        - >-
-          Um andere Störungen einzugrenzen, prüfen Sie die Ereignisanzeige und die Verbindungs-LEDs. Wenn ein
-          Switchport defekt ist, schließen Sie das Kabel an einen freien Port an. Wenn ein Laufwerk voll ist,
-          rufen Sie einen Techniker.
+          Lesen Sie diesen Hinweis nach jeder Störung erneut. Er nennt die Reparaturen für alle bisher
+          aufgetretenen Fehler.
 twists:
   noise-path: >-
     Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
   noise-heartbeat: >-
     Im privaten Netzwerk gingen kurzzeitig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
-  first-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  first-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  first-power: "{hit:first|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  first-hang: Auf {hit:first|dem aktiven Knoten} reagierte Windows nicht mehr.
   first-cable: An NODE1 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
   first-port: Der Switchport, an den NODE1 angeschlossen war, fiel aus.
-  second-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  second-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
-  second-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
+  second-power: "{hit:second|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  second-hang: Auf {hit:second|dem aktiven Knoten} reagierte Windows nicht mehr.
+  second-disk: In {hit:second|dem aktiven Knoten} fiel der Systemdatenträger aus.
+causes:
+  first-power:
+    fix:
+      - >-
+        Verbinden Sie an {hit:first|dem ausgefallenen Knoten} PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken Sie
+        dann den Netzschalter.
+    takeaway: >-
+      Schließen Sie nach einem Stromausfall wieder beide Netzteile an. Der Server startet zwar mit einem
+      Kabel, seine Stromversorgung ist dann aber nicht redundant.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  first-hang:
+    fix:
+      - >-
+        Halten Sie an {hit:first|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
+        ausschaltet. Schalten Sie ihn dann wieder ein.
+    takeaway: >-
+      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
+      auch den Bildschirm oder senden Sie einen Ping.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  first-cable:
+    fix:
+      - Verbinden Sie NIC1 von NODE1 mit einem freien Port von LAN-SW1.
+    takeaway: >-
+      Prüfen Sie zuerst die Verkabelung. Eine erloschene Verbindungs-LED fällt sofort auf und erklärt oft
+      viele Fehler in den Protokollen.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
+  first-port:
+    fix:
+      - Stecken Sie das Kabel von NIC1 an NODE1 von Port 2 auf einen freien Port von LAN-SW1 um.
+    takeaway: >-
+      Wenn trotz angeschlossenem Kabel keine Verbindung besteht, probieren Sie einen anderen Switchport. So
+      unterscheiden Sie in Sekunden einen defekten Port von einem defekten Adapter.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
+  second-power:
+    fix:
+      - >-
+        Verbinden Sie an {hit:second|dem ausgefallenen Knoten} PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken Sie
+        dann den Netzschalter.
+    takeaway: >-
+      Schließen Sie nach einem Stromausfall wieder beide Netzteile an. Der Server startet zwar mit einem
+      Kabel, seine Stromversorgung ist dann aber nicht redundant.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  second-hang:
+    fix:
+      - >-
+        Halten Sie an {hit:second|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
+        ausschaltet. Schalten Sie ihn dann wieder ein.
+    takeaway: >-
+      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
+      auch den Bildschirm oder senden Sie einen Ping.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  second-disk:
+    fix:
+      - >-
+        Vergewissern Sie sich, dass EVS1 auf dem anderen Knoten online ist. Der Austausch des
+        Systemdatenträgers in {hit:second|dem ausgefallenen Knoten} und die Wiederherstellung von Windows
+        können bis nach Ihrer Schicht warten.
+    takeaway: >-
+      Ein Knoten mit defektem Systemdatenträger muss wiederhergestellt oder neu installiert werden. Halten Sie
+      für jeden Knoten eine aktuelle ASR-Sicherung bereit.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
 tickets:
   noise-path:
     from: Storage-Team

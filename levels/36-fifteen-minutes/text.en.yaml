@@ -35,25 +35,78 @@ objectives:
         If a node is down, go to the rack and check whether the node has power. On the server screen, check
         whether Windows is responding. If you cannot fix a fault yourself, call a technician and specify the
         type of fault and its location.
-      - - If the power cables are unplugged, reconnect them and press the power button.
+      - - "{fixes}"
         - >-
-          If Windows has stopped responding, press and hold the power button until the server turns off. To
-          restart the server, press the button again.
-        - >-
-          To locate other faults, check Event Viewer and the link lights. If a switch port has failed, move
-          the cable to a free port. If a drive is full, call a technician.
+          Check this hint again after each incident. It lists the repairs for all faults that have occurred so
+          far.
 twists:
   noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
   noise-heartbeat: >-
     A brief interruption on the private network caused a few missed heartbeats. No action was required.
   noise-router: The router was unavailable for 15 seconds. No action was required.
-  first-power: The active node lost power because both power cables were unplugged.
-  first-hang: Windows stopped responding on the active node.
+  first-power: "{hit:first|The active node} lost power because both power cables were unplugged."
+  first-hang: Windows stopped responding on {hit:first|the active node}.
   first-cable: The public network cable was unplugged from NODE1.
   first-port: The switch port for NODE1 failed.
-  second-power: The active node lost power because both power cables were unplugged.
-  second-hang: Windows stopped responding on the active node.
-  second-disk: The system disk in the active node failed.
+  second-power: "{hit:second|The active node} lost power because both power cables were unplugged."
+  second-hang: Windows stopped responding on {hit:second|the active node}.
+  second-disk: The system disk in {hit:second|the active node} failed.
+causes:
+  first-power:
+    fix:
+      - On {hit:first|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power button.
+    takeaway: >-
+      After a power loss, reconnect both power supplies. One cable is enough to start a server, but it leaves
+      a single point of failure.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  first-hang:
+    fix:
+      - >-
+        Press and hold the power button on {hit:first|the failed node} until the server turns off. Then press
+        the button again to start it.
+    takeaway: >-
+      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
+      rule it out.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  first-cable:
+    fix:
+      - Connect NIC1 on NODE1 to a free port on LAN-SW1.
+    takeaway: >-
+      Check the physical layer first. A dark link light takes seconds to spot and can explain many errors in
+      the logs.
+    question: Which link lights do you expect to be on, and are they?
+  first-port:
+    fix:
+      - Move the NIC1 cable of NODE1 from port 2 on LAN-SW1 to a free port.
+    takeaway: >-
+      If a connected cable has no link, try a different switch port. This test takes seconds and distinguishes
+      a failed port from a failed adapter.
+    question: Which link lights do you expect to be on, and are they?
+  second-power:
+    fix:
+      - On {hit:second|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power button.
+    takeaway: >-
+      After a power loss, reconnect both power supplies. One cable is enough to start a server, but it leaves
+      a single point of failure.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  second-hang:
+    fix:
+      - >-
+        Press and hold the power button on {hit:second|the failed node} until the server turns off. Then press
+        the button again to start it.
+    takeaway: >-
+      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
+      rule it out.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  second-disk:
+    fix:
+      - >-
+        Confirm that EVS1 is online on the other node. Replacing the system disk in {hit:second|the failed
+        node} and restoring Windows can wait until after your shift.
+    takeaway: >-
+      A node with a failed system disk must be restored or reinstalled. Keep a current ASR backup set for
+      every node.
+    question: What do the LEDs and the screen of the unavailable node tell you?
 tickets:
   noise-path:
     from: Storage team

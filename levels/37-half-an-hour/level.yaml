@@ -139,6 +139,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: powerLight, name: "{hit}" }, { kind: emptyPort, name: "{hit}/psu1" }]
   - id: first-hang
     for: first-hang
     role: root
@@ -146,6 +147,7 @@ causes:
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: screen, name: "{hit}" }, { kind: event, id: 1135 }]
   - id: second-logs
     for: second-logs
     role: root
@@ -154,6 +156,7 @@ causes:
     fault: second
     fixed: [{ kind: faultMended, fault: second }]
     required: true
+    clues: [{ kind: event, id: 428 }, { kind: store, name: EVS1 }]
   - id: second-cable
     for: second-cable
     role: root
@@ -162,6 +165,7 @@ causes:
     fault: second
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic1 }, { kind: event, id: 4202, computer: NODE1 }]
   - id: second-port
     for: second-port
     role: root
@@ -170,6 +174,7 @@ causes:
     fault: second
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: linkLight, name: NODE1/nic1 }, { kind: event, id: 4202, computer: NODE1 }]
   - id: pauses
     for: pauses
     role: root
@@ -178,6 +183,7 @@ causes:
     fault: colleague
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: node, name: NODE1, state: Paused }]
   - id: stops
     for: stops
     role: root
@@ -186,6 +192,7 @@ causes:
     fault: colleague
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: node, name: NODE1, state: Down }, { kind: event, id: 1063, computer: NODE1 }]
   - id: pins
     for: pins
     role: root
@@ -194,6 +201,7 @@ causes:
     fault: colleague
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk S:" }]
   - id: third-power
     for: third-power
     role: root
@@ -201,6 +209,7 @@ causes:
     fault: third
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: powerLight, name: "{hit}" }, { kind: emptyPort, name: "{hit}/psu1" }]
   - id: third-hang
     for: third-hang
     role: root
@@ -208,12 +217,14 @@ causes:
     fault: third
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: screen, name: "{hit}" }, { kind: event, id: 1135 }]
   - id: third-disk
     for: third-disk
     role: root
     kind: systemDiskFailure
     fault: third
     fixed: [{ kind: nodeReady }]
+    clues: [{ kind: event, id: 1135 }, { kind: systemDisk, name: "{hit}" }]
   - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
   - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
   - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }

@@ -49,36 +49,124 @@ objectives:
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
         sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
         einen Techniker. Geben Sie dabei Art und Ort der Störung an.
-      - - >-
-          Wenn die Stromkabel abgezogen sind, schließen Sie diese wieder an. Drücken Sie dann den
-          Netzschalter.
+      - - "{fixes}"
         - >-
-          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
-          ausschaltet. Schalten Sie den Server dann wieder ein.
-        - >-
-          Um andere Störungen einzugrenzen, prüfen Sie die Ereignisanzeige und die Verbindungs-LEDs. Wenn ein
-          Switchport defekt ist, schließen Sie das Kabel an einen freien Port an. Wenn ein Laufwerk voll ist,
-          rufen Sie einen Techniker.
-        - >-
-          Prüfen Sie nach jeder Nachricht von Tom den Status der Knoten und die möglichen Besitzer von Disk
-          S.
+          Lesen Sie diesen Hinweis nach jeder Störung erneut. Er nennt die Reparaturen für alle bisher
+          aufgetretenen Fehler.
 twists:
   noise-path: >-
     Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
   noise-heartbeat: >-
     Im privaten Netzwerk gingen kurzzeitig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
-  first-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  first-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  first-power: "{hit:first|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  first-hang: Auf {hit:first|dem aktiven Knoten} reagierte Windows nicht mehr.
   second-logs: Das Laufwerk mit den Transaktionsprotokollen von EVS1 war voll.
   second-cable: An NODE1 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
   second-port: Der Switchport, an den NODE1 angeschlossen war, fiel aus.
   pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE1.
   pins: Tom entfernte NODE1 aus der Liste der möglichen Besitzer von Disk S.
-  third-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  third-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
-  third-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
+  third-power: "{hit:third|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  third-hang: Auf {hit:third|dem aktiven Knoten} reagierte Windows nicht mehr.
+  third-disk: In {hit:third|dem aktiven Knoten} fiel der Systemdatenträger aus.
+causes:
+  first-power:
+    fix:
+      - >-
+        Verbinden Sie an {hit:first|dem ausgefallenen Knoten} PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken Sie
+        dann den Netzschalter.
+    takeaway: >-
+      Schließen Sie nach einem Stromausfall wieder beide Netzteile an. Der Server startet zwar mit einem
+      Kabel, seine Stromversorgung ist dann aber nicht redundant.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  first-hang:
+    fix:
+      - >-
+        Halten Sie an {hit:first|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
+        ausschaltet. Schalten Sie ihn dann wieder ein.
+    takeaway: >-
+      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
+      auch den Bildschirm oder senden Sie einen Ping.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  second-logs:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Das Protokolllaufwerk ist voll“. Die Reparatur
+        dauert 10 Minuten.
+    takeaway: >-
+      Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher
+      keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken.
+    question: Beweist der Status einer Ressource, dass die Benutzer ihre Postfächer erreichen?
+  second-cable:
+    fix:
+      - Verbinden Sie NIC1 von NODE1 mit einem freien Port von LAN-SW1.
+    takeaway: >-
+      Prüfen Sie zuerst die Verkabelung. Eine erloschene Verbindungs-LED fällt sofort auf und erklärt oft
+      viele Fehler in den Protokollen.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
+  second-port:
+    fix:
+      - Stecken Sie das Kabel von NIC1 an NODE1 von Port 2 auf einen freien Port von LAN-SW1 um.
+    takeaway: >-
+      Wenn trotz angeschlossenem Kabel keine Verbindung besteht, probieren Sie einen anderen Switchport. So
+      unterscheiden Sie in Sekunden einen defekten Port von einem defekten Adapter.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
+  pauses:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE1 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  stops:
+    fix:
+      - >-
+        Starten Sie den Clusterdienst auf NODE1, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den
+      Clusterdienst beendet, startet Windows ihn nicht automatisch neu.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  pins:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk S und fügen Sie NODE1 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  third-power:
+    fix:
+      - >-
+        Verbinden Sie an {hit:third|dem ausgefallenen Knoten} PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken Sie
+        dann den Netzschalter.
+    takeaway: >-
+      Schließen Sie nach einem Stromausfall wieder beide Netzteile an. Der Server startet zwar mit einem
+      Kabel, seine Stromversorgung ist dann aber nicht redundant.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  third-hang:
+    fix:
+      - >-
+        Halten Sie an {hit:third|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
+        ausschaltet. Schalten Sie ihn dann wieder ein.
+    takeaway: >-
+      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
+      auch den Bildschirm oder senden Sie einen Ping.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  third-disk:
+    fix:
+      - >-
+        Vergewissern Sie sich, dass EVS1 auf dem anderen Knoten online ist. Der Austausch des
+        Systemdatenträgers in {hit:third|dem ausgefallenen Knoten} und die Wiederherstellung von Windows
+        können bis nach Ihrer Schicht warten.
+    takeaway: >-
+      Ein Knoten mit defektem Systemdatenträger muss wiederhergestellt oder neu installiert werden. Halten Sie
+      für jeden Knoten eine aktuelle ASR-Sicherung bereit.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
 tickets:
   noise-path:
     from: Storage-Team

@@ -154,11 +154,13 @@ causes:
     kind: processFailure
     components: [Exchange Information Store Instance - (EVS1)]
     fault: first
+    clues: [{ kind: event, id: 7031 }]
   - id: first-monitor
     for: first-monitor
     role: root
     kind: processFailure
     fault: first
+    clues: [{ kind: event, id: 1146 }]
   - id: second-power
     for: second-power
     role: root
@@ -166,6 +168,7 @@ causes:
     fault: second
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: powerLight, name: "{hit}" }, { kind: emptyPort, name: "{hit}/psu1" }]
   - id: second-hang
     for: second-hang
     role: root
@@ -173,6 +176,7 @@ causes:
     fault: second
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: screen, name: "{hit}" }, { kind: event, id: 1135 }]
   - id: pauses
     for: pauses
     role: root
@@ -181,6 +185,7 @@ causes:
     fault: colleague
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: node, name: NODE1, state: Paused }]
   - id: stops
     for: stops
     role: root
@@ -189,6 +194,7 @@ causes:
     fault: colleague
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true
+    clues: [{ kind: node, name: NODE1, state: Down }, { kind: event, id: 1063, computer: NODE1 }]
   - id: pins
     for: pins
     role: root
@@ -197,6 +203,7 @@ causes:
     fault: colleague
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk S:" }]
   - id: third-logs
     for: third-logs
     role: root
@@ -205,6 +212,7 @@ causes:
     fault: third
     fixed: [{ kind: faultMended, fault: third }]
     required: true
+    clues: [{ kind: event, id: 428 }, { kind: store, name: EVS1 }]
   - id: third-cable
     for: third-cable
     role: root
@@ -213,6 +221,7 @@ causes:
     fault: third
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: emptyPort, name: NODE2/nic1 }, { kind: event, id: 4202, computer: NODE2 }]
   - id: third-port
     for: third-port
     role: root
@@ -221,6 +230,7 @@ causes:
     fault: third
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: linkLight, name: NODE2/nic1 }, { kind: event, id: 4202, computer: NODE2 }]
   - id: asleep-dns
     for: asleep-dns
     role: root
@@ -228,12 +238,14 @@ causes:
     components: [dns-service, DC1, EVS1 Network Name]
     fault: asleep
     fixed: [{ kind: faultMended, fault: asleep }]
+    clues: [{ kind: event, id: 1196 }]
   - id: asleep-replay
     for: asleep-replay
     role: contributing
     kind: logReplay
     components: [Exchange Information Store Instance - (EVS1), EVS1]
     fault: asleep
+    clues: [{ kind: resource, name: Exchange Information Store Instance - (EVS1), state: Online Pending }]
   - id: fourth-power
     for: fourth-power
     role: root
@@ -241,6 +253,7 @@ causes:
     fault: fourth
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: powerLight, name: "{hit}" }, { kind: emptyPort, name: "{hit}/psu1" }]
   - id: fourth-hang
     for: fourth-hang
     role: root
@@ -248,12 +261,14 @@ causes:
     fault: fourth
     fixed: [{ kind: nodeReady }]
     required: true
+    clues: [{ kind: screen, name: "{hit}" }, { kind: event, id: 1135 }]
   - id: fourth-disk
     for: fourth-disk
     role: root
     kind: systemDiskFailure
     fault: fourth
     fixed: [{ kind: nodeReady }]
+    clues: [{ kind: event, id: 1135 }, { kind: systemDisk, name: "{hit}" }]
   - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }
   - { id: noise-heartbeat, for: noise-heartbeat, role: noise, kind: hardwareFailure, components: [NODE2, Private], fault: noise }
   - { id: noise-router, for: noise-router, role: noise, kind: gatewayFailure, components: [router, Public], fault: noise }

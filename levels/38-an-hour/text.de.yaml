@@ -50,34 +50,22 @@ objectives:
         Wenn ein Knoten ausgefallen ist, prüfen Sie am Rack die Stromversorgung. Auf dem Serverbildschirm
         sehen Sie, ob Windows noch reagiert. Wenn Sie eine Störung nicht selbst beheben können, rufen Sie
         einen Techniker. Geben Sie dabei Art und Ort der Störung an.
-      - - >-
-          Wenn die Stromkabel abgezogen sind, schließen Sie diese wieder an. Drücken Sie dann den
-          Netzschalter.
+      - - "{fixes}"
         - >-
-          Wenn Windows nicht mehr reagiert, halten Sie den Netzschalter gedrückt, bis sich der Server
-          ausschaltet. Schalten Sie den Server dann wieder ein.
-        - >-
-          Um andere Störungen einzugrenzen, prüfen Sie die Ereignisanzeige und die Verbindungs-LEDs. Wenn ein
-          Switchport defekt ist, schließen Sie das Kabel an einen freien Port an. Wenn ein Laufwerk voll ist,
-          rufen Sie einen Techniker.
-        - >-
-          Prüfen Sie nach jeder Nachricht von Tom den Status der Knoten und die möglichen Besitzer von Disk
-          S.
-        - >-
-          Wenn der Netzwerkname nach einem Failover nicht online geschaltet wird, prüfen Sie das
-          Ereignisprotokoll. Lassen Sie den DNS-Server reparieren und schalten Sie EVS1 danach online. Wenn
-          der Informationsspeicher Protokolle einspielt, warten Sie den Vorgang ab.
+          Lesen Sie diesen Hinweis nach jeder Störung erneut. Er nennt die Reparaturen für alle bisher
+          aufgetretenen Fehler.
 twists:
   first-store: Der Informationsspeicher stürzte ab und wurde vom Cluster neu gestartet.
   first-monitor: >-
-    Der Ressourcenmonitor stürzte ab, und der Cluster startete die betroffenen Ressourcen neu.
+    Der Ressourcenmonitor auf {hit:first|dem aktiven Knoten} stürzte ab. Dadurch fielen alle von ihm
+    überwachten Ressourcen aus.
   noise-path: >-
     Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
   noise-heartbeat: >-
     Im privaten Netzwerk gingen kurzzeitig einige Taktsignale verloren. Ein Eingriff war nicht erforderlich.
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
-  second-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  second-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  second-power: "{hit:second|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  second-hang: Auf {hit:second|dem aktiven Knoten} reagierte Windows nicht mehr.
   pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE1.
   pins: Tom entfernte NODE1 aus der Liste der möglichen Besitzer von Disk S.
@@ -89,9 +77,144 @@ twists:
   asleep-replay: >-
     Der Start des Informationsspeichers dauerte sieben Minuten, weil sich Transaktionsprotokolle angesammelt
     hatten. In diesem Fall war es richtig, abzuwarten.
-  fourth-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  fourth-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
-  fourth-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
+  fourth-power: "{hit:fourth|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  fourth-hang: Auf {hit:fourth|dem aktiven Knoten} reagierte Windows nicht mehr.
+  fourth-disk: In {hit:fourth|dem aktiven Knoten} fiel der Systemdatenträger aus.
+causes:
+  first-store:
+    fix:
+      - Starten und verschieben Sie nichts. Der Cluster startet den Informationsspeicher automatisch neu.
+    takeaway: >-
+      Standardmäßig startet der Cluster eine ausgefallene Ressource innerhalb von 15 Minuten bis zu dreimal
+      auf demselben Knoten neu. Das geht meist schneller als ein Failover.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  first-monitor:
+    fix:
+      - >-
+        Starten und verschieben Sie nichts. Der Clusterdienst startet einen neuen Ressourcenmonitor und
+        schaltet die Ressourcen wieder online.
+    takeaway: >-
+      Wenn ein Ressourcenmonitor abstürzt, fallen alle seine Ressourcen gleichzeitig aus. Suchen Sie nach
+      Ereignis 1146, bevor Sie die Ressourcen einzeln untersuchen.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  second-power:
+    fix:
+      - >-
+        Verbinden Sie an {hit:second|dem ausgefallenen Knoten} PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken Sie
+        dann den Netzschalter.
+    takeaway: >-
+      Schließen Sie nach einem Stromausfall wieder beide Netzteile an. Der Server startet zwar mit einem
+      Kabel, seine Stromversorgung ist dann aber nicht redundant.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  second-hang:
+    fix:
+      - >-
+        Halten Sie an {hit:second|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
+        ausschaltet. Schalten Sie ihn dann wieder ein.
+    takeaway: >-
+      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
+      auch den Bildschirm oder senden Sie einen Ping.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  pauses:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE1 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  stops:
+    fix:
+      - >-
+        Starten Sie den Clusterdienst auf NODE1, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den
+      Clusterdienst beendet, startet Windows ihn nicht automatisch neu.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  pins:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk S und fügen Sie NODE1 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  third-logs:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Das Protokolllaufwerk ist voll“. Die Reparatur
+        dauert 10 Minuten.
+    takeaway: >-
+      Eine Gruppe verwendet auf jedem Knoten dieselben Datenträger. Durch Verschieben gewinnen Sie daher
+      keinen Speicherplatz. Überwachen Sie den freien Platz auf den Protokolllaufwerken.
+    question: Beweist der Status einer Ressource, dass die Benutzer ihre Postfächer erreichen?
+  third-cable:
+    fix:
+      - Verbinden Sie NIC1 von NODE2 mit einem freien Port von LAN-SW1.
+    takeaway: >-
+      Prüfen Sie zuerst die Verkabelung. Eine erloschene Verbindungs-LED fällt sofort auf und erklärt oft
+      viele Fehler in den Protokollen.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
+  third-port:
+    fix:
+      - Stecken Sie das Kabel von NIC1 an NODE2 von Port 3 auf einen freien Port von LAN-SW1 um.
+    takeaway: >-
+      Wenn trotz angeschlossenem Kabel keine Verbindung besteht, probieren Sie einen anderen Switchport. So
+      unterscheiden Sie in Sekunden einen defekten Port von einem defekten Adapter.
+    question: Welche Verbindungs-LEDs müssten leuchten, und leuchten sie tatsächlich?
+  asleep-dns:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die DNS-Registrierung schlägt fehl“. Die Reparatur
+        dauert 10 Minuten.
+      - Schalten Sie die Gruppe EVS1 nach der Reparatur online, falls sie ausgefallen ist.
+    takeaway: >-
+      Ein Netzwerkname wird beim Onlineschalten im DNS registriert. Eine DNS-Störung fällt daher oft erst beim
+      nächsten Failover auf.
+    question: Welche Ressource ist zuerst ausgefallen, und was wurde unmittelbar davor protokolliert?
+  asleep-replay:
+    fix:
+      - >-
+        Starten und verschieben Sie nichts. Der Informationsspeicher geht online, sobald er seine Protokolle
+        eingespielt hat. Das dauert etwa 7 Minuten.
+    takeaway: >-
+      Nach einem Absturz bleibt der Informationsspeicher im Status „Online ausstehend“, solange er seine
+      Transaktionsprotokolle einspielt. Wenn Sie ihn dabei unterbrechen, beginnt er von vorn.
+    question: >-
+      Kommt der Cluster nicht weiter, oder läuft die Wiederherstellung bereits? Woran erkennen Sie das?
+  fourth-power:
+    fix:
+      - >-
+        Verbinden Sie an {hit:fourth|dem ausgefallenen Knoten} PSU1 mit PDU-A und PSU2 mit UPS-A. Drücken Sie
+        dann den Netzschalter.
+    takeaway: >-
+      Schließen Sie nach einem Stromausfall wieder beide Netzteile an. Der Server startet zwar mit einem
+      Kabel, seine Stromversorgung ist dann aber nicht redundant.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  fourth-hang:
+    fix:
+      - >-
+        Halten Sie an {hit:fourth|dem ausgefallenen Knoten} den Netzschalter gedrückt, bis sich der Server
+        ausschaltet. Schalten Sie ihn dann wieder ein.
+    takeaway: >-
+      Die LEDs eines Servers leuchten auch dann normal, wenn Windows nicht mehr reagiert. Prüfen Sie deshalb
+      auch den Bildschirm oder senden Sie einen Ping.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
+  fourth-disk:
+    fix:
+      - >-
+        Vergewissern Sie sich, dass EVS1 auf dem anderen Knoten online ist. Der Austausch des
+        Systemdatenträgers in {hit:fourth|dem ausgefallenen Knoten} und die Wiederherstellung von Windows
+        können bis nach Ihrer Schicht warten.
+    takeaway: >-
+      Ein Knoten mit defektem Systemdatenträger muss wiederhergestellt oder neu installiert werden. Halten Sie
+      für jeden Knoten eine aktuelle ASR-Sicherung bereit.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
 tickets:
   first-store:
     from: Petra Lang, Buchhaltung

@@ -47,27 +47,21 @@ objectives:
         If a node is down, go to the rack and check whether the node has power. On the server screen, check
         whether Windows is responding. If you cannot fix a fault yourself, call a technician and specify the
         type of fault and its location.
-      - - If the power cables are unplugged, reconnect them and press the power button.
+      - - "{fixes}"
         - >-
-          If Windows has stopped responding, press and hold the power button until the server turns off. To
-          restart the server, press the button again.
-        - >-
-          To locate other faults, check Event Viewer and the link lights. If a switch port has failed, move
-          the cable to a free port. If a drive is full, call a technician.
-        - After each message from Tom, check the node states and the possible owners of Disk S.
-        - >-
-          If the Network Name resource does not come online after a failover, check the event log. Have a
-          technician repair DNS, and then bring EVS1 online. If the Information Store is replaying logs, wait
-          for it to finish.
+          Check this hint again after each incident. It lists the repairs for all faults that have occurred so
+          far.
 twists:
   first-store: The Information Store crashed, and the cluster restarted it.
-  first-monitor: The Resource Monitor crashed, and the cluster restarted the affected resources.
+  first-monitor: >-
+    The Resource Monitor on {hit:first|the active node} crashed, which caused all the resources that it
+    monitored to fail.
   noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
   noise-heartbeat: >-
     A brief interruption on the private network caused a few missed heartbeats. No action was required.
   noise-router: The router was unavailable for 15 seconds. No action was required.
-  second-power: The active node lost power because both power cables were unplugged.
-  second-hang: Windows stopped responding on the active node.
+  second-power: "{hit:second|The active node} lost power because both power cables were unplugged."
+  second-hang: Windows stopped responding on {hit:second|the active node}.
   pauses: Tom paused NODE1, so no groups could fail over to it.
   stops: Tom stopped the Cluster service on NODE1.
   pins: Tom removed NODE1 from the possible owners of Disk S.
@@ -80,9 +74,132 @@ twists:
   asleep-replay: >-
     The Information Store took seven minutes to start because it had to replay a backlog of transaction logs.
     The correct response was to wait.
-  fourth-power: The active node lost power because both power cables were unplugged.
-  fourth-hang: Windows stopped responding on the active node.
-  fourth-disk: The system disk in the active node failed.
+  fourth-power: "{hit:fourth|The active node} lost power because both power cables were unplugged."
+  fourth-hang: Windows stopped responding on {hit:fourth|the active node}.
+  fourth-disk: The system disk in {hit:fourth|the active node} failed.
+causes:
+  first-store:
+    fix:
+      - Do not restart or move anything. The cluster restarts the Information Store automatically.
+    takeaway: >-
+      By default, the cluster restarts a failed resource on the same node up to three times in 15 minutes. A
+      local restart is usually faster than a failover.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  first-monitor:
+    fix:
+      - >-
+        Do not restart or move anything. The Cluster service starts a new Resource Monitor and brings the
+        resources back online.
+    takeaway: >-
+      When a Resource Monitor crashes, all of its resources fail together. Look for event 1146 before you
+      investigate each resource.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  second-power:
+    fix:
+      - On {hit:second|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power button.
+    takeaway: >-
+      After a power loss, reconnect both power supplies. One cable is enough to start a server, but it leaves
+      a single point of failure.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  second-hang:
+    fix:
+      - >-
+        Press and hold the power button on {hit:second|the failed node} until the server turns off. Then press
+        the button again to start it.
+    takeaway: >-
+      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
+      rule it out.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  pauses:
+    fix:
+      - In Cluster Administrator, right-click NODE1 and select “Resume Node”.
+    takeaway: >-
+      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      node as soon as maintenance is complete.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  stops:
+    fix:
+      - Start the Cluster service on NODE1. For example, run net start clussvc on that node.
+    takeaway: >-
+      A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
+      that an administrator has stopped.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  pins:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Disk S resource and add NODE1 to the possible
+        owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  third-logs:
+    fix:
+      - >-
+        Select “Call a technician”, and then select “The transaction log drive is full”. The repair takes 10
+        minutes.
+    takeaway: >-
+      A group uses the same disks on every node, so moving the group does not free disk space. Monitor the
+      free space on transaction log drives.
+    question: Does an online resource prove that users can reach their mailboxes?
+  third-cable:
+    fix:
+      - Connect NIC1 on NODE2 to a free port on LAN-SW1.
+    takeaway: >-
+      Check the physical layer first. A dark link light takes seconds to spot and can explain many errors in
+      the logs.
+    question: Which link lights do you expect to be on, and are they?
+  third-port:
+    fix:
+      - Move the NIC1 cable of NODE2 from port 3 on LAN-SW1 to a free port.
+    takeaway: >-
+      If a connected cable has no link, try a different switch port. This test takes seconds and distinguishes
+      a failed port from a failed adapter.
+    question: Which link lights do you expect to be on, and are they?
+  asleep-dns:
+    fix:
+      - >-
+        Select “Call a technician”, and then select “DNS registration is failing”. The repair takes 10
+        minutes.
+      - After the repair, bring the EVS1 group online if it has failed.
+    takeaway: >-
+      A Network Name resource registers in DNS when it comes online, so a DNS problem can stay hidden until
+      the next failover.
+    question: Which resource failed first, and what was logged just before it failed?
+  asleep-replay:
+    fix:
+      - >-
+        Do not restart or move anything. The Information Store comes online after it has replayed its logs,
+        which takes about 7 minutes.
+    takeaway: >-
+      After a dirty shutdown, the Information Store stays in the Online Pending state while it replays its
+      transaction logs. If you interrupt the replay, it starts over.
+    question: Is the cluster stuck, or is it already recovering? How can you tell?
+  fourth-power:
+    fix:
+      - On {hit:fourth|the failed node}, connect PSU1 to PDU-A and PSU2 to UPS-A. Then press the power button.
+    takeaway: >-
+      After a power loss, reconnect both power supplies. One cable is enough to start a server, but it leaves
+      a single point of failure.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  fourth-hang:
+    fix:
+      - >-
+        Press and hold the power button on {hit:fourth|the failed node} until the server turns off. Then press
+        the button again to start it.
+    takeaway: >-
+      A server that has stopped responding still shows normal LEDs. Check its screen or ping it before you
+      rule it out.
+    question: What do the LEDs and the screen of the unavailable node tell you?
+  fourth-disk:
+    fix:
+      - >-
+        Confirm that EVS1 is online on the other node. Replacing the system disk in {hit:fourth|the failed
+        node} and restoring Windows can wait until after your shift.
+    takeaway: >-
+      A node with a failed system disk must be restored or reinstalled. Keep a current ASR backup set for
+      every node.
+    question: What do the LEDs and the screen of the unavailable node tell you?
 tickets:
   first-store:
     from: Petra Lang, Accounting

@@ -119,6 +119,7 @@ causes:
     fault: cause
     fixed: [{ kind: faultMended, fault: cause }]
     required: true
+    clues: [{ kind: linkLight, name: NODE1/nic1 }, { kind: event, id: 4202, computer: NODE1 }]
   - id: passive-adapter
     for: passive-adapter
     role: root
@@ -126,6 +127,7 @@ causes:
     fault: cause
     fixed: [{ kind: faultMended, fault: cause }]
     required: true
+    clues: [{ kind: linkLight, name: NODE2/nic1 }, { kind: event, id: 4202, computer: NODE2 }]
   - id: private-frames
     for: private-frames
     role: root
@@ -134,6 +136,7 @@ causes:
     fault: cause
     fixed: [{ kind: faultMended, fault: cause }]
     required: true
+    clues: [{ kind: event, id: 1123 }, { kind: event, id: 1122 }]
   - id: public-frames
     for: public-frames
     role: root
@@ -142,6 +145,7 @@ causes:
     fault: cause
     fixed: [{ kind: faultMended, fault: cause }]
     required: true
+    clues: [{ kind: event, id: 1123 }, { kind: event, id: 1122 }]
   - { id: failure-power, for: failure-power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: failure-hang, for: failure-hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: noise-path, for: noise-path, role: noise, kind: hardwareFailure, components: [ARRAY1], fault: noise }

@@ -31,13 +31,10 @@ objectives:
         Verbindungs-LED erlischt, schließen Sie das zugehörige Kabel an einen freien Switchport an. Tritt der
         Fehler dort ebenfalls auf, ist der Adapter defekt. Wenn alle LEDs weiter leuchten, gehen im Netzwerk
         Pakete verloren.
-      - - >-
-          Wenn eine Verbindungs-LED immer wieder erlischt, lassen Sie den zugehörigen Netzwerkadapter von
-          einem Techniker reparieren.
+      - - "{fixes}"
         - >-
-          Wenn alle LEDs weiter leuchten, melden Sie dem Techniker, dass die Verbindung zwischen den Knoten
-          unterbrochen ist. Geben Sie dabei das betroffene Netzwerk an.
-        - Belassen Sie EVS1 auf dem fehlerfreien Knoten.
+          Lassen Sie die Simulation laufen und beobachten Sie im Systemprotokoll, ob die Störung erneut
+          auftritt.
   survive:
     title: Serverausfall überstehen
     hints:
@@ -61,8 +58,47 @@ twists:
     Einer der beiden Speicherpfade war 20 Sekunden lang unterbrochen. Ein Eingriff war nicht erforderlich.
   noise-dns: Der DNS-Dienst wurde neu gestartet. Ein Eingriff war nicht erforderlich.
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
-  failure-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  failure-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
+  failure-power: "{hit:failure|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  failure-hang: Auf {hit:failure|dem aktiven Knoten} reagierte Windows nicht mehr.
+causes:
+  active-adapter:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Geben Sie NIC1 von NODE1 an. Die Reparatur dauert 20 Minuten.
+      - Verschieben Sie EVS1 nicht auf NODE1, bevor die Reparatur abgeschlossen ist.
+    takeaway: >-
+      Wenn eine Verbindung an mehreren Switchports immer wieder abbricht, ist wahrscheinlich der
+      Netzwerkadapter defekt.
+    question: Welche Ereignisse wiederholen sich, und was zeigen die Verbindungs-LEDs zu diesen Zeiten?
+  passive-adapter:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Ein Netzwerkadapter oder Anschluss ist defekt“.
+        Geben Sie NIC1 von NODE2 an. Die Reparatur dauert 20 Minuten.
+      - Verschieben Sie EVS1 nicht auf NODE2, bevor die Reparatur abgeschlossen ist.
+    takeaway: >-
+      Wenn eine Verbindung an mehreren Switchports immer wieder abbricht, ist wahrscheinlich der
+      Netzwerkadapter defekt.
+    question: Welche Ereignisse wiederholen sich, und was zeigen die Verbindungs-LEDs zu diesen Zeiten?
+  private-frames:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die Verbindung zwischen den Knoten ist
+        unterbrochen“. Geben Sie das Netzwerk Private an. Die Reparatur dauert 20 Minuten.
+    takeaway: >-
+      Wenn Taktsignale verloren gehen, obwohl alle Verbindungen bestehen, liegt die Ursache eher im Netzwerk
+      zwischen den Knoten als an einem Adapter.
+    question: Welche Ereignisse wiederholen sich, und was zeigen die Verbindungs-LEDs zu diesen Zeiten?
+  public-frames:
+    fix:
+      - >-
+        Klicken Sie auf „Techniker rufen“ und wählen Sie „Die Verbindung zwischen den Knoten ist
+        unterbrochen“. Geben Sie das Netzwerk Public an. Die Reparatur dauert 20 Minuten.
+    takeaway: >-
+      Wenn Taktsignale verloren gehen, obwohl alle Verbindungen bestehen, liegt die Ursache eher im Netzwerk
+      zwischen den Knoten als an einem Adapter.
+    question: Welche Ereignisse wiederholen sich, und was zeigen die Verbindungs-LEDs zu diesen Zeiten?
 tickets:
   active-adapter:
     from: Petra Lang, Buchhaltung

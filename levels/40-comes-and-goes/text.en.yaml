@@ -28,11 +28,8 @@ objectives:
         Events 1123 and 1122 identify the affected network. If a link light turns off when the fault occurs,
         move the corresponding cable to a free switch port. If the fault recurs on the new port, the adapter
         is defective. If all link lights stay on, the network is dropping frames.
-      - - If a link light repeatedly turns off, call a technician to repair the corresponding network adapter.
-        - >-
-          If all link lights stay on, call a technician and report that the nodes cannot communicate over
-          the affected network.
-        - Leave EVS1 on the healthy node.
+      - - "{fixes}"
+        - Let the simulation run, and watch the System log to see whether the fault recurs.
   survive:
     title: Survive a server failure
     hints:
@@ -50,8 +47,43 @@ twists:
   noise-path: One of the two storage paths was unavailable for 20 seconds. No action was required.
   noise-dns: The DNS service was restarted. No action was required.
   noise-router: The router was unavailable for 15 seconds. No action was required.
-  failure-power: The active node lost power because both power cables were unplugged.
-  failure-hang: Windows stopped responding on the active node.
+  failure-power: "{hit:failure|The active node} lost power because both power cables were unplugged."
+  failure-hang: Windows stopped responding on {hit:failure|the active node}.
+causes:
+  active-adapter:
+    fix:
+      - >-
+        Select “Call a technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
+        NODE1. The repair takes 20 minutes.
+      - Do not move EVS1 to NODE1 until the repair is complete.
+    takeaway: If a link keeps dropping on more than one switch port, the network adapter is the likely cause.
+    question: Which events repeat, and what do the link lights show at those times?
+  passive-adapter:
+    fix:
+      - >-
+        Select “Call a technician”, and then select “A network adapter or port has failed”. Specify NIC1 on
+        NODE2. The repair takes 20 minutes.
+      - Do not move EVS1 to NODE2 until the repair is complete.
+    takeaway: If a link keeps dropping on more than one switch port, the network adapter is the likely cause.
+    question: Which events repeat, and what do the link lights show at those times?
+  private-frames:
+    fix:
+      - >-
+        Select “Call a technician”, and then select “A network link between the nodes is down”. Specify the
+        Private network. The repair takes 20 minutes.
+    takeaway: >-
+      If heartbeats are lost while every link stays up, suspect the network between the nodes rather than an
+      adapter.
+    question: Which events repeat, and what do the link lights show at those times?
+  public-frames:
+    fix:
+      - >-
+        Select “Call a technician”, and then select “A network link between the nodes is down”. Specify the
+        Public network. The repair takes 20 minutes.
+    takeaway: >-
+      If heartbeats are lost while every link stays up, suspect the network between the nodes rather than an
+      adapter.
+    question: Which events repeat, and what do the link lights show at those times?
 tickets:
   active-adapter:
     from: Petra Lang, Accounting

@@ -120,6 +120,7 @@ causes:
     fault: cause
     fixed: [{ kind: faultMended, fault: cause }]
     required: true
+    clues: [{ kind: event, id: 2102 }, { kind: emptyPort, name: DC1/nic1 }]
   - id: controller-power
     for: controller-power
     role: root
@@ -128,6 +129,7 @@ causes:
     fault: cause
     fixed: [{ kind: faultMended, fault: cause }]
     required: true
+    clues: [{ kind: event, id: 2102 }, { kind: powerLight, name: DC1 }, { kind: emptyPort, name: DC1/psu1 }]
   - id: pauses
     for: pauses
     role: root
@@ -136,6 +138,7 @@ causes:
     fault: colleague
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Paused }]
   - id: stops
     for: stops
     role: root
@@ -144,6 +147,7 @@ causes:
     fault: colleague
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: node, name: NODE2, state: Down }, { kind: event, id: 1063, computer: NODE2 }]
   - id: pins
     for: pins
     role: root
@@ -152,6 +156,7 @@ causes:
     fault: colleague
     fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk S:" }]
     required: true
+    clues: [{ kind: possibleOwners, name: "Disk S:" }]
   - id: shuts-down
     for: shuts-down
     role: root
@@ -160,6 +165,7 @@ causes:
     fault: colleague
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
+    clues: [{ kind: powerLight, name: NODE2 }]
   - { id: failure-power, for: failure-power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: failure-hang, for: failure-hang, role: test, kind: windowsHang, fault: failure, fixed: [{ kind: nodeReady }] }
   - { id: failure-disk, for: failure-disk, role: test, kind: systemDiskFailure, fault: failure, fixed: [{ kind: nodeReady }] }

@@ -27,10 +27,8 @@ objectives:
         Prüfen Sie das Anwendungsprotokoll auf NODE1 und testen Sie mit ping die Verbindung zum
         Domänencontroller. Sie dürfen EVS1 jetzt weder verschieben noch neu starten. Ohne Active Directory
         lässt sich die Gruppe nicht wieder online schalten.
-      - - Prüfen Sie im Serverraum die Vorder- und Rückseite von DC1.
-        - >-
-          Schließen Sie das abgezogene Kabel wieder an. DC1 startet automatisch, sobald er mit Strom
-          versorgt wird. Exchange versucht alle fünf Minuten, die Verbindung wiederherzustellen.
+      - - "{fixes:cause}"
+        - Lassen Sie die Simulation laufen und achten Sie im Pager auf neue Meldungen.
   survive:
     title: Serverausfall überstehen
     hints:
@@ -38,11 +36,10 @@ objectives:
       - >-
         Prüfen Sie in der Clusterverwaltung den Status beider Knoten. Kontrollieren Sie dann in den
         Eigenschaften der Ressourcen die möglichen Besitzer.
-      - - >-
-          Stellen Sie sicher, dass NODE2 eingeschaltet ist und der Clusterdienst läuft. Wenn der Knoten
-          angehalten ist, wählen Sie „Knoten fortsetzen“.
-        - Stellen Sie sicher, dass beide Knoten mögliche Besitzer von Disk S sind.
-        - Schalten Sie EVS1 bei Bedarf online.
+      - - "{fixes:colleague}"
+        - >-
+          Vergewissern Sie sich vor dem nächsten Ausfall, dass beide Knoten aktiv sind und EVS1 übernehmen
+          können.
 twists:
   controller-cable: Das Netzwerkkabel des einzigen Domänencontrollers war abgezogen.
   controller-power: Die Stromversorgung des einzigen Domänencontrollers fiel aus.
@@ -50,9 +47,64 @@ twists:
   stops: Tom beendete den Clusterdienst auf NODE2.
   pins: Tom entfernte NODE2 aus der Liste der möglichen Besitzer von Disk S.
   shuts-down: Tom fuhr NODE2 versehentlich herunter, statt sich abzumelden.
-  failure-power: Der aktive Knoten fiel aus, weil beide Stromkabel abgezogen wurden.
-  failure-hang: Auf dem aktiven Knoten reagierte Windows nicht mehr.
-  failure-disk: Der Systemdatenträger des aktiven Knotens fiel aus.
+  failure-power: "{hit:failure|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
+  failure-hang: Auf {hit:failure|dem aktiven Knoten} reagierte Windows nicht mehr.
+  failure-disk: In {hit:failure|dem aktiven Knoten} fiel der Systemdatenträger aus.
+causes:
+  controller-cable:
+    fix:
+      - Verbinden Sie NIC1 von DC1 mit einem freien Port von LAN-SW1.
+      - >-
+        Verschieben Sie EVS1 nicht. Exchange versucht alle fünf Minuten, die Verbindung mit Active Directory
+        wiederherzustellen.
+    takeaway: >-
+      Ein einzelner Domänencontroller gefährdet die Verfügbarkeit auch dann, wenn der Mailserver in einem
+      Cluster läuft.
+    question: Was braucht eine neue Anmeldung, das eine bestehende Sitzung nicht braucht?
+  controller-power:
+    fix:
+      - Schließen Sie PSU1 von DC1 an eine freie Steckdose von UPS-A an. DC1 startet automatisch.
+      - >-
+        Verschieben Sie EVS1 nicht. Exchange versucht alle fünf Minuten, die Verbindung mit Active Directory
+        wiederherzustellen.
+    takeaway: >-
+      Ein einzelner Domänencontroller gefährdet die Verfügbarkeit auch dann, wenn der Mailserver in einem
+      Cluster läuft.
+    question: Was braucht eine neue Anmeldung, das eine bestehende Sitzung nicht braucht?
+  pauses:
+    fix:
+      - >-
+        Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten
+        fortsetzen“.
+    takeaway: >-
+      Ein angehaltener Knoten bleibt Mitglied des Clusters, übernimmt aber auch nach einem Neustart keine
+      Gruppen. Setzen Sie ihn fort, sobald die Wartung abgeschlossen ist.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  stops:
+    fix:
+      - >-
+        Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
+        Knoten.
+    takeaway: >-
+      Ein laufender Server ist nicht unbedingt ein aktiver Clusterknoten. Hat ein Administrator den
+      Clusterdienst beendet, startet Windows ihn nicht automatisch neu.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  pins:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk S und fügen Sie NODE2 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer aller ihrer Ressourcen ist. Schon
+      eine falsch konfigurierte Ressource verhindert das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
+  shuts-down:
+    fix:
+      - Drücken Sie den Netzschalter von NODE2.
+    takeaway: >-
+      Ereignis 6006 im Systemprotokoll steht für ordnungsgemäßes Herunterfahren. Daran erkennen Sie, dass ein
+      Server nicht ausgefallen ist, sondern ausgeschaltet wurde.
+    question: Was zeigen die LEDs und der Bildschirm des nicht verfügbaren Knotens?
 tickets:
   controller-cable:
     from: Petra Lang, Buchhaltung

@@ -26,10 +26,8 @@ objectives:
       - >-
         Check the Application log on NODE1, and ping the domain controller. Do not move or restart EVS1,
         because it cannot start without Active Directory.
-      - - In the rack room, inspect the front and back of DC1.
-        - >-
-          Reconnect the unplugged cable. DC1 starts automatically when power is restored. Exchange retries the
-          connection every five minutes.
+      - - "{fixes:cause}"
+        - Let the simulation run, and watch the pager for new tickets.
   survive:
     title: Survive a server failure
     hints:
@@ -37,11 +35,8 @@ objectives:
       - >-
         In Cluster Administrator, check the state of each node. Then, in the properties of each resource,
         check the possible owners.
-      - - >-
-          If NODE2 is off, turn it on. If the Cluster service is stopped, start the service. If the node is
-          paused, resume it.
-        - Make sure that both nodes are possible owners of Disk S.
-        - If EVS1 is offline, bring it online.
+      - - "{fixes:colleague}"
+        - Before the next failure, confirm that both nodes are up and can host EVS1.
 twists:
   controller-cable: The network cable was unplugged from the only domain controller.
   controller-power: The only domain controller lost power.
@@ -49,9 +44,52 @@ twists:
   stops: Tom stopped the Cluster service on NODE2.
   pins: Tom removed NODE2 from the possible owners of Disk S.
   shuts-down: Tom accidentally shut down NODE2 instead of logging off.
-  failure-power: The active node lost power because both power cables were unplugged.
-  failure-hang: Windows stopped responding on the active node.
-  failure-disk: The system disk in the active node failed.
+  failure-power: "{hit:failure|The active node} lost power because both power cables were unplugged."
+  failure-hang: Windows stopped responding on {hit:failure|the active node}.
+  failure-disk: The system disk in {hit:failure|the active node} failed.
+causes:
+  controller-cable:
+    fix:
+      - Connect NIC1 on DC1 to a free port on LAN-SW1.
+      - Leave EVS1 where it is. Exchange retries the connection to Active Directory every five minutes.
+    takeaway: A single domain controller is a single point of failure, even for a clustered mail server.
+    question: What does a new logon need that an existing session does not?
+  controller-power:
+    fix:
+      - Connect PSU1 on DC1 to a free outlet on UPS-A. DC1 starts automatically.
+      - Leave EVS1 where it is. Exchange retries the connection to Active Directory every five minutes.
+    takeaway: A single domain controller is a single point of failure, even for a clustered mail server.
+    question: What does a new logon need that an existing session does not?
+  pauses:
+    fix:
+      - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
+    takeaway: >-
+      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      node as soon as maintenance is complete.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  stops:
+    fix:
+      - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+    takeaway: >-
+      A running server is not necessarily a running cluster node. Windows does not restart a Cluster service
+      that an administrator has stopped.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  pins:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Disk S resource and add NODE2 to the possible
+        owners.
+    takeaway: >-
+      A node can host a group only if it is a possible owner of every resource in that group. One
+      misconfigured resource is enough to prevent failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
+  shuts-down:
+    fix:
+      - Press the power button on NODE2.
+    takeaway: >-
+      Event 6006 in the System log records a clean shutdown. It tells you that a server was turned off on
+      purpose and did not fail.
+    question: What do the LEDs and the screen of the unavailable node tell you?
 tickets:
   controller-cable:
     from: Petra Lang, Accounting

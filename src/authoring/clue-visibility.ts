@@ -45,6 +45,7 @@ const consoleByClueKind = {
   linkLight: null,
   powerLight: null,
   sharedFeed: null,
+  systemDisk: null,
   screen: null,
   nodeRisk: null,
 } as const satisfies Record<LocatedClue['kind'], ConsoleId | null>;
@@ -117,5 +118,6 @@ const objectChecks = {
   linkLight: (world, name) => check(findPort(world, name), ({ id }) => portLinkState(world, id) === 'down'),
   powerLight: (world, name) => check(findDeviceByName(world, name), ({ id }) => !isDeviceOn(world, id)),
   sharedFeed: hasSharedFeed,
+  systemDisk: (world, name) => findNodeByName(world, name)?.systemDisk === 'dead',
   screen: (world, name) => check(findNodeByName(world, name), ({ id }) => computerState(world, id) === 'hung'),
 } satisfies Readonly<Record<string, (world: World, name: string) => boolean>>;

@@ -41,6 +41,7 @@ export const clueSchema = z.discriminatedUnion('kind', [
   namedClue('linkLight', 'A connected port whose link light is off.'),
   namedClue('powerLight', 'A device that is not running.'),
   namedClue('sharedFeed', 'A device whose power cables all lead to the same power source.'),
+  namedClue('systemDisk', 'A server whose system disk shows a fault LED.'),
   namedClue('screen', 'A computer whose screen shows that Windows has stopped responding.'),
   z.strictObject({ kind: z.literal('nodeRisk') }).describe('A node risk in the "At risk" indicator.'),
 ]) satisfies z.ZodType<Clue>;

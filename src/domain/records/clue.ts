@@ -52,6 +52,8 @@ export type StateClue =
   | { readonly kind: 'powerLight'; readonly name: string }
   /** All of the device's power cables lead to the same power source. */
   | { readonly kind: 'sharedFeed'; readonly name: string }
+  /** The server's system disk shows a fault LED. */
+  | { readonly kind: 'systemDisk'; readonly name: string }
   /** The computer's screen shows that Windows has stopped responding. */
   | { readonly kind: 'screen'; readonly name: string }
   /** The "At risk" indicator reports that no other node can take over. */

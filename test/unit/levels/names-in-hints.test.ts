@@ -22,7 +22,11 @@ function readInterfaceLabels(language: keyof typeof quoted): ReadonlySet<string>
 }
 
 function hintsOf(level: CompiledLevel, language: string): readonly string[] {
-  return Object.values(level.texts[language]?.objectives ?? {}).flatMap(({ hints }) => hints.flat());
+  const { objectives = {}, causes = {} } = level.texts[language] ?? {};
+  return [
+    ...Object.values(objectives).flatMap(({ hints }) => hints.flat()),
+    ...Object.values(causes).flatMap(({ fix }) => fix),
+  ];
 }
 
 const levels = readdirSync(new URL('levels/', root)).filter((name) => /^\d/.test(name));

@@ -36,7 +36,15 @@ describe('level with variants', () => {
   it('lists the selected misconfigurations in the last hint without revealing the upcoming fault', () => {
     const { texts, drawn = [] } = instantiateLevel(level, 7);
     const hint = texts.en?.objectives['redundancy']?.hints.at(-1);
-    expect(hint).toEqual(drawn.slice(0, -1).map((id) => texts.en?.twists?.[id]));
+    const stepsFor = (id: string) => [texts.en?.twists?.[id], ...(texts.en?.causes?.[id]?.fix ?? [])];
+    expect(hint).toEqual(drawn.slice(0, -1).flatMap(stepsFor));
+  });
+
+  it('replaces {twists} with the descriptions of the selected misconfigurations', () => {
+    const text = level.texts.en ?? expect.unreachable();
+    const objectives = { redundancy: { title: 'Fix', hints: [['{twists}']] } };
+    const { texts, drawn = [] } = instantiateLevel({ ...level, texts: { en: { ...text, objectives } } }, 7);
+    expect(texts.en?.objectives['redundancy']?.hints).toEqual([drawn.slice(0, -1).map((id) => text.twists?.[id])]);
   });
 
   it('restores the same variants from a save', () => {

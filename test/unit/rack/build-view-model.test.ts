@@ -9,6 +9,9 @@ import {
   routeCables,
 } from '#rack/model';
 import { diffViewModels } from '../../../src/rack/scene/diff-view-models.ts';
+import { minutes, ms } from '#kernel';
+import { createSession } from '#session';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { EngineHarness } from '../../support/engine-harness.ts';
 import { roomWithShelf } from '../../support/shelf.ts';
 import { breakPort, changeDevice, twoNodeRoom } from '../../support/worlds.ts';
@@ -22,6 +25,15 @@ function getDeviceView(world: World, name: string): DeviceView {
 }
 
 describe('rack room view model', () => {
+  it('shows a frozen server as running unless the level shows internals', () => {
+    const session = createSession({ level: getBuiltInLevel('35-one-after-the-other'), seed: 5 });
+    session.advanceTo(ms(minutes(5)));
+    const plate = (showsInternals: boolean) =>
+      buildRackViewModel(session.frame().world, new Map(), showsInternals).devices.find(({ name }) => name === 'NODE1');
+    expect(plate(true)).toMatchObject({ status: 'hung', led: 'fault' });
+    expect(plate(false)).toMatchObject({ status: 'on', led: 'good' });
+  });
+
   it("reports each device's status and LED state", () => {
     const world = fresh();
     expect(getDeviceView(world, 'LAN-SW1')).toMatchObject({ status: 'on', led: 'good', powered: true });

@@ -1,0 +1,28 @@
+import { describe, expect, it } from 'vitest';
+import type { CompiledLevel, CompiledScriptStep } from '#levels';
+import { createSession, instantiateLevel, runScript } from '#session';
+import { findClueProblems } from '../../src/authoring/validate-clues.ts';
+import { caseIds, findSeedWithCause } from '../support/cases.ts';
+import { getBuiltInLevel } from './support.ts';
+
+function isFixedBy(level: CompiledLevel, seed: number, script: readonly CompiledScriptStep[], causeId: string) {
+  const session = createSession({ level, seed });
+  runScript(session, script, level.setup.deadlineMs + 1);
+  return session.frame().world.goal.incident?.causes.find(({ id }) => id === causeId)?.fixedAt != null;
+}
+
+describe.each(caseIds)('%s', (id) => {
+  const level = getBuiltInLevel(id);
+  const required = (level.setup.causes ?? []).filter(({ isRequired }) => isRequired);
+
+  it.each(required)('fixes $id with the solution steps for its variant', (cause) => {
+    const seed = findSeedWithCause(level, cause.id);
+    const { reference } = instantiateLevel(level, seed);
+    expect(isFixedBy(level, seed, reference, cause.id)).toBe(true);
+    if (cause.for !== undefined) expect(reference.some((step) => step.for === cause.for)).toBe(true);
+  });
+
+  it('shows every clue with the tools of the level', () => {
+    expect(findClueProblems(level)).toEqual([]);
+  });
+});
