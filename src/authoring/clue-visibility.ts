@@ -24,7 +24,13 @@ import {
   sameName,
 } from '#domain/selectors';
 import type { CompiledLevel, ConsoleId } from '#levels';
-import { initialShellState, isFailureExitCode, type PromptTranslator, planCommandLine, renderOutput } from '#prompt';
+import {
+  initialShellState,
+  isFailureExitCode,
+  type PromptTranslator,
+  planCommandLine,
+  renderOutput,
+} from '#prompt';
 
 type LevelTools = Pick<CompiledLevel, 'tools' | 'monitoring'>;
 type CommandClue = Extract<StateClue, { kind: 'command' }>;
@@ -58,7 +64,8 @@ export function isClueVisible(level: LevelTools, world: World, clue: LocatedClue
   if (clue.kind === 'nodeRisk') return listReportedRisks(world, level.monitoring ?? 'full').includes('node');
   if (clue.kind === 'command') return matchesCommandOutput(world, clue) === true;
   if (clue.kind === 'event' || clue.kind === 'clusterLog') return isRunning(world, clue.computer);
-  if (clue.kind === 'node') return check(findNodeByName(world, clue.name), ({ id }) => nodeState(world, id) === clue.state);
+  if (clue.kind === 'node')
+    return check(findNodeByName(world, clue.name), ({ id }) => nodeState(world, id) === clue.state);
   if (clue.kind === 'resource')
     return check(findResourceByName(world, clue.name), ({ id }) => resourceState(world, id) === clue.state);
   return objectChecks[clue.kind](world, clue.name);
@@ -71,7 +78,10 @@ const valuesOnly: PromptTranslator = {
 };
 
 /** Whether the command's output matches the clue. Null if the command cannot be run or would change anything. */
-export function matchesCommandOutput(world: World, { computer, line, input, shows, lacks }: CommandClue): boolean | null {
+export function matchesCommandOutput(
+  world: World,
+  { computer, line, input, shows, lacks }: CommandClue,
+): boolean | null {
   if (!isRunning(world, computer)) return null;
   const start = planCommandLine(world, initialShellState(computer), line);
   if (input !== undefined && start.place.interactive === undefined) return null;
@@ -90,7 +100,9 @@ const isRunning = (world: World, name: string): boolean =>
   check(findNodeByName(world, name), ({ id }) => isWindowsRunning(world, id));
 
 const canConnectToCluster = (world: World): boolean =>
-  listClusterNodes(world).some(({ id }) => isWindowsRunning(world, id) && isRunningAsClusterMember(world, id));
+  listClusterNodes(world).some(
+    ({ id }) => isWindowsRunning(world, id) && isRunningAsClusterMember(world, id),
+  );
 
 const findPort = (world: World, name: string) => rows(world, 'port').find(({ id }) => sameName(id, name));
 
@@ -98,7 +110,9 @@ function hasSharedFeed(world: World, name: string): boolean {
   const device = findDeviceByName(world, name);
   const sources = (device === undefined ? [] : listDevicePorts(world, device)).flatMap(({ id, portKind }) => {
     const cable = portKind === 'inlet' ? findCableAtPort(world, id) : undefined;
-    return cable === undefined ? [] : [world.entities.port[cable.from === id ? cable.to : cable.from]?.device];
+    return cable === undefined
+      ? []
+      : [world.entities.port[cable.from === id ? cable.to : cable.from]?.device];
   });
   return sources.length > 1 && new Set(sources).size === 1;
 }
@@ -110,14 +124,20 @@ const objectChecks = {
     ),
   networkRole: (world, name) =>
     check(findNetworkByName(world, name), ({ role }) => role === 'client' || role === 'disabled'),
-  store: (world, name) => check(findEvsByName(world, name), (evs) => countDismountedMailboxes(world, evs) > 0),
-  sslRequired: (world, name) => check(findEvsByName(world, name), (evs) => protocolSettings(evs, 'http').requireSsl === true),
+  store: (world, name) =>
+    check(findEvsByName(world, name), (evs) => countDismountedMailboxes(world, evs) > 0),
+  sslRequired: (world, name) =>
+    check(findEvsByName(world, name), (evs) => protocolSettings(evs, 'http').requireSsl === true),
   nlbHost: (world, name) =>
-    check(findNlbHostByName(world, name), (host) => world.nlb != null && nlbHostStatus(world, world.nlb, host) === 'stopped'),
+    check(
+      findNlbHostByName(world, name),
+      (host) => world.nlb != null && nlbHostStatus(world, world.nlb, host) === 'stopped',
+    ),
   emptyPort: (world, name) => check(findPort(world, name), ({ id }) => portLinkState(world, id) === 'none'),
   linkLight: (world, name) => check(findPort(world, name), ({ id }) => portLinkState(world, id) === 'down'),
   powerLight: (world, name) => check(findDeviceByName(world, name), ({ id }) => !isDeviceOn(world, id)),
   sharedFeed: hasSharedFeed,
   systemDisk: (world, name) => findNodeByName(world, name)?.systemDisk === 'dead',
-  screen: (world, name) => check(findNodeByName(world, name), ({ id }) => computerState(world, id) === 'hung'),
+  screen: (world, name) =>
+    check(findNodeByName(world, name), ({ id }) => computerState(world, id) === 'hung'),
 } satisfies Readonly<Record<string, (world: World, name: string) => boolean>>;

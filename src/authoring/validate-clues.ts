@@ -1,6 +1,13 @@
 import type { CauseSetup, Clue, IncidentCause, World } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { createSession, getInitialWorld, instantiateLevel, listDeclaredClues, locateClue, runScript } from '#session';
+import {
+  createSession,
+  getInitialWorld,
+  instantiateLevel,
+  listDeclaredClues,
+  locateClue,
+  runScript,
+} from '#session';
 import { isClueVisible, matchesCommandOutput } from './clue-visibility.ts';
 import type { ValidationCode, ValidationFinding } from './validation.ts';
 
@@ -29,9 +36,18 @@ export function findClueProblems(level: CompiledLevel): readonly ValidationFindi
   return findings;
 }
 
-function findClueProblemsInRun(level: CompiledLevel, seed: number, causes: readonly CauseSetup[]): readonly ValidationFinding[] {
+function findClueProblemsInRun(
+  level: CompiledLevel,
+  seed: number,
+  causes: readonly CauseSetup[],
+): readonly ValidationFinding[] {
   const worlds = recordReferenceRun(level, seed);
-  const finding = (code: ValidationCode, params: ValidationFinding['params']) => ({ code, params, seed, blunder: null });
+  const finding = (code: ValidationCode, params: ValidationFinding['params']) => ({
+    code,
+    params,
+    seed,
+    blunder: null,
+  });
   return causes.flatMap(({ id, role }) => {
     const clues = listDeclaredClues(level, id);
     if (clues.length === 0 && (role === 'root' || role === 'contributing'))
@@ -41,7 +57,8 @@ function findClueProblemsInRun(level: CompiledLevel, seed: number, causes: reado
     );
     return clues.flatMap((clue, index) => {
       const params = { cause: id, clue: index + 1 };
-      if (!history.some((observation) => isVisible(level, observation, clue))) return [finding('clueHidden', params)];
+      if (!history.some((observation) => isVisible(level, observation, clue)))
+        return [finding('clueHidden', params)];
       return appearsWithoutCause(level, seed, history, clue) ? [finding('clueNormal', params)] : [];
     });
   });
@@ -55,7 +72,8 @@ function recordReferenceRun(level: CompiledLevel, seed: number): readonly World[
   return worlds;
 }
 
-const isPresent = ({ occurredAt, fixedAt }: IncidentCause): boolean => occurredAt !== null && fixedAt === null;
+const isPresent = ({ occurredAt, fixedAt }: IncidentCause): boolean =>
+  occurredAt !== null && fixedAt === null;
 
 function isVisible(level: CompiledLevel, { world, cause }: Observation, clue: Clue): boolean {
   const located = isPresent(cause) ? locateClue(world, cause, clue) : null;
@@ -63,12 +81,19 @@ function isVisible(level: CompiledLevel, { world, cause }: Observation, clue: Cl
 }
 
 /** Whether a healthy system shows the clue too. The other kinds of clue are abnormal by definition. */
-function appearsWithoutCause(level: CompiledLevel, seed: number, history: readonly Observation[], clue: Clue): boolean {
+function appearsWithoutCause(
+  level: CompiledLevel,
+  seed: number,
+  history: readonly Observation[],
+  clue: Clue,
+): boolean {
   const [first, last] = [history[0], history.at(-1)];
   if (first === undefined || last === undefined) return false;
   const located = locateClue(last.world, last.cause, clue);
   if (located?.kind === 'command')
-    return !history.some(({ world, cause }) => !isPresent(cause) && matchesCommandOutput(world, located) === false);
+    return !history.some(
+      ({ world, cause }) => !isPresent(cause) && matchesCommandOutput(world, located) === false,
+    );
   if (located === null || !('at' in located) || located.at > 0 || first.cause.for === undefined) return false;
   // The shared setup steps must not have written the log entry.
   const { twists: _, ...withoutVariants } = level;

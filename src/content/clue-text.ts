@@ -14,7 +14,11 @@ export function describeClue(
     return text('event', { computer, id, log: text(`log.${clue.log}`, {}), time: formatTime(at) });
   }
   if (clue.kind === 'clusterLog')
-    return text('clusterLog', { computer: clue.computer, component: clue.component, time: formatTime(clue.at) });
+    return text('clusterLog', {
+      computer: clue.computer,
+      component: clue.component,
+      time: formatTime(clue.at),
+    });
   if (clue.kind === 'command') {
     const { computer, input, shows, lacks } = clue;
     const line = input === undefined ? clue.line : text('command.withInput', { line: clue.line, input });
@@ -23,5 +27,7 @@ export function describeClue(
     return text('command.fails', { computer, line });
   }
   if (clue.kind === 'nodeRisk') return text(clue.kind, {});
-  return text('state' in clue ? `${clue.kind}.${clue.state.replace(' ', '')}` : clue.kind, { name: clue.name });
+  return text('state' in clue ? `${clue.kind}.${clue.state.replace(' ', '')}` : clue.kind, {
+    name: clue.name,
+  });
 }

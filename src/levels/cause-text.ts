@@ -33,7 +33,10 @@ export function applyCausesToTexts(
   causes: readonly CauseSetup[] = [],
 ): Readonly<Record<string, LevelText>> {
   return Object.fromEntries(
-    Object.entries(texts).map(([language, text]) => [language, expandFixes(addSummaries(text, causes), causes)]),
+    Object.entries(texts).map(([language, text]) => [
+      language,
+      expandFixes(addSummaries(text, causes), causes),
+    ]),
   );
 }
 
@@ -41,7 +44,9 @@ export function applyCausesToTexts(
 function addSummaries(text: LevelText, causes: readonly CauseSetup[]): LevelText {
   const added = causes.flatMap(({ id, for: variant = id }) => {
     const summary = text.causes?.[id]?.summary ?? text.twists?.[variant];
-    return variant === id || summary === undefined ? [] : [[id, { fix: [], ...text.causes?.[id], summary }] as const];
+    if (variant === id || summary === undefined) return [];
+    const described = { fix: [], ...text.causes?.[id], summary };
+    return [[id, described] as const];
   });
   return added.length === 0 ? text : { ...text, causes: { ...text.causes, ...Object.fromEntries(added) } };
 }
@@ -75,11 +80,15 @@ function mapHintSteps(text: LevelText, change: (steps: readonly string[]) => str
 /** Removes the hint steps for causes that have not occurred yet, so that a hint cannot announce a failure. */
 export function withoutPendingFixes(text: LevelText, pendingCauseIds: readonly string[]): LevelText {
   const pending = pendingCauseIds.map((id) => listFixHintSteps(text, id)).filter(({ length }) => length > 0);
-  return pending.length === 0 ? text : mapHintSteps(text, (steps) => pending.reduce<string[]>(removeSequence, [...steps]));
+  return pending.length === 0
+    ? text
+    : mapHintSteps(text, (steps) => pending.reduce<string[]>(removeSequence, [...steps]));
 }
 
 /** Removes the last occurrence of a sequence. An earlier cause can have the same steps. */
 function removeSequence(steps: string[], sequence: readonly string[]): string[] {
-  const start = steps.findLastIndex((_, index) => sequence.every((step, offset) => steps[index + offset] === step));
+  const start = steps.findLastIndex((_, index) =>
+    sequence.every((step, offset) => steps[index + offset] === step),
+  );
   return start < 0 ? steps : steps.toSpliced(start, sequence.length);
 }

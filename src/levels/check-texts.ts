@@ -99,7 +99,12 @@ function checkVariantTexts(
 }
 
 /** Checks that cause texts refer to causes, and that `{fixes:NAME}` refers to a role or a fault. */
-function checkCauseTexts(language: string, text: LevelText, level: LevelFile, errors: LevelErrorCollector): void {
+function checkCauseTexts(
+  language: string,
+  text: LevelText,
+  level: LevelFile,
+  errors: LevelErrorCollector,
+): void {
   const causes = level.causes ?? [];
   const ids = causes.map(({ id }) => id);
   for (const id of Object.keys(text.causes ?? {}))
@@ -109,7 +114,13 @@ function checkCauseTexts(language: string, text: LevelText, level: LevelFile, er
     for (const step of hints.flat()) {
       const filter = FIXES_PLACEHOLDER.exec(step)?.[1];
       if (filter !== undefined)
-        reportIfUnknownName(filter, filters, 'role or fault', ['text', language, 'objectives', id, 'hints'], errors);
+        reportIfUnknownName(
+          filter,
+          filters,
+          'role or fault',
+          ['text', language, 'objectives', id, 'hints'],
+          errors,
+        );
     }
 }
 

@@ -30,7 +30,11 @@ export const clueSchema = z.discriminatedUnion('kind', [
     .strictObject({ kind: z.literal('node'), name, state: z.enum(['Down', 'Paused']) })
     .describe("A node's state in Cluster Administrator."),
   z
-    .strictObject({ kind: z.literal('resource'), name, state: z.enum(['Offline', 'Failed', 'Online Pending']) })
+    .strictObject({
+      kind: z.literal('resource'),
+      name,
+      state: z.enum(['Offline', 'Failed', 'Online Pending']),
+    })
     .describe("A resource's state in Cluster Administrator."),
   namedClue('possibleOwners', 'A resource whose possible owners do not include every node.'),
   namedClue('networkRole', 'A network whose role excludes heartbeats.'),

@@ -1,4 +1,12 @@
-import type { Clue, Command, DowntimeKind, Medal, RiskReportingMode, StepCondition, WorldSetup } from '#domain';
+import type {
+  Clue,
+  Command,
+  DowntimeKind,
+  Medal,
+  RiskReportingMode,
+  StepCondition,
+  WorldSetup,
+} from '#domain';
 import type { ConsoleId } from './console-ids.ts';
 import type { LevelText } from './text-schema.ts';
 

@@ -44,7 +44,9 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
     reference: filterByVariants(ids, level.reference),
     tempting,
     texts: applyCausesToTexts(
- mapValues(level.texts, (text) => applyVariantsToText(text, drawn)), setup.causes),
+      mapValues(level.texts, (text) => applyVariantsToText(text, drawn)),
+      setup.causes,
+    ),
   };
 });
 

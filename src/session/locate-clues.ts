@@ -24,7 +24,8 @@ export function locateClue(world: World, cause: IncidentCause, declared: Clue): 
   if (cause.occurredAt === null) return null;
   const clue = { ...resolveTarget(declared, cause.hit), cause: cause.id };
   if (clue.kind !== 'event' && clue.kind !== 'clusterLog') return clue;
-  const computers = clue.computer === undefined ? rows(world, 'node').map(({ name }) => name) : [clue.computer];
+  const computers =
+    clue.computer === undefined ? rows(world, 'node').map(({ name }) => name) : [clue.computer];
   const entries = computers.flatMap<Extract<LocatedClue, { at: SimTime }>>((computer) =>
     clue.kind === 'event'
       ? listWindowsEvents(world, computer)
@@ -39,7 +40,9 @@ export function locateClue(world: World, cause: IncidentCause, declared: Clue): 
   const fromSetup = cause.fault === undefined ? sorted.findLast(({ at }) => at <= 0) : undefined;
   const { occurredAt, fixedAt } = cause;
   // Later entries with the same ID belong to a different cause.
-  return fromSetup ?? sorted.find(({ at }) => at >= occurredAt && (fixedAt === null || at <= fixedAt)) ?? null;
+  return (
+    fromSetup ?? sorted.find(({ at }) => at >= occurredAt && (fixedAt === null || at <= fixedAt)) ?? null
+  );
 }
 
 function resolveTarget(clue: Clue, hit: string | null): Clue {

@@ -5,7 +5,12 @@ import { findClueProblems } from '../../src/authoring/validate-clues.ts';
 import { caseIds, findSeedWithCause } from '../support/cases.ts';
 import { getBuiltInLevel } from './support.ts';
 
-function isFixedBy(level: CompiledLevel, seed: number, script: readonly CompiledScriptStep[], causeId: string) {
+function isFixedBy(
+  level: CompiledLevel,
+  seed: number,
+  script: readonly CompiledScriptStep[],
+  causeId: string,
+) {
   const session = createSession({ level, seed });
   runScript(session, script, level.setup.deadlineMs + 1);
   return session.frame().world.goal.incident?.causes.find(({ id }) => id === causeId)?.fixedAt != null;

@@ -13,7 +13,10 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
   const [world, setWorld] = useState(() => game.session.frame().world);
   const next = useRef<HTMLButtonElement>(null);
   useEffect(() => next.current?.focus(), []);
-  const questions = listGuidingQuestions(world, getLocalizedLevelText(game.session.level, i18n.language, world));
+  const questions = listGuidingQuestions(
+    world,
+    getLocalizedLevelText(game.session.level, i18n.language, world),
+  );
   const close = () => {
     onClose();
     document.querySelector<HTMLElement>('.menu > button')?.focus();
@@ -45,7 +48,13 @@ export function CaseCoach({ game, onClose }: { readonly game: Game; readonly onC
         >
           {t('next')}
         </button>
-        <button type="button" className="app-button coach-close" data-size="small" data-kind="quiet" onClick={close}>
+        <button
+          type="button"
+          className="app-button coach-close"
+          data-size="small"
+          data-kind="quiet"
+          onClick={close}
+        >
           {t('close')}
         </button>
       </div>

@@ -30,7 +30,8 @@ export function getLocalizedLevelText(
   const { open, filled } = cache.get(found) ?? { open: JSON.stringify(found), filled: new Map() };
   cache.set(found, { open, filled });
   const json = fillRunPlaceholders(open, world);
-  const pending = world?.goal.incident?.causes.flatMap(({ id, occurredAt }) => (occurredAt === null ? id : [])) ?? [];
+  const pending =
+    world?.goal.incident?.causes.flatMap(({ id, occurredAt }) => (occurredAt === null ? id : [])) ?? [];
   const key = `${pending}${json}`;
   const text = filled.get(key) ?? withoutPendingFixes(JSON.parse(json) as LevelText, pending);
   filled.set(key, text);

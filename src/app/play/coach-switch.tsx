@@ -52,7 +52,11 @@ export function LazyCoach(props: {
   return (
     <ErrorBoundary name={t('title')}>
       <Suspense>
-        {isCase(props.game) ? <CaseCoach game={props.game} onClose={coach.toggle} /> : <Coach {...props} onClose={coach.toggle} />}
+        {isCase(props.game) ? (
+          <CaseCoach game={props.game} onClose={coach.toggle} />
+        ) : (
+          <Coach {...props} onClose={coach.toggle} />
+        )}
       </Suspense>
     </ErrorBoundary>
   );

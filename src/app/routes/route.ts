@@ -74,7 +74,8 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (screen === 'debrief') return { screen: 'debrief', levelId };
   if (screen === 'editor' && CUSTOM_LEVEL_ID.test(levelId)) return { screen: 'editor', levelId };
   const seed = parseSeed(new URLSearchParams(query).get('seed'));
-  if (screen === 'brief') return { screen: 'briefing', levelId, ...(typeof seed === 'number' ? { seed } : {}) };
+  if (screen === 'brief')
+    return { screen: 'briefing', levelId, ...(typeof seed === 'number' ? { seed } : {}) };
   if (screen !== 'play') return unknown;
   return seed === 'invalid' ? unknown : { screen: 'play', levelId, seed };
 }

@@ -65,7 +65,12 @@ function cableView(cable: Cable): CableView {
   return { id: cable.id, cableKind: cable.cableKind, from: cable.from, to: cable.to };
 }
 
-function deviceView(world: World, device: Device, annotation: ClusterAnnotation | undefined, showsInternals: boolean): DeviceView {
+function deviceView(
+  world: World,
+  device: Device,
+  annotation: ClusterAnnotation | undefined,
+  showsInternals: boolean,
+): DeviceView {
   const status = statusOf(world, device, annotation, showsInternals);
   const powered = hasPower(world, device.id);
   return {

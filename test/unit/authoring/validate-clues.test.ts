@@ -18,7 +18,12 @@ function validate(id: string, cause: string, clues: readonly Clue[], changes: Pa
 }
 
 const LEVEL = '28-the-red-light';
-const ipconfig = (shows: string): Clue => ({ kind: 'command', computer: 'NODE2', line: 'ipconfig /all', shows });
+const ipconfig = (shows: string): Clue => ({
+  kind: 'command',
+  computer: 'NODE2',
+  line: 'ipconfig /all',
+  shows,
+});
 
 describe('clue validation', () => {
   it('accepts evidence that differs from a healthy system', () => {
@@ -31,7 +36,11 @@ describe('clue validation', () => {
   });
 
   it('rejects evidence that the cause does not produce', () => {
-    const clues: Clue[] = [{ kind: 'event', id: 1148 }, { kind: 'emptyPort', name: 'NODE2/nic1' }, ipconfig('10.1.0.11')];
+    const clues: Clue[] = [
+      { kind: 'event', id: 1148 },
+      { kind: 'emptyPort', name: 'NODE2/nic1' },
+      ipconfig('10.1.0.11'),
+    ];
     expect(validate(LEVEL, 'clock', clues)).toEqual(['clueHidden', 'clueHidden', 'clueHidden']);
   });
 
@@ -41,10 +50,14 @@ describe('clue validation', () => {
   });
 
   it("rejects evidence that the level's tools or monitoring do not show", () => {
-    expect(validate(LEVEL, 'clock', [{ kind: 'event', id: 36 }], { tools: ['services'] })).toEqual(['clueHidden']);
+    expect(validate(LEVEL, 'clock', [{ kind: 'event', id: 36 }], { tools: ['services'] })).toEqual([
+      'clueHidden',
+    ]);
     const risk: Clue[] = [{ kind: 'nodeRisk' }];
     expect(validate('06-somebody-elses-cluster', 'no-exchange', risk)).toEqual([]);
-    expect(validate('06-somebody-elses-cluster', 'no-exchange', risk, { monitoring: 'none' })).toEqual(['clueHidden']);
+    expect(validate('06-somebody-elses-cluster', 'no-exchange', risk, { monitoring: 'none' })).toEqual([
+      'clueHidden',
+    ]);
   });
 });
 
@@ -53,7 +66,9 @@ describe('locating clues', () => {
     const level = getBuiltInLevel('36-fifteen-minutes');
     const session = createSession({ level, seed: findSeedWithCause(level, 'first-hang') });
     const describeAll = () =>
-      locateClues(session.level, session.frame().world).map((clue) => describeClue(clue, translateEnglish, () => '09:02'));
+      locateClues(session.level, session.frame().world).map((clue) =>
+        describeClue(clue, translateEnglish, () => '09:02'),
+      );
     expect(describeAll()).toEqual([]);
     session.advanceTo(ms(minutes(5)));
     expect(describeAll()).toEqual([

@@ -25,8 +25,12 @@ describe.each(caseIds)('the text of %s', (id) => {
       }
       expect(lastHints(text), cause.id).toEqual(expect.arrayContaining([...fix]));
       const drawnFixes = instance.setup.causes?.flatMap((one) => getCauseText(text, one.id).fix) ?? [];
-      const otherFixes = causes.flatMap((one) => getCauseText(text, one.id).fix).filter((step) => !drawnFixes.includes(step));
-      expect(lastHints(text).filter((step) => otherFixes.includes(step) || step.includes('{fixes'))).toEqual([]);
+      const otherFixes = causes
+        .flatMap((one) => getCauseText(text, one.id).fix)
+        .filter((step) => !drawnFixes.includes(step));
+      expect(lastHints(text).filter((step) => otherFixes.includes(step) || step.includes('{fixes'))).toEqual(
+        [],
+      );
     }
   });
 
@@ -57,7 +61,8 @@ describe('cause text', () => {
   it('withholds the fix for a fault until the fault occurs', () => {
     const level = getBuiltInLevel('36-fifteen-minutes');
     const session = createSession({ level, seed: findSeedWithCause(level, 'first-hang') });
-    const hint = () => getLocalizedLevelText(session.level, 'en', session.frame().world)?.objectives.shift?.hints.at(-1);
+    const hint = () =>
+      getLocalizedLevelText(session.level, 'en', session.frame().world)?.objectives.shift?.hints.at(-1);
     expect(hint()).toHaveLength(1);
     session.advanceTo(ms(minutes(4)));
     expect(hint()).toEqual([

@@ -44,7 +44,9 @@ describe('level with variants', () => {
     const text = level.texts.en ?? expect.unreachable();
     const objectives = { redundancy: { title: 'Fix', hints: [['{twists}']] } };
     const { texts, drawn = [] } = instantiateLevel({ ...level, texts: { en: { ...text, objectives } } }, 7);
-    expect(texts.en?.objectives['redundancy']?.hints).toEqual([drawn.slice(0, -1).map((id) => text.twists?.[id])]);
+    expect(texts.en?.objectives['redundancy']?.hints).toEqual([
+      drawn.slice(0, -1).map((id) => text.twists?.[id]),
+    ]);
   });
 
   it('restores the same variants from a save', () => {

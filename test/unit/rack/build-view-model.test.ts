@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { createWorld, deviceId, executeCommand, type World } from '#domain';
+import { minutes, ms } from '#kernel';
 import {
   buildRackViewModel,
   type DeviceView,
@@ -8,9 +9,8 @@ import {
   layoutRoom,
   routeCables,
 } from '#rack/model';
-import { diffViewModels } from '../../../src/rack/scene/diff-view-models.ts';
-import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
+import { diffViewModels } from '../../../src/rack/scene/diff-view-models.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { EngineHarness } from '../../support/engine-harness.ts';
 import { roomWithShelf } from '../../support/shelf.ts';
@@ -29,7 +29,9 @@ describe('rack room view model', () => {
     const session = createSession({ level: getBuiltInLevel('35-one-after-the-other'), seed: 5 });
     session.advanceTo(ms(minutes(5)));
     const plate = (showsInternals: boolean) =>
-      buildRackViewModel(session.frame().world, new Map(), showsInternals).devices.find(({ name }) => name === 'NODE1');
+      buildRackViewModel(session.frame().world, new Map(), showsInternals).devices.find(
+        ({ name }) => name === 'NODE1',
+      );
     expect(plate(true)).toMatchObject({ status: 'hung', led: 'fault' });
     expect(plate(false)).toMatchObject({ status: 'on', led: 'good' });
   });
