@@ -77,7 +77,7 @@ const valuesOnly: PromptTranslator = {
   reason: (_, params) => Object.values(params).join(' '),
 };
 
-/** Whether the command's output matches the clue. Null if the command cannot be run or would change anything. */
+/** Whether the command's output matches the clue. Null if it cannot be run or would change anything. */
 export function matchesCommandOutput(
   world: World,
   { computer, line, input, shows, lacks }: CommandClue,

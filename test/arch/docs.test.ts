@@ -8,6 +8,7 @@ import { examSchema, questionFileSchema, syllabusSchema } from '#exam';
 import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { faultyRunsSchema, scriptSchema } from '../../src/levels/script-schema.ts';
+import { levelTextSchema } from '../../src/levels/text-schema.ts';
 import { requiredFaultFields } from '../../src/scenarios/fault-schema.ts';
 import { scenarioFileSchema } from '../../src/scenarios/scenario-schema.ts';
 
@@ -48,6 +49,8 @@ function schemaForExample(page: string, example: object): z.ZodType {
   const [key = ''] = Object.keys(example);
   // Exam objectives and level objectives use the same key.
   if (key === 'objectives' && page === join('docs', 'questions.md')) return syllabusSchema;
+  // A level lists its causes, whereas a text file maps their IDs to text.
+  if ('causes' in example && !Array.isArray(example.causes)) return levelTextSchema.partial();
   return schemas[key] ?? levelSchema.partial();
 }
 

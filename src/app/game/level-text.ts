@@ -7,7 +7,7 @@ import { fillRunPlaceholders } from '#session';
 interface CacheEntry {
   /** The level text as JSON, with its placeholders unresolved. */
   readonly open: string;
-  /** Parsed text, keyed by pending causes and resolved JSON. Views request it often, but it rarely changes. */
+  /** Parsed text, keyed by pending causes and resolved JSON. Views request it on every frame. */
   readonly filled: Map<string, LevelText>;
 }
 

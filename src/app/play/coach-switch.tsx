@@ -16,7 +16,7 @@ const CaseCoach = lazyView(async () => {
   return code.CaseCoach;
 });
 
-/** The game in which the trainee has asked the coach for help. A request does not carry over to other games. */
+/** The game in which the trainee has asked for the coach. A request does not carry over to other games. */
 const askedIn = createStore<WeakRef<Game> | null>(null);
 
 const isCase = ({ session }: Game): boolean => session.level.setup.causes !== undefined;

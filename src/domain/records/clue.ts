@@ -17,7 +17,7 @@ interface ClusterLogClue {
 
 /** Evidence that can be observed only while the cause is present. */
 export type StateClue =
-  /** The output contains a name or number (`shows`) or omits one (`lacks`). With neither, the command fails. */
+  /** The output `shows` or `lacks` a name or number. With neither field, the command fails. */
   | {
       readonly kind: 'command';
       readonly computer: string;
