@@ -80,6 +80,10 @@ objectives:
     need: { kind: faultSurvived, fault: failure }
     after: [cause]
 
+# A wrong technician call delays the repair until this planned move, which adds downtime.
+colleagues:
+  - { id: planned-move, do: { type: moveGroup, group: EVS1, to: "" }, delay: [45m, 45m] }
+
 twists:
   # The intermittent fault (K-51).
   - draw: 1

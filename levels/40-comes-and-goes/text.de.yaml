@@ -12,7 +12,8 @@ briefing:
     einem Techniker reparieren.
   - >-
     Vorgaben: Rufen Sie erst einen Techniker, wenn die Störung mehrmals aufgetreten ist. Jeder
-    Technikereinsatz dauert 20 Minuten.
+    Technikereinsatz dauert 20 Minuten. Ist das Problem um 10:45 Uhr nicht gelöst, verschiebt Tom EVS1 auf den
+    anderen Knoten. Dabei wird die Verbindung aller Benutzer unterbrochen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }

@@ -15,7 +15,10 @@ import { getBuiltInLevel } from '../../../levels/support.ts';
 /** Creates a healthy two-node cluster with only the given faults and colleague actions. */
 function roomWith(overrides: Partial<WorldSetup>): Session {
   const { twists: _, ...level } = getBuiltInLevel('40-comes-and-goes');
-  return createSession({ level: { ...level, setup: { ...level.setup, ...overrides } }, seed: 1 });
+  return createSession({
+    level: { ...level, setup: { ...level.setup, colleagues: [], ...overrides } },
+    seed: 1,
+  });
 }
 
 const eventsOfType = (session: Session, wanted: DomainEventType) =>
