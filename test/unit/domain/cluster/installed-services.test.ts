@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { migrateWorld, rows } from '#domain';
-import { installedServices, serviceCatalog } from '../../../../src/consoles/services/service-catalog.ts';
+import { installedServices, serviceCatalog } from '../../../../src/domain/records/service-catalog.ts';
 import { isServiceInstalled } from '../../../../src/domain/windows/installed-services.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 
