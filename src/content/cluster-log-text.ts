@@ -27,6 +27,7 @@ const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true
   nowhereToRegister: true,
   dnsFailed: true,
   diskNotFound: true,
+  volumeLocked: true,
   exchangeMissing: true,
   exchangeOlder: true,
   evsNotUpgraded: true,

@@ -67,6 +67,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   removeMountPoint: ({ node, disk }) => `${node}, ${disk}`,
   deleteVolume: ({ node, disk }) => `${node}, ${disk}`,
   convertDisk: ({ node, disk }) => `${node}, ${disk}`,
+  repairVolume: ({ node, disk }) => `${node}, ${disk}`,
   convertFileSystem: ({ node, disk }) => `${node}, ${disk}`,
   setRegistryValue: ({ node, key, name }) => `${node}, ${key} ${name}`.trim(),
   shutDownComputer: ({ node }) => node,
@@ -79,6 +80,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   backUpNode: ({ node, media }, _, translate) =>
     joinWithArrow(node, localizeEnumValue('media', media, translate)),
   cancelBackup: ({ node }) => node,
+  recreateRecoveryFloppy: ({ computer }) => computer,
   writeRecoveryFloppy: ({ node }) => node,
   replaceSystemDisk: ({ node }) => node,
   restoreNode: ({ node }) => node,

@@ -18,6 +18,7 @@ const reasons: readonly string[] = [
   'nowhereToRegister',
   'dnsFailed',
   'diskNotFound',
+  'volumeLocked',
   'serviceDisabled',
   'serviceMissing',
   'exchangeMissing',

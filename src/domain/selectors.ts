@@ -85,4 +85,5 @@ export {
 export * from './windows/registry.ts';
 export * from './windows/security.ts';
 export * from './windows/storage.ts';
+export { findVolumeLock } from './windows/volume-locks.ts';
 export * from './windows/volumes.ts';

@@ -54,6 +54,7 @@ const codeByReason: Readonly<Partial<Record<ReasonCode, WindowsErrorCode>>> = {
   'logon.notLocalAdministrator': 5,
   'logon.notInGroup': 5,
   'exchange.notFullAdministrator': 5,
+  'exchange.serviceAccountLacksRole': 5,
   'password.tooShort': 87,
   'quorum.noDisk': 5086,
   'quorum.diskUnknown': 5086,

@@ -194,6 +194,8 @@ export const promptMessageKeys = [
   'chkdsk.badParameter',
   'chkdsk.noVolume',
   'chkdsk.inUse',
+  'chkdsk.raw',
+  'chkdsk.aborted',
   'chkdsk.readOnly',
   'chkdsk.stage1',
   'chkdsk.stage2',

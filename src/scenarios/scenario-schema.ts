@@ -293,7 +293,7 @@ const simpleStep = {
   ...goExchangeStepFields,
   backUp: z.strictObject({ node: name, kind: z.enum(['asr', 'systemState']), media: name }).optional(),
   cancelBackup: name.optional(),
-  floppy: name.optional(),
+  floppy: z.union([name, z.strictObject({ node: name, computer: name, backup: count })]).optional(),
   replaceDisk: name.optional(),
   restore: z.union([name, z.strictObject({ node: name, floppy: count, media: count })]).optional(),
   reinstall: name.optional(),

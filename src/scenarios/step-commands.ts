@@ -76,7 +76,11 @@ const stepHandlers: StepHandlers = {
   stopService: (node) => [{ type: 'stopClusterService', node }],
   backUp: (value) => [{ type: 'backUpNode', ...value }],
   cancelBackup: (node) => [{ type: 'cancelBackup', node }],
-  floppy: (node) => [{ type: 'writeRecoveryFloppy', node }],
+  floppy: (value) => [
+    typeof value === 'string'
+      ? { type: 'writeRecoveryFloppy', node: value }
+      : { type: 'recreateRecoveryFloppy', ...value },
+  ],
   replaceDisk: newSystemDisk,
   restore: (value) => [
     { type: 'restoreNode', ...(typeof value === 'string' ? { node: value, floppy: 1, media: 1 } : value) },

@@ -18,6 +18,10 @@ export const backupCommandGenerators = {
     })),
   cancelBackup: (world) => perNode(world, (node) => ({ type: 'cancelBackup', node })),
   writeRecoveryFloppy: (world) => perNode(world, (node) => ({ type: 'writeRecoveryFloppy', node })),
+  recreateRecoveryFloppy: (world, pick) =>
+    rows(world, 'node').flatMap(({ name: computer }) =>
+      perNode(world, (node) => ({ type: 'recreateRecoveryFloppy', node, computer, backup: 1 + (pick % 2) })),
+    ),
   replaceSystemDisk: (world) => perNode(world, (node) => ({ type: 'replaceSystemDisk', node })),
   restoreNode: (world, pick) =>
     perNode(world, (node) => ({

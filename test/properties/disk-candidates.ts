@@ -46,6 +46,13 @@ export const diskCommandGenerators = {
       disk,
       to: pickFrom(['dynamic', 'basic', 'mbr'], pick),
     })),
+  repairVolume: (world, pick) =>
+    perNodeAndDisk(world, (node, disk) => ({
+      type: 'repairVolume',
+      node,
+      disk,
+      forceDismount: pick % 2 === 0,
+    })),
   convertFileSystem: (world) =>
     perNodeAndDisk(world, (node, disk) => ({ type: 'convertFileSystem', node, disk })),
 } satisfies Readonly<Record<string, CommandGenerator>>;

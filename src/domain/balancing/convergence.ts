@@ -7,8 +7,8 @@ import type { NlbCluster, NlbHost, NlbHostPort, NlbHostState } from './world.ts'
 
 /** A host is considered failed after it misses five heartbeats, sent one second apart (B-3, B-4). */
 export const NLB_HEARTBEAT_TIMEOUT_MS = 5_000;
-/** The duration of convergence (B-10) [GK]. */
-const CONVERGENCE_MS = 5_000;
+/** The duration of convergence (B-10, J-25). */
+const CONVERGENCE_MS = 3_000;
 /** How long existing connections stay open on a draining host [SIM]. */
 const DRAIN_MS = 60_000;
 

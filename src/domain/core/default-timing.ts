@@ -92,5 +92,5 @@ export const defaultTiming: TimingProfile = {
   },
   exchangeHealthMs: seconds(10), // E-41
   isAliveTimeoutMs: minutes(3), // E-42
-  logReplayMs: [20_000, 70_000], // F-51: about 14 uncommitted logs at 1 to 5 s each
+  logReplayMs: [20_000, 70_000], // [SIM]: an unplanned failover takes 2 to 4 minutes in total (F-51)
 };

@@ -33,6 +33,7 @@ import { offlineResource } from '../cluster/commands/offline-resource.ts';
 import { onlineGroup } from '../cluster/commands/online-group.ts';
 import { onlineResource } from '../cluster/commands/online-resource.ts';
 import { pauseNode } from '../cluster/commands/pause-node.ts';
+import { recreateRecoveryFloppy } from '../cluster/commands/recreate-recovery-floppy.ts';
 import { removeRegistryCheckpoint } from '../cluster/commands/remove-registry-checkpoint.ts';
 import { renameCluster } from '../cluster/commands/rename-cluster.ts';
 import { renameGroup } from '../cluster/commands/rename-group.ts';
@@ -69,6 +70,7 @@ import { prepareForest } from '../exchange/commands/prepare-forest.ts';
 import { recordSetup } from '../exchange/commands/record-setup.ts';
 import { removeExchange } from '../exchange/commands/remove-exchange.ts';
 import { removeVirtualServer } from '../exchange/commands/remove-virtual-server.ts';
+import { repairVolume } from '../exchange/commands/repair-volume.ts';
 import { setDefaultPublicStore } from '../exchange/commands/set-default-public-store.ts';
 import { setMonitoring } from '../exchange/commands/set-monitoring.ts';
 import { setProtocolProperties } from '../exchange/commands/set-protocol-properties.ts';
@@ -178,6 +180,7 @@ export const commandSpecs = {
   deleteVolume,
   convertDisk,
   convertFileSystem,
+  repairVolume,
   setRegistryValue,
   shutDownComputer,
   restartComputer,
@@ -188,6 +191,7 @@ export const commandSpecs = {
   backUpNode,
   cancelBackup,
   writeRecoveryFloppy,
+  recreateRecoveryFloppy,
   replaceSystemDisk,
   restoreNode,
   reinstallWindows,

@@ -19,6 +19,7 @@ import { finishInstallExchange } from '../exchange/commands/install-exchange.ts'
 import { finishPrepareDomain } from '../exchange/commands/prepare-domain.ts';
 import { finishPrepareForest } from '../exchange/commands/prepare-forest.ts';
 import { finishRemoveExchange } from '../exchange/commands/remove-exchange.ts';
+import { finishRepairVolume } from '../exchange/commands/repair-volume.ts';
 import { finishMoveDatabase } from '../exchange/database-moves.ts';
 import { tickDirectoryOutage } from '../exchange/directory-outage.ts';
 import { advanceMailboxMove, finishMoveMailboxes } from '../exchange/mailbox-moves.ts';
@@ -44,6 +45,7 @@ type Handler = (tx: Tx, event: QueuedEvent) => void;
 /** The completion handler for each job kind. A handler returns null on success, or a failure code. */
 const finishers: { readonly [K in JobKind]: (tx: Tx, job: JobOf<K>) => string | null } = {
   formatVolume: finishFormatVolume,
+  repairVolume: finishRepairVolume,
   createCluster: finishCreateCluster,
   addNode: finishAddNode,
   installExchange: finishInstallExchange,

@@ -18,6 +18,8 @@ function needsSourceComputer(command: Command, node: string): boolean {
     case 'resetPassword':
     case 'deleteUser':
     case 'delegateExchange':
+    case 'removeVirtualServer':
+    case 'upgradeVirtualServer':
       return true;
     case 'addToGroup':
     case 'removeFromGroup':

@@ -24,6 +24,7 @@ export const serverLoadParameters = {
     addNode: 12,
     installExchange: 45,
     formatVolume: 6,
+    repairVolume: 10,
     moveMailboxes: 9,
     moveDatabase: 8,
     moveReplicas: 6,

@@ -1,22 +1,41 @@
+import type { DiskId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { findVolumeLock } from '../windows/volume-locks.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
 import { patchStores } from './store-updates.ts';
 import { getDismountReason, type StoreWithStorageGroup, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
+const listStorePaths = ({ group, store }: StoreWithStorageGroup): readonly string[] => [
+  store.database,
+  group.logPath,
+  group.systemPath,
+];
+
+/** Finds a mounted store that has database, log or system files on the disk. */
+export function findStoreMountedOnDisk(world: World, disk: DiskId): MessageStore | undefined {
+  return rows(world, 'evs')
+    .flatMap((evs) => storesOf(evs).filter((placed) => getDismountReason(world, evs, placed) === null))
+    .find((placed) => listStorePaths(placed).some((path) => findDiskContainingPath(world, path)?.id === disk))
+    ?.store;
+}
+
 /**
- * Returns the first of a store's database, log and system paths that does not resolve to a volume, or null if
- * all of them do.
+ * Returns the first of a store's database, log and system paths whose volume is missing or locked (H-11), or
+ * null if all of them are available.
  */
 export function findUnresolvedStorePath(
   world: World,
   group: StorageGroup,
   store: MessageStore,
 ): string | null {
-  const paths = [store.database, group.logPath, group.systemPath];
-  return paths.find((path) => findDiskContainingPath(world, path) === undefined) ?? null;
+  const isUnavailable = (path: string): boolean => {
+    const disk = findDiskContainingPath(world, path);
+    return disk === undefined || findVolumeLock(world, disk.id) !== undefined;
+  };
+  return listStorePaths({ group, store }).find(isUnavailable) ?? null;
 }
 
 /** Dismounts any of the given stores that have an unresolved path. Their files remain intact. */
@@ -35,9 +54,9 @@ function dismountUnresolved(
 }
 
 /**
- * Dismounts stores whose drive letter or mount point has been removed. A running database detects this no
- * later than when it creates its next log file [GK]. The files remain intact, so an administrator can restore
- * the path and mount the stores again.
+ * Dismounts stores whose volume is locked or has lost its drive letter or mount point. A running database
+ * detects this no later than when it creates its next log file [GK]. The files remain intact, so an
+ * administrator can restore the path and mount the stores again.
  */
 export function dismountStoresWithMissingPaths(tx: Tx): void {
   for (const evs of rows(tx.world, 'evs')) {

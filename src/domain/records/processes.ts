@@ -273,7 +273,9 @@ function storeCpu(facts: ProcessFacts): number {
 }
 
 function systemCpu(facts: ProcessFacts): number {
-  return cpuIdle.system + cpuForUsers(cpuAtLimit.system, facts) + jobCpu(facts, ['formatVolume']);
+  return (
+    cpuIdle.system + cpuForUsers(cpuAtLimit.system, facts) + jobCpu(facts, ['formatVolume', 'repairVolume'])
+  );
 }
 
 /** Returns the shared Resource Monitor, plus one for each resource started in a separate monitor. */

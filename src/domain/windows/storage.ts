@@ -113,3 +113,20 @@ export function listNodesWithDiskMounted(world: World, disk: DiskId): readonly N
 export function canModifyDisk(world: World, node: NodeId, disk: DiskId): boolean {
   return findDiskResource(world, disk) === undefined || listNodesWithDiskMounted(world, disk).includes(node);
 }
+
+/** Finds a resource that depends on the disk and is running or starting, so that it can have files open. */
+export function findActiveDiskDependent(world: World, disk: Resource): Resource | undefined {
+  return rows(world, 'resource').find(
+    ({ id, dependsOn }) =>
+      dependsOn.includes(disk.id) && !['Offline', 'Failed'].includes(resourceState(world, id)),
+  );
+}
+
+/** Whether the Cluster service has the quorum log open on this disk. With `/fixquorum`, it does not (Q-41). */
+export function isQuorumLogOpenOn(world: World, disk: DiskId): boolean {
+  return isQuorumDisk(world, disk) && world.cluster?.startMode !== 'fixQuorum';
+}
+
+export function isQuorumDisk(world: World, disk: DiskId): boolean {
+  return world.entities.resource[world.cluster?.quorumResource ?? 'res:']?.parameters.disk === disk;
+}

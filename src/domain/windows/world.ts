@@ -71,7 +71,7 @@ export interface ComputerNode {
   readonly systemDisk?: SystemDiskProblem;
   /** True if the web service is unresponsive, which lasts until Windows restarts (B-21). */
   readonly webHung?: boolean;
-  /** True if the cluster lists this node as a member but the node has no cluster configuration. */
+  /** True if the cluster lists this node as a member but the node has no cluster configuration (A-15, N-28). */
   readonly lacksConfiguration?: boolean;
   /** The computer's backup sets, if any, oldest first. */
   readonly backups?: readonly BackupSet[];
@@ -223,6 +223,7 @@ export type Job = JobOf<JobKind>;
 /** A step shown on a job's progress page. */
 export type JobStep =
   | 'formatting'
+  | 'repairing'
   | 'cluster.checkNode'
   | 'cluster.configureService'
   | 'cluster.createResources'

@@ -5,7 +5,7 @@ import { isWindowsRunning, nicsOf } from '../../windows/computers.ts';
 import { supportsClustering } from '../../windows/editions.ts';
 import { canReachDomainController, nicsReachEachOther, usesDomainDns } from '../../windows/network.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { listClusterNodes } from '../members.ts';
+import { canReplaceCluster, isClusterStopped, listClusterNodes } from '../members.ts';
 import { isRunningAsClusterMember } from '../states.ts';
 import {
   type AnalysisRequest,
@@ -35,7 +35,7 @@ function clusterNameTask(world: World, request: AnalysisRequest): AnalysisTask {
     if (findNodeByName(world, request.cluster) !== undefined) {
       return createLeafAnalysisTask('cluster.nameIsComputer', 'error', { cluster: request.cluster });
     }
-    const taken = cluster !== null && sameName(cluster.name, request.cluster);
+    const taken = cluster !== null && !isClusterStopped(world) && sameName(cluster.name, request.cluster);
     return taken
       ? createLeafAnalysisTask('cluster.nameInUse', 'error', { cluster: request.cluster })
       : createLeafAnalysisTask('cluster.nameFree', 'ok', { cluster: request.cluster });
@@ -49,7 +49,8 @@ function clusterNameTask(world: World, request: AnalysisRequest): AnalysisTask {
 }
 
 function membershipTask(world: World, name: string): AnalysisTask {
-  const member = findNodeByName(world, name)?.clusterMember ?? false;
+  const node = findNodeByName(world, name);
+  const member = node?.clusterMember === true && !canReplaceCluster(world, node);
   if (!member) return createLeafAnalysisTask('membership.none', 'ok', { node: name });
   return createLeafAnalysisTask('membership.already', 'error', {
     node: name,

@@ -2,30 +2,40 @@ import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
-import { nodeState } from '../states.ts';
-import { isSingleNodeCluster, nodeRemovalWarnings, removeLastNodeAndCluster } from './node-removal.ts';
+import type { ComputerNode } from '../../windows/world.ts';
+import { isClusterStopped, listClusterNodes } from '../members.ts';
+import { isRunningAsClusterMember } from '../states.ts';
+import { dissolveStoppedCluster, nodeRemovalWarnings } from './node-removal.ts';
 
-/** Clears an evicted node's leftover cluster configuration (N-28). */
+/** Clears a node's cluster configuration without contacting the cluster (N-28). */
 export interface CleanUpNode {
   readonly type: 'cleanUpNode';
   readonly node: string;
 }
 
-/**
- * Allows a member to be cleaned up only if it is the last node and is down. This is the way to remove a
- * cluster that can no longer form and therefore cannot evict the node.
- */
-function checkMemberCleanup(world: World, name: string): CheckResult {
-  const { id } = getNodeByName(world, name);
+/** Whether no other member has a copy of the cluster configuration, so that the cluster cannot form again. */
+function holdsLastConfiguration(world: World, { id, clusterMember }: ComputerNode): boolean {
   return (
-    rejectIf(!isSingleNodeCluster(world), 'cluster.stillHasNodes', { node: name }) ??
-    rejectIf(nodeState(world, id) !== 'Down', 'node.notDown', { node: name })
+    clusterMember &&
+    listClusterNodes(world).every((other) => other.id === id || other.lacksConfiguration === true)
+  );
+}
+
+/** Allows a member to be cleaned up only while the cluster is stopped and therefore cannot evict it. */
+function checkCleanup(world: World, row: ComputerNode): CheckResult {
+  const params = { node: row.name };
+  if (!row.clusterMember) return rejectIf(!row.staleConfiguration, 'node.nothingToCleanUp', params);
+  const isLast = holdsLastConfiguration(world, row);
+  return (
+    rejectIf(isLast && isRunningAsClusterMember(world, row.id), 'node.notDown', params) ??
+    rejectIf(!isClusterStopped(world), 'cluster.stillHasNodes', params) ??
+    rejectIf(!isLast && row.lacksConfiguration === true, 'node.nothingToCleanUp', params)
   );
 }
 
 /**
- * Clears the cluster configuration from an evicted node, or from the last node of a stopped cluster (N-28,
- * N-32).
+ * Clears the cluster configuration from an evicted node or a member of a stopped cluster (N-28). The other
+ * members still list the node, and the cluster ceases to exist when the last of them is cleaned up (N-32).
  */
 export const cleanUpNode: CommandSpec<CleanUpNode> = {
   type: 'cleanUpNode',
@@ -35,21 +45,17 @@ export const cleanUpNode: CommandSpec<CleanUpNode> = {
   query(world, { node }) {
     const verdict = runChecks([
       () => checkNodeRunning(world, node),
-      () => (getNodeByName(world, node).clusterMember ? checkMemberCleanup(world, node) : null),
-      () => {
-        const { clusterMember, staleConfiguration } = getNodeByName(world, node);
-        return rejectIf(!clusterMember && !staleConfiguration, 'node.nothingToCleanUp', { node });
-      },
+      () => checkCleanup(world, getNodeByName(world, node)),
     ]);
-    const isMember = verdict.ok && getNodeByName(world, node).clusterMember;
-    return isMember ? { ...verdict, warnings: nodeRemovalWarnings(world, node) } : verdict;
+    if (!verdict.ok || !getNodeByName(world, node).clusterMember) return verdict;
+    const isLast = holdsLastConfiguration(world, getNodeByName(world, node));
+    return { ...verdict, warnings: nodeRemovalWarnings(world, node, isLast) };
   },
   execute(tx, { node }) {
-    const { id, clusterMember } = getNodeByName(tx.world, node);
-    tx.patch('node', id, { staleConfiguration: false });
-    if (!clusterMember) return;
-    tx.patch('node', id, { clusterMember: false, nodeNumber: null, paused: false });
-    tx.ask(`clussvc:${id}`, { type: 'EVICTED' });
-    removeLastNodeAndCluster(tx, id);
+    const row = getNodeByName(tx.world, node);
+    if (!row.clusterMember) return tx.patch('node', row.id, { staleConfiguration: false });
+    tx.patch('node', row.id, { lacksConfiguration: true, startMode: 'normal' });
+    tx.ask(`clussvc:${row.id}`, { type: 'STOP' });
+    if (holdsLastConfiguration(tx.world, row)) dissolveStoppedCluster(tx, row.id);
   },
 };

@@ -38,6 +38,7 @@ import {
   requestGroupOnline,
   startInterfaceMonitoring,
 } from '../cluster-setup.ts';
+import { canReplaceCluster } from '../members.ts';
 import { membershipMachineSpec } from '../membership/membership-actions.ts';
 import { quorumMachineSpec } from '../membership/quorum-actions.ts';
 import { parseDisklessQuorumType } from '../membership/quorum-kind.ts';
@@ -45,6 +46,7 @@ import { addResource, type NewResourceSettings } from '../resources/add-resource
 import { resourceChartId } from '../states.ts';
 import type { ClusterNetwork } from '../world.ts';
 import { addGroup } from './create-group.ts';
+import { dissolveStoppedCluster } from './node-removal.ts';
 import { checkServiceAccountCredentials, checkUserCanSetUpNode } from './service-account.ts';
 
 export interface CreateCluster extends SourceComputerFields {
@@ -90,7 +92,11 @@ function validateCreateCluster(world: World, command: CommandPayload<CreateClust
   const { node, from = node, cluster, domain, address, account, password } = command;
   return runChecks([
     () => checkNodeRunning(world, node),
-    () => rejectIf(world.cluster !== null, 'cluster.exists'),
+    () =>
+      rejectIf(
+        world.cluster !== null && !canReplaceCluster(world, getNodeByName(world, node)),
+        'cluster.exists',
+      ),
     () => rejectIf(findNlbHostByName(world, node) !== undefined, 'nlb.onThisComputer', { node }), // L-59
     () => checkNetbiosName(cluster),
     () =>
@@ -236,6 +242,7 @@ export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string
   if (!verdict.ok) return verdict.reason;
   const node = getNodeByName(tx.world, command.node);
   const disk = quorumDisk(tx.world, command);
+  if (tx.world.cluster !== null) dissolveStoppedCluster(tx, node.id);
   tx.setCluster({
     name: command.cluster,
     domain: command.domain,
@@ -278,7 +285,12 @@ export const createCluster: CommandSpec<CreateCluster> = {
   prompt: 'cluster /create /ipaddr:<address> /user:<account> /pass:<password>',
   query(world, command) {
     const verdict = checkNoRunningJob(world, command.node) ?? validateCreateCluster(world, command);
-    return verdict.ok ? { ...verdict, simSeconds: world.timing.createClusterMs / 1000 } : verdict;
+    if (!verdict.ok) return verdict;
+    const warnings =
+      world.cluster === null
+        ? []
+        : [{ reason: 'cluster.replaced' as const, params: { cluster: world.cluster.name } }];
+    return { ...verdict, warnings, simSeconds: world.timing.createClusterMs / 1000 };
   },
   execute(tx, { type: _type, ...fields }) {
     startJob(

@@ -12,7 +12,7 @@ import {
   type SourceComputerFields,
   sourceComputerSchemaFields,
 } from '../../windows/commands/directory-support.ts';
-import { checkExchangeFullAdmin } from '../../windows/commands/permission-checks.ts';
+import { checkCanManageEvs } from '../../windows/commands/permission-checks.ts';
 import { addResource } from '../resources/add-resource.ts';
 import { findMissingRequirement } from '../resources/completeness.ts';
 import { type ResourceParameterFields, resourceParametersSchema } from '../resources/parameter-fields.ts';
@@ -143,8 +143,8 @@ function checkRegistryKeys(world: World, command: CreateResource): CheckResult {
  */
 function checkAttendantPermissions(world: World, { resourceType, group, from }: CreateResource): CheckResult {
   if (resourceType !== SYSTEM_ATTENDANT_TYPE) return null;
-  const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]).name;
-  return checkExchangeFullAdmin(world, from ?? owner);
+  const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]);
+  return checkCanManageEvs(world, from, owner);
 }
 
 function query(world: World, command: CreateResource): Verdict {

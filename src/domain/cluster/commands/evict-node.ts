@@ -56,7 +56,9 @@ export const evictNode: CommandSpec<EvictNode> = {
       () => checkNodeIsMember(world, node),
       () => (isSingleNodeCluster(world) ? null : checkNodeState(world, node, ['Down'], 'node.notDown')),
     ]);
-    return verdict.ok ? { ...verdict, warnings: nodeRemovalWarnings(world, node) } : verdict;
+    return verdict.ok
+      ? { ...verdict, warnings: nodeRemovalWarnings(world, node, isSingleNodeCluster(world)) }
+      : verdict;
   },
   execute(tx, { node }) {
     const { id, name, lacksConfiguration } = getNodeByName(tx.world, node);

@@ -14,10 +14,9 @@ export function isSingleNodeCluster(world: World): boolean {
 /**
  * Warns if removing the node would delete the cluster or leave Exchange installed on the node (N-32, N-33).
  */
-export function nodeRemovalWarnings(world: World, name: string): readonly Reason[] {
+export function nodeRemovalWarnings(world: World, name: string, deletesCluster: boolean): readonly Reason[] {
   const node = getNodeByName(world, name);
   const cluster = world.cluster?.name ?? '';
-  const deletesCluster = node.clusterMember && isSingleNodeCluster(world);
   return [
     ...(deletesCluster ? [{ reason: 'cluster.lastNode' as const, params: { node: name, cluster } }] : []),
     ...(node.exchange == null ? [] : [{ reason: 'exchange.leftBehind' as const, params: { node: name } }]),
@@ -31,4 +30,23 @@ export function removeLastNodeAndCluster(tx: Tx, id: NodeId): void {
   destroyCluster(tx);
   tx.emit('node.evicted', id, { node: name });
   tx.emit('cluster.removed', id, { cluster, node: name });
+}
+
+/**
+ * Deletes a stopped cluster that node `id` has left. Members that were not cleaned up keep a stale
+ * configuration (N-28), because only one cluster is modeled [SIM].
+ */
+export function dissolveStoppedCluster(tx: Tx, id: NodeId): void {
+  for (const { lacksConfiguration, ...node } of listClusterNodes(tx.world)) {
+    tx.put('node', node.id, {
+      ...node,
+      clusterMember: false,
+      nodeNumber: null,
+      paused: false,
+      startMode: 'normal',
+      staleConfiguration: lacksConfiguration !== true,
+    });
+    tx.ask(`clussvc:${node.id}`, { type: 'STOP' });
+  }
+  removeLastNodeAndCluster(tx, id);
 }

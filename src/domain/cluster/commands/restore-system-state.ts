@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
+import type { NodeId } from '../../core/ids.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { canReadMedia, findBackupByNumber } from '../../windows/backups.ts';
@@ -10,8 +11,10 @@ import {
   getNodeByName,
 } from '../../windows/commands/computer-checks.ts';
 import { startJob } from '../../windows/jobs.ts';
+import { isDiskVisible } from '../../windows/storage.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { restoreComputerSnapshot } from '../computer-snapshot.ts';
+import { isClusterStopped, quorumResource } from '../members.ts';
 import { isRunningAsClusterMember } from '../states.ts';
 
 /** Restores a computer's System State from the backup set whose number is `backup`. */
@@ -42,6 +45,19 @@ declare module '../../windows/world.ts' {
   }
 }
 
+/** Replaces a missing or corrupt quorum log while the cluster is stopped (Q-47, Q-48). */
+function restoreQuorumLog(tx: Tx, node: NodeId): void {
+  const log = tx.world.cluster?.quorumLog;
+  const disk = quorumResource(tx.world)?.parameters.disk;
+  if (
+    log !== undefined &&
+    disk !== undefined &&
+    isClusterStopped(tx.world) &&
+    isDiskVisible(tx.world, node, disk)
+  )
+    tx.patchCluster({ quorumLog: { ...log, state: 'good' } });
+}
+
 /**
  * Restores the registry, domain membership and network connections, but not installed programs (A-10). A
  * restart completes the restore.
@@ -59,6 +75,7 @@ export function finishRestoreSystemState(tx: Tx, job: JobOf<'restoreSystemState'
   const hasConfiguration = contents.includes('clusterDatabase') || node.lacksConfiguration !== true;
   const row = { ...state, ...programs, lacksConfiguration: !hasConfiguration };
   restoreComputerSnapshot(tx, node, { ...saved, node: row });
+  if (contents.includes('quorumLog')) restoreQuorumLog(tx, node.id);
   tx.emit('backup.restored', node.id, { node: node.name, backupKind: 'systemState' });
   return null;
 }

@@ -1,19 +1,34 @@
 import { z } from 'zod/mini';
 import { spawnStatechart } from '../../core/chart-runner.ts';
-import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { rows } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import { checkVolumeNotLocked } from '../../windows/commands/disk-support.ts';
 import { listClusterNodes } from '../members.ts';
 import { quorumMachineSpec } from '../membership/quorum-actions.ts';
 import { resourceQuorumKind } from '../membership/quorum-kind.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { setCheckpointsLost } from '../resources/registry-checkpoints.ts';
 import { resourceState } from '../states.ts';
+import type { Resource } from '../world.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface SetQuorum {
   readonly type: 'setQuorum';
   readonly resource: string;
   readonly maxLogSizeKb?: number;
+}
+
+/** Rejects a disk that hosts mount points (H-52) or that a disk tool has locked (H-11). */
+function checkDiskCanHoldQuorum(world: World, { id, parameters }: Resource): CheckResult {
+  const disk = world.entities.disk[parameters.disk ?? 'disk:'];
+  if (disk === undefined || id === world.cluster?.quorumResource) return null;
+  const hostsMountPoint = rows(world, 'disk').some(({ volume }) => volume?.mountedAt?.disk === disk.id);
+  return (
+    rejectIf(hostsMountPoint, 'mount.hostIsQuorum', { letter: disk.volume?.letter ?? '' }) ??
+    checkVolumeNotLocked(world, disk.number)
+  );
 }
 
 /** Changes a running cluster's quorum resource and sets the maximum quorum log size. */
@@ -41,6 +56,7 @@ export const setQuorum: CommandSpec<SetQuorum> = {
           'quorum.localNeedsOneNode',
         ),
       () => rejectIf(getResourceByName(world, resource).dependsOn.length > 0, 'quorum.noDependencies'),
+      () => checkDiskCanHoldQuorum(world, getResourceByName(world, resource)),
       () =>
         rejectIf(
           resourceState(world, getResourceByName(world, resource).id) !== 'Online',

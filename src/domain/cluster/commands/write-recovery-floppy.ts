@@ -1,11 +1,13 @@
 import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import type { Tx } from '../../core/tx.ts';
 import { findLatestAsrSet, listComputerBackups } from '../../windows/backups.ts';
 import {
   checkNodeRunning,
   checkNoRunningJob,
   getNodeByName,
 } from '../../windows/commands/computer-checks.ts';
+import type { BackupSet, ComputerNode } from '../../windows/world.ts';
 
 /** Writes the floppy disk that completes an Automated System Recovery backup set. */
 export interface WriteRecoveryFloppy {
@@ -32,11 +34,15 @@ export const writeRecoveryFloppy: CommandSpec<WriteRecoveryFloppy> = {
     ]),
   execute(tx, { node }) {
     const row = getNodeByName(tx.world, node);
-    const { number } = assertDefined(findLatestAsrSet(row));
-    const backups = listComputerBackups(row).map((set) =>
-      set.number === number ? { ...set, floppy: true } : set,
-    );
-    tx.patch('node', row.id, { backups });
-    tx.emit('backup.floppyWritten', row.id, { node });
+    markFloppyWritten(tx, row, assertDefined(findLatestAsrSet(row)));
   },
 };
+
+/** Records that a computer's ASR backup set now has a floppy disk. */
+export function markFloppyWritten(tx: Tx, node: ComputerNode, { number }: BackupSet): void {
+  const backups = listComputerBackups(node).map((set) =>
+    set.number === number ? { ...set, floppy: true } : set,
+  );
+  tx.patch('node', node.id, { backups });
+  tx.emit('backup.floppyWritten', node.id, { node: node.name });
+}

@@ -16,6 +16,7 @@ import {
 } from '../../windows/network.ts';
 import { portsOfNic } from '../../windows/nic-teams.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
+import { findVolumeLock } from '../../windows/volume-locks.ts';
 import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
 import { listClusterNodes } from '../members.ts';
 import { resourceChartId, resourceState } from '../states.ts';
@@ -81,6 +82,11 @@ function serviceProblem(world: World, { parameters: { serviceName } }: Resource,
   return isServiceInstalled(world, node, serviceName) ? null : 'serviceMissing';
 }
 
+/** The cluster cannot open a volume that `chkdsk /f` or a format operation has locked (H-11). */
+function lockProblem(world: World, { parameters }: Resource): Problem {
+  return findVolumeLock(world, parameters.disk) === undefined ? null : 'volumeLocked';
+}
+
 function exchangeProblem(world: World, _resource: Resource, owner: NodeId): Problem {
   return world.entities.node[owner]?.exchange == null ? 'exchangeMissing' : null; // E-66
 }
@@ -118,7 +124,8 @@ function attendantProblem(world: World, resource: Resource, owner: NodeId): Prob
 const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'IP Address': addressProblem,
   'Network Name': nameProblem,
-  'Physical Disk': diskProblem,
+  'Physical Disk': (world, resource, owner) =>
+    diskProblem(world, resource, owner) ?? lockProblem(world, resource),
   'File Share': findPathOrShareProblem,
   'Print Spooler': findPathOrShareProblem,
   'Generic Application': findPathOrShareProblem,
@@ -231,6 +238,12 @@ export function predictHealthFailure(
     const lost = diskProblem(world, resource, owner) !== null;
     const noticedAt = nextPoll(world, resource, timing.reservationMs);
     if (lost) found.push({ problem: 'reservationLost', noticedAt }); // Q-14, F-14
+    const problem = resource.maintenance === true ? null : lockProblem(world, resource);
+    if (problem !== null)
+      found.push({
+        problem,
+        noticedAt: nextPoll(world, resource, pollIntervalsOf(world, resource).isAliveMs),
+      });
   }
   return found.toSorted((a, b) => a.noticedAt - b.noticedAt)[0] ?? null;
 }

@@ -6,6 +6,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { recordProtocolLoggingNode } from '../../exchange/protocol-bindings.ts';
 import { mountStorageGroups } from '../../exchange/storage-groups.ts';
+import { breakVolumeLock } from '../../windows/volume-locks.ts';
 import { mountPath } from '../../windows/volumes.ts';
 import { shouldBeOnline } from '../groups/persistent-state.ts';
 import {
@@ -168,6 +169,7 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
     tx.patch('resource', resource.id, { ailment: null }); // the faulty process has exited
   if (resource.maintenance === true && stateTo !== 'online')
     tx.patch('resource', resource.id, { maintenance: false }); // C-4
+  if (from !== '' && stateTo === 'offline') breakVolumeLock(tx, resource.parameters.disk);
   if (from !== '' && stateFrom !== stateTo) {
     tx.emit(
       'resource.stateChanged',

@@ -18,7 +18,7 @@ import {
 import { hasPowerButton } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
 import { checkNoRunningJob } from '../../windows/commands/computer-checks.ts';
-import { checkNotBeingFormatted } from '../../windows/commands/disk-support.ts';
+import { checkVolumeNotLocked } from '../../windows/commands/disk-support.ts';
 import { findComputerByDevice } from '../../windows/computers.ts';
 import { findDiskResource } from '../../windows/storage.ts';
 import { deleteDevice } from '../hardware-lifecycle.ts';
@@ -44,7 +44,7 @@ function checkDeviceUnused(world: World, device: Device): CheckResult {
       'device.stillNeeded',
       { device: device.name },
     ) ??
-    disks.reduce<CheckResult>((found, { number }) => found ?? checkNotBeingFormatted(world, number), null)
+    disks.reduce<CheckResult>((found, { number }) => found ?? checkVolumeNotLocked(world, number), null)
   );
 }
 

@@ -1,6 +1,6 @@
 import { getResourceByName } from '../../cluster/commands/cluster-checks.ts';
 import { removeWithDependents } from '../../cluster/resources/resource-removal.ts';
-import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
@@ -17,12 +17,16 @@ import {
   publicStoreOf,
 } from '../server-roles.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { evsRemovalOrUpgradeChecks, getEvsByAttendant } from './virtual-server-support.ts';
+import {
+  type EvsCommandFields,
+  evsCommandSchema,
+  evsRemovalOrUpgradeChecks,
+  getEvsByAttendant,
+} from './virtual-server-support.ts';
 
 /** The command to remove an EVS. `resource` names the EVS's System Attendant (E-69). */
-export interface RemoveVirtualServer {
+export interface RemoveVirtualServer extends EvsCommandFields {
   readonly type: 'removeVirtualServer';
-  readonly resource: string;
 }
 
 /** Rejects removing the EVS that hosts the cluster's only MTA while other EVSs exist (E-67). */
@@ -77,11 +81,11 @@ function checkRolesTransferred(world: World, evs: ExchangeVirtualServer): CheckR
  */
 export const removeVirtualServer: CommandSpec<RemoveVirtualServer> = {
   type: 'removeVirtualServer',
-  schema: () => singleNameCommandSchema('resource'),
+  schema: evsCommandSchema,
   place: 'Cluster Administrator ▸ System Attendant ▸ Remove Exchange Virtual Server',
-  query: (world, { resource }) =>
+  query: (world, { resource, ...source }) =>
     runChecks([
-      ...evsRemovalOrUpgradeChecks(world, resource),
+      ...evsRemovalOrUpgradeChecks(world, { resource, ...source }),
       () => checkMtaRemovedLast(world, getEvsByAttendant(world, resource)),
       () => {
         const { name: evs, users } = getEvsByAttendant(world, resource);

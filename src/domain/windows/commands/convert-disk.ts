@@ -8,8 +8,8 @@ import { volumeAccessPath } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
-  checkNotBeingFormatted,
   checkNotClusterDisk,
+  checkVolumeNotLocked,
   concurrentAccessWarnings,
   getDiskByNumber,
 } from './disk-support.ts';
@@ -54,7 +54,7 @@ export const convertDisk: CommandSpec<ConvertDisk> = {
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
       () => checkNotClusterDisk(world, node, disk),
-      () => checkNotBeingFormatted(world, disk),
+      () => checkVolumeNotLocked(world, disk),
       () => checkConvertible(world, command),
     ]);
     if (!verdict.ok) return verdict;

@@ -6,8 +6,8 @@ import { volumeAccessPath } from '../volumes.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
-  checkNotBeingFormatted,
   checkNotClusterDisk,
+  checkVolumeNotLocked,
   concurrentAccessWarnings,
   getDiskByNumber,
 } from './disk-support.ts';
@@ -30,7 +30,7 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
-      () => checkNotBeingFormatted(world, disk),
+      () => checkVolumeNotLocked(world, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
       () =>
         rejectIf(getDiskByNumber(world, disk).volume?.fileSystem === 'RAW', 'volume.unreadable', { disk }),

@@ -5,8 +5,8 @@ import { eraseVolumeContents } from '../shared-volumes.ts';
 import { volumeAccessPath } from '../volumes.ts';
 import {
   checkDiskManageable,
-  checkNotBeingFormatted,
   checkNotClusterDisk,
+  checkVolumeNotLocked,
   concurrentAccessWarnings,
   getDiskByNumber,
 } from './disk-support.ts';
@@ -28,7 +28,7 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
-      () => checkNotBeingFormatted(world, disk),
+      () => checkVolumeNotLocked(world, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
     ]);
     if (!verdict.ok) return verdict;

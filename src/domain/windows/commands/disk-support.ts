@@ -5,7 +5,8 @@ import type { World } from '../../core/world.ts';
 import type { Disk } from '../../hardware/world.ts';
 import { isWindowsRunning } from '../computers.ts';
 import { listStorageArrayPortals } from '../iscsi.ts';
-import { canModifyDisk, findDiskResource, isDiskVisible } from '../storage.ts';
+import { canModifyDisk, findDiskResource, isDiskVisible, isQuorumLogOpenOn } from '../storage.ts';
+import { findVolumeLock } from '../volume-locks.ts';
 import { findDiskContainingPath } from '../volumes.ts';
 import type { ComputerNode } from '../world.ts';
 import { checkNodeRunning } from './computer-checks.ts';
@@ -60,14 +61,16 @@ export function checkNotClusterDisk(world: World, node: string, disk: number): C
   return rejectIf(isResource, 'disk.heldByCluster', { node, disk });
 }
 
-/** Checks that no computer is formatting the disk. */
-export function checkNotBeingFormatted(world: World, disk: number): CheckResult {
-  const job = rows(world, 'job').find(
-    ({ jobKind, state, payload }) =>
-      jobKind === 'formatVolume' && state === 'running' && payload.disk === disk,
-  );
+/** Checks that no computer is formatting or repairing the disk. */
+export function checkVolumeNotLocked(world: World, disk: number): CheckResult {
+  const job = findVolumeLock(world, findDiskByNumber(world, disk)?.id);
   const node = job === undefined ? '' : (world.entities.node[job.node]?.name ?? '');
   return rejectIf(job !== undefined, 'job.running', { node });
+}
+
+/** Rejects exclusive access to the quorum disk. The quorum must be moved to another disk first (H-11). */
+export function checkQuorumLogNotOpen(world: World, disk: number): CheckResult {
+  return rejectIf(isQuorumLogOpenOn(world, getDiskByNumber(world, disk).id), 'volume.holdsQuorum');
 }
 
 /** Checks that a drive letter is valid for a shared volume and is not already in use (L-14, L-44). */

@@ -7,15 +7,16 @@ import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { eraseVolumeContents, mountAndWriteNewVolume } from '../shared-volumes.ts';
-import { findDiskResource, isDiskVisible } from '../storage.ts';
+import { canModifyDisk, findActiveDiskDependent, findDiskResource, isDiskVisible } from '../storage.ts';
 import { volumeAccessPath } from '../volumes.ts';
 import type { JobOf } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
   checkDriveLetterAvailable,
-  checkNotBeingFormatted,
   checkNotClusterDisk,
+  checkQuorumLogNotOpen,
+  checkVolumeNotLocked,
   concurrentAccessWarnings,
   getDiskByNumber,
   normalizeDriveLetter,
@@ -52,6 +53,18 @@ function checkMountLocation(world: World, { node, disk, letter, mountPath }: For
   return keepsMountPoint ? null : checkDriveLetterAvailable(world, letter, disk);
 }
 
+/** Allows a cluster disk to be formatted only in maintenance mode, with NTFS, and while it is unused (H-11). */
+function checkClusterDiskFormattable(world: World, { node, disk, fileSystem }: FormatVolume): CheckResult {
+  const resource = findDiskResource(world, getDiskByNumber(world, disk).id);
+  if (resource?.maintenance !== true) return checkNotClusterDisk(world, node, disk);
+  const dependent = findActiveDiskDependent(world, resource);
+  return (
+    checkQuorumLogNotOpen(world, disk) ??
+    rejectIf(dependent !== undefined, 'resource.notOffline', { resource: dependent?.name ?? '' }) ??
+    rejectIf(fileSystem !== 'NTFS', 'volume.notNtfs', { disk, fileSystem })
+  );
+}
+
 /** Warns about data loss, access from other computers and file systems that a cluster cannot use. */
 function warningsOf(world: World, { node, disk, fileSystem }: FormatVolume): readonly Reason[] {
   const { volume } = getDiskByNumber(world, disk);
@@ -83,8 +96,8 @@ export const formatVolume: CommandSpec<FormatVolume> = {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(!getDiskByNumber(world, disk).initialised, 'disk.notInitialised', { disk }),
-      () => checkNotClusterDisk(world, node, disk),
-      () => checkNotBeingFormatted(world, disk),
+      () => checkClusterDiskFormattable(world, command),
+      () => checkVolumeNotLocked(world, disk),
       () => checkMountLocation(world, command),
       () => checkVolumeLabel(command),
     ]);
@@ -131,7 +144,9 @@ export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string |
   const { disk: number, fileSystem, label, letter, mountPath } = fields;
   const disk = getDiskByNumber(tx.world, number);
   if (!isDiskVisible(tx.world, job.node, disk.id)) return 'diskNotFound';
-  if (findDiskResource(tx.world, disk.id) !== undefined) return 'diskHeldByCluster';
+  const isClusterDisk = findDiskResource(tx.world, disk.id) !== undefined;
+  if (isClusterDisk && (fileSystem !== 'NTFS' || !canModifyDisk(tx.world, job.node, disk.id)))
+    return 'diskHeldByCluster';
   if (mountPath !== undefined && checkMountPath(tx.world, fields.node, mountPath, number) !== null)
     return 'mountHostGone';
   const mountedAt = mountPath === undefined ? disk.volume?.mountedAt : resolveMountPoint(tx.world, mountPath);

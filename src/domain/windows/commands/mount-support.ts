@@ -2,7 +2,7 @@ import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts'
 import { findDiskByLetter, findNodeByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { MountPoint } from '../../hardware/world.ts';
-import { listNodesWithDiskMounted } from '../storage.ts';
+import { isQuorumDisk, listNodesWithDiskMounted } from '../storage.ts';
 import { findDiskByLetterOrMountPath } from '../volumes.ts';
 
 /** Matches a folder directly under a drive root, such as `S:\Logs`. */
@@ -13,11 +13,31 @@ function parseMountPath(path: string): { readonly letter: string; readonly folde
   return letter === undefined || folder === undefined ? null : { letter, folder: folder.trim() };
 }
 
-/** Checks that the path is an unused folder on another shared NTFS volume mounted here (L-14, L-15). */
+/**
+ * Whether Exchange keeps files in the folder. Dismounted stores do not count, because their files can be on
+ * the volume that is being mounted again.
+ */
+function containsExchangeFiles(world: World, folder: string): boolean {
+  const prefix = `${folder.toLowerCase()}\\`;
+  return rows(world, 'evs').some(({ storageGroups }) =>
+    storageGroups
+      .flatMap(({ logPath, systemPath, stores }) =>
+        stores
+          .filter(({ dismounted }) => dismounted !== true)
+          .flatMap(({ database }) => [database, logPath, systemPath]),
+      )
+      .some((path) => `${path.toLowerCase()}\\`.startsWith(prefix)),
+  );
+}
+
+/**
+ * Checks that the path is an empty folder on another shared NTFS volume that is mounted here and is not the
+ * quorum disk (L-14, L-15, H-52).
+ */
 export function checkMountPath(world: World, nodeName: string, path: string, number: number): CheckResult {
   const parts = parseMountPath(path);
   if (parts === null) return rejectIf(true, 'mount.pathInvalid', { path });
-  const { letter } = parts;
+  const { letter, folder } = parts;
   const host = findDiskByLetter(world, letter);
   const node = findNodeByName(world, nodeName);
   const isHostMounted =
@@ -35,9 +55,11 @@ export function checkMountPath(world: World, nodeName: string, path: string, num
       letter,
     }) ??
     rejectIf(host?.volume?.fileSystem !== 'NTFS', 'mount.hostNotNtfs', { letter }) ??
+    rejectIf(host !== undefined && isQuorumDisk(world, host.id), 'mount.hostIsQuorum', { letter }) ??
     rejectIf(isReserved || findDiskByLetterOrMountPath(world, path) !== undefined, 'mount.folderTaken', {
       path,
-    })
+    }) ??
+    rejectIf(containsExchangeFiles(world, `${letter}:\\${folder}`), 'mount.folderNotEmpty', { path })
   );
 }
 

@@ -3,6 +3,7 @@ import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { DomainAdministratorGroup } from '../principals.ts';
 import { exchangeRoleOf, isInDomainGroup, isLocalAdministrator, loggedOnUser } from '../security.ts';
+import type { ComputerNode } from '../world.ts';
 import { checkNodeExists, getNodeByName } from './computer-checks.ts';
 
 /** Returns the user logged on at `from`, or the domain Administrator if no computer is specified. */
@@ -54,5 +55,23 @@ export function checkExchangeFullAdmin(world: World, from: string | undefined): 
     rejectIf(exchangeRoleOf(world, user) !== 'fullAdministrator', 'exchange.notFullAdministrator', {
       account: user,
     }),
+  );
+}
+
+/**
+ * Checks the permissions for creating, upgrading or removing an EVS that `owner` hosts (O-39 to O-41).
+ * Exchange 2000 also requires the role for the Cluster service account (O-44). That check is skipped without
+ * `from`, so that level setup steps can build an Exchange 2000 cluster without delegating the role.
+ */
+export function checkCanManageEvs(world: World, from: string | undefined, owner: ComputerNode): CheckResult {
+  const account = world.cluster?.serviceAccount ?? '';
+  const needsRole = from !== undefined && owner.exchange?.version === '2000';
+  return (
+    checkExchangeFullAdmin(world, from ?? owner.name) ??
+    rejectIf(
+      needsRole && exchangeRoleOf(world, account) !== 'fullAdministrator',
+      'exchange.serviceAccountLacksRole',
+      { account },
+    )
   );
 }

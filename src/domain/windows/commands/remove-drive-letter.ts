@@ -12,7 +12,7 @@ import type { ComputerNode } from '../world.ts';
 import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
-  checkNotBeingFormatted,
+  checkVolumeNotLocked,
   getDiskByNumber,
   listExchangeFilesOnDriveWarnings,
 } from './disk-support.ts';
@@ -72,7 +72,7 @@ export const removeDriveLetter: CommandSpec<RemoveDriveLetter> = {
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
       () => checkHasDriveLetter(world, node, disk),
-      () => checkNotBeingFormatted(world, disk),
+      () => checkVolumeNotLocked(world, disk),
     ]);
     return verdict.ok ? { ...verdict, warnings: warningsOf(world, disk) } : verdict;
   },
