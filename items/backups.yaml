@@ -1,6 +1,7 @@
 items:
   - id: asr-needs-a-floppy
     objective: 70-293.plan-backups
+    point: lost-floppy
     cites: [A-1, A-2]
     given: { nodes: [A, B] }
     steps:
@@ -8,26 +9,33 @@ items:
       - { wait: 26m }
       - { fault: { kind: systemDisk, node: A } }
       - { replaceDisk: A }
+    goal:
+      - { within: { time: 55m, expect: { node: A, state: Up } } }
     options:
-      - { id: none, right: true, holds: [{ refused: { step: { restore: A }, code: restore.noFloppy } }] }
-      - { id: all, holds: [{ restore: A }, { within: { time: 55m, expect: { node: A, state: Up } } }] }
+      - { id: recreate, right: true, do: [{ floppy: { node: B, computer: A, backup: 1 } }, { restore: A }] }
+      - { id: tape, do: [{ restore: A }] }
+      - { id: reinstall, do: [{ reinstall: A }] }
     text:
       en:
-        question: "A set for Automated System Recovery is made each month; nobody ever puts a floppy into the drive. The system disk of the node dies and is replaced. What can be recovered with the set?"
+        question: "The system disk in node A fails and is replaced. You have a recent Automated System Recovery (ASR) backup of node A on tape, but you cannot find its floppy disk. You need to return node A to the cluster without adding it again. What should you do?"
         options:
-          none: "Nothing"
-          all: "The whole node"
+          recreate: "On node B, restore asr.sif and asrpnp.sif from the tape to a blank floppy disk. Then run ASR on node A."
+          tape: "Start ASR on node A, and insert the tape when Setup prompts you for the floppy disk."
+          reinstall: "Install Windows on node A with the same computer name, and wait for the node to rejoin."
         why:
-          none: "Recovery asks for the floppy, which says how the disks were divided."
-          all: "The tape alone is not enough."
+          recreate: "The backup contains a copy of both files in its Repair folder, so a lost floppy disk can be re-created."
+          tape: "Text-mode Setup reads the disk layout from the floppy disk before it can use the tape."
+          reinstall: "A clean installation has no cluster configuration. You would have to evict the node and add it again."
       de:
-        question: "Jeden Monat entsteht ein Satz für die automatische Systemwiederherstellung; eine Diskette legt nie jemand ein. Der Systemdatenträger des Knotens fällt aus und wird ersetzt. Was lässt sich mit dem Satz wiederherstellen?"
+        question: "Der Systemdatenträger von Knoten A fällt aus und wird ersetzt. Sie haben eine aktuelle ASR-Sicherung (automatische Systemwiederherstellung) von Knoten A auf Band, finden aber die zugehörige Diskette nicht. Knoten A soll in den Cluster zurückkehren, ohne dass Sie ihn erneut hinzufügen. Wie gehen Sie vor?"
         options:
-          none: "Nichts"
-          all: "Der ganze Knoten"
+          recreate: "Sie stellen auf Knoten B „asr.sif“ und „asrpnp.sif“ vom Band auf einer leeren Diskette wieder her und führen dann ASR auf Knoten A aus."
+          tape: "Sie starten ASR auf Knoten A und legen das Band ein, wenn Setup die Diskette anfordert."
+          reinstall: "Sie installieren Windows auf Knoten A mit demselben Computernamen und warten, bis der Knoten wieder beitritt."
         why:
-          none: "Die Wiederherstellung verlangt die Diskette; auf ihr steht, wie die Datenträger aufgeteilt waren."
-          all: "Das Band allein genügt nicht."
+          recreate: "Die Sicherung enthält beide Dateien im Ordner „Repair“. Eine verlorene Diskette lässt sich daher neu erstellen."
+          tape: "Setup liest im Textmodus die Datenträgerkonfiguration von der Diskette, bevor es auf das Band zugreifen kann."
+          reinstall: "Einer Neuinstallation fehlt die Clusterkonfiguration. Sie müssten den Knoten entfernen und erneut hinzufügen."
   - id: where-to-keep-the-set
     objective: 70-293.plan-backups
     cites: [A-2]
@@ -61,6 +69,7 @@ items:
           c: "Sie geht mit diesem Datenträger unter."
   - id: old-floppy-new-tape
     objective: 70-293.plan-backups
+    point: lost-floppy
     cites: [A-2]
     given: { nodes: [A, B] }
     steps:
@@ -71,41 +80,30 @@ items:
       - { wait: 26m }
       - { fault: { kind: systemDisk, node: A } }
       - { replaceDisk: A }
+    goal:
+      - { within: { time: 55m, expect: { node: A, state: Up } } }
     options:
-      - {
-          id: march,
-          right: true,
-          holds:
-            [
-              { restore: { node: A, floppy: 1, media: 1 } },
-              { within: { time: 55m, expect: { node: A, state: Up } } },
-            ],
-        }
-      - {
-          id: april,
-          holds:
-            [
-              { restore: { node: A, floppy: 1, media: 2 } },
-              { within: { time: 55m, expect: { node: A, state: Up } } },
-            ],
-        }
+      - id: matching
+        right: true
+        do: [{ floppy: { node: B, computer: A, backup: 2 } }, { restore: { node: A, floppy: 2, media: 2 } }]
+      - { id: mixed, do: [{ restore: { node: A, floppy: 1, media: 2 } }] }
     text:
       en:
-        question: "For the recovery of a node there are a floppy from March and tapes from March and April. Which tape do you take?"
+        question: "You have Automated System Recovery (ASR) tapes for node A from March and April, but only the floppy disk from March. You need to restore node A to its state in April. Which floppy disk should you use with the April tape?"
         options:
-          march: "That of March"
-          april: "That of April: it is newer"
+          matching: "A floppy disk that you re-create from the April tape on node B"
+          mixed: "The floppy disk from March, because it was created on node A"
         why:
-          march: "Floppy and tape belong together."
-          april: "Recovery refuses a tape that does not match the floppy."
+          matching: "Each ASR backup contains the files for its own floppy disk, so the re-created disk matches the tape."
+          mixed: "The floppy disk and the media must belong to the same backup set."
       de:
-        question: "Für die Wiederherstellung eines Knotens gibt es eine Diskette vom März und Bänder vom März und vom April. Welches Band nehmen Sie?"
+        question: "Für Knoten A haben Sie ASR-Bänder (automatische Systemwiederherstellung) vom März und vom April, aber nur die Diskette vom März. Sie müssen den Stand vom April wiederherstellen. Welche Diskette verwenden Sie mit dem Band vom April?"
         options:
-          march: "Das vom März"
-          april: "Das vom April: Es ist neuer"
+          matching: "Eine Diskette, die Sie auf Knoten B aus dem Band vom April neu erstellen"
+          mixed: "Die Diskette vom März, da sie auf Knoten A erstellt wurde"
         why:
-          march: "Diskette und Band gehören zusammen."
-          april: "Ein Band, das nicht zur Diskette passt, wird abgelehnt."
+          matching: "Jede ASR-Sicherung enthält die Dateien für ihre eigene Diskette. Die neu erstellte Diskette passt daher zum Band."
+          mixed: "Diskette und Sicherungsmedium müssen zum selben Sicherungssatz gehören."
   - id: restored-node-joins
     objective: 70-293.plan-backups
     cites: [A-7]

@@ -241,7 +241,7 @@ items:
           right: true,
           holds:
             [
-              { always: { for: 3s, expect: { nlbHost: H1, share: { atLeast: 0.5 } } } },
+              { always: { for: 2s, expect: { nlbHost: H1, share: { atLeast: 0.5 } } } },
               { within: { time: 10s, expect: { nlbHost: H3, state: Converged, share: { atLeast: 0.33 } } } },
             ],
         }

@@ -21,21 +21,21 @@ items:
       en:
         question: "One of two hosts of a load-balanced cluster loses its power. How long until the other one takes all new connections?"
         options:
-          ten: "About ten seconds"
+          ten: "About eight seconds"
           once: "No time: it hears everything anyway"
           minute: "A minute or more"
         why:
-          ten: "Five heartbeats of a second have to be missed; then the hosts agree anew."
+          ten: "Detecting the failure takes five missed heartbeats (5 seconds), and convergence takes about 3 seconds more."
           once: "It hears everything, and answers only its part until the hosts have agreed."
           minute: "Heartbeats come every second."
       de:
         question: "Einer von zwei Hosts eines Lastenausgleichsclusters verliert den Strom. Wie lange dauert es, bis der andere alle neuen Verbindungen nimmt?"
         options:
-          ten: "Etwa zehn Sekunden"
+          ten: "Etwa acht Sekunden"
           once: "Sofort: Er hört ohnehin alles mit"
           minute: "Eine Minute oder länger"
         why:
-          ten: "Fünf Taktsignale, eines je Sekunde, müssen ausbleiben; dann einigen sich die Hosts neu."
+          ten: "Der Ausfall wird nach fünf ausgebliebenen Taktsignalen (5 Sekunden) erkannt. Die Konvergenz dauert weitere 3 Sekunden."
           once: "Er hört alles und beantwortet nur seinen Teil, bis sich die Hosts geeinigt haben."
           minute: "Die Taktsignale kommen jede Sekunde."
   - id: patch-a-host

@@ -316,7 +316,7 @@ items:
           half: "All the time, for half of them"
           none: "None"
         why:
-          seconds: "The other host takes all connections after ten seconds."
+          seconds: "The other host takes all connections after eight seconds."
           half: "The hosts notice who is missing."
           none: "Whoever was connected to that host has to connect anew."
       de:
@@ -326,6 +326,6 @@ items:
           half: "Die ganze Zeit für die Hälfte"
           none: "Keine"
         why:
-          seconds: "Nach zehn Sekunden nimmt der andere Host alle Verbindungen."
+          seconds: "Nach acht Sekunden nimmt der andere Host alle Verbindungen."
           half: "Die Hosts merken, wer fehlt."
           none: "Wer mit diesem Host verbunden war, muss sich neu verbinden."

@@ -5,10 +5,20 @@ blunders:
     leaveOut: [backup, floppy, prevent]
     expect: { outcome: lost, refused: restore.noFloppy, unmet: [backups, survive, redundancy, policy] }
 
-  # The tape backup is created, but the ASR floppy disk is not.
+  # The tape backup is created, but the ASR floppy disk is neither written nor re-created.
   - id: skips-the-floppy
     leaveOut: [floppy, prevent]
     expect: { outcome: lost, refused: restore.noFloppy, unmet: [backups] }
+
+  # The floppy disks are skipped and then re-created from the tapes after the failure (A-2).
+  - id: recreates-the-floppy
+    leaveOut: [floppy]
+    insert:
+      - after: backup
+        steps:
+          - { wait: 105m, do: { type: recreateRecoveryFloppy, node: NODE2, computer: NODE1, backup: 1 } }
+          - { do: { type: writeRecoveryFloppy, node: NODE2 } }
+    expect: { outcome: won, medal: gold }
 
   # The backup is stored on the system disk that fails.
   - id: keeps-it-on-the-system-disk

@@ -43,6 +43,9 @@ objectives:
           Warten Sie, bis die Sicherung abgeschlossen ist. Bestätigen Sie die Aufforderung zum Einlegen der
           Diskette mit „OK“.
         - Falls Sie die Aufforderung übersprungen haben, wählen Sie „Extras“ > „ASR-Diskette schreiben“.
+        - >-
+          Ist der Knoten bereits ausgefallen, wählen Sie auf dem anderen Knoten „Extras“ > „ASR-Diskette neu
+          erstellen“.
   survive:
     title: Ausfall eines Systemdatenträgers überstehen
     hints:
@@ -85,8 +88,8 @@ objectives:
           Mal beitritt.
 lessons:
   - >-
-    Ein ASR-Sicherungssatz besteht aus dem Sicherungsmedium und der zugehörigen Diskette. Für die
-    Wiederherstellung benötigen Sie beide Medien.
+    Ein ASR-Sicherungssatz besteht aus dem Sicherungsmedium und der zugehörigen Diskette. Eine verlorene Diskette
+    können Sie auf einem anderen Computer aus der Sicherung neu erstellen.
   - >-
     Speichern Sie eine Sicherung nie auf demselben Datenträger wie die Originaldaten. Andernfalls geht bei
     einem Ausfall des Datenträgers auch die Sicherung verloren.

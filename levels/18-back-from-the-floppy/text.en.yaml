@@ -37,6 +37,7 @@ objectives:
           complete the wizard.
         - Wait for the backup to finish. When you are prompted for a floppy disk, select “OK”.
         - If you missed the prompt, select “Tools” > “Write the ASR Floppy”.
+        - If the node has already failed, select “Tools” > “Re-create an ASR Floppy” on the other node.
   survive:
     title: Survive a system disk failure
     hints:
@@ -69,8 +70,8 @@ objectives:
         - Leave EVS1 on its current node. The group will fail back the next time NODE1 joins the cluster.
 lessons:
   - >-
-    An ASR backup set consists of the backup media and a matching floppy disk. To restore a node, you need
-    both parts of the set.
+    An ASR backup set consists of the backup media and a matching floppy disk. If the floppy disk is lost,
+    you can re-create it from the backup on another computer.
   - Do not store a backup on the disk that you are backing up. If the disk fails, you also lose the backup.
   - >-
     ASR restores Windows, installed applications, and cluster membership. The node receives the current

@@ -64,6 +64,6 @@ lessons:
     Alle Hosts benötigen dieselben Portregeln und jeweils eine eindeutige Priorität. Der
     Netzwerklastenausgleich-Manager stellt sicher, dass beide Anforderungen erfüllt sind.
   - >-
-    Wenn ein Host ausfällt, ist der Zugriff für etwa zehn Sekunden unterbrochen. Betroffen sind nur die
+    Wenn ein Host ausfällt, ist der Zugriff für etwa acht Sekunden unterbrochen. Betroffen sind nur die
     Benutzer, die mit diesem Host verbunden waren. NLB erkennt nicht, wenn auf einem laufenden Host lediglich
     der Webdienst ausfällt.

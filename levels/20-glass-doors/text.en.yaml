@@ -61,5 +61,5 @@ lessons:
     Every host must have the same port rules and a unique priority. Network Load Balancing Manager enforces
     both requirements.
   - >-
-    A host failure interrupts service for about 10 seconds and affects only the users on that host. If a host
+    A host failure interrupts service for about 8 seconds and affects only the users on that host. If a host
     is running but its web service stops responding, NLB does not detect the failure.

@@ -51,7 +51,7 @@ describe('removing and upgrading a virtual server', () => {
     await skipAheadUntil(driver, setup.getByText('Exchange has been removed from NODE3.'));
     const { log } = await exportRun(page);
     expect(log.slice(-2).map(({ command }) => command)).toEqual([
-      { type: 'removeVirtualServer', resource: 'EVS3 System Attendant' },
+      { type: 'removeVirtualServer', resource: 'EVS3 System Attendant', from: 'NODE3' },
       { type: 'removeExchange', node: 'NODE3' },
     ]);
     expect(pageProblems(page)).toEqual([]);

@@ -75,6 +75,10 @@
     - do: Press F2
       where: Welcome to Setup page
       tests: [recovery-browser, backup-console]
+    - do: Re-create the ASR floppy disk if it is missing
+      where: Backup on another node ▸ Tools ▸ Re-create an ASR Floppy (A-2)
+      commands: [recreateRecoveryFloppy]
+      tests: [recovery-browser, recovery-cases]
     - do: Insert the ASR floppy disk
       where: Floppy disk selection page. The disk must match the backup media (A-2)
       tests: [recovery-browser, recovery-cases]

@@ -34,6 +34,33 @@ cases:
       - replaceDisk: A
       - refused: { step: { restore: A }, code: restore.noFloppy }
 
+  - id: A-2-a-lost-floppy-is-re-created-from-the-backup
+    cites: [A-2]
+    given: { nodes: [A, B] }
+    steps:
+      - backUp: { node: A, kind: asr, media: Tape }
+      - wait: 26m
+      - fault: { kind: systemDisk, node: A }
+      - replaceDisk: A
+      - refused: { step: { floppy: { node: A, computer: A, backup: 1 } }, code: node.notRunning }
+      - refused: { step: { floppy: { node: B, computer: A, backup: 2 } }, code: backup.unknown }
+      - floppy: { node: B, computer: A, backup: 1 }
+      - refused: { step: { floppy: { node: B, computer: A, backup: 1 } }, code: backup.floppyWritten }
+      - restore: A
+      - within: { time: 55m, expect: { node: A, state: Up } }
+
+  - id: A-2-re-creating-a-floppy-requires-a-readable-asr-backup
+    cites: [A-2]
+    given: { nodes: [A, B] }
+    steps:
+      - backUp: { node: A, kind: asr, media: 'C:\Backup.bkf' }
+      - wait: 26m
+      - backUp: { node: A, kind: systemState, media: Tape }
+      - wait: 26m
+      - refused: { step: { floppy: { node: B, computer: A, backup: 1 } }, code: restore.mediaUnreachable }
+      - refused: { step: { floppy: { node: B, computer: A, backup: 2 } }, code: backup.unknown }
+      - floppy: { node: A, computer: A, backup: 1 }
+
   - id: A-2-floppy-and-medium-must-match
     cites: [A-2]
     given: { nodes: [A, B] }

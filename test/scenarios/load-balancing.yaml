@@ -98,13 +98,13 @@ cases:
       - run: { line: nlb stop, on: H2 }
       - within: { time: 10s, expect: { nlbHost: H1, state: Converged, share: { atLeast: 1 } } }
 
-  - id: B-10-ten-seconds-from-failure-to-full-service
-    cites: [B-10, B-34]
+  - id: B-10-eight-seconds-from-failure-to-full-service
+    cites: [B-10, B-34, J-25]
     given: { nodes: [A], nlb: { hosts: [H1, H2, H3] } }
     steps:
       - fault: { kind: hang, node: H3 }
-      - never: { for: 9s, expect: { nlbHost: H1, share: { atLeast: 0.5 } } }
-      - within: { time: 3s, expect: { nlbHost: H1, state: Converged, share: { atLeast: 0.5, atMost: 0.5 } } }
+      - never: { for: 7s, expect: { nlbHost: H1, share: { atLeast: 0.5 } } }
+      - within: { time: 1s, expect: { nlbHost: H1, state: Converged, share: { atLeast: 0.5, atMost: 0.5 } } }
       - expect: { nlbHost: H2, state: Converged, share: { atLeast: 0.5 } }
 
   - id: B-11-each-host-has-a-priority-of-its-own-from-1-to-32
@@ -213,7 +213,7 @@ cases:
       # Without drainstop, half of the users are disconnected until the other host takes over.
       - run: { line: nlb stop, on: H1 }
       - wait: 10s
-      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 4, atMost: 5 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 2, atMost: 3 }
 
   - id: B-22-query-display-and-the-others-only-look
     cites: [B-22, B-27]
@@ -301,7 +301,7 @@ cases:
     steps:
       - expect: { nlbHost: H1, share: { atLeast: 1 } }
       - nlb: { do: addHost, host: H2 }
-      - always: { for: 4900ms, expect: { nlbHost: H1, share: { atLeast: 1 } } }
+      - always: { for: 2900ms, expect: { nlbHost: H1, share: { atLeast: 1 } } }
       - within: { time: 1s, expect: { nlbHost: H2, state: Converged, share: { atLeast: 0.5 } } }
       - nlb: { do: deleteHost, host: H1 }
       - within: { time: 10s, expect: { nlbHost: H2, state: Converged, share: { atLeast: 1 } } }

@@ -26,6 +26,7 @@ import recovery from './facts/recovery.json' with { type: 'json' };
 import requirements from './facts/requirements.json' with { type: 'json' };
 import resourceSettings from './facts/resource-settings.json' with { type: 'json' };
 import resources from './facts/resources.json' with { type: 'json' };
+import sharedDisks from './facts/shared-disks.json' with { type: 'json' };
 import terms from './facts/terms.json' with { type: 'json' };
 import upgrades from './facts/upgrades.json' with { type: 'json' };
 import versions from './facts/versions.json' with { type: 'json' };
@@ -78,6 +79,7 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...databases,
   ...nlbNetworking,
   ...otherSoftware,
+  ...sharedDisks,
   ...upgrades,
 };
 
@@ -111,6 +113,7 @@ export const FACT_SUBJECTS: Readonly<Record<string, string>> = {
   U: 'Cluster Administrator',
   J: 'NLB networking',
   O: 'Active Directory',
+  H: 'Shared disks',
   I: 'IP addressing',
   M: 'Certification exams',
   D: 'Databases and backup',

@@ -1,5 +1,5 @@
-import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode } from '#domain';
-import { listComputerBackups } from '#domain/selectors';
+import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode, World } from '#domain';
+import { listComputerBackups, rows } from '#domain/selectors';
 
 /** The backup destination entered in a wizard or on the Backup tab. */
 export interface BackupDestination {
@@ -37,6 +37,20 @@ export function listBackupSetRows(node: ComputerNode): readonly BackupSetRow[] {
   return listComputerBackups(node)
     .map((set) => ({ id: String(set.number), set }))
     .toReversed();
+}
+
+/** An ASR backup set and the name of the computer that it was created on. */
+export interface AsrBackupRow extends BackupSetRow {
+  readonly computer: string;
+}
+
+/** Lists every computer's ASR backup sets that have no floppy disk (A-2). */
+export function listAsrBackupsWithoutFloppy(world: World): readonly AsrBackupRow[] {
+  return rows(world, 'node').flatMap((node) =>
+    listBackupSetRows(node)
+      .filter(({ set }) => set.backupKind === 'asr' && !set.floppy)
+      .map(({ id, set }) => ({ id: `${node.name}/${id}`, set, computer: node.name })),
+  );
 }
 
 /** Returns the contents of a backup set in display order. The ASR floppy disk is not included. */

@@ -21,9 +21,12 @@ import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { AsrFloppyPrompt, BackupJobDialog } from './backup-job-dialog.tsx';
 import { BackupTab } from './backup-tab.tsx';
 import { BackupWizard } from './backup-wizard.tsx';
+import { RecreateFloppyDialog } from './recreate-floppy-dialog.tsx';
 import { RestoreTab } from './restore-tab.tsx';
 import '../shared/windows-consoles.css';
 import './backup.css';
+
+type BackupDialog = 'asr' | 'backup' | 'floppy' | 'recreate';
 
 const backupJobKinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemState'];
 
@@ -37,7 +40,7 @@ export function BackupConsole({ session, node, world }: ConsoleProps): ReactNode
   const job = computer === undefined ? null : findLatestJob(world, computer, backupJobKinds);
   const [mode, setMode] = useState<'wizard' | 'advanced'>(job?.state === 'running' ? 'advanced' : 'wizard');
   const [watched, setWatched] = useState<string | null>(job?.state === 'running' ? job.id : null);
-  const [dialog, setDialog] = useState<'asr' | 'backup' | 'floppy' | null>(null);
+  const [dialog, setDialog] = useState<BackupDialog | null>(null);
   const [tab, setTab] = useState('welcome');
   if (computer === undefined) return null;
   const start = (command: Command): boolean => {
@@ -102,7 +105,7 @@ function BackupMenuBar({
 function toolsMenu(
   t: TFunction<'consoles-backup'>,
   floppy: Verdict,
-  on: { onDialog: (dialog: 'asr' | 'floppy') => void; onWizardMode: () => void },
+  on: { onDialog: (dialog: BackupDialog) => void; onWizardMode: () => void },
 ): readonly MenuEntry[] {
   return [
     { id: 'asr', label: t('menu.asr'), onAction: () => on.onDialog('asr') },
@@ -113,13 +116,14 @@ function toolsMenu(
       reason: getRejectionMessage(floppy),
       onAction: () => on.onDialog('floppy'),
     },
+    { id: 'recreate', label: t('menu.recreate'), onAction: () => on.onDialog('recreate') },
     { id: 'line', kind: 'separator' },
     { id: 'wizard', label: t('menu.wizardMode'), onAction: on.onWizardMode },
   ];
 }
 
 interface DialogsProps {
-  readonly dialog: 'asr' | 'backup' | 'floppy' | null;
+  readonly dialog: BackupDialog | null;
   readonly world: World;
   readonly computer: ComputerNode;
   readonly commands: CommandRunner;
@@ -132,6 +136,8 @@ function Dialogs({ dialog, world, computer, commands, onFinish, onClose }: Dialo
   if (dialog === 'floppy')
     return <AsrFloppyPrompt computer={computer} world={world} commands={commands} onClose={onClose} />;
   const { name } = computer;
+  if (dialog === 'recreate')
+    return <RecreateFloppyDialog node={name} world={world} commands={commands} onClose={onClose} />;
   return (
     <BackupWizard variant={dialog} node={name} commands={commands} onFinish={onFinish} onCancel={onClose} />
   );

@@ -351,6 +351,7 @@ export const reasonCodes = [
   'monitoring.unchanged',
   'monitoring.mtaRuns',
   'exchange.notFullAdministrator',
+  'exchange.notAdministrator',
   'exchange.serviceAccountLacksRole',
   'exchange.lastFullAdministrator',
   'exchange.alreadyDelegated',

@@ -4,6 +4,7 @@ import { type Reason, rejectedVerdict } from '../../core/reasons.ts';
 import { findEvsByName, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkExchangeAdmin } from '../../windows/commands/permission-checks.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import { hasSystemManager, listExchangeVirtualServers } from '../exchange-servers.ts';
 import {
@@ -40,7 +41,8 @@ export const storageGroupRefSchemaFields = {
 export const storeRefSchemaFields = { ...storageGroupRefSchemaFields, store: nonEmptyString };
 
 /**
- * Checks that `node` can run Exchange System Manager and reach Active Directory, and that `server` exists.
+ * Checks that `node` can run Exchange System Manager and reach Active Directory, that `server` exists, and
+ * that the logged-on user is allowed to change it.
  */
 export function checkServerManageable(world: World, node: string, server: string): CheckResult {
   const rejection = checkNodeRunning(world, node);
@@ -53,7 +55,8 @@ export function checkServerManageable(world: World, node: string, server: string
       !listExchangeVirtualServers(world).some(({ name }) => sameName(name, server)),
       'server.unknown',
       { server },
-    )
+    ) ??
+    checkExchangeAdmin(world, node)
   );
 }
 

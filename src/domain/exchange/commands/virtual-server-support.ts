@@ -63,6 +63,6 @@ function checkOwnerNode(world: World, resource: string, from: string | undefined
   return (
     rejectIf(owner.exchange === null, 'exchange.notInstalled', { node: owner.name }) ??
     rejectIf(!canReachDomainController(world, owner.id), 'directory.unreachable') ??
-    (from === undefined ? null : checkCanManageEvs(world, from, owner))
+    checkCanManageEvs(world, from, owner)
   );
 }

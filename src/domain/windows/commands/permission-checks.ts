@@ -49,6 +49,15 @@ export function checkUserInGroups(
   });
 }
 
+/** Checks that the user at `from` has an Exchange role that allows changes (O-42). */
+export function checkExchangeAdmin(world: World, from: string): CheckResult {
+  return checkLoggedOnUser(world, from, (user) =>
+    rejectIf((exchangeRoleOf(world, user) ?? 'viewOnly') === 'viewOnly', 'exchange.notAdministrator', {
+      account: user,
+    }),
+  );
+}
+
 /** Checks that the user at `from` is an Exchange Full Administrator (E-35). */
 export function checkExchangeFullAdmin(world: World, from: string | undefined): CheckResult {
   return checkLoggedOnUser(world, from, (user) =>

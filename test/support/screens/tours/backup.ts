@@ -37,6 +37,12 @@ const backingUp = desktopTour(
     await check('backup progress');
     await driver.press('Skip ahead until done');
     await page.getByText('insert a blank').waitFor();
+    await driver.press('Cancel');
+    await driver.press('OK');
+    await page.getByRole('menuitem', { name: 'Tools' }).click();
+    await page.getByRole('menuitem', { name: 'Re-create an ASR Floppy...' }).click();
+    await page.getByText('ASR backups without a floppy disk').waitFor();
+    await check('re-create the floppy');
     await driver.press('OK');
     await page.getByText('Remove the floppy').waitFor();
     await check('label the floppy');

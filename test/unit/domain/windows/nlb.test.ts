@@ -71,7 +71,7 @@ describe('network load balancing', () => {
     expect([states(session), share(session)]).toEqual([['converged'], { lost: 0, of: 1 }]);
   });
 
-  test('a failed host is dropped after five missed heartbeats and its traffic is redistributed in about ten seconds (B-3, B-4, B-10)', () => {
+  test('a failed host is dropped after five missed heartbeats and its traffic is redistributed in about eight seconds (B-3, B-4, B-10)', () => {
     const session = balanced();
     expectAccepted(session, { type: 'holdPowerButton', device: 'WEB1' });
     expect([states(session)[0], share(session)]).toEqual(['unreachable', { lost: 1, of: 2 }]);
@@ -79,7 +79,7 @@ describe('network load balancing', () => {
     expect(session.frame().world.nlb?.phase).toBe('missing');
     advanceBy(session, 200);
     expect([session.frame().world.nlb?.phase, share(session)]).toEqual(['converging', { lost: 1, of: 2 }]);
-    advanceBy(session, seconds(5));
+    advanceBy(session, seconds(3));
     expect(share(session)).toEqual({ lost: 0, of: 1 });
   });
 

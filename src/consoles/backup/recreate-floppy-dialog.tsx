@@ -1,0 +1,75 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Command, World } from '#domain';
+import { formatClock } from '#i18n';
+import { Button, Dialog, MessageBox, RadioGroup } from '#ui';
+import { formatDate } from '../shared/calendar.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { type AsrBackupRow, listAsrBackupsWithoutFloppy } from './backup-model.ts';
+
+export interface RecreateFloppyDialogProps {
+  readonly node: string;
+  readonly world: World;
+  readonly commands: CommandRunner;
+  readonly onClose: () => void;
+}
+
+/** Re-creates a missing floppy disk from the ASR backup of any computer (A-2). */
+export function RecreateFloppyDialog({
+  node,
+  world,
+  commands,
+  onClose,
+}: RecreateFloppyDialogProps): ReactNode {
+  const { t, i18n } = useTranslation(['consoles-backup', 'ui']);
+  const backups = listAsrBackupsWithoutFloppy(world);
+  const [selected, setSelected] = useState<string | null>(null);
+  const [written, setWritten] = useState<AsrBackupRow | null>(null);
+  const describe = ({ computer, set }: AsrBackupRow) => ({
+    node: computer,
+    media: set.media === 'Tape' ? t('destination.tape') : set.media,
+    date: `${formatDate(world.startsAtMs, set.madeAt, i18n.language)} ${formatClock(world.startsAtMs + set.madeAt)}`,
+  });
+  const chosen = backups.find(({ id }) => id === selected) ?? backups[0];
+  if (written !== null || chosen === undefined)
+    return (
+      <MessageBox kind="info" title={t('recreate.title')} onAnswer={onClose}>
+        {written === null ? t('recreate.none') : t('floppy.label', describe(written))}
+      </MessageBox>
+    );
+  const command: Command = {
+    type: 'recreateRecoveryFloppy',
+    node,
+    computer: chosen.computer,
+    backup: chosen.set.number,
+  };
+  const verdict = commands.query(command);
+  return (
+    <Dialog
+      title={t('recreate.title')}
+      width={30}
+      onClose={onClose}
+      onSubmit={() => verdict.ok && commands.submit(command).ok && setWritten(chosen)}
+      buttons={
+        <>
+          <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
+            {t('ui:button.ok')}
+          </Button>
+          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
+        </>
+      }
+    >
+      <div className="k-stack">
+        <p>{t('recreate.text')}</p>
+        <RadioGroup
+          label={t('recreate.backups')}
+          options={backups.map((row) => ({ id: row.id, label: t('recreate.backup', describe(row)) }))}
+          value={chosen.id}
+          onChange={setSelected}
+        />
+        {verdict.ok ? null : <p role="alert">{getRejectionMessage(verdict)}</p>}
+      </div>
+    </Dialog>
+  );
+}
