@@ -28,6 +28,13 @@ function runWithTwoAsrSets(): Session {
   return session;
 }
 
+/** Returns a run in which both nodes were backed up without a floppy disk, and NODE1 has since failed. */
+function sessionWithoutAsrFloppy(): Session {
+  const session = recoverySessionBeforeCommand('writeRecoveryFloppy');
+  session.advanceTo(ms(session.frame().world.now + minutes(90)));
+  return session;
+}
+
 const ASR = 'Automated System Recovery Wizard';
 
 describe('Automated System Recovery', () => {
@@ -127,6 +134,32 @@ describe('Automated System Recovery', () => {
     await page.getByText('Preparing Automated System Recovery').waitFor();
     const { log } = await exportRun(page);
     expect(log.at(-1)?.command).toEqual({ type: 'restoreNode', node: 'NODE1', floppy: 1, media: 1 });
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
+  it('re-creates the floppy disk of a failed node on the other node (A-2)', async () => {
+    const page = await openGamePage(browser, inject('baseUrl'));
+    await importRun(page, sessionWithoutAsrFloppy());
+    const desk = new DesktopDriver(page);
+    await desk.openScreen('NODE2');
+    await desk.press('Start');
+    await desk.pick('All Programs', 'Accessories', 'System Tools', 'Backup');
+    await desk.press('Advanced Mode');
+    await page.getByRole('menuitem', { name: 'Tools' }).click();
+    await page.getByRole('menuitem', { name: 'Re-create an ASR Floppy...' }).click();
+    const dialog = page.getByRole('dialog', { name: 'Re-create an ASR Floppy' });
+    await dialog.getByText(/^NODE1, .*\(Tape\)$/).click();
+    await desk.press('OK');
+    await page.getByText('Recovery Disk for NODE1').waitFor();
+    await desk.press('OK');
+    const { log } = await exportRun(page);
+    expect(log.at(-1)?.command).toEqual({
+      type: 'recreateRecoveryFloppy',
+      node: 'NODE2',
+      computer: 'NODE1',
+      backup: 1,
+    });
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });

@@ -11,13 +11,15 @@ cases:
       - fault: { kind: disk, resource: "Disk Q:" }
       - within: { time: 2m, expect: { node: A, service: Stopped } }
       - wait: 30s
-      - refused: { step: { run: { line: CREATE, on: A } }, code: cluster.exists }
+      - refused:
+          step: { run: { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: A } }
+          code: cluster.exists
       - run: { line: cluster node B /forcecleanup, on: B }
       - refused: { step: { run: { line: cluster node B /forcecleanup, on: B } }, code: node.nothingToCleanUp }
       - always: { for: 5m, expect: { node: B, service: Stopped } }
       - run: { line: cluster node A /forcecleanup, on: A }
       - expect: { exists: { group: G1 }, is: false }
-      - run: { line: CREATE, on: A }
+      - run: { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: A }
       - within: { time: 10m, expect: { group: Cluster Group, state: Online, owner: A } }
       - add: B
       - within: { time: 10m, expect: { node: B, state: Up, nodeId: 2 } }
@@ -33,7 +35,7 @@ cases:
       - wait: 30s
       - fault: { kind: power, node: A }
       - run: { line: cluster node B /forcecleanup, on: B }
-      - run: { line: CREATE, on: B }
+      - run: { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: B }
       - within: { time: 10m, expect: { node: B, state: Up, nodeId: 1 } }
       - expect: { exists: { group: G1 }, is: false }
       - heal: { kind: power, node: A }
@@ -54,7 +56,9 @@ cases:
       - heal: { kind: disk, resource: "Disk Q:" }
       - within: { time: 5m, expect: { group: G1, state: Online, owner: A } }
       - refused: { step: { startService: B }, code: node.lacksConfiguration }
-      - refused: { step: { run: { line: CREATE, on: B } }, code: cluster.exists }
+      - refused:
+          step: { run: { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: B } }
+          code: cluster.exists
       - evict: B
       - add: B
       - within: { time: 10m, expect: { node: B, state: Up, nodeId: 3 } }
