@@ -8,6 +8,7 @@ items:
       - { backUp: { node: A, kind: asr, media: Tape } }
       - { wait: 26m }
       - { fault: { kind: systemDisk, node: A } }
+      - { within: { time: 1m, expect: { node: A, state: Down } } }
       - { replaceDisk: A }
     goal:
       - { within: { time: 55m, expect: { node: A, state: Up } } }
@@ -79,6 +80,7 @@ items:
       - { backUp: { node: A, kind: asr, media: Tape } }
       - { wait: 26m }
       - { fault: { kind: systemDisk, node: A } }
+      - { within: { time: 1m, expect: { node: A, state: Down } } }
       - { replaceDisk: A }
     goal:
       - { within: { time: 55m, expect: { node: A, state: Up } } }

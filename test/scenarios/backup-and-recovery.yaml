@@ -41,6 +41,7 @@ cases:
       - backUp: { node: A, kind: asr, media: Tape }
       - wait: 26m
       - fault: { kind: systemDisk, node: A }
+      - within: { time: 1m, expect: { node: A, state: Down } }
       - replaceDisk: A
       - refused: { step: { floppy: { node: A, computer: A, backup: 1 } }, code: node.notRunning }
       - refused: { step: { floppy: { node: B, computer: A, backup: 2 } }, code: backup.unknown }

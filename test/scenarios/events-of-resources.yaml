@@ -72,6 +72,28 @@ cases:
       - fault: { kind: power, node: C }
       - within: { time: 15s, expect: { event: 1177, source: ClusSvc, on: A } }
 
+  # The IDs of V-44, V-47 and V-48 come from Windows Server 2008, so this case checks only their meaning.
+  - id: V-48-a-kerberos-name-fails-until-a-domain-controller-returns
+    cites: [V-44, V-47, V-48]
+    given:
+      nodes: [A]
+      groups: [{ name: G1, owner: A, resources: [{ name: IP1, type: IP Address }] }]
+    steps:
+      - create: { resource: { name: N1, type: Network Name, dependsOn: [IP1], restart: false }, group: G1 }
+      - run: cluster res N1 /priv RequireKerberos=1
+      - fault: { kind: domainController }
+      - online: { resource: N1 }
+      - within: { time: 20s, expect: { resource: N1, state: Failed } }
+      - heal: { kind: domainController }
+      - wait: 5m
+      - online: { resource: N1 }
+      - within: { time: 20s, expect: { resource: N1, state: Online } }
+      - offline: { resource: N1 }
+      - wait: 10s
+      - fault: { kind: domainController }
+      - online: { resource: N1 }
+      - within: { time: 20s, expect: { resource: N1, state: Failed } }
+
   - id: V-44-the-first-start-of-a-name-needs-a-domain-controller
     cites: [V-44, V-48]
     given:
