@@ -23,6 +23,7 @@ export const statusByFailureReason: Readonly<Record<string, number>> = {
   reservationLost: 21,
   serviceDisabled: 1058,
   serviceMissing: 1060,
+  volumeLocked: 5,
   exchangeMissing: 5079,
   exchangeOlder: 1306,
   evsNotUpgraded: 1306,
