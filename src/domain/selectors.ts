@@ -35,6 +35,7 @@ export * from './exchange/availability.ts';
 export * from './exchange/certificates.ts';
 export * from './exchange/clients.ts';
 export * from './exchange/connected-users.ts';
+export { countUsersUnableToLogOn, isMailAwaitingDirectoryLookup } from './exchange/directory-outage.ts';
 export * from './exchange/disk-stalls.ts';
 export * from './exchange/exchange-resources.ts';
 export * from './exchange/exchange-servers.ts';

@@ -143,6 +143,16 @@ function isFrontEnd(world: World, { node }: NlbHost): boolean {
   return world.frontEnds?.some((name) => findNodeByName(world, name)?.id === node) === true;
 }
 
+/** Whether a host answers the Outlook Web Access connections that NLB passes to it (B-21, B-23). */
+export function canServeOwa(world: World, host: NlbHost): boolean {
+  return (
+    (host.state === 'started' || host.state === 'draining') &&
+    isHostReachable(world, host) &&
+    isFrontEnd(world, host) &&
+    world.entities.node[host.node]?.webHung !== true
+  );
+}
+
 /** The port on which front-end servers provide Outlook Web Access (B-30). */
 export const OWA_PORT = 443;
 
@@ -154,13 +164,7 @@ export function failedOwaConnectionFraction(world: World): { readonly lost: numb
   const { nlb } = world;
   const shares = nlb === undefined ? [] : trafficSharesForPort(nlb, OWA_PORT);
   if (nlb === undefined || shares.length === 0) return { lost: 1, of: 1 };
-  const responding = nlb.hosts.filter(
-    (host) =>
-      (host.state === 'started' || host.state === 'draining') &&
-      isHostReachable(world, host) &&
-      isFrontEnd(world, host) &&
-      world.entities.node[host.node]?.webHung !== true,
-  );
+  const responding = nlb.hosts.filter((host) => canServeOwa(world, host));
   return {
     lost: totalWeight(shares.filter(({ node }) => responding.every((host) => host.node !== node))),
     of: totalWeight(shares),

@@ -39,7 +39,7 @@ export function splitUsersByClient(
 }
 
 /** Whether the EVS has a protocol resource of this type that is online and not hung (E-44). */
-function isProtocolAvailable(world: World, evs: EvsId, type: ResourceTypeName): boolean {
+export function isProtocolAvailable(world: World, evs: EvsId, type: ResourceTypeName): boolean {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
   if (group === undefined) return false;

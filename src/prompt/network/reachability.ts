@@ -1,0 +1,84 @@
+import {
+  type ComputerNode,
+  findNodeByName,
+  isNicOperational,
+  type Nic,
+  nicsInBindingOrder,
+  rows,
+  type World,
+} from '#domain';
+import type { ShellState } from '../prompt-types.ts';
+import { addressOnClientNetwork, isInSubnet, LOOPBACK_ADDRESS } from './addresses.ts';
+import { listNetworkHosts, type NetworkHost } from './hosts.ts';
+
+/** The computer that sends a packet: a server, or a user's workstation on the client network. */
+export type Sender =
+  | { readonly kind: 'server'; readonly name: string; readonly node: ComputerNode }
+  | { readonly kind: 'workstation'; readonly name: string; readonly user: number };
+
+export const serverSender = (node: ComputerNode): Sender => ({ kind: 'server', name: node.name, node });
+
+/** Returns the computer that a command prompt runs on. */
+export function findSender(world: World, { node: name, workstationUser }: ShellState): Sender | undefined {
+  if (workstationUser !== undefined) return { kind: 'workstation', name, user: workstationUser };
+  const node = findNodeByName(world, name);
+  return node === undefined ? undefined : serverSender(node);
+}
+
+export const workstationName = (user: number): string => `PC-USER${user}`;
+
+/** Returns the IP address of the workstation of a user, counting users from 1. */
+export const workstationAddress = (world: World, user: number): string =>
+  addressOnClientNetwork(world, 'workstation', user - 1);
+
+/** Returns the first address in a computer's binding order, which its own name resolves to (W-37). */
+export function primaryAddress(world: World, from: Sender): string {
+  if (from.kind === 'workstation') return workstationAddress(world, from.user);
+  return nicsInBindingOrder(world, from.node).find((nic) => nic.address !== '')?.address ?? LOOPBACK_ADDRESS;
+}
+
+export function listWorkingNics(world: World, node: ComputerNode): readonly Nic[] {
+  return nicsInBindingOrder(world, node).filter((nic) => isNicOperational(world, nic));
+}
+
+/** Whether packets from the sender arrive at the host. A server always reaches its own addresses. */
+export function canReachHost(world: World, from: Sender, host: NetworkHost): boolean {
+  if (from.kind === 'workstation') return host.isReachableByUsers();
+  return host.node?.id === from.node.id || listWorkingNics(world, from.node).some(host.isReachableFrom);
+}
+
+/** Returns the host that answers when the sender contacts an address, or undefined if none does. */
+export function findRespondingHost(world: World, from: Sender, address: string): NetworkHost | undefined {
+  const wanted = address === LOOPBACK_ADDRESS ? primaryAddress(world, from) : address;
+  const hosts = listNetworkHosts(world).filter((host) => host.address === wanted);
+  const own = from.kind === 'server' ? hosts.find(({ node }) => node?.id === from.node.id) : undefined;
+  return own ?? hosts.find((host) => canReachHost(world, from, host));
+}
+
+/** The first hop to an address: the address itself, the default gateway, or null if there is no route. */
+export function findNextHop(world: World, from: Sender, address: string): string | null {
+  if (from.kind === 'workstation') {
+    const { gateway } = world.directory;
+    const isLocal = listClientNetworkMasks(world).some((mask) => isInSubnet(address, gateway, mask));
+    return isLocal ? address : gateway;
+  }
+  const nics = listWorkingNics(world, from.node);
+  if (nics.some((nic) => isInSubnet(address, nic.address, nic.mask))) return address;
+  return nics.find(({ gateway }) => gateway !== '')?.gateway ?? null;
+}
+
+/** Returns the masks of the server adapters on the client network, which the workstations share. */
+function listClientNetworkMasks(world: World): readonly string[] {
+  return rows(world, 'nic')
+    .filter(({ address, mask }) => isInSubnet(world.directory.gateway, address, mask))
+    .map(({ mask }) => mask);
+}
+
+export type IcmpEchoResult = 'replies' | 'timedOut' | 'unreachable';
+
+/** Simulates an ICMP echo request. `unreachable` means that the sender has no route to the address. */
+export function sendEchoRequest(world: World, from: Sender, address: string): IcmpEchoResult {
+  const isLocal = address === LOOPBACK_ADDRESS || address === primaryAddress(world, from);
+  if (isLocal || findRespondingHost(world, from, address) !== undefined) return 'replies';
+  return findNextHop(world, from, address) === null ? 'unreachable' : 'timedOut';
+}
