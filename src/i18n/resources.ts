@@ -29,6 +29,7 @@ import type lesson from './locales/en/lesson.json';
 import type levelsSchema from './locales/en/levels-schema.json';
 import type lms from './locales/en/lms.json';
 import type practice from './locales/en/practice.json';
+import type promptNetwork from './locales/en/prompt-network.json';
 import type promptSystem from './locales/en/prompt-system.json';
 import type rack from './locales/en/rack.json';
 import type reasons from './locales/en/reasons.json';
@@ -61,6 +62,7 @@ export interface Resources {
   'consoles-services': typeof consolesServices;
   'consoles-task-manager': typeof consolesTaskManager;
   'consoles-prompt': typeof consolesPrompt;
+  'prompt-network': typeof promptNetwork;
   'prompt-system': typeof promptSystem;
   'consoles-exchange': typeof consolesExchange;
   'consoles-goexchange': typeof consolesGoExchange;

@@ -51,6 +51,7 @@ export const chunkByNamespace = {
   'consoles-nlb': 'consoles',
   'consoles-esm': 'consoles',
   'consoles-prompt': 'consoles',
+  'prompt-network': 'consoles',
   'prompt-system': 'consoles',
   'consoles-services': 'consoles',
   'consoles-task-manager': 'consoles',

@@ -1,5 +1,6 @@
 import { windowsErrorCodes } from './errors.ts';
 
+import { networkMessageKeys } from './network/text-keys.ts';
 import { systemMessageKeys } from './system-text-keys.ts';
 
 /**
@@ -7,6 +8,7 @@ import { systemMessageKeys } from './system-text-keys.ts';
  * translation.
  */
 export const promptMessageKeys = [
+  ...networkMessageKeys,
   ...systemMessageKeys,
   'shell.notRecognized',
   'shell.noPipes',

@@ -29,6 +29,7 @@ export interface NetworkHost {
   readonly mac: string;
   /** The server that has the address. For an NLB address, this is one of the hosts. */
   readonly node?: ComputerNode;
+  readonly nic?: Nic;
   readonly isReachableFrom: (nic: Nic) => boolean;
   readonly isReachableByUsers: () => boolean;
 }
@@ -93,6 +94,7 @@ function serverHosts(world: World, node: ComputerNode): readonly NetworkHost[] {
     const host = {
       name: node.name,
       node,
+      nic,
       isReachableFrom: (mine: Nic) => canCommunicate(world, mine, nic),
       isReachableByUsers: () => isNicReachableByUsers(world, nic),
     };

@@ -21,8 +21,8 @@ import {
   storesOf,
   type World,
 } from '#domain';
-import { workstationName } from './reachability.ts';
 import { type Connection, chooseNlbHost, connectTcp, portByProtocol, STORE_RPC_PORT } from './ports.ts';
+import { workstationName } from './reachability.ts';
 
 /** One user's mailbox. Users are numbered from 1 across all stores in the organization. */
 export interface Mailbox {
@@ -104,7 +104,9 @@ function findProtocolSymptom(world: World, mailbox: Mailbox, protocol: MailProto
   if (!isProtocolAvailable(world, evs.id, resourceTypeByProtocol[protocol]))
     return symptomOf(connect(world, mailbox, port));
   const symptom = findStoreSymptom(world, mailbox);
-  return symptom === 'noConnection' && connect(world, mailbox, port) !== null ? 'mailboxUnavailable' : symptom;
+  return symptom === 'noConnection' && connect(world, mailbox, port) !== null
+    ? 'mailboxUnavailable'
+    : symptom;
 }
 
 /** Returns the result of a request that a front-end server forwards to the mailbox's server (E-75). */

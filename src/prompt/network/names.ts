@@ -9,7 +9,13 @@ import {
 } from '#domain';
 import { clusterAddressesOn, isDottedQuad, LOOPBACK_ADDRESS } from './addresses.ts';
 import { domainControllerName, listNetworkHosts, type NetworkHost } from './hosts.ts';
-import { canReachHost, findRespondingHost, listWorkingNics, primaryAddress, type Sender } from './reachability.ts';
+import {
+  canReachHost,
+  findRespondingHost,
+  listWorkingNics,
+  primaryAddress,
+  type Sender,
+} from './reachability.ts';
 
 /** A host (A) record. The name is fully qualified and lowercase. */
 export interface DnsRecord {
@@ -80,7 +86,10 @@ export function hasWorkingDns(world: World, from: Sender): boolean {
 }
 
 /** Lists the NetBIOS names that a host has registered at its address (W-33). */
-export function listNetbiosNames(world: World, { kind, name, node, address }: NetworkHost): readonly string[] {
+export function listNetbiosNames(
+  world: World,
+  { kind, name, node, address }: NetworkHost,
+): readonly string[] {
   if (kind === 'controller' || kind === 'foreign') return [name];
   if (kind !== 'server' || node === undefined) return [];
   const shared = clusterAddressesOn(world, node).find((one) => one.address === address);
@@ -107,9 +116,7 @@ export function resolveHostName(world: World, from: Sender, typed: string): stri
   if (sameName(typed, 'localhost')) return LOOPBACK_ADDRESS;
   const name = qualifyName(world, typed);
   if (name === qualifyName(world, from.name)) return primaryAddress(world, from);
-  const records = hasWorkingDns(world, from)
-    ? listDnsRecords(world).filter((one) => one.name === name)
-    : [];
+  const records = hasWorkingDns(world, from) ? listDnsRecords(world).filter((one) => one.name === name) : [];
   return records[0]?.address ?? findHostByNetbiosName(world, from, typed)?.address ?? null;
 }
 

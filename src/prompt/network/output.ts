@@ -35,7 +35,10 @@ export interface NetworkCall extends ProgramCall {
 }
 
 /** Defines a program that runs on a server or a workstation and prints `help` for `/?`. */
-export function networkProgram(help: NetworkMessageName, run: (call: NetworkCall) => ProgramResponse): Program {
+export function networkProgram(
+  help: NetworkMessageName,
+  run: (call: NetworkCall) => ProgramResponse,
+): Program {
   return (call) => {
     const args = call.words.map(stripQuotes);
     const from = findSender(call.world, call.at);

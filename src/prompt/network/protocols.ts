@@ -194,8 +194,12 @@ const handleHttp: LineHandler = (context, text) => {
 /** What each kind of server sends when a client connects. */
 export const greetings: Readonly<Record<MailProtocol, (context: ProtocolContext) => ProtocolReply>> = {
   smtp: (context) =>
-    smtpReply('connected', `220 ${serverName(context)} Microsoft ESMTP MAIL Service, Version: 6.0.3790 ready`),
-  pop3: (context) => pop3Reply(newPop3State, `+OK Exchange Server 2003 POP3 server (${serverName(context)}) ready.`),
+    smtpReply(
+      'connected',
+      `220 ${serverName(context)} Microsoft ESMTP MAIL Service, Version: 6.0.3790 ready`,
+    ),
+  pop3: (context) =>
+    pop3Reply(newPop3State, `+OK Exchange Server 2003 POP3 server (${serverName(context)}) ready.`),
   imap4: (context) => ({
     lines: [`* OK Exchange Server 2003 IMAP4rev1 server (${serverName(context)}) ready.`],
     next: handleImap4,

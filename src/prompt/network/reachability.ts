@@ -18,11 +18,12 @@ export type Sender =
 
 export const serverSender = (node: ComputerNode): Sender => ({ kind: 'server', name: node.name, node });
 
-/** Returns the computer that a command prompt runs on. */
-export function findSender(world: World, { node: name, workstationUser }: ShellState): Sender | undefined {
-  if (workstationUser !== undefined) return { kind: 'workstation', name, user: workstationUser };
+/** Returns the computer that a command prompt runs on. Workstations are known only by their names. */
+export function findSender(world: World, { node: name }: ShellState): Sender | undefined {
   const node = findNodeByName(world, name);
-  return node === undefined ? undefined : serverSender(node);
+  if (node !== undefined) return serverSender(node);
+  const user = Number(/\d+$/.exec(name)?.[0]);
+  return name === workstationName(user) ? { kind: 'workstation', name, user } : undefined;
 }
 
 export const workstationName = (user: number): string => `PC-USER${user}`;

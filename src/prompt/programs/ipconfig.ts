@@ -6,15 +6,19 @@ import {
   nicsInBindingOrder,
   type World,
 } from '#domain';
+import { clusterAddressesOn } from '../network/addresses.ts';
+import { macAddressOf } from '../network/hosts.ts';
+import { line } from '../network/output.ts';
 import type { Program, PromptOutputItem, PromptOutputText } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
-import { clusterAddressesOn } from './hosts.ts';
 
-/** Simulates `ipconfig [/all]`. The output includes the addresses of online cluster resources. */
+/** Simulates `ipconfig [/all | /flushdns]`. The output includes the addresses of online cluster resources. */
 export const ipconfig: Program = ({ world, at, words }) => {
   const [option = ''] = words.map((word) => word.toLowerCase().replace('-', '/'));
   const node = findNodeByName(world, at.node);
+  // Name resolution is never cached in the simulation, so there is nothing to flush.
+  if (option === '/flushdns') return outputResponse([line('ipconfig.flushed')]);
   if (node === undefined || words.length > 1 || !['', '/all'].includes(option))
     return outputResponse([messageLine('help.ipconfig')], option === '/?' ? 0 : 1);
   const all = option === '/all';
@@ -47,7 +51,10 @@ function hostLines(world: World, node: ComputerNode): readonly PromptOutputItem[
 function adapterLines(world: World, node: ComputerNode, nic: Nic, all: boolean): readonly PromptOutputItem[] {
   const heading = [blankLine, messageLine('ipconfig.adapter', { name: nic.name }), blankLine];
   const details = all
-    ? [field('ipconfig.dhcp', messageLine(nic.address === '' ? 'ipconfig.yes' : 'ipconfig.no'))]
+    ? [
+        field('prompt-network:ipconfig.physicalAddress', macAddressOf(world, nic).toUpperCase()),
+        field('ipconfig.dhcp', messageLine(nic.address === '' ? 'ipconfig.yes' : 'ipconfig.no')),
+      ]
     : [];
   if (!nicHasLink(world, nic))
     return [...heading, field('ipconfig.media', messageLine('ipconfig.disconnected')), ...details];

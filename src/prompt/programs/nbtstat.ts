@@ -1,8 +1,12 @@
-import { type ComputerNode, findNodeByName, isNicOperational, nicsOf, rows, type World } from '#domain';
+import { type ComputerNode, isNicOperational, nicsOf, type World } from '#domain';
+import { isDottedQuad } from '../network/addresses.ts';
+import { listNetworkHosts, type NetworkHost } from '../network/hosts.ts';
+import { findHostByNetbiosName, listNetbiosNames, resolveHostName } from '../network/names.ts';
+import { line } from '../network/output.ts';
+import { findRespondingHost, findSender, type Sender } from '../network/reachability.ts';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, tableOutput } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { canReachServer, clusterAddressesOn } from './hosts.ts';
 
 const columns = [
   { header: 'nbtstat.name', width: 19 },
@@ -16,50 +20,59 @@ const columns = [
  */
 export const nbtstat: Program = ({ world, at, words }) => {
   const [option = '', target] = words.map(stripQuotes);
-  const node = findNodeByName(world, at.node);
-  if (node === undefined) return outputResponse([messageLine('help.nbtstat')], 1);
-  if (option === '-n' || option === '/n') return nameTables(world, node);
-  if (/^[-/][aA]$/.test(option) && target !== undefined) return remote(world, node, target);
+  const from = findSender(world, at);
+  if (from?.kind === 'server' && /^[-/]n$/.test(option)) return localTables(world, from.node);
+  if (from !== undefined && /^[-/][aA]$/.test(option) && target !== undefined)
+    return remoteTable(world, from, target);
   return outputResponse([messageLine('help.nbtstat')], option === '/?' ? 0 : 1);
 };
 
-function nameTables(world: World, node: ComputerNode): ProgramResponse {
-  const nics = nicsOf(world, node);
+function localTables(world: World, node: ComputerNode): ProgramResponse {
   return outputResponse(
-    nics.flatMap((nic) => [
-      blankLine,
-      messageLine('nbtstat.adapter', { name: nic.name }),
-      messageLine('nbtstat.address', { address: nic.address || '0.0.0.0' }),
-      ...(nic.netbios && isNicOperational(world, nic)
-        ? [blankLine, messageLine('nbtstat.localTable'), blankLine, namesOf(world, node, nic.id)]
-        : [blankLine, messageLine('nbtstat.noNames')]),
-    ]),
+    nicsOf(world, node).flatMap((nic) => {
+      const host = listNetworkHosts(world).find((one) => one.nic === nic);
+      return [
+        blankLine,
+        messageLine('nbtstat.adapter', { name: nic.name }),
+        messageLine('nbtstat.address', { address: nic.address || '0.0.0.0' }),
+        ...(host !== undefined && nic.netbios && isNicOperational(world, nic)
+          ? [blankLine, messageLine('nbtstat.localTable'), blankLine, nameTable(world, host)]
+          : [blankLine, messageLine('nbtstat.noNames')]),
+      ];
+    }),
   );
 }
 
-function namesOf(world: World, node: ComputerNode, nic?: string): PromptOutputItem {
-  const shared = clusterAddressesOn(world, node)
-    .filter((one) => nic === undefined || one.nic.id === nic)
-    .flatMap(({ name, resource }) =>
-      name === null || resource.parameters.enableNetbios === false ? [] : [name],
-    );
-  const unique = [node.name, ...shared].flatMap((name) => [
+/** Lists the names that are registered on a host's adapter. */
+function namesOf(world: World, host: NetworkHost): readonly string[] {
+  const sharing =
+    host.nic === undefined ? [host] : listNetworkHosts(world).filter(({ nic }) => nic === host.nic);
+  return sharing.flatMap((one) => listNetbiosNames(world, one));
+}
+
+function nameTable(world: World, host: NetworkHost): PromptOutputItem {
+  const unique = namesOf(world, host).flatMap((name) => [
     [`${name.toUpperCase().padEnd(15)}<00>`, 'UNIQUE', 'Registered'],
     [`${name.toUpperCase().padEnd(15)}<20>`, 'UNIQUE', 'Registered'],
   ]);
-  const domain = node.domain === null ? 'WORKGROUP' : world.directory.netbiosName;
+  const isInWorkgroup = host.kind === 'foreign' || host.node?.domain === null;
+  const domain = isInWorkgroup ? 'WORKGROUP' : world.directory.netbiosName;
   return tableOutput(columns, [...unique, [`${domain.padEnd(15)}<00>`, 'GROUP', 'Registered']]);
 }
 
-function remote(world: World, from: ComputerNode, target: string): ProgramResponse {
-  const wanted = target.toLowerCase();
-  const host = rows(world, 'node').find((node) => {
-    const shared = clusterAddressesOn(world, node);
-    const names = [node.name, ...shared.map(({ name }) => name ?? '')].map((name) => name.toLowerCase());
-    const addresses = [...nicsOf(world, node).map((nic) => nic.address), ...shared.map((one) => one.address)];
-    return names.includes(wanted) || addresses.includes(wanted);
-  });
-  if (host === undefined || !canReachServer(world, from, host))
+/** Queries another computer. Unlike `ping`, it tries a NetBIOS broadcast before DNS (F-22). */
+function remoteTable(world: World, from: Sender, target: string): ProgramResponse {
+  const host =
+    (isDottedQuad(target) ? undefined : findHostByNetbiosName(world, from, target)) ??
+    findRespondingHost(world, from, resolveHostName(world, from, target) ?? '');
+  if (host === undefined || namesOf(world, host).length === 0)
     return outputResponse([blankLine, messageLine('nbtstat.notFound')], 1);
-  return outputResponse([blankLine, messageLine('nbtstat.remoteTable'), blankLine, namesOf(world, host)]);
+  return outputResponse([
+    blankLine,
+    messageLine('nbtstat.remoteTable'),
+    blankLine,
+    nameTable(world, host),
+    blankLine,
+    line('nbtstat.macAddress', { mac: host.mac.toUpperCase() }),
+  ]);
 }

@@ -1,9 +1,10 @@
 import { findNodeByName, isRunningAsClusterMember } from '#domain';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
+import { resolveHostName } from '../network/names.ts';
+import { sendEchoRequest, serverSender } from '../network/reachability.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { resolveTypedHostName, sendEchoRequest } from './hosts.ts';
 import { netLocalGroup } from './net-local-group.ts';
 import { handleNetStart, handleNetStop, netErrorResponse } from './net-service.ts';
 import { netTime } from './time.ts';
@@ -78,8 +79,12 @@ function netUse({ world, at }: ProgramCall, words: readonly string[]): ProgramRe
     return share === undefined ? outputResponse([messageLine('help.net')], 1) : netErrorResponse(67);
   const node = findNodeByName(world, at.node);
   const [, host = '', name = ''] = parsed;
-  const address = node === undefined ? null : resolveTypedHostName(world, node, host);
-  if (node === undefined || address === null || sendEchoRequest(world, node, address) !== 'replies')
+  const address = node === undefined ? null : resolveHostName(world, serverSender(node), host);
+  if (
+    node === undefined ||
+    address === null ||
+    sendEchoRequest(world, serverSender(node), address) !== 'replies'
+  )
     return netErrorResponse(53);
   return /^(ipc\$|admin\$|[a-z]\$|netlogon|sysvol)$/i.test(name)
     ? outputResponse([messageLine('net.done')])

@@ -1,8 +1,9 @@
-import { findNodeByName } from '#domain';
+import { isDottedQuad } from '../network/addresses.ts';
+import { resolveHostName } from '../network/names.ts';
+import { findSender, sendEchoRequest } from '../network/reachability.ts';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse } from '../responses.ts';
 import { isOption, stripQuotes } from '../tokens.ts';
-import { isDottedQuad, resolveTypedHostName, sendEchoRequest } from './hosts.ts';
 
 /** Options that take a numeric value. */
 const numericOptions = ['n', 'l', 'i', 'v', 'r', 's', 'w'];
@@ -21,8 +22,8 @@ export const ping: Program = ({ world, at, words }) => {
   const request = parseRequest(words);
   if ('output' in request) return request;
   const { host, count } = request as Request;
-  const from = findNodeByName(world, at.node);
-  const address = from === undefined ? null : resolveTypedHostName(world, from, host);
+  const from = findSender(world, at);
+  const address = from === undefined ? null : resolveHostName(world, from, host);
   if (from === undefined || address === null)
     return outputResponse([messageLine('ping.noHost', { host })], 1);
   const echo = sendEchoRequest(world, from, address);

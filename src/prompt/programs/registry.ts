@@ -1,4 +1,7 @@
 import { clusterProgram } from '../cluster/cluster-program.ts';
+import { listHostNames } from '../network/names.ts';
+import { networkPrograms } from '../network/program-table.ts';
+import { restrictOnWorkstation } from '../network/workstation.ts';
 import type { Program, ProgramEntry, ProgramResponse } from '../prompt-types.ts';
 import { outputResponse } from '../responses.ts';
 import { chkdsk } from './chkdsk.ts';
@@ -22,6 +25,7 @@ import { timeProgram, w32tm } from './time.ts';
 
 /** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programTable: Readonly<Record<string, ProgramEntry>> = {
+  ...networkPrograms,
   cd: { run: shellBuiltins.cd, summary: 'prompt-system:summary.cd', aliases: ['chdir'] },
   chkdsk: { run: chkdsk, summary: 'prompt-system:summary.chkdsk' },
   cls: { run: shellBuiltins.cls, summary: 'prompt-system:summary.cls' },
@@ -40,7 +44,7 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
   net: { run: netProgram, summary: 'prompt-system:summary.net', aliases: ['net1'] },
   nlb: { run: nlb, summary: 'prompt-system:summary.nlb', aliases: ['wlbs'] },
   ntbackup: { run: ntbackup, summary: 'prompt-system:summary.ntbackup' },
-  ping: { run: ping, summary: 'prompt-system:summary.ping' },
+  ping: { run: ping, summary: 'prompt-system:summary.ping', complete: listHostNames },
   reg: { run: regProgram, summary: 'prompt-system:summary.reg' },
   rem: { run: shellBuiltins.rem, summary: 'prompt-system:summary.rem' },
   sc: { run: scProgram, summary: 'prompt-system:summary.sc' },
@@ -74,7 +78,9 @@ export const programs: Readonly<Record<string, Program>> = {
       createChangeDriveProgram(letter.toUpperCase()),
     ]),
   ),
-  ...Object.fromEntries([...entriesByName].map(([name, { run }]) => [name, run])),
+  ...Object.fromEntries(
+    [...entriesByName].map(([name, { run }]) => [name, restrictOnWorkstation(name, run)]),
+  ),
 };
 
 /** The program names that tab completion offers. */

@@ -1,8 +1,8 @@
 import { findNodeByName } from '#domain';
+import { canReachServer } from '../network/hosts.ts';
 import type { Program, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, systemErrorLines } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { canReachServer } from './hosts.ts';
 
 type ShutdownOptions = Record<'s' | 'r' | 'a' | 'f' | 'help', boolean> & {
   machine: string;

@@ -10,6 +10,7 @@ import {
   toTranslationKey,
 } from '#prompt';
 import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
+import network from '../../../src/i18n/locales/en/prompt-network.json' with { type: 'json' };
 import system from '../../../src/i18n/locales/en/prompt-system.json' with { type: 'json' };
 import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'json' };
 import { createClusterRun } from '../../support/build-cluster.ts';
@@ -36,7 +37,7 @@ function textAt(tree: unknown, key: string, params: Readonly<Record<string, stri
   });
 }
 
-const namespaces = { 'consoles-prompt': prompt, 'prompt-system': system };
+const namespaces = { 'consoles-prompt': prompt, 'prompt-network': network, 'prompt-system': system };
 
 const reader: PipedTextFormatter = {
   text: (key, params) => textAt(namespaces, toTranslationKey(key).replace(':', '.'), params),

@@ -9,7 +9,14 @@ import { connectTcp } from '../ports.ts';
 import { serverSender } from '../reachability.ts';
 
 const LDAP_PORT = 389;
-const defaultTests = ['Replications', 'NetLogons', 'Advertising', 'KnowsOfRoleHolders', 'Services', 'FsmoCheck'];
+const defaultTests = [
+  'Replications',
+  'NetLogons',
+  'Advertising',
+  'KnowsOfRoleHolders',
+  'Services',
+  'FsmoCheck',
+];
 
 /** The tests that `/test` accepts. Connectivity always runs, and DNS runs only on request. */
 export const dcdiagTests: readonly string[] = ['Connectivity', ...defaultTests, 'DNS'];
@@ -84,5 +91,8 @@ export const dcdiag = serverProgram('help.dcdiag', ({ world, args }, node) => {
     testing,
     ...(connectivity.errors.length > 0 ? [line('dcdiag.skipping', { server })] : primary.flatMap(format)),
   ];
-  return outputResponse(valuesOf('q').length > 0 ? failures.flatMap(format) : report, Math.sign(failures.length));
+  return outputResponse(
+    valuesOf('q').length > 0 ? failures.flatMap(format) : report,
+    Math.sign(failures.length),
+  );
 });

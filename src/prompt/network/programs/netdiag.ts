@@ -53,7 +53,9 @@ const adapterTests = {
   },
   DefGw: (world, nic) => {
     if (nic.gateway === '') return skipped(line('netdiag.noGateway'));
-    return reachesGateway(world, nic) ? passed : failedBy(line('netdiag.gatewayDown', { address: nic.gateway }));
+    return reachesGateway(world, nic)
+      ? passed
+      : failedBy(line('netdiag.gatewayDown', { address: nic.gateway }));
   },
   NbtNm: (world, nic) => {
     if (!nic.netbios) return skipped(line('netdiag.noNetbios'));
@@ -120,7 +122,12 @@ function formatResult({ name, status, details }: NamedResult): readonly PromptOu
 }
 
 function adapterHeading({ name, address, mask, gateway, dns }: Nic): readonly PromptOutputItem[] {
-  const settings = { address: address || ANY_ADDRESS, mask: mask || ANY_ADDRESS, gateway, dns: dns.join(', ') };
+  const settings = {
+    address: address || ANY_ADDRESS,
+    mask: mask || ANY_ADDRESS,
+    gateway,
+    dns: dns.join(', '),
+  };
   return [blankLine, line('netdiag.adapter', { name, ...settings }), blankLine];
 }
 
@@ -141,7 +148,10 @@ export const netdiag = serverProgram('help.netdiag', ({ world, args }, node) => 
     .filter(({ disabled }) => disabled !== true)
     .map((nic) => {
       const names = nicHasLink(world, nic) ? adapterTestNames.filter(isSelected) : (['Ndis'] as const);
-      return { nic, results: names.map((name) => ({ name, ...adapterTests[name](world, nic) })).filter(isShown) };
+      return {
+        nic,
+        results: names.map((name) => ({ name, ...adapterTests[name](world, nic) })).filter(isShown),
+      };
     })
     .filter(({ results }) => results.length > 0);
   const global = globalTestNames

@@ -29,7 +29,9 @@ const addAddress: Change = {
   apply: ({ moreAddresses = [] }, { addr, mask, gateway }) => {
     const route = gateway === undefined ? null : { gateway };
     if (addr === undefined) return route;
-    return mask === undefined ? null : { moreAddresses: [...moreAddresses, { address: addr, mask }], ...route };
+    return mask === undefined
+      ? null
+      : { moreAddresses: [...moreAddresses, { address: addr, mask }], ...route };
   },
 };
 

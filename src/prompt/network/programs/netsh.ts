@@ -102,7 +102,9 @@ function showInterfaces(world: World, nics: readonly Nic[]): ProgramResponse {
   return outputResponse([
     blankLine,
     line('netsh.interfaces'),
-    ...nics.map((nic) => line(`netsh.${nic.disabled === true ? 'disabled' : stateOf(nic)}`, { name: nic.name })),
+    ...nics.map((nic) =>
+      line(`netsh.${nic.disabled === true ? 'disabled' : stateOf(nic)}`, { name: nic.name }),
+    ),
   ]);
 }
 
@@ -130,7 +132,9 @@ export const netsh = serverProgram('help.netsh', ({ world, args }, node) => {
   const values = parseValues(args.slice(path.length), ['name', ...tags]);
   if (typeof values === 'string') return rejectArgument(values, 'help.netsh');
   const { name } = values;
-  const nics = nicsInBindingOrder(world, node).filter((nic) => name === undefined || sameName(nic.name, name));
+  const nics = nicsInBindingOrder(world, node).filter(
+    (nic) => name === undefined || sameName(nic.name, name),
+  );
   const [nic] = nics;
   if (nic === undefined) return failWith('netsh.unknownInterface', { name: name ?? '' });
   if (command === 'show interface') return showInterfaces(world, nics);

@@ -47,24 +47,31 @@ function listConnections(world: World, node: ComputerNode): readonly Socket[] {
   const directory = hasAttendant && canReachDomainController(world, node.id) ? directoryPorts : [];
   const mailboxes = listClientKindsInUse(world).some(isOutlook) ? listMailboxes(world, SAMPLE_MAILBOXES) : [];
   return [
-    ...directory.map((port, index): Socket => ({
-      transport: 'TCP',
-      address: primaryAddress(world, serverSender(node)),
-      port: FIRST_DYNAMIC_PORT + 100 + index,
-      image: 'mad.exe',
-      peer: { address: world.directory.controllerAddress, port },
-    })),
+    ...directory.map(
+      (port, index): Socket => ({
+        transport: 'TCP',
+        address: primaryAddress(world, serverSender(node)),
+        port: FIRST_DYNAMIC_PORT + 100 + index,
+        image: 'mad.exe',
+        peer: { address: world.directory.controllerAddress, port },
+      }),
+    ),
     ...mailboxes
       .filter(({ evs }) => world.entities.group[evs.group]?.owner === node.id)
       // Existing sessions continue while new logons fail (O-53).
       .filter((mailbox) => [null, 'logonFailed'].includes(findMailSymptom(world, mailbox, 'outlook')))
-      .map(({ evs, user }): Socket => ({
-        transport: 'TCP',
-        address: getEvsIpAddress(world, evs),
-        port: STORE_RPC_PORT,
-        image: 'store.exe',
-        peer: { address: workstationAddress(world, user), port: FIRST_DYNAMIC_PORT + ((user * 37) % 3_900) },
-      })),
+      .map(
+        ({ evs, user }): Socket => ({
+          transport: 'TCP',
+          address: getEvsIpAddress(world, evs),
+          port: STORE_RPC_PORT,
+          image: 'store.exe',
+          peer: {
+            address: workstationAddress(world, user),
+            port: FIRST_DYNAMIC_PORT + ((user * 37) % 3_900),
+          },
+        }),
+      ),
   ];
 }
 
@@ -83,7 +90,9 @@ function formatSockets(world: World, node: ComputerNode, sockets: readonly Socke
   };
   return sockets.flatMap(({ transport, address, port, image, peer }) => {
     const isUdp = transport === 'UDP';
-    const remote = isUdp ? '*:*' : endpoint(peer?.address ?? ANY_ADDRESS, peer?.port ?? 0, peer === undefined);
+    const remote = isUdp
+      ? '*:*'
+      : endpoint(peer?.address ?? ANY_ADDRESS, peer?.port ?? 0, peer === undefined);
     const state = peer === undefined ? 'LISTENING' : 'ESTABLISHED';
     const pid = /[ob]/.test(flags) ? (processes.find((one) => one.image === image)?.pid ?? 0) : '';
     const addresses = `${endpoint(address, port, true).padEnd(22)} ${remote.padEnd(22)}`;
@@ -95,7 +104,8 @@ function formatSockets(world: World, node: ComputerNode, sockets: readonly Socke
 /** Simulates `netstat [-a] [-b] [-n] [-o] [-p protocol] [-r]`. Switches can be combined, as in `-ano`. */
 export const netstat = serverProgram('help.netstat', (call, node) => {
   const { world, args } = call;
-  const isProtocol = (arg: string, index: number) => /^(tcp|udp)$/i.test(arg) && /p$/i.test(args[index - 1] ?? '');
+  const isProtocol = (arg: string, index: number) =>
+    /^(tcp|udp)$/i.test(arg) && /p$/i.test(args[index - 1] ?? '');
   const switches = args.filter((arg, index) => !isProtocol(arg, index));
   const invalid = switches.find((arg) => !/^[-/][abenoprs]+$/i.test(arg));
   if (invalid !== undefined) return rejectArgument(invalid, 'help.netstat');
@@ -104,7 +114,10 @@ export const netstat = serverProgram('help.netstat', (call, node) => {
   if (flags.includes('p') && transport === undefined) return rejectArgument('-p', 'help.netstat');
   if (/[es]/.test(flags)) return failWith('netstat.noStatistics');
   if (flags.includes('r')) return route({ ...call, words: ['print'] });
-  const sockets = [...(flags.includes('a') ? listListeners(world, node) : []), ...listConnections(world, node)]
+  const sockets = [
+    ...(flags.includes('a') ? listListeners(world, node) : []),
+    ...listConnections(world, node),
+  ]
     .filter((socket) => transport === undefined || socket.transport === transport)
     .toSorted(compareSockets);
   return outputResponse([

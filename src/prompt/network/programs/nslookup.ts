@@ -42,13 +42,20 @@ const withHost = (record: string, host: string, address: string): readonly Promp
 ];
 
 function serviceAnswer(world: World, name: string): readonly PromptOutputItem[] {
-  const [, service = '', zone] = /^_([a-z]+)\._(?:tcp|udp)\.(?:(?:dc|gc|pdc)\._msdcs\.)?(.+)$/.exec(name) ?? [];
+  const [, service = '', zone] =
+    /^_([a-z]+)\._(?:tcp|udp)\.(?:(?:dc|gc|pdc)\._msdcs\.)?(.+)$/.exec(name) ?? [];
   const { domain, controllerAddress } = world.directory;
   if (!Object.hasOwn(servicePorts, service) || zone !== domain.toLowerCase()) return [];
   const port = name.includes('.gc._msdcs.') ? servicePorts.gc : servicePorts[service];
   const fields = { priority: 0, weight: 100, port, 'svr hostname': controllerOf(world) };
-  const details = Object.entries(fields).map(([label, value]) => `\n          ${label.padEnd(14)} = ${value}`);
-  return withHost(`${name}  SRV service location:${details.join('')}`, controllerOf(world), controllerAddress);
+  const details = Object.entries(fields).map(
+    ([label, value]) => `\n          ${label.padEnd(14)} = ${value}`,
+  );
+  return withHost(
+    `${name}  SRV service location:${details.join('')}`,
+    controllerOf(world),
+    controllerAddress,
+  );
 }
 
 /** The mail exchanger (MX) record of each mail domain names the first Exchange Virtual Server [SIM]. */
@@ -62,7 +69,9 @@ function mailAnswer(world: World, name: string): readonly PromptOutputItem[] {
 function nameServerAnswer(world: World, name: string): readonly PromptOutputItem[] {
   const { domain, controllerAddress } = world.directory;
   const host = controllerOf(world);
-  return name === domain.toLowerCase() ? withHost(`${name}  nameserver = ${host}`, host, controllerAddress) : [];
+  return name === domain.toLowerCase()
+    ? withHost(`${name}  nameserver = ${host}`, host, controllerAddress)
+    : [];
 }
 
 const answerers = [hostAnswer, serviceAnswer, mailAnswer, nameServerAnswer];
@@ -80,7 +89,11 @@ const answerersByType = new Map([
 export const recordTypes: readonly string[] = [...answerersByType.keys()];
 
 /** Describes the server, whose name nslookup finds by sending it a reverse query. */
-function serverLines(world: World, { from, server }: Resolver, isDefault: boolean): readonly PromptOutputItem[] {
+function serverLines(
+  world: World,
+  { from, server }: Resolver,
+  isDefault: boolean,
+): readonly PromptOutputItem[] {
   const status = queryDnsServer(world, from, server);
   const name = status === 'answers' ? controllerOf(world) : 'UnKnown';
   return [
@@ -94,7 +107,8 @@ function serverLines(world: World, { from, server }: Resolver, isDefault: boolea
 function query(world: World, resolver: Resolver, typed: string): ProgramResponse {
   const heading = serverLines(world, resolver, false);
   const status = queryDnsServer(world, resolver.from, resolver.server);
-  if (status !== 'answers') return outputResponse([...heading, line(`nslookup.${status}`, { name: typed })], 1);
+  if (status !== 'answers')
+    return outputResponse([...heading, line(`nslookup.${status}`, { name: typed })], 1);
   const isReverse = isDottedQuad(typed);
   const name = isReverse ? findNameOfAddress(world, typed) : qualifyName(world, typed);
   const exists = name !== undefined && answerers.some((answer) => answer(world, name).length > 0);
@@ -112,7 +126,9 @@ function query(world: World, resolver: Resolver, typed: string): ProgramResponse
 function applyOption(resolver: Resolver, option: string): Resolver | null {
   const [name = '', value = ''] = option.toLowerCase().split('=');
   if (/^(timeout|retry|(no)?(recurse|search|debug))$/.test(name)) return resolver;
-  return /^(q|querytype|ty|type)$/.test(name) && answerersByType.has(value) ? { ...resolver, type: value } : null;
+  return /^(q|querytype|ty|type)$/.test(name) && answerersByType.has(value)
+    ? { ...resolver, type: value }
+    : null;
 }
 
 /** Looks up `name [server]`. */

@@ -40,14 +40,16 @@ function open(world: World, from: Sender, args: readonly string[]): ProgramRespo
   const [host = '', service = String(TELNET_PORT), extra] = args;
   const port = portsByName.get(service.toLowerCase()) ?? (/^\d+$/.test(service) ? Number(service) : 0);
   if (/^[-/]/.test(host)) return rejectArgument(host, 'help.telnet');
-  if (extra !== undefined || port < 1 || port > 65_535) return rejectArgument(extra ?? service, 'help.telnet');
+  if (extra !== undefined || port < 1 || port > 65_535)
+    return rejectArgument(extra ?? service, 'help.telnet');
   const address = resolveHostName(world, from, host);
   const connection = address === null ? null : connectTcp(world, from, address, port);
   if (address === null || connection === null) return failWith('telnet.failed', { host, port });
   const { protocol, isHung } = connection.listener;
   const connected = line('telnet.connected', { host, port });
   // A web server waits for the client's request, so a hang shows only after the user has typed one.
-  if (isHung === true && protocol !== 'http') return outputResponse([connected, line('telnet.noResponse')], 1);
+  if (isHung === true && protocol !== 'http')
+    return outputResponse([connected, line('telnet.noResponse')], 1);
   // A service with a binary protocol closes the connection when it receives text.
   const greeting: ProtocolReply =
     protocol === undefined

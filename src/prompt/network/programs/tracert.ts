@@ -51,7 +51,9 @@ export const tracert = networkProgram('help.tracert', ({ world, from, args }) =>
     replies: [reply(address)],
     unreachable: [line('tracert.unreachable')],
     timedOut: Array.from({ length: maxHops }, (_, index) =>
-      index === 0 && isRouted ? reply(nextHop) : line('tracert.timedOut', { hop: String(index + 1).padStart(3) }),
+      index === 0 && isRouted
+        ? reply(nextHop)
+        : line('tracert.timedOut', { hop: String(index + 1).padStart(3) }),
     ),
   };
   const target = isDottedQuad(host) ? describe(address) : `${qualifyName(world, host)} [${address}]`;
