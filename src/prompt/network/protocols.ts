@@ -28,10 +28,14 @@ type LineHandler = (context: ProtocolContext, text: string) => ProtocolReply;
 const serverName = ({ world, host, listener }: ProtocolContext): string =>
   qualifyName(world, listener.evs?.name ?? host.name);
 
-/** Splits a command into its uppercase verb and the remaining text. */
+/** Splits a command into its lowercase verb and the remaining text. */
 function parseCommand(text: string): readonly [verb: string, argument: string] {
   const [verb = '', ...rest] = text.trim().split(/\s+/);
-  return [verb.toUpperCase(), rest.join(' ')];
+  return [verb.toLowerCase(), rest.join(' ')];
+}
+
+function findReply<T>(replies: Readonly<Record<string, T>>, verb: string): T | undefined {
+  return Object.hasOwn(replies, verb) ? replies[verb] : undefined;
 }
 
 /** The last step that an SMTP client has completed. */
@@ -75,20 +79,20 @@ function handleSmtp(context: ProtocolContext, stage: SmtpStage, text: string): P
   const [verb, argument] = parseCommand(text);
   const hello = `${serverName(context)} Hello [${primaryAddress(context.world, context.from)}]`;
   const replies: Readonly<Record<string, () => ProtocolReply>> = {
-    HELO: () => smtpReply('greeted', `250 ${hello}`),
-    EHLO: () => smtpReply('greeted', `250-${hello}`, '250-SIZE', '250-ENHANCEDSTATUSCODES', '250 OK'),
-    MAIL: () => addSender(stage, argument),
-    RCPT: () => addRecipient(context.world, stage, argument),
-    DATA: () =>
+    helo: () => smtpReply('greeted', `250 ${hello}`),
+    ehlo: () => smtpReply('greeted', `250-${hello}`, '250-SIZE', '250-ENHANCEDSTATUSCODES', '250 OK'),
+    mail: () => addSender(stage, argument),
+    rcpt: () => addRecipient(context.world, stage, argument),
+    data: () =>
       stage === 'recipient'
         ? { lines: ['354 Start mail input; end with <CRLF>.<CRLF>'], next: readMessageBody }
         : smtpReply(stage, '503 5.5.2 Send RCPT TO first'),
-    RSET: () => smtpReply(stage === 'connected' ? stage : 'greeted', '250 2.0.0 Resetting'),
-    NOOP: () => smtpReply(stage, '250 2.0.0 OK'),
-    HELP: () => smtpReply(stage, '214 HELO EHLO MAIL RCPT DATA RSET NOOP HELP QUIT'),
-    QUIT: () => ({ lines: [`221 2.0.0 ${serverName(context)} closing connection`] }),
+    rset: () => smtpReply(stage === 'connected' ? stage : 'greeted', '250 2.0.0 Resetting'),
+    noop: () => smtpReply(stage, '250 2.0.0 OK'),
+    help: () => smtpReply(stage, '214 HELO EHLO MAIL RCPT DATA RSET NOOP HELP QUIT'),
+    quit: () => ({ lines: [`221 2.0.0 ${serverName(context)} closing connection`] }),
   };
-  return replies[verb]?.() ?? smtpReply(stage, '500 5.3.3 Unrecognized command');
+  return findReply(replies, verb)?.() ?? smtpReply(stage, '500 5.3.3 Unrecognized command');
 }
 
 /** Returns why a POP3 or IMAP4 logon fails, or null. Mailbox users have no simulated passwords. */
@@ -115,18 +119,18 @@ const pop3Reply = (state: Pop3State, ...lines: readonly string[]): ProtocolReply
 
 function handlePop3(context: ProtocolContext, state: Pop3State, text: string): ProtocolReply {
   const [verb, argument] = parseCommand(text);
-  if (verb === 'QUIT') return { lines: ['+OK POP3 server signing off.'] };
+  if (verb === 'quit') return { lines: ['+OK POP3 server signing off.'] };
   if (state.isLoggedOn) {
     const replies: Readonly<Record<string, readonly string[]>> = {
-      STAT: ['+OK 0 0'],
-      LIST: ['+OK 0 0', '.'],
-      NOOP: ['+OK'],
-      RETR: ['-ERR No such message.'],
+      stat: ['+OK 0 0'],
+      list: ['+OK 0 0', '.'],
+      noop: ['+OK'],
+      retr: ['-ERR No such message.'],
     };
-    return pop3Reply(state, ...(replies[verb] ?? ['-ERR Protocol error.']));
+    return pop3Reply(state, ...(findReply(replies, verb) ?? ['-ERR Protocol error.']));
   }
-  if (verb === 'USER' && argument !== '') return pop3Reply({ ...state, user: argument }, '+OK');
-  if (verb !== 'PASS' || state.user === '') return pop3Reply(state, '-ERR Protocol error.');
+  if (verb === 'user' && argument !== '') return pop3Reply({ ...state, user: argument }, '+OK');
+  if (verb !== 'pass' || state.user === '') return pop3Reply(state, '-ERR Protocol error.');
   const error = findLogonError(context, state.user, argument);
   return error === null
     ? pop3Reply({ ...state, isLoggedOn: true }, '+OK User successfully logged on.')
@@ -137,14 +141,14 @@ const handleImap4: LineHandler = (context, text) => {
   const [tag = '', verb = '', user = '', password = ''] = text.trim().split(/\s+/);
   const reply = (...lines: readonly string[]) => ({ lines, next: handleImap4 });
   const replies: Readonly<Record<string, () => ProtocolReply>> = {
-    CAPABILITY: () => reply('* CAPABILITY IMAP4 IMAP4rev1', `${tag} OK CAPABILITY completed.`),
-    LOGIN: () => {
+    capability: () => reply('* CAPABILITY IMAP4 IMAP4rev1', `${tag} OK CAPABILITY completed.`),
+    login: () => {
       const error = findLogonError(context, user, password);
       return reply(error === null ? `${tag} OK LOGIN completed.` : `${tag} NO ${error}`);
     },
-    LOGOUT: () => ({ lines: ['* BYE IMAP4rev1 server signing off.', `${tag} OK LOGOUT completed.`] }),
+    logout: () => ({ lines: ['* BYE IMAP4rev1 server signing off.', `${tag} OK LOGOUT completed.`] }),
   };
-  return replies[verb.toUpperCase()]?.() ?? reply(`${tag || '*'} BAD Protocol error.`);
+  return findReply(replies, verb.toLowerCase())?.() ?? reply(`${tag || '*'} BAD Protocol error.`);
 };
 
 const SSL_REQUIRED = '403 Forbidden';
