@@ -158,7 +158,7 @@ function Screen({ route }: { readonly route: Route }) {
     case 'briefing':
       return <BriefingScreen levelId={route.levelId} seed={route.seed} />;
     case 'play':
-      return <PlayScreen levelId={route.levelId} seed={route.seed} />;
+      return <PlayScreen levelId={route.levelId} seed={route.seed} realTime={route.realTime === true} />;
     case 'debrief':
       return <DebriefScreen levelId={route.levelId} />;
     case 'editor':

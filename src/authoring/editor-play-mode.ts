@@ -32,6 +32,7 @@ const NOT_ON_SHELF: readonly DeviceModelName[] = ['server-1u', 'server-2u-pci'];
 /** Overrides that keep the run going indefinitely: an unreachable objective and no interference. */
 const endless = {
   twists: undefined,
+  causes: undefined,
   colleagues: [],
   objectives: [{ id: 'made', need: { kind: 'faultSurvived', fault: 'never' } }],
   faults: [

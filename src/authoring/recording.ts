@@ -1,5 +1,5 @@
 import type { Command, World } from '#domain';
-import { listClusterNodes, rows } from '#domain/selectors';
+import { isIncidentCommand, listClusterNodes, rows } from '#domain/selectors';
 import type { ScriptStepInput } from '#levels';
 import type { Session } from '#session';
 
@@ -8,12 +8,16 @@ import type { Session } from '#session';
  */
 const STEP_TIMEOUT = '30m';
 
+/** Omits the incident report, which depends on the seed. Scripts close an incident automatically. */
+const listRecordedCommands = (session: Session) =>
+  session.deeds().filter(({ command }) => !isIncidentCommand(command.type));
+
 /** Converts a session's commands into solution steps that do not depend on the seed. */
 export function recordSolutionSteps(session: Session): readonly ScriptStepInput[] {
   const { world } = session.frame();
   const metBefore = objectivesMet(world);
   let before = 0;
-  return session.deeds().map(({ seq, at, command }) => {
+  return listRecordedCommands(session).map(({ seq, at, command }) => {
     const since = before;
     before = at;
     const met = metBefore.get(seq);
@@ -41,7 +45,7 @@ function objectivesMet({ events }: World): ReadonlyMap<number, string> {
   for (const event of events) {
     if (event.at < 0) continue;
     if (event.type === 'objective.met') met = event.data.objective;
-    if (event.type !== 'command.accepted') continue;
+    if (event.type !== 'command.accepted' || isIncidentCommand(event.data.command)) continue;
     if (met !== null) found.set(event.data.seq, met);
     met = null;
   }

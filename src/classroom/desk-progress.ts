@@ -1,4 +1,10 @@
-import { countAllAffectedUsers, countScoredUsers, lostUserMs } from '#domain/selectors';
+import {
+  countAllAffectedUsers,
+  countScoredUsers,
+  type GradedDiagnosis,
+  gradeDiagnosis,
+  lostUserMs,
+} from '#domain/selectors';
 import { fullLog, type Session } from '#session';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
@@ -16,11 +22,13 @@ export interface DeskProgress {
   readonly objectives: number;
   /** The number of commands that the instructor issued in this run, not counting injected faults. */
   readonly helped: number;
+  /** Present once a case is completed. Null if the incident was closed without a diagnosis. */
+  readonly diagnosis?: GradedDiagnosis | null;
 }
 
 export function getDeskProgress(session: Session): DeskProgress {
   const { world } = session.frame();
-  const { objectives, outcome } = world.goal;
+  const { objectives, outcome, incident } = world.goal;
   const met = new Set(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [id])));
   const open = objectives.find(({ id, after }) => !met.has(id) && after.every((other) => met.has(other)));
   const withoutMail = countAllAffectedUsers(world);
@@ -38,5 +46,6 @@ export function getDeskProgress(session: Session): DeskProgress {
     helped: fullLog(session).filter(
       ({ actor, command }) => actor === 'instructor' && command.type !== 'injectFault',
     ).length,
+    ...(incident !== undefined && outcome === 'won' ? { diagnosis: gradeDiagnosis(world) } : {}),
   };
 }

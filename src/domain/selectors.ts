@@ -61,7 +61,12 @@ export * from './run/failure-detection.ts';
 export * from './run/fault-outcome.ts';
 export { listTechnicianCallOptions } from './run/faults/technician-calls.ts';
 export * from './run/incident/diagnosis.ts';
-export { isIncidentCommand, isPinned, MAX_EVIDENCE } from './run/incident/incident-commands.ts';
+export {
+  isIncidentCommand,
+  isPinned,
+  MAX_EVIDENCE,
+  MAX_STATUS_UPDATES,
+} from './run/incident/incident-commands.ts';
 export { isWrappingUp, listUnfixedCauses, WRAP_UP_MS } from './run/incident/incident-state.ts';
 export * from './run/monitoring.ts';
 export * from './run/progress.ts';

@@ -13,6 +13,6 @@ export type {
   ShellState,
 } from './prompt-types.ts';
 export { renderOutput } from './render.ts';
-export { formatPromptString, initialShellState, planCommandLine } from './shell.ts';
+export { EXIT_COMMAND_NOT_FOUND, formatPromptString, initialShellState, planCommandLine } from './shell.ts';
 export { getTabCompletions, type TabCompletions } from './tab-completions.ts';
 export { type PromptMessageKey, promptMessageKeys, toTranslationKey } from './text-keys.ts';

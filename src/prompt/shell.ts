@@ -13,7 +13,7 @@ import { messageLine, outputResponse } from './responses.ts';
 import { hasUnquotedSeparator, stripQuotes, tokenize } from './tokens.ts';
 
 /** The exit code that cmd.exe uses for an unrecognized command. */
-const EXIT_COMMAND_NOT_FOUND = 9009;
+export const EXIT_COMMAND_NOT_FOUND = 9009;
 
 /** Returns the shell state for a newly opened window. */
 export function initialShellState(node: string): ShellState {

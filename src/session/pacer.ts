@@ -1,7 +1,14 @@
 import type { DomainEvent, World } from '#domain';
-import { computerState, countAllAffectedUsers, findActiveMaintenanceRun, rows } from '#domain/selectors';
+import {
+  computerState,
+  countAllAffectedUsers,
+  findActiveMaintenanceRun,
+  isWrappingUp,
+  rows,
+} from '#domain/selectors';
 import { ms } from '#kernel';
 import { createFailureDetector } from './failures.ts';
+import { isRealTime } from './incident.ts';
 import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
 import { hasStateChanged } from './state-change.ts';
 
@@ -18,6 +25,7 @@ export interface PacerHost {
 /** Advances the simulation at the selected speed. This is the only link between real and simulated time. */
 export interface Pacer {
   pace(): Pace;
+  /** In real-time mode, a request to pause, step or slow down selects normal speed instead. */
   setPace(pace: Pace): void;
   /** Pauses while the page is hidden. The simulation does not catch up afterward. */
   setHidden(hidden: boolean): void;
@@ -39,12 +47,15 @@ const IDLE_STEP_MS = 100;
 /** The maximum simulated time that `nextEvent` can skip. */
 const LOOK_AHEAD_MS = 24 * 3_600_000;
 /**
- * The maximum skip during an outage with no recovery in progress, or when only the deadline remains. It keeps
- * one click from wasting a simulated day.
+ * The maximum skip during an outage with no recovery in progress, when only the deadline remains, or while a
+ * case is being wrapped up. It keeps one click from wasting a simulated day or closing the incident.
  */
 const SHORT_LOOK_AHEAD_MS = 5 * 60_000;
 /** The maximum simulated time that `step` can advance. */
 const STEP_LOOK_AHEAD_MS = 60_000;
+
+/** The speeds that real-time mode rules out. */
+const PRACTICE_PACES: readonly Pace[] = ['paused', 0.25, 'step'];
 
 /** Creates a pacer that is initially paused. */
 export function createPacer(session: AdvanceableSession, host: PacerHost): Pacer {
@@ -65,6 +76,7 @@ class SessionPacer implements Pacer {
   /** The latest simulated time that the current skip or step can reach. */
   private jumpTo = 0;
   private hidden = false;
+  private isStopped = false;
   private lastMs = 0;
   /** The fraction of a simulated millisecond that is carried over to the next frame. */
   private remainderMs = 0;
@@ -74,8 +86,9 @@ class SessionPacer implements Pacer {
     this.session = session;
     this.host = host;
     // Reset after an undo, so that a failure is reported again if it recurs.
-    this.stopWatching = session.subscribe(({ jump }) => {
-      if (jump) this.failures = createFailureDetector();
+    this.stopWatching = session.subscribe((frame) => {
+      if (frame.jump) this.failures = createFailureDetector();
+      else if (beginsWrapUp(frame)) this.stopFastForward();
     });
   }
 
@@ -83,15 +96,18 @@ class SessionPacer implements Pacer {
     return this.current;
   }
 
-  setPace(pace: Pace): void {
-    if (pace === this.current) return;
+  setPace(requested: Pace): void {
+    const { world } = this.session.frame();
+    const isRuledOut =
+      isRealTime(world) && world.goal.outcome === 'running' && PRACTICE_PACES.includes(requested);
+    const pace = isRuledOut ? 1 : requested;
+    if (pace === this.current || this.isStopped) return;
     if (pace === 'nextEvent') {
       this.beforeJump = this.current === 'step' ? 'paused' : this.current;
-      const { world } = this.session.frame();
-      const isShort = needsIntervention(world) || this.isIdleUntilDeadline();
+      const isShort = needsIntervention(world) || isWrappingUp(world) || this.isIdleUntilDeadline();
       this.jumpTo = world.now + (isShort ? SHORT_LOOK_AHEAD_MS : LOOK_AHEAD_MS);
     }
-    if (pace === 'step') this.jumpTo = this.session.frame().world.now + STEP_LOOK_AHEAD_MS;
+    if (pace === 'step') this.jumpTo = world.now + STEP_LOOK_AHEAD_MS;
     this.current = pace;
     this.lastMs = this.host.now();
     for (const listener of [...this.listeners]) listener(pace);
@@ -119,12 +135,19 @@ class SessionPacer implements Pacer {
   }
 
   stop(): void {
+    this.isStopped = true;
     this.cancel?.();
     this.cancel = null;
     this.stopWatching();
     this.listeners.clear();
     this.slowedListeners.clear();
     this.current = 'paused';
+  }
+
+  /** Ends a skip, and reduces the speed to real time if it is higher. */
+  private stopFastForward(): void {
+    if (this.current === 'nextEvent') this.setPace(this.beforeJump);
+    if (this.current === 10 || this.current === 60) this.setPace(1);
   }
 
   /** Keeps exactly one callback scheduled while the simulation is running. */
@@ -171,7 +194,7 @@ class SessionPacer implements Pacer {
       failure = this.findNewFailure(frame);
       return failure !== null || hasVisibleEvent(frame) || this.isIdleUntilDeadline();
     });
-    if (!found && this.session.nextEventAt() !== null) return;
+    if (this.current !== 'nextEvent' || (!found && this.session.nextEventAt() !== null)) return;
     const { beforeJump } = this;
     this.setPace(beforeJump);
     if (failure !== null && typeof beforeJump === 'number' && beforeJump > 1) this.slowDown(failure);
@@ -205,21 +228,24 @@ class SessionPacer implements Pacer {
   }
 
   /**
-   * Advances one event at a time. Returns true if `stop` matched, the target was reached or the run ended,
-   * and false if the frame budget ran out.
+   * Advances one event at a time. Returns true if `stop` matched, the target was reached, the wrap-up began
+   * or the run ended, and false if the frame budget ran out.
    */
   private advance(targetMs: number, stop: (frame: Frame) => boolean): boolean {
     const began = this.host.now();
+    const wasWrappingUp = isWrappingUp(this.session.frame().world);
     do {
       const next = this.session.nextEventAt();
       this.session.advanceTo(ms(next === null ? targetMs : Math.min(next, targetMs)));
       const frame = this.session.frame();
-      if (stop(frame)) return true;
+      if (stop(frame) || isWrappingUp(frame.world) !== wasWrappingUp) return true;
       if (frame.world.goal.outcome !== 'running' || frame.world.now >= targetMs) return true;
     } while (this.host.now() - began < BUDGET_MS);
     return false;
   }
 }
+
+const beginsWrapUp = ({ events }: Frame): boolean => events.some(({ type }) => type === 'incident.resolved');
 
 /** Whether the frame contains an event that is visible to the user. */
 function hasVisibleEvent(frame: Frame): boolean {

@@ -19,12 +19,14 @@ it('the debrief lists the paused node first and replays the failure with that we
   await first.getByRole('button', { name: 'Try it' }).click();
   await page.getByRole('button', { name: 'Next event' }).waitFor();
   // The failure occurs in one minute. The resulting debrief must show the predicted downtime.
-  const debrief = page.getByRole('link', { name: 'View debrief' });
-  while (!(await debrief.isVisible())) {
+  const close = page.getByRole('button', { name: 'Close incident…' });
+  while (!(await close.isVisible())) {
     await page.getByRole('button', { name: 'Next event' }).click();
     await page.waitForTimeout(50);
   }
-  await debrief.click();
+  await close.click();
+  await page.getByRole('button', { name: 'Close without a diagnosis' }).click();
+  await page.getByRole('link', { name: 'View debrief' }).click();
   await page.getByRole('region', { name: 'Result' }).getByText('856.1', { exact: true }).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();

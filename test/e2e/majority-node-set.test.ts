@@ -74,7 +74,7 @@ describe('a majority node set', () => {
     const done = completedObjective(driver, 'Survive the failure of the quorum disk');
     while (!(await done.isVisible())) await driver.press(button(page, 'Next event'));
     const lost = page.locator('.top-value').filter({ has: page.getByText('Downtime', { exact: true }) });
-    expect(await lost.textContent()).toMatch(/\D0$/);
+    expect(await lost.textContent()).toMatch(/\D0 user-min$/);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });

@@ -101,16 +101,21 @@ describe('the package, installed in an empty folder', () => {
     await selectSpeed(driver, '10×');
     await driver.openScreen('NODE2');
     await runAtPrompt(driver, 'NODE2', [['net start clussvc', /start/]]);
+    const close = anna.getByRole('button', { name: 'Close incident…' });
     const skipAhead = async () => {
-      // The button disappears when the run ends.
-      await anna
-        .getByRole('button', { name: /next event/i })
-        .press('Enter', { timeout: 5000 })
-        .catch(() => {});
-      return (await api.desks(bert.seat.classId)).map(({ row }) => row?.outcome);
+      await anna.getByRole('button', { name: /next event/i }).press('Enter');
+      return close.isVisible();
     };
-    await expect.poll(skipAhead, { timeout: 180_000, interval: 200 }).toEqual(['won', 'won']);
+    await expect.poll(skipAhead, { timeout: 180_000, interval: 200 }).toBe(true);
+    await close.click();
+    await anna.getByLabel('Faulty component').selectOption('NODE2');
+    await anna.getByLabel('Root cause').selectOption({ label: 'Cable unplugged' });
+    await anna.getByRole('button', { name: 'Submit report' }).click();
+    const outcomes = async () => (await api.desks(bert.seat.classId)).map(({ row }) => row?.outcome);
+    await expect.poll(outcomes, { timeout: 60_000 }).toEqual(['won', 'won']);
+    await instructor.getByText('Diagnosis: Correct').waitFor();
     await instructor.getByRole('link', { name: 'Class debrief' }).click();
+    await instructor.getByText('Anna: Correct (NODE2: Cable unplugged)').waitFor();
     for (const name of ['Anna', 'Bert'])
       await instructor.getByRole('img', { name: new RegExp(`Outages for ${name}: \\d`) }).waitFor();
     expect([...pageProblems(instructor), ...pageProblems(anna)]).toEqual([]);

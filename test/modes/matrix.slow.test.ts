@@ -12,6 +12,7 @@ import { openServices } from '../../src/app/services/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { unclosedSolutionOf } from '../support/cases.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
@@ -199,8 +200,9 @@ describe('exam lab', () => {
     const { pin } = await examServer.trainer.createExamSession({ examId: id });
     const candidate = await startSeededExam(examServer, pin, 'Anna');
     const level = candidate.seat?.paper?.levels[0] ?? expect.fail();
+    // A case counts as completed even if the candidate leaves the incident open.
     await candidate.submitLabs((_, seed) =>
-      labRunOf(play(createSession({ level, seed }), solutionOf(getBuiltInLevel(id), seed))),
+      labRunOf(play(createSession({ level, seed }), unclosedSolutionOf(getBuiltInLevel(id), seed))),
     );
     await candidate.act(0, { act: 'finish' });
     expect((await candidate.result()).evidence.result).toMatchObject({ points: 1000, rooms: { [id]: 100 } });

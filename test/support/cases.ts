@@ -1,7 +1,11 @@
 import { readdirSync } from 'node:fs';
+import type { Command } from '#domain';
+import { isWrappingUp, listCauseComponents } from '#domain/selectors';
+import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { instantiateLevel } from '#session';
+import { createSession, instantiateLevel, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { play, type Solution, solutionOf } from './class/solution.ts';
 
 /** The IDs of the built-in levels that declare causes. */
 export const caseIds = readdirSync(new URL('../../levels/', import.meta.url)).filter(
@@ -13,4 +17,35 @@ export function findSeedWithCause(level: CompiledLevel, causeId: string): number
   for (let seed = 1; seed <= 1000; seed++)
     if (instantiateLevel(level, seed).setup.causes?.some(({ id }) => id === causeId)) return seed;
   throw new Error(`No seed of ${level.id} includes the cause ${causeId}.`);
+}
+
+/** The reference solution, without the command that closes the incident. */
+export function unclosedSolutionOf(level: CompiledLevel, seed: number): Solution {
+  const { entries, endMs } = solutionOf(level, seed);
+  return { entries: entries.filter(({ command }) => command.type !== 'closeIncident'), endMs };
+}
+
+/** A case whose repairs are complete and whose incident is still open. */
+export function wrappingUpSession(levelId: string, seed: number, first: readonly Command[] = []): Session {
+  const level = getBuiltInLevel(levelId);
+  const session = createSession({ level, seed });
+  for (const command of first) session.submit(command);
+  play(session, unclosedSolutionOf(level, seed));
+  if (!isWrappingUp(session.frame().world)) throw new Error(`${levelId} has not reached the wrap-up`);
+  return session;
+}
+
+/** A case one second before its last objective is met. */
+export function sessionBeforeWrapUp(levelId: string, seed: number): Session {
+  const session = wrappingUpSession(levelId, seed);
+  return session.fork(ms((session.frame().world.goal.incident?.wrapUpFrom ?? 0) - 1000));
+}
+
+/** The command that closes the incident with a correct diagnosis. */
+export function correctReportFor(session: Session) {
+  const causes = session.frame().world.goal.incident?.causes ?? [];
+  const root = causes.find(({ role, occurredAt }) => role === 'root' && occurredAt !== null);
+  const component = root && listCauseComponents(root)[0];
+  if (root === undefined || component === undefined) throw new Error(`${session.level.id} has no root cause`);
+  return { type: 'closeIncident', component, cause: root.kind } as const;
 }

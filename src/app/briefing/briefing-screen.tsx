@@ -9,6 +9,7 @@ import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useLatestRuns } from '../shell/use-latest-runs.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
+import { RealTimeChoice } from './real-time-choice.tsx';
 
 interface BriefingProps {
   readonly levelId: string;
@@ -31,7 +32,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
         </header>
         <BriefingContent level={level} />
         <div className="briefing-column">
-          <StartForm key={seed} levelId={levelId} seed={seed} />
+          <StartForm key={seed} levelId={levelId} seed={seed} isCase={level.setup.causes !== undefined} />
           <BriefingTopologyAndObjectives level={level} />
         </div>
       </main>
@@ -39,9 +40,10 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
   );
 }
 
-function StartForm({ levelId, seed: linkedSeed }: BriefingProps) {
+function StartForm({ levelId, seed: linkedSeed, isCase }: BriefingProps & { readonly isCase: boolean }) {
   const { t } = useTranslation('app');
   const runs = useLatestRuns();
+  const [realTime, setRealTime] = useState(false);
   const id = useId();
   const [seed, setSeed] = useState(String(linkedSeed ?? ''));
   const hasRun = runs?.some((run) => run.levelId === levelId && run.outcome === 'running') === true;
@@ -49,7 +51,7 @@ function StartForm({ levelId, seed: linkedSeed }: BriefingProps) {
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
   const start = () => {
     if (!isValid) return;
-    navigate({ screen: 'play', levelId, seed: seed.trim() === '' ? null : Number(seed) });
+    navigate({ screen: 'play', levelId, seed: seed.trim() === '' ? null : Number(seed), realTime });
   };
   return (
     <form
@@ -78,6 +80,7 @@ function StartForm({ levelId, seed: linkedSeed }: BriefingProps) {
           <p id={`${id}-hint`} className="briefing-hint" role={isValid ? undefined : 'alert'}>
             {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
           </p>
+          {isCase && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
         </div>
       )}
     </form>

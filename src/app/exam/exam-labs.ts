@@ -1,7 +1,7 @@
 import type { ExamAttempt, ExamTask, GradableRunReport } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
-import { createPacer, createSession, type Session } from '#session';
+import { closeOpenIncident, createPacer, createSession, type Session } from '#session';
 import { activateSessionWithContext, closeActiveGame } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { acquireRunLock, waitForRunLock } from '../game/run-lock.ts';
@@ -77,7 +77,10 @@ async function enter(services: AppServices, source: ExamPageContext, task: LabTa
   });
 }
 
-/** Collects the saves and reports of a finished exam's labs. Labs without a saved run are omitted. */
+/**
+ * Collects the saves and reports of a finished exam's labs, closing any incident that the candidate resolved
+ * but left open. Labs without a saved run are omitted.
+ */
 export async function collectLabResults(
   store: KeyValueStore,
   source: LabStorage,
@@ -94,8 +97,9 @@ export async function collectLabResults(
     if (task.kind !== 'room') continue;
     const run = await readLabRun(store, source, task.id);
     if (run === null) continue;
-    saves[task.id] = run.save;
-    reports.set(task.id, (await openLabSave(run.save, await source.load(task.id))).report());
+    const session = await openLabSave(run.save, await source.load(task.id));
+    saves[task.id] = closeOpenIncident(session) ? session.save() : run.save;
+    reports.set(task.id, session.report());
   }
   return { saves, reports };
 }

@@ -1,6 +1,6 @@
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
-import { createSession, type SaveError, type Session } from '#session';
+import { createSession, isRealTime, type SaveError, type Session, withoutRealTime } from '#session';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
@@ -56,7 +56,8 @@ export function findActiveSoloGame(levelId: string, seed: number | null): Game |
 /** Returns the route at which the session can be resumed. */
 export function getResumeRoute(session: Session): Route {
   const home = current?.session === session ? current.home : null;
-  return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed };
+  const mode = isRealTime(session.frame().world) ? { realTime: true } : {};
+  return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed, ...mode };
 }
 
 /** Resumes the level's run or starts a new one. Never overwrites a run in progress. */
@@ -119,7 +120,7 @@ export async function activateSession(services: AppServices, session: Session): 
   await closeActiveGame();
   await forceAcquireRunLock(session.level.id);
   await archiveRun(services.storage, session.level.id);
-  const game = adopt(services, session);
+  const game = adopt(services, withoutRealTime(session));
   await game.flush();
   return game;
 }

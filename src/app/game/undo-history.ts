@@ -1,12 +1,13 @@
 import type { Command } from '#domain';
+import { isIncidentCommand } from '#domain/selectors';
 import type { CommandLogEntry } from '#kernel';
-import type { Session } from '#session';
+import { isRealTime, type Session } from '#session';
 
 /** The trainee's undoable actions. Commands that come from one button press count as one action. */
 export interface UndoHistory {
   /**
    * Returns the first command of the latest action. Returns null if there is none, the level is a test, or
-   * the run has ended.
+   * the run has ended or is played in real time.
    */
   lastAction(): CommandLogEntry<Command> | null;
   /** Rewinds the run to just before the latest action. */
@@ -18,6 +19,10 @@ export interface UndoHistory {
 
 type ListActions = (session: Session) => readonly CommandLogEntry<Command>[];
 
+/** Pinning evidence and sending a status update change nothing that needs to be undone. */
+const listTraineeActions: ListActions = (session) =>
+  session.deeds().filter(({ command }) => !isIncidentCommand(command.type));
+
 /** In the sandbox, the user also acts as the instructor, who injects and repairs faults. */
 export const listSandboxActions: ListActions = (session) => {
   const accepted = new Set(session.deeds().map(({ seq }) => seq));
@@ -28,7 +33,7 @@ export const listSandboxActions: ListActions = (session) => {
 export function createUndoHistory(
   session: Session,
   joined: readonly number[],
-  listActions: ListActions = () => session.deeds(),
+  listActions: ListActions = listTraineeActions,
 ): UndoHistory {
   const groupedSeqs = new Set(joined);
   let last = listActions(session).at(-1)?.seq ?? 0;
@@ -46,7 +51,8 @@ export function createUndoHistory(
     last = seq;
   });
   const lastAction = () => {
-    if (session.level.isTest === true || session.frame().world.goal.outcome !== 'running') return null;
+    const { world } = session.frame();
+    if (session.level.isTest === true || world.goal.outcome !== 'running' || isRealTime(world)) return null;
     return listActions(session).findLast(({ seq }) => !groupedSeqs.has(seq)) ?? null;
   };
   return {

@@ -5,6 +5,7 @@ import { formatClock, formatNumber } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { formatDiagnosis } from './diagnosis-text.ts';
 
 /** Every attempt by one trainee, each with a link to its debrief. */
 export function AttemptsDialog(props: {
@@ -19,6 +20,7 @@ export function AttemptsDialog(props: {
       <ul className="class-list">
         {desk.attempts.map((result) => {
           const { attempt, row, score, faults, hints } = result;
+          const diagnosis = formatDiagnosis(result);
           return (
             <li key={attempt} className="app-card">
               <div>
@@ -35,6 +37,9 @@ export function AttemptsDialog(props: {
                       hints,
                     })}
                   </p>
+                )}
+                {diagnosis !== '' && (
+                  <p className="class-quiet">{t('desk.diagnosis', { result: diagnosis })}</p>
                 )}
               </div>
               <a

@@ -1,10 +1,11 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { getCanceledCommandNumbers } from '#classroom';
+import { type DeskOverview, getCanceledCommandNumbers } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
+import { formatDiagnosis } from './diagnosis-text.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import { RunComparison } from './run-comparison.tsx';
 import { loadSeatRunSummary, type SeatRunSummary } from './seat-runs.ts';
@@ -72,6 +73,7 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
         )}
         <div className="class-columns">
           <Causes runs={runs} />
+          <Diagnoses desks={desks} runs={shown} nameOf={nameOf} />
           <InjectedFaults classId={now.class.id} endMs={endMs} />
         </div>
       </main>
@@ -188,6 +190,30 @@ function Bar({
         />
       ))}
     </div>
+  );
+}
+
+/** Lists the verified diagnosis of each trainee who has completed the case. */
+function Diagnoses(props: {
+  readonly desks: readonly DeskOverview[];
+  readonly runs: readonly SeatRunSummary[];
+  readonly nameOf: (run: SeatRunSummary) => string;
+}) {
+  const { t } = useTranslation('class');
+  const texts = new Map(props.desks.map((desk) => [desk.id, formatDiagnosis(desk)]));
+  const completed = props.runs.filter(({ id }) => texts.get(id));
+  if (completed.length === 0) return null;
+  return (
+    <section className="app-card class-card" aria-labelledby="class-diagnoses">
+      <h2 id="class-diagnoses">{t('debrief.diagnoses')}</h2>
+      <ul>
+        {completed.map((run) => (
+          <li key={run.id}>
+            <strong>{props.nameOf(run)}</strong>: {texts.get(run.id)}
+          </li>
+        ))}
+      </ul>
+    </section>
   );
 }
 

@@ -5,6 +5,7 @@ import { formatClock, formatDuration, formatNumber } from '#i18n';
 import { type StatusTone, ToneIcon } from '#ui';
 import { hrefOf } from '../routes/route.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
 const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
@@ -102,7 +103,15 @@ function Objective({ desk: { row, doubt }, titles }: Pick<DeskTableRowProps, 'de
   const { t } = useTranslation('class');
   if (row === null || doubt !== null) return null;
   const { objective, objectives: all, met } = row;
-  if (objective === null) return t('desk.allMet', { all });
+  const result = formatDiagnosisGrade({ row, doubt });
+  if (objective === null)
+    return (
+      <>
+        {t('desk.allMet', { all })}
+        {row.outcome === 'running' && <small>{t('desk.wrappingUp')}</small>}
+        {result !== '' && <small>{t('desk.diagnosis', { result })}</small>}
+      </>
+    );
   return t('desk.objectiveOf', { met, all, title: titles[objective] ?? objective });
 }
 

@@ -1,6 +1,7 @@
 import type { TFunction } from 'i18next';
 import { attemptStatus, getDeskStatus } from '#classroom';
 import { downloadText } from '../shell/download.ts';
+import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
 const minutesOf = (ms: number): number => Math.floor(ms / 60_000);
@@ -24,6 +25,7 @@ export function formatClassResultsCsv({ desks, clock }: ClassSnapshot, t: TFunct
     'helped',
     'attempts',
     'earlier',
+    'diagnosis',
   ] as const;
   const lines = desks.map((desk) => {
     // An unverified run has no figures. A 0 would read as a perfect score.
@@ -48,6 +50,7 @@ export function formatClassResultsCsv({ desks, clock }: ClassSnapshot, t: TFunct
       row?.helped ?? 0,
       desk.attempts.length,
       earlier.join(' | '),
+      formatDiagnosisGrade(desk),
     ];
   });
   return formatCsv([columns.map((column) => t(`desk.col.${column}`)), ...lines]);

@@ -116,8 +116,8 @@ function pack(key: string, value: unknown): string | null {
 function fingerprintOf(key: string, value: unknown): string {
   if (RUN_KEY.test(key)) {
     const { save, outcome, hints } = value as RunRecord;
-    const { log, takenBack } = save as SaveFile;
-    return JSON.stringify([log?.length, takenBack, outcome, hints]);
+    const { log, takenBack, world } = save as Partial<SaveFile>;
+    return JSON.stringify([log?.length, takenBack, outcome, hints, world?.goal.incident?.wrapUpFrom]);
   }
   if (!key.startsWith('exam:')) return JSON.stringify(value);
   const { running, past } = value as Partial<ExamRecord>;

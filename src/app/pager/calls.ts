@@ -1,4 +1,4 @@
-import type { DomainEvent } from '#domain';
+import type { DomainEvent, StatusUpdate } from '#domain';
 import { minutes, ms, type SimTime, seconds } from '#kernel';
 import type { CompiledLevel } from '#levels';
 
@@ -28,11 +28,21 @@ interface Call {
   readonly params: { readonly users: number };
 }
 
-/** Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. */
+const MANAGER = 'manager';
+
+/** Returns the ID under which a status update to the caller is logged. */
+export const callerOf = (turn: OutageCallTextKey): string =>
+  userCalls.some(([, key]) => key === turn) ? turn : MANAGER;
+
+/**
+ * Returns the outage calls received by `now`. Includes the manager's calls if `hasManager` is set. After a
+ * status update, the manager does not call again during the same outage.
+ */
 export function listOutageCalls(
   events: readonly DomainEvent[],
   now: SimTime,
   hasManager: boolean,
+  updates: readonly StatusUpdate[] = [],
 ): readonly Call[] {
   const found: Call[] = [];
   const outages = new Map<string, DomainEvent & { readonly type: 'users.lost' }>();
@@ -42,7 +52,10 @@ export function listOutageCalls(
     outages.delete(evs);
     for (const [afterMs, turn] of hasManager ? [...userCalls, ...managerCalls] : userCalls) {
       const at = ms(event.at + afterMs);
-      if (at <= until) found.push({ event, at, turn, params: event.data });
+      const isInformed =
+        callerOf(turn) === MANAGER &&
+        updates.some((sent) => sent.to === MANAGER && sent.at >= event.at && sent.at < at);
+      if (at <= until && !isInformed) found.push({ event, at, turn, params: event.data });
     }
   };
   // Planned maintenance is announced, so users do not call about it (GX-24).

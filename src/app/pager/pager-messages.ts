@@ -3,9 +3,9 @@ import type { DomainEvent, JobId, RiskReportingMode, World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { SimTime } from '#kernel';
-import { listOutageCalls, type OutageCallTextKey } from './calls.ts';
+import { callerOf, listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
-import { createTicketCard, listFaultsDueForTicket, type TicketsByFault } from './tickets.ts';
+import { createTicketCard, listFaultsDueForTicket, type TicketsByFault, ticketIdOf } from './tickets.ts';
 
 /** A pager message. It reports a symptom or a user complaint, never the cause. */
 export interface PagerMessage {
@@ -17,6 +17,8 @@ export interface PagerMessage {
   readonly body: string;
   /** Whether users are reporting an outage. */
   readonly isOutage: boolean;
+  /** The recipient of a status update that answers the message. Absent for automatic alerts. */
+  readonly replyTo?: string;
 }
 
 /** Selects the optional pager messages: help desk tickets, manager calls and redundancy alerts. */
@@ -27,9 +29,10 @@ export interface PagerOptions {
   readonly monitoring?: RiskReportingMode | undefined;
 }
 
-/** The part of the world that the pager reads: events, the current time and jobs. */
+/** The part of the world that the pager reads: events, the current time, jobs and status updates. */
 export type PagerWorldState = Pick<World, 'events' | 'now'> & {
   readonly entities: Pick<World['entities'], 'job'>;
+  readonly goal?: Pick<World['goal'], 'incident'>;
 };
 
 /** Returns all messages so far, oldest first. It is pure, so it also works on past states. */
@@ -73,12 +76,12 @@ export function createPagerMessageSelector(
         ? createTicketCard(alert.event, options.tickets ?? {})
         : createCard(alert, alert.turn, world, translate);
     const isOutage = alert.event.type === 'users.lost';
-    const message = card === null ? null : { id, at: alert.at, ...card, isOutage };
+    const message = card === null ? null : { id, at: alert.at, ...card, isOutage, ...recipientOf(alert) };
     cache.set(id, { event: alert.event, message });
     return message;
   };
   return (world) => {
-    const found = listAlerts(eventsSinceRunStart(world.events), world.now, options)
+    const found = listAlerts(world, options)
       .map((alert) => toMessage(alert, world))
       .filter((message) => message !== null)
       .toSorted((a, b) => a.at - b.at || orderOf(a) - orderOf(b))
@@ -108,10 +111,11 @@ interface CacheEntry {
 }
 
 function listAlerts(
-  events: readonly DomainEvent[],
-  now: SimTime,
+  world: PagerWorldState,
   { hasManager = false, monitoring = 'full' }: PagerOptions,
 ): readonly Alert[] {
+  const { now } = world;
+  const events = eventsSinceRunStart(world.events);
   const networkAlerts = listNetworkStatusChanges(events).map(
     ({ event, network, turn }): Alert => ({ event, at: event.at, turn, params: { network } }),
   );
@@ -120,11 +124,17 @@ function listAlerts(
     .filter(({ type }) => type !== 'network.down')
     .filter(({ type }) => monitoring === 'full' || !type.startsWith('risk.'));
   return [
-    ...listOutageCalls(events, now, hasManager),
+    ...listOutageCalls(events, now, hasManager, world.goal?.incident?.updates),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
     ...networkAlerts,
     ...others.map((event): Alert => ({ event, at: event.at, turn: '' })),
   ];
+}
+
+function recipientOf({ event, turn }: Alert): Pick<PagerMessage, 'replyTo'> {
+  if (turn === '') return event.type === 'users.lost' ? { replyTo: 'reception' } : {};
+  if (turn === 'silent' || turn === 'heard') return {};
+  return { replyTo: turn === 'ticket' ? ticketIdOf(event) : callerOf(turn) };
 }
 
 function createCard(

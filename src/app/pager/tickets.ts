@@ -20,8 +20,12 @@ export function listFaultsDueForTicket(
     .map((event) => ({ event, at: ms(event.at + TICKET_DELAY) }));
 }
 
+/** Returns the ID of the ticket that reports the event's fault. */
+export const ticketIdOf = (event: DomainEvent): string =>
+  faultIdStartedBy(event)?.replace('fault:', '') ?? '';
+
 /** Returns the pager card for a fault's ticket, or null if the level defines no ticket for it. */
 export function createTicketCard(event: DomainEvent, tickets: TicketsByFault): PagerCard | null {
-  const ticket = tickets[faultIdStartedBy(event)?.replace('fault:', '') ?? ''];
+  const ticket = tickets[ticketIdOf(event)];
   return ticket === undefined ? null : { tone: 'warning', title: ticket.from, body: ticket.says };
 }

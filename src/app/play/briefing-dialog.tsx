@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { isRealTime } from '#session';
 import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
@@ -7,13 +8,16 @@ import { usePauseWhileMounted } from './use-pause-while-mounted.ts';
 
 /** Shows the briefing during a run and pauses the simulation while it is open. */
 export function BriefingDialog(props: { readonly game: Game; readonly onClose: () => void }) {
-  const { t } = useTranslation(['app', 'room']);
+  const { t } = useTranslation(['app', 'room', 'incident']);
   const { game, onClose } = props;
   const { level } = game.session;
   usePauseWhileMounted(game);
+  const clockNote = t(
+    isRealTime(game.session.frame().world) ? 'incident:realTime.clockRuns' : 'brief.clockStands',
+  );
   return (
     <ModalDialog title={useCompiledLevelTitle(level)} onClose={onClose} size="page">
-      <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : t('brief.clockStands')}</p>
+      <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
         <BriefingContent level={level} isPlanFirst />

@@ -6,6 +6,7 @@ import { countAllAffectedUsers } from '#domain/selectors';
 import { formatClock, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { Card, type StatusTone } from '#ui';
+import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { isOnCallLevel } from '../pager/calls.ts';
 import {
@@ -15,6 +16,7 @@ import {
 } from '../pager/pager-messages.ts';
 import { useSettings } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
+import { PagerReply } from './incident/status-update.tsx';
 import { useFittingCards } from './use-fitting-cards.ts';
 import './pager.css';
 
@@ -29,14 +31,15 @@ const tones: Readonly<Record<PagerSeverity, StatusTone>> = {
 
 /** Lists alerts and calls, newest first. */
 export function PagerPanel(props: {
+  readonly game: Game;
   readonly world: World;
-  readonly level: CompiledLevel;
   /** Shows fewer messages, to leave room for the inspector. */
   readonly isCompact: boolean;
   /** Actions to show beside the heading. */
   readonly children?: ReactNode;
 }) {
-  const { world, level } = props;
+  const { game, world } = props;
+  const { level } = game.session;
   const { t } = useTranslation('room');
   const messages = useMessages(world, level);
   useAnnounceMessages(messages);
@@ -75,7 +78,7 @@ export function PagerPanel(props: {
       >
         <ul className="pager">
           {newest.map((message) => (
-            <Message key={message.id} message={message} startsAtMs={world.startsAtMs} />
+            <Message key={message.id} game={game} message={message} startsAtMs={world.startsAtMs} />
           ))}
         </ul>
       </div>
@@ -126,12 +129,13 @@ function MuteManager() {
 }
 
 interface MessageProps {
+  readonly game: Game;
   readonly message: PagerMessage;
   readonly startsAtMs: number;
 }
 
 /** One pager message card. It is memoized because the world changes often, but messages never do. */
-const Message = memo(function Message({ message, startsAtMs }: MessageProps) {
+const Message = memo(function Message({ game, message, startsAtMs }: MessageProps) {
   const { t } = useTranslation('room');
   return (
     <Card
@@ -144,6 +148,15 @@ const Message = memo(function Message({ message, startsAtMs }: MessageProps) {
         <span className="u-hidden">{t(`pager.kind.${message.tone}`)}: </span>
         {message.body}
       </p>
+      {message.replyTo !== undefined && (
+        <PagerReply
+          session={game.session}
+          isOwn={game.isOwn}
+          to={message.replyTo}
+          name={message.title}
+          since={message.at}
+        />
+      )}
     </Card>
   );
 });

@@ -11,8 +11,15 @@ import { OpenInOtherTabNotice } from './other-tab.tsx';
 import { GameLayout } from './room-screen.tsx';
 import { SeedConflictPrompt } from './seed-conflict.tsx';
 
+interface PlayScreenProps {
+  readonly levelId: string;
+  readonly seed: number | null;
+  /** Starts a new run of a case in real-time mode. A run in progress keeps its mode. */
+  readonly realTime: boolean;
+}
+
 /** Opens the level and shows the game, or explains why it cannot be opened. */
-export function PlayScreen({ levelId, seed }: { readonly levelId: string; readonly seed: number | null }) {
+export function PlayScreen({ levelId, seed, realTime }: PlayScreenProps) {
   const services = useServices();
   const [attempt, setAttempt] = useState(0);
   const handovers = useStore(tabHandoverCount);
@@ -28,8 +35,13 @@ export function PlayScreen({ levelId, seed }: { readonly levelId: string; readon
   const game = findActiveSoloGame(levelId, seed) ?? (entry?.kind === 'game' ? entry.game : null);
   const generatedSeed = game !== null && seed === null ? game.session.seed : null;
   useEffect(() => {
-    if (generatedSeed !== null) navigate({ screen: 'play', levelId, seed: generatedSeed }, 'replace');
-  }, [generatedSeed, levelId]);
+    if (generatedSeed !== null)
+      navigate({ screen: 'play', levelId, seed: generatedSeed, realTime }, 'replace');
+  }, [generatedSeed, levelId, realTime]);
+  useEffect(() => {
+    const start = { type: 'startRealTime' } as const;
+    if (realTime && game?.session.query(start).ok === true) game.session.submit(start);
+  }, [game, realTime]);
 
   const reopen = useCallback(() => setAttempt((count) => count + 1), []);
   const restart = async () => {

@@ -18,6 +18,7 @@ import { CallTechnicianButton } from './call-technician.tsx';
 import { ClientAccessPanel } from './client-access-panel.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { HelpDialog } from './help-dialog.tsx';
+import { EvidencePanel } from './incident/evidence-list.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
 import { MilestoneCard } from './milestones/milestone-card.tsx';
@@ -26,7 +27,7 @@ import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
-import { useSlowdownNotice } from './use-run-notices.ts';
+import { useSlowdownNotice, useWrapUpNotice } from './use-run-notices.ts';
 import { WiringPanel } from './wiring/wiring-panel.tsx';
 import './sidebar.css';
 
@@ -144,13 +145,14 @@ export function Sidebar(props: {
   const { t } = useTranslation('room');
   const { game } = props;
   useSlowdownNotice(game);
+  useWrapUpNotice(game);
   const world = useThrottledWorld(game.session);
   const isNarrow = useNarrowScreen();
   const hasSelection = useStore(getSelectionStore(game.session)) !== null;
   return (
     <aside className="side" aria-label={t(`play.${getSidebarTab(game).key}`)}>
       <ErrorBoundary name={t('pager.title')}>
-        <PagerPanel world={world} level={game.session.level} isCompact={hasSelection}>
+        <PagerPanel game={game} world={world} isCompact={hasSelection}>
           {!game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
         </PagerPanel>
         <RunningJobsPanel game={game} world={world} />
@@ -159,6 +161,7 @@ export function Sidebar(props: {
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}
           {!game.isTrial && <ObjectivesPanel game={game} />}
+          <EvidencePanel game={game} world={world} />
           <ClientAccessPanel world={world} />
           <ServerScreenButtons
             world={world}

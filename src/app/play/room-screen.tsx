@@ -2,7 +2,7 @@ import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type NodeId, type PortId, simVersion } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
-import type { Session } from '#session';
+import { isRealTime, type Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { currentNoticeStore } from '../rack-room/notices.ts';
@@ -59,6 +59,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
   const [isRoomUp, setRoomUp] = useState(false);
   const Panels = useRoomPanels(isRoomUp);
   usePauseOnUnmount(game);
+  useRealTimeClock(game, isRoomUp);
   const openScreen = (name: string) => {
     setNode(findNodeByName(session.frame().world, name)?.id ?? null);
     setView('kvm');
@@ -172,7 +173,14 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
   );
 }
 
-/** Pauses the simulation when the user leaves the screen. */
+/** Starts the clock of a real-time run as soon as the room is visible. */
+function useRealTimeClock({ session, pacer }: Game, isRoomUp: boolean): void {
+  useEffect(() => {
+    if (isRoomUp && isRealTime(session.frame().world)) pacer.setPace(1);
+  }, [session, pacer, isRoomUp]);
+}
+
+/** Pauses the simulation when the user leaves the screen. A real-time run continues at normal speed. */
 function usePauseOnUnmount(game: Game): void {
   useEffect(() => () => game.pacer.setPace('paused'), [game]);
 }

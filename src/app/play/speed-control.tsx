@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { isRealTime } from '#session';
 import { SegmentedControl } from '#ui';
 import type { Game } from '../game/game.ts';
 import { usePace } from '../game/use-frame.ts';
@@ -6,15 +7,17 @@ import { useStore } from '../store/external-store.ts';
 
 const speeds = { paused: 'paused', quarter: 0.25, '1': 1, '10': 10, '60': 60 } as const;
 const speedIds = ['paused', 'quarter', '1', '10', '60'] as const;
+const realTimeSpeedIds = ['1', '10', '60'] as const;
 
 /**
  * The speed selector. Step and Next event are separate buttons so that arrowing through the speeds cannot
  * trigger them.
  */
 export function SpeedControl({ game }: { readonly game: Game }) {
-  const { t } = useTranslation('room');
+  const { t } = useTranslation(['room', 'app']);
   const pace = usePace(game.pacer);
   const selected = speedIds.find((id) => speeds[id] === pace) ?? null;
+  const canPause = !isRealTime(game.session.frame().world);
   if (useStore(game.isLed))
     return (
       <p className="top-pace top-led" role="status">
@@ -25,24 +28,27 @@ export function SpeedControl({ game }: { readonly game: Game }) {
     );
   return (
     <div className="top-pace">
+      {!canPause && <span className="top-mode">{t('app:course.realTime')}</span>}
       <SegmentedControl
         label={t('play.pace')}
         value={pace === 'step' ? 'paused' : selected}
         onChange={(id) => game.pacer.setPace(speeds[id])}
-        segments={speedIds.map((id) => ({
+        segments={(canPause ? speedIds : realTimeSpeedIds).map((id) => ({
           id,
           label: t(`play.paceLabel.${id}`),
           content: id === 'paused' ? <PauseIcon /> : `${id === 'quarter' ? '¼' : id}×`,
         }))}
       />
-      <button
-        type="button"
-        className="app-button top-step"
-        title={t('play.paceLabel.step')}
-        onClick={() => game.pacer.setPace('step')}
-      >
-        {t('play.paceShort.step')}
-      </button>
+      {canPause && (
+        <button
+          type="button"
+          className="app-button top-step"
+          title={t('play.paceLabel.step')}
+          onClick={() => game.pacer.setPace('step')}
+        >
+          {t('play.paceShort.step')}
+        </button>
+      )}
       <button
         type="button"
         className="app-button top-next"

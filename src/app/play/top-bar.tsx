@@ -62,7 +62,11 @@ export function TopBar({
         </Metric>
         {!game.isTrial && (
           <>
-            <Metric label={t('room:play.lost')} short={t('room:play.short.lost')}>
+            <Metric
+              label={t('room:play.lost')}
+              short={t('room:play.short.lost')}
+              unit={t('room:play.lostUnit')}
+            >
               {formatNumber(Math.floor(lost))}
             </Metric>
             <Availability session={session} />
@@ -121,6 +125,8 @@ function Metric(props: {
   readonly label: string;
   /** A shorter label for narrow screens. */
   readonly short?: string;
+  /** Follows the value. On a phone, it replaces the label to save space. */
+  readonly unit?: string;
   readonly children: ReactNode;
   readonly tone?: StatusTone;
   readonly className?: string;
@@ -131,10 +137,12 @@ function Metric(props: {
       <dt>
         <span className={props.short === undefined ? undefined : 'top-long'}>{props.label}</span>
         {props.short !== undefined && <span className="top-short">{props.short}</span>}
+        {props.unit !== undefined && <span className="top-unit-label">{props.unit}</span>}
       </dt>
       <dd data-tone={tone}>
         <ToneIcon tone={tone} />
         {props.children}
+        {props.unit !== undefined && <span className="top-unit"> {props.unit}</span>}
       </dd>
     </dl>
   );

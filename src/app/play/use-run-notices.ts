@@ -1,5 +1,6 @@
 import { useEffect } from 'react';
 import { createPagerCard } from '#content';
+import { isWrappingUp } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { clearNotices, showNotice } from '../rack-room/notices.ts';
@@ -19,4 +20,16 @@ export function useSlowdownNotice(game: Game): void {
       clearNotices();
     };
   }, [game]);
+}
+
+/** Shows a notice when the objectives of a case are met and the trainee can close the incident. */
+export function useWrapUpNotice({ session }: Game): void {
+  useEffect(
+    () =>
+      session.subscribe(({ events, jump }) => {
+        if (!jump && events.some(({ type }) => type === 'incident.resolved'))
+          showNotice('done', `${t('incident:wrapUp.title')} ${t('incident:wrapUp.next')}`, isWrappingUp);
+      }),
+    [session],
+  );
 }

@@ -8,7 +8,14 @@ export interface LevelProgress {
   readonly bestLostUserMs: number | null;
   readonly runs: number;
   readonly wins: number;
+  /** The best grade of any incident report. Absent until the trainee gives a diagnosis. */
+  readonly diagnosis?: DiagnosisGrade;
+  /** The best medal earned in real-time mode. Absent until a real-time run is completed. */
+  readonly realTimeMedal?: Medal;
 }
+
+type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];
+type CaseResults = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal'>;
 
 /** The trainee's progress, by level ID. */
 export interface Progress {
@@ -20,6 +27,7 @@ export const emptyProgress: Progress = { version: 1, levels: {} };
 
 const noLevelProgress: LevelProgress = { medal: 'none', bestLostUserMs: null, runs: 0, wins: 0 };
 const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
+const grades: readonly DiagnosisGrade[] = ['incorrect', 'partial', 'correct'];
 
 /** Returns a level's progress, or empty progress if no run has finished. */
 export function getLevelProgress(progress: Progress, levelId: string): LevelProgress {
@@ -36,6 +44,10 @@ export function addRunToProgress(progress: Progress, levelId: string, report: Sc
     bestLostUserMs: won && (best === null || report.lostUserMs < best) ? report.lostUserMs : best,
     runs: before.runs + 1,
     wins: before.wins + (won ? 1 : 0),
+    ...bestCaseResults(before, {
+      diagnosis: report.diagnosis?.grade,
+      realTimeMedal: won && report.realTime ? report.medal : undefined,
+    }),
   };
   return { version: 1, levels: { ...progress.levels, [levelId]: after } };
 }
@@ -62,6 +74,7 @@ export function mergeProgress(mine: Progress, theirs: Progress): Progress {
       bestLostUserMs: bests.length === 0 ? null : Math.min(...bests),
       runs: Math.max(own.runs, their.runs),
       wins: Math.max(own.wins, their.wins),
+      ...bestCaseResults(own, their),
     };
   }
   return { version: 1, levels };
@@ -69,6 +82,15 @@ export function mergeProgress(mine: Progress, theirs: Progress): Progress {
 
 function betterMedal(a: Medal, b: Medal): Medal {
   return medals.indexOf(a) >= medals.indexOf(b) ? a : b;
+}
+
+/** Returns the best valid value of each field. Absent fields are omitted to keep the suspend data small. */
+function bestCaseResults(
+  ...results: readonly { readonly [K in keyof CaseResults]?: unknown }[]
+): CaseResults {
+  const diagnosis = grades.findLast((grade) => results.some((one) => one.diagnosis === grade));
+  const realTimeMedal = medals.findLast((medal) => results.some((one) => one.realTimeMedal === medal));
+  return { ...(diagnosis && { diagnosis }), ...(realTimeMedal && { realTimeMedal }) };
 }
 
 function parseLevelProgress(value: unknown): LevelProgress | null {
@@ -84,5 +106,6 @@ function parseLevelProgress(value: unknown): LevelProgress | null {
     bestLostUserMs: hasBest ? count('bestLostUserMs') : null,
     runs: count('runs'),
     wins: count('wins'),
+    ...bestCaseResults(value),
   };
 }

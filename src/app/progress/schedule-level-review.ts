@@ -4,13 +4,17 @@ import type { KeyValueStore } from '../store/key-value-store.ts';
 import { parseReviewSchedule, recordReview } from './review-schedule.ts';
 import { levelReviewKey } from './skills.ts';
 
-/** Schedules a level for review. A gold or silver medal results in a longer interval. */
+/**
+ * Schedules a level for review. A gold or silver medal results in a longer interval. In a case, the diagnosis
+ * must also be correct.
+ */
 export async function scheduleLevelReview(
   { storage }: { readonly storage: KeyValueStore },
   levelId: string,
-  { medal }: ScoreReport,
+  { medal, unfixedCauses, diagnosis }: ScoreReport,
 ): Promise<void> {
   const schedule = await openCrossTabStore(storage, 'practice', parseReviewSchedule);
-  const isGood = medal === 'gold' || medal === 'silver';
+  const isCase = unfixedCauses !== undefined;
+  const isGood = (medal === 'gold' || medal === 'silver') && (!isCase || diagnosis?.grade === 'correct');
   await schedule.change((before) => recordReview(before, levelReviewKey(levelId), isGood, new Date()));
 }

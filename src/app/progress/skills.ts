@@ -11,6 +11,9 @@ export interface SkillProgress {
   readonly skill: Skill;
   readonly won: number;
   readonly levels: number;
+  /** The number of cases with an incident report, and how many of them were diagnosed correctly. */
+  readonly reported: number;
+  readonly diagnosed: number;
   /** The IDs of the levels that are due for review, most overdue first. */
   readonly due: readonly string[];
   /** The ID of the level to play next for this skill. */
@@ -50,7 +53,16 @@ export function listSkillProgress(
     const training = levels.filter(({ course }) => course?.skills.includes(skill) === true);
     const again = due.filter((id) => training.some((level) => level.id === id));
     const next = again[0] ?? recommendNextLevel(training, progress)?.id ?? training[0]?.id ?? '';
-    return { skill, won: training.filter(isWon).length, levels: training.length, due: again, next };
+    const grades = training.flatMap(({ id }) => getLevelProgress(progress, id).diagnosis ?? []);
+    return {
+      skill,
+      won: training.filter(isWon).length,
+      levels: training.length,
+      reported: grades.length,
+      diagnosed: grades.filter((grade) => grade === 'correct').length,
+      due: again,
+      next,
+    };
   });
 }
 

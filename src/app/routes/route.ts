@@ -7,8 +7,16 @@ export type Route =
   | { readonly screen: 'course'; readonly unknown: string | null }
   /** `seed` presets the seed of the run that the briefing starts. */
   | { readonly screen: 'briefing'; readonly levelId: string; readonly seed?: number }
-  /** A null seed resumes the run in progress, or starts a new run with a random seed. */
-  | { readonly screen: 'play'; readonly levelId: string; readonly seed: number | null }
+  /**
+   * A null seed resumes the run in progress, or starts a new run with a random seed. `realTime` starts a new
+   * run of a case in real-time mode.
+   */
+  | {
+      readonly screen: 'play';
+      readonly levelId: string;
+      readonly seed: number | null;
+      readonly realTime?: boolean;
+    }
   | { readonly screen: 'debrief'; readonly levelId: string }
   /** The custom level editor. */
   | { readonly screen: 'editor'; readonly levelId: string }
@@ -77,7 +85,8 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   if (screen === 'brief')
     return { screen: 'briefing', levelId, ...(typeof seed === 'number' ? { seed } : {}) };
   if (screen !== 'play') return unknown;
-  return seed === 'invalid' ? unknown : { screen: 'play', levelId, seed };
+  const mode = new URLSearchParams(query).has('realtime') ? { realTime: true } : {};
+  return seed === 'invalid' ? unknown : { screen: 'play', levelId, seed, ...mode };
 }
 
 /** Returns a route's URL fragment, including the `#`. */
@@ -110,7 +119,7 @@ export function hrefOf(route: Route): string {
     case 'editor':
       return `#/${route.screen}/${route.levelId}`;
     case 'play':
-      return `#/play/${route.levelId}${route.seed === null ? '' : `?seed=${route.seed}`}`;
+      return playHref(route);
   }
 }
 
@@ -153,6 +162,11 @@ function parseInstructorRoute(parts: readonly string[]): Route | null {
       ...(attempt === undefined ? {} : { attempt: Number(attempt) }),
     },
   };
+}
+
+function playHref({ levelId, seed, realTime }: Extract<Route, { screen: 'play' }>): string {
+  const query = [seed !== null && `seed=${seed}`, realTime && 'realtime'].filter(Boolean).join('&');
+  return `#/play/${levelId}${query === '' ? '' : `?${query}`}`;
 }
 
 function instructorHref({ classId, view }: Extract<Route, { screen: 'trainer' }>): string {

@@ -13,6 +13,7 @@ import { formatClusterLogLine } from '../shared/cluster-log-line.ts';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { FindDialog } from '../shared/find-dialog.tsx';
 import { findNextMatch, type SearchQuery } from '../shared/find-next-match.ts';
+import { PinButton } from '../shared/pin-button.tsx';
 import { GoToDialog } from './go-to-dialog.tsx';
 import { describeComponentAndSeverity, emptyLogFilter, explainLogLine, isFilterActive } from './log-lines.ts';
 import { buildLogMenus, buildLogShortcuts } from './log-menus.ts';
@@ -22,7 +23,7 @@ import '../shared/windows-consoles.css';
 const tones = { INFO: undefined, WARN: 'warning', ERR: 'error' } as const;
 
 /** A live, read-only view of a server's cluster log, which has more detail than Event Viewer. */
-export function ClusterLogViewer({ node, world }: ConsoleProps): ReactNode {
+export function ClusterLogViewer({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('cluster-log');
   const { startsAtMs } = world;
   const log = useClusterLog(world, node);
@@ -68,6 +69,7 @@ export function ClusterLogViewer({ node, world }: ConsoleProps): ReactNode {
         <HiddenLineBanners log={log} />
         <LogLines log={log} node={node} startsAtMs={startsAtMs} onChosen={clearCopyStatus} />
         <LineExplanation log={log} />
+        <PinLine session={session} node={node} log={log} />
       </div>
       {isFinding ? (
         <FindDialog
@@ -82,6 +84,22 @@ export function ClusterLogViewer({ node, world }: ConsoleProps): ReactNode {
       ) : null}
       {isGoToOpen ? <GoToDialog log={log} onClose={() => setGoToOpen(false)} /> : null}
     </ConsoleFrame>
+  );
+}
+
+function PinLine(props: Pick<ConsoleProps, 'session' | 'node'> & { log: ClusterLogState }): ReactNode {
+  const {
+    session,
+    node,
+    log: { selected },
+  } = props;
+  return (
+    selected && (
+      <PinButton
+        session={session}
+        evidence={{ source: 'clusterLog', node, at: selected.at, id: selected.id }}
+      />
+    )
   );
 }
 

@@ -20,6 +20,7 @@ import {
   type LineEditorState,
   navigateHistory,
 } from './line-editor.ts';
+import { PinOutputButton } from './pin-output.tsx';
 import { promptTranslator } from './prompt-reader.ts';
 import type { ScrollbackEntry } from './terminal.ts';
 import { type TerminalControl, useTerminal } from './use-terminal.ts';
@@ -89,6 +90,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
       <p className="prompt-wait" role="status">
         {isWaiting ? t('window.waiting') : ''}
       </p>
+      {!isWaiting && <PinOutputButton session={session} node={node} terminal={terminal} />}
       <VisuallyHidden>
         <span id={`${ids}help`}>{t('window.help')}</span>
       </VisuallyHidden>

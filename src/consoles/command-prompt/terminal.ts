@@ -10,10 +10,18 @@ import {
 import type { Session } from '#session';
 import { createPipedTextFormatter } from './prompt-reader.ts';
 
+interface TypedLine {
+  readonly kind: 'typed';
+  readonly prompt: string;
+  readonly line: string;
+  /** The simulated time at which the line was run. Absent if it was canceled. */
+  readonly at?: number;
+}
+
 /** A scrollback entry: the banner, a typed command or its output. */
 export type ScrollbackEntry =
   | { readonly id: number; readonly kind: 'greeting' }
-  | { readonly id: number; readonly kind: 'typed'; readonly prompt: string; readonly line: string }
+  | ({ readonly id: number } & TypedLine)
   | { readonly id: number; readonly kind: 'output'; readonly output: readonly PromptOutputItem[] };
 
 /** The state of a Command Prompt window. */
@@ -59,9 +67,7 @@ export function createTerminal(node: string): TerminalState {
   };
 }
 
-type NewEntry =
-  | { readonly kind: 'typed'; readonly prompt: string; readonly line: string }
-  | { readonly kind: 'output'; readonly output: readonly PromptOutputItem[] };
+type NewEntry = TypedLine | { readonly kind: 'output'; readonly output: readonly PromptOutputItem[] };
 
 function add(terminal: TerminalState, entry: NewEntry): TerminalState {
   const entries = [...terminal.entries, { ...entry, id: terminal.nextId }].slice(-MAX_SCROLLBACK_ENTRIES);
@@ -95,7 +101,10 @@ export function runTerminalLines(
   for (const [index, line] of lines.entries()) {
     const { world: before } = session.frame();
     const run = planCommandLine(before, next.place, line, createPipedTextFormatter(before.startsAtMs));
-    next = addToHistory(add(next, { kind: 'typed', prompt: formatPromptString(next.place), line }), line);
+    next = addToHistory(
+      add(next, { kind: 'typed', prompt: formatPromptString(next.place), line, at: before.now }),
+      line,
+    );
     if (run.effect === 'exit') return { terminal: next, waiting: null, isOver: true };
     if (run.effect === 'openBackup') next = { ...next, backupsOpened: next.backupsOpened + 1 };
     if (run.effect === 'clear') next = { ...next, entries: [] };

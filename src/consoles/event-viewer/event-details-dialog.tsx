@@ -3,10 +3,12 @@ import { useTranslation } from 'react-i18next';
 import { findWindowsEventFactId } from '#content';
 import type { WindowsEvent } from '#domain/selectors';
 import { currentLanguage, formatClock } from '#i18n';
+import type { Session } from '#session';
 import { Button, Dialog, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import type { Direction } from '../shared/find-next-match.ts';
 import { type HelpTopicRef, OpenHelpContext, useRegisterHelpTopic } from '../shared/help.ts';
+import { PinButton } from '../shared/pin-button.tsx';
 import { type LabelValuePairs, PropertyList } from '../shared/property-list.tsx';
 import { formatEventCategory, formatEventUser } from './event-columns.ts';
 import { EventReferenceDialog } from './event-reference.tsx';
@@ -14,6 +16,7 @@ import { findAdjacentEvent } from './event-rows.ts';
 import { getEventDescription, getEventMeaning } from './event-text.ts';
 
 export interface EventDetailsDialogProps {
+  readonly session: Session;
   readonly event: WindowsEvent;
   /** The events in display order, used by the Previous and Next buttons. */
   readonly events: readonly WindowsEvent[];
@@ -27,7 +30,7 @@ export interface EventDetailsDialogProps {
 
 /** Shows an event's description and meaning, with links to adjacent events and the event reference. */
 export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
-  const { event, onClose } = props;
+  const { session, node, event, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [isReference, setReference] = useState(false);
   const reference = findWindowsEventFactId(event.source, event.eventId);
@@ -43,6 +46,7 @@ export function EventDetailsDialog(props: EventDetailsDialogProps): ReactNode {
           <Button type="submit" isDefault>
             {t('ui:button.ok')}
           </Button>
+          <PinButton session={session} evidence={{ source: 'event', node, at: event.at, id: event.id }} />
           <EventHelp event={event} />
         </>
       }

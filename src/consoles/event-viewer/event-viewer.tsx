@@ -33,7 +33,7 @@ import '../shared/windows-consoles.css';
 /**
  * A server's live, read-only Event Viewer. The filter, sort order and selection persist until it is closed.
  */
-export function EventViewer({ node, world }: ConsoleProps): ReactNode {
+export function EventViewer({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const { startsAtMs } = world;
   const domain = world.directory.netbiosName;
@@ -89,6 +89,7 @@ export function EventViewer({ node, world }: ConsoleProps): ReactNode {
       ) : null}
       {dialog === 'details' && selected !== null ? (
         <EventDetailsDialog
+          session={session}
           event={selected}
           events={log.shown}
           node={node}

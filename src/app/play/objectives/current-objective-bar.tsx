@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
 import type { ObjectiveView } from '#session';
@@ -7,6 +8,7 @@ import type { Game } from '../../game/game.ts';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { useThrottledWorld } from '../../game/use-frame.ts';
 import { announce } from '../../shell/announcements.ts';
+import { WrapUpBar } from '../incident/wrap-up-bar.tsx';
 import { formatMissingItems, formatProgress } from './progress-text.ts';
 import './goal.css';
 
@@ -20,7 +22,9 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
   const view = director.current();
   return (
     <section className="goal" aria-label={t('progress.now')}>
-      {view === null ? (
+      {isWrappingUp(world) ? (
+        <WrapUpBar game={game} world={world} />
+      ) : view === null ? (
         <p className="goal-title">{t('progress.allMet')}</p>
       ) : (
         <CurrentObjective view={view} text={text?.objectives[view.id]} />

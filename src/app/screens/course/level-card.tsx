@@ -54,7 +54,7 @@ export function LevelCard(props: {
 
 function BestResult({ level }: { readonly level: CourseLevel }) {
   const { t } = useTranslation('app');
-  const { medal, bestLostUserMs } = level.progress;
+  const { medal, bestLostUserMs, diagnosis, realTimeMedal } = level.progress;
   if (level.state !== 'mastered')
     return <p>{t(level.state === 'running' ? 'course.running' : 'course.notYet')}</p>;
   return (
@@ -68,6 +68,8 @@ function BestResult({ level }: { readonly level: CourseLevel }) {
           {t('shell.userMinutes', { value: formatNumber(bestLostUserMs / USER_MS_PER_MINUTE) })}
         </>
       )}
+      {diagnosis === 'correct' && ` · ${t('course.diagnosed')}`}
+      {realTimeMedal !== undefined && ` · ${t('course.realTime')}: ${t(`medal.${realTimeMedal}`)}`}
     </p>
   );
 }

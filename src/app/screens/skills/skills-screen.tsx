@@ -59,7 +59,7 @@ function Skills({ store }: { readonly store: CrossTabStore<ReviewSchedule> }) {
 
 function Row(props: { readonly progress: SkillProgress; readonly nameOf: (levelId: string) => string }) {
   const { t } = useTranslation(['practice', 'app']);
-  const { skill, won, levels, due, next } = props.progress;
+  const { skill, won, levels, reported, diagnosed, due, next } = props.progress;
   const name = t(`app:course.skill.${skill}`);
   return (
     <li className="app-card skills-row">
@@ -68,6 +68,7 @@ function Row(props: { readonly progress: SkillProgress; readonly nameOf: (levelI
         <meter aria-labelledby={`skill-${skill}`} min={0} max={levels} value={won} />
         <p>
           {t('practice:skills.won', { won, levels })}
+          {reported > 0 && ` · ${t('practice:skills.diagnosed', { diagnosed, reported })}`}
           {due.length > 0 && ` · ${t('practice:skills.due', { count: due.length })}`}
         </p>
       </div>

@@ -15,7 +15,7 @@ import { isWrappingUp, updateIncident } from './incident-state.ts';
 
 /** These limits keep a case within the suspend data of SCORM 1.2. */
 export const MAX_EVIDENCE = 8;
-const MAX_STATUS_UPDATES = 20;
+export const MAX_STATUS_UPDATES = 20;
 
 /** Ends a case whose objectives are met. The diagnosis is optional, but it needs both fields. */
 export interface CloseIncident {

@@ -1,0 +1,120 @@
+import type { Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { minutes, ms } from '#kernel';
+import { createSession } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { correctReportFor, sessionBeforeWrapUp } from '../support/cases.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { blockRackScene, exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const CASE = '06-somebody-elses-cluster';
+const SERVER_SCREEN = '.kvm-panel';
+
+const open = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function pinFromEachConsole(page: Page, node: string): Promise<void> {
+  const driver = new DesktopDriver(page);
+  await driver.openScreen(node);
+  await driver.start('All Programs', 'Accessories', 'Command Prompt');
+  await page.getByLabel(`Command line on ${node}`).fill('cluster node');
+  await page.keyboard.press('Enter');
+  await button(page, 'Pin last output as evidence').click();
+  expect(await findScreenProblems(page, 'pinned output', SERVER_SCREEN)).toEqual([]);
+  await page.getByLabel(`Command line on ${node}`).fill('exit');
+  await page.keyboard.press('Enter');
+
+  await driver.start('Administrative Tools', 'Event Viewer');
+  await page.getByRole('row').filter({ hasText: 'ClusSvc' }).first().dblclick();
+  await button(page, 'Pin as evidence').click();
+  expect(await findScreenProblems(page, 'pinned event', SERVER_SCREEN)).toEqual([]);
+  await button(page, 'OK').click();
+
+  await driver.start('All Programs', 'Accessories', 'cluster.log - Notepad');
+  await page.locator('.k-log').getByRole('option').last().click();
+  await button(page, 'Pin as evidence').click();
+  expect(await findScreenProblems(page, 'pinned line', SERVER_SCREEN)).toEqual([]);
+  await button(page, 'Back to rack room').click();
+}
+
+it('a trainee pins evidence, wraps up a case and is credited with the diagnosis', {
+  timeout: 300_000,
+}, async () => {
+  const session = sessionBeforeWrapUp(CASE, 1);
+  const page = await open();
+  await importRun(page, session);
+  await pinFromEachConsole(page, 'NODE2');
+  const evidence = page.getByRole('region', { name: 'Evidence' });
+  await evidence.getByText('Output of cluster').click();
+  await evidence.getByText(/>cluster node/).waitFor();
+  await evidence.getByText(/^Event \d+ \(ClusSvc\)/).waitFor();
+  await evidence.getByRole('button', { name: 'Remove: Line of cluster.log' }).click();
+
+  await page.getByRole('radio', { name: '60×' }).click();
+  await button(page, 'Close incident…').waitFor();
+  expect(await page.getByRole('radio', { name: 'Real time' }).isChecked()).toBe(true);
+  await page.getByRole('radio', { name: 'Pause' }).click();
+  expect(await findScreenProblems(page, 'wrap-up')).toEqual([]);
+  await button(page, 'Close incident…').press('Enter');
+  const report = page.getByRole('dialog', { name: 'Incident report' });
+  await expect.poll(() => report.getByRole('listitem').count()).toBe(2);
+  expect(await findScreenProblems(page, 'incident report', 'dialog')).toEqual([]);
+  const { component, cause } = correctReportFor(session);
+  await report.getByLabel('Faulty component').selectOption(component);
+  // An incomplete diagnosis keeps the dialog open.
+  await button(page, 'Submit report').click();
+  await report.getByLabel('Root cause').selectOption(cause);
+  await button(page, 'Submit report').click();
+  await page.getByRole('link', { name: 'View debrief' }).waitFor();
+
+  const save = await exportRun(page);
+  expect(save.report).toMatchObject({ medal: 'gold', diagnosis: { grade: 'correct' } });
+  expect(JSON.stringify(save.log)).not.toContain('cluster node');
+  await page.goto(`${inject('baseUrl')}#/skills`);
+  await page.getByText('Correct diagnoses: 1 of 1').first().waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('real-time mode is chosen in the briefing, cannot be paused and survives a reload', async () => {
+  const page = await open(`#/brief/${CASE}`);
+  await page.getByRole('checkbox', { name: 'Real-time mode' }).check();
+  expect(await findScreenProblems(page, 'briefing of a case')).toEqual([]);
+  await button(page, 'Enter the rack room').click();
+  const expectRunningClock = async () => {
+    await page.getByText('Real time', { exact: true }).waitFor();
+    await page.getByRole('region', { name: 'Pager' }).waitFor();
+    expect(await page.getByRole('radiogroup').first().getByRole('radio').count()).toBe(3);
+    await page.keyboard.press('Space');
+    const clock = () => page.locator('.top-clock').textContent();
+    const before = await clock();
+    await expect.poll(clock, { timeout: 20_000 }).not.toBe(before);
+  };
+  await expectRunningClock();
+  expect(await findScreenProblems(page, 'real time', '.top')).toEqual([]);
+  await page.goto('about:blank');
+  await page.goto(`${inject('baseUrl')}#/play/${CASE}`);
+  await expectRunningClock();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('a trainee answers a call with a status update', async () => {
+  const session = createSession({ level: getBuiltInLevel(CASE), seed: 1 });
+  session.submit({ type: 'offlineGroup', group: 'EVS1' });
+  session.advanceTo(ms(minutes(4)));
+  const page = await open();
+  await blockRackScene(page);
+  await importRun(page, session);
+  await button(page, 'Reply to Sales').press('Enter');
+  await page.getByRole('radio', { name: 'The incident is resolved.' }).check();
+  await page.getByText('Some users still cannot access their mailboxes.').waitFor();
+  await page.getByRole('radio', { name: 'We are investigating the problem.' }).check();
+  await button(page, 'Send').click();
+  await page.getByText(/^You, .*: We are investigating the problem\.$/).waitFor();
+  await button(page, 'Reply to Sales').click();
+  expect(await findScreenProblems(page, 'status update', 'dialog')).toEqual([]);
+  await page.context().close();
+});

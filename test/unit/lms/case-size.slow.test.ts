@@ -1,0 +1,77 @@
+import { afterEach, expect, it, vi } from 'vitest';
+import { incidentStatuses } from '#domain';
+import {
+  buildClusterLog,
+  listWindowsEvents,
+  MAX_EVIDENCE,
+  MAX_STATUS_UPDATES,
+  rows,
+} from '#domain/selectors';
+import { ms } from '#kernel';
+import { openSave, type Session } from '#session';
+import { addRunToProgress, emptyProgress } from '../../../src/app/progress/progress.ts';
+import { readCurrentRun, writeCurrentRun } from '../../../src/app/store/runs.ts';
+import { defaultSettings } from '../../../src/app/store/settings.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { caseIds, correctReportFor, wrappingUpSession } from '../../support/cases.ts';
+import { MockBrowser } from '../../support/lms/mock-browser.ts';
+import { MoodleActivity } from '../../support/lms/moodle-activity.ts';
+
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+/** Pins and replies up to the limits, at irregular times so that the log compresses poorly. */
+function fillReport(session: Session): void {
+  const { world } = session.frame();
+  const entries = rows(world, 'node').flatMap(({ name: node }) => [
+    ...listWindowsEvents(world, node).map(({ at, id }) => ({ source: 'event' as const, node, at, id })),
+    ...buildClusterLog(world, node).lines.map(({ at, id }) => ({
+      source: 'clusterLog' as const,
+      node,
+      at,
+      id,
+    })),
+  ]);
+  const pins = Array.from({ length: MAX_EVIDENCE }, (_, index) => ({
+    type: 'pinEvidence' as const,
+    ...(entries[Math.floor((index * entries.length) / MAX_EVIDENCE)] ?? expect.fail()),
+  }));
+  const updates = Array.from({ length: MAX_STATUS_UPDATES }, (_, index) => ({
+    type: 'postStatusUpdate' as const,
+    to: ['manager', 'waiting2', 'waiting10'][index % 3] ?? '',
+    status: incidentStatuses[index % incidentStatuses.length] ?? 'resolved',
+  }));
+  for (const [index, command] of [...pins, ...updates, correctReportFor(session)].entries()) {
+    session.advanceTo(ms(session.frame().world.now + ((index * index * 7919) % 59_999)));
+    expect(session.submit(command).ok).toBe(true);
+  }
+}
+
+it.each(caseIds)('%s with a full incident report resumes from SCORM 1.2 in another browser', async (id) => {
+  const session = wrappingUpSession(id, 7, [{ type: 'startRealTime' }]);
+  fillReport(session);
+  const activity = new MoodleActivity('1.2');
+  const content = { levels: [id], exam: null };
+  const first = new MockBrowser();
+  const store = await first.open(activity, content);
+  await store.write('settings', defaultSettings);
+  await store.write('progress', addRunToProgress(emptyProgress, id, session.report()));
+  const save = structuredClone(session.save());
+  await writeCurrentRun(store, {
+    version: 1,
+    levelId: id,
+    save,
+    outcome: 'won',
+    hints: {},
+    joined: [],
+    updatedAt: 1,
+  });
+  await first.dispatch('pagehide');
+
+  const other = await new MockBrowser().open(activity, content);
+  const resumed = openSave((await readCurrentRun(other, id))?.save, () => getBuiltInLevel(id));
+  expect(resumed.ok && resumed.value.hash()).toBe(session.hash());
+  expect(await other.read('progress')).toMatchObject({ levels: { [id]: { diagnosis: 'correct' } } });
+});
