@@ -12,6 +12,9 @@ import { clearNotices, showNotice } from '../rack-room/notices.ts';
 export function useSlowdownNotice(game: Game): void {
   useEffect(() => {
     const stop = game.pacer.onSlowedDown((failure) => {
+      const { goal, now } = game.session.frame().world;
+      // Do not replace the notice that announces the wrap-up.
+      if (goal.incident?.wrapUpFrom === now) return;
       const what = createPagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');
       showNotice('warning', t('room:play.slowedDown', { what }));
     });
