@@ -3,7 +3,8 @@ import { useResolvedValue } from '../shell/use-resolved-value.ts';
 
 async function loadRoomPanels() {
   const [panels] = await Promise.all([import('./room-panels.tsx'), loadTranslations('game')]);
-  return panels;
+  const { CurrentObjectiveBar, Dialogs, Overlays, Sidebar } = panels;
+  return { CurrentObjectiveBar, Dialogs, Overlays, Sidebar };
 }
 
 /**
