@@ -20,6 +20,7 @@ import type { Command, PortId } from '#domain';
 import { ms } from '#kernel';
 import type { LevelFileInput, LevelWithFaultyRuns } from '#levels';
 import { createSession, type Session } from '#session';
+import { type LevelFileKey, levelFileNames, readLevelFile } from '../../levels/support.ts';
 import { readLevelsSubfolder } from './level-files.ts';
 
 const siteText = {
@@ -60,6 +61,13 @@ class Draft {
     return createSession({ level: level.value, seed });
   }
 }
+
+it.each(['build', 'start', 'solve'] as const)('opens a copy of a case in %s mode', (mode) => {
+  const draft = new Draft();
+  for (const [key, name] of Object.entries(levelFileNames))
+    draft.files[name] = readLevelFile(key as LevelFileKey, '28-the-red-light');
+  expect(draft.open(mode).frame().world.goal.incident !== undefined).toBe(mode === 'solve');
+});
 
 function submitAll(session: Session, ...commands: readonly Command[]): void {
   for (const command of commands)
