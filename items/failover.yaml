@@ -195,7 +195,7 @@ items:
           failover: "Eine kurze Unterbrechung: B übernimmt die Gruppe."
         why:
           nothing: "Ein angehaltener Knoten übernimmt nichts."
-          failover: "Das tut nur ein Knoten im Zustand „Aktiv“."
+          failover: "Das tut nur ein Knoten im Zustand „Bereit“."
   - id: outage-with-a-paused-node
     objective: 70-284.run-clusters
     point: paused-spare

@@ -25,7 +25,7 @@ items:
       de:
         question: "B tritt gerade bei, als A, der einzige andere Knoten, den Strom verliert. Niemand unternimmt etwas. In welchem Zustand ist B drei Minuten später?"
         options:
-          up: "Aktiv: Er hat den Cluster gebildet."
+          up: "Bereit: Er hat den Cluster gebildet."
           joining: "Tritt bei: Er wartet auf A."
           down: "Inaktiv, bis jemand den Dienst startet"
         why:

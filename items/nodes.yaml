@@ -95,7 +95,7 @@ items:
         question: "Ein angehaltener Knoten wurde nach einem Update neu gestartet. In welchem Zustand ist er zehn Minuten später?"
         options:
           paused: "Angehalten"
-          up: "Aktiv"
+          up: "Bereit"
           down: "Inaktiv"
         why:
           paused: "Nur „Knoten fortsetzen“ beendet das Anhalten."
@@ -272,7 +272,7 @@ items:
       de:
         question: "Der Clusterdienst eines Knotens stürzt einmal ab. Niemand unternimmt etwas. In welchem Zustand ist der Knoten drei Minuten später?"
         options:
-          up: "Aktiv"
+          up: "Bereit"
           down: "Inaktiv, bis jemand den Dienst startet"
           paused: "Angehalten, bis ihn jemand fortsetzt"
         why:

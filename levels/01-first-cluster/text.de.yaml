@@ -163,7 +163,7 @@ objectives:
           Drücken Sie dann den Netzschalter.
         - >-
           Warten Sie, bis Windows und der Clusterdienst gestartet sind. Der Knotenstatus wechselt von
-          „Inaktiv“ über „Tritt bei“ zu „Aktiv“.
+          „Inaktiv“ über „Tritt bei“ zu „Bereit“.
         - >-
           Belassen Sie EVS1 auf dem aktuellen Knoten. Das Zurückverschieben würde eine weitere Minute
           Ausfallzeit verursachen.

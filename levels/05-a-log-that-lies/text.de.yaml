@@ -34,7 +34,7 @@ objectives:
       - >-
         Auf dem zweiten Knoten ist kein Startparameter nötig. Beim Beitritt wird die Clusterdatenbank vom
         laufenden Knoten übertragen.
-      - Schalten Sie NODE2 ein und warten Sie, bis er den Status „Aktiv“ hat.
+      - Schalten Sie NODE2 ein und warten Sie, bis er den Status „Bereit“ hat.
 causes:
   quorum-log:
     summary: Der Stromausfall hatte das Quorumprotokoll beschädigt.

@@ -19,8 +19,10 @@ const repairButton = (page: Page) => button(page, 'Repair: Power loss: NODE1');
 const waitForNoFaults = (page: Page) => page.getByText('No faults are active.').waitFor();
 
 async function injectPowerLoss(page: Page): Promise<void> {
+  const fault = page.getByLabel('Fault', { exact: true });
+  expect(await fault.inputValue()).toBe('');
   await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE1' });
-  await page.getByLabel('Fault', { exact: true }).selectOption({ label: 'Power loss' });
+  await expect.poll(() => fault.inputValue()).toBe('Power loss');
   await button(page, 'Inject fault').dblclick();
   await repairButton(page).waitFor();
 }

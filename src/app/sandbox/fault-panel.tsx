@@ -103,7 +103,9 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
   const [choice, setChoice] = useState<{ readonly target: string; readonly label: string } | null>(null);
   const choose = (label: string) => setChoice({ target: keyOf(selected), label });
   // An injected fault leaves the list. Do not substitute the next one, which a double-click would inject.
-  const fallback = choice?.target === keyOf(selected) ? undefined : offers[0];
+  const hasChosen = choice?.target === keyOf(selected);
+  // Nothing is preselected until a target is, because the design's suggestion can name any target.
+  const fallback = hasChosen || selected === undefined ? undefined : offers[0];
   const chosen = offers.find(({ label }) => label === choice?.label) ?? fallback;
   const inject = (event: FormEvent) => {
     event.preventDefault();

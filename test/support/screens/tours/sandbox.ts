@@ -5,6 +5,7 @@ export const sandboxTour: ScreenTour = pageTour(
   'Sandbox',
   async (page, check) => {
     await page.getByRole('link', { name: 'Start: Eight nodes' }).click();
+    await page.getByLabel('Fault', { exact: true }).selectOption({ index: 1 });
     await page.getByRole('button', { name: 'Inject fault' }).click();
     await check('sandbox, active faults');
     await page.getByRole('button', { name: 'Choose a time…' }).click();
