@@ -131,7 +131,7 @@ causes:
     components: [service-account, NODE2]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
-    clues: [{ kind: event, id: 7000, computer: NODE2 }]
+    clues: [{ kind: event, id: 7038, computer: NODE2 }]
   - id: service-right
     for: service-right
     role: root
@@ -139,7 +139,7 @@ causes:
     components: [NODE2, service-account]
     fixed: [{ kind: nodeReady, node: NODE2 }]
     required: true
-    clues: [{ kind: event, id: 7000, computer: NODE2 }]
+    clues: [{ kind: event, id: 7038, computer: NODE2 }]
   - id: administrator
     for: administrator
     role: root

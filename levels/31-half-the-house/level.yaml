@@ -127,7 +127,7 @@ causes:
     components: [EVS2, Exchange Information Store Instance - (EVS2)]
     fixed: [{ kind: everyoneServed }]
     required: true
-    clues: [{ kind: store, name: EVS2 }]
+    clues: [{ kind: store, name: EVS2 }, { kind: event, id: 9539, computer: NODE2 }]
   - id: offline
     for: offline
     role: root

@@ -16,6 +16,7 @@ import {
   MAX_BLIND_GOLD_SHARE,
 } from './blind-strategies.ts';
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
+import { findClueProblems } from './validate-clues.ts';
 import type {
   LevelValidationOptions,
   LevelValidationResult,
@@ -94,6 +95,7 @@ export function* validateLevelIncrementally(
       validateFaultyRun(level, faultyRun, seed, state);
       yield { done: ++done, of: total };
     }
+  state.faults.push(...findClueProblems(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant.
   const requiredMedals = level.twists === undefined ? medals.filter((one) => one !== 'none') : [];
