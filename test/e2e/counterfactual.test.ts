@@ -3,6 +3,30 @@ import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { playNeedlessRestart } from '../support/timed-run.ts';
+
+it('the debrief of a case explains the cause, the clues, the mistake and the fix before the score', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, playNeedlessRestart({ component: 'NODE1', cause: 'clockSkew' }));
+  const mistake = page.getByRole('region', { name: 'Your costliest mistake' });
+  await mistake.getByText('Restart a computer: NODE1').waitFor();
+  const headings = await page.getByRole('heading', { level: 2 }).allTextContents();
+  expect(headings.slice(0, 5)).toEqual([
+    'Root cause',
+    'Clues',
+    'Your costliest mistake',
+    'The right fix',
+    'Result',
+  ]);
+  const causes = await page.getByRole('region', { name: 'Root cause' }).textContent();
+  expect(causes).toContain('Clock skew (NODE2)');
+  expect(causes).toContain('You named the right cause but the wrong component.');
+  expect(causes).toContain('Windows stopped responding (NODE2)');
+  await mistake.getByRole('button', { name: 'Show on timeline' }).press('Enter');
+  expect(await page.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuenow')).toBe('0');
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
 
 it('the debrief lists the paused node first and replays the failure with that weakness fixed', async () => {
   const level = getBuiltInLevel('06-somebody-elses-cluster');

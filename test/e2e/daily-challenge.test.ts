@@ -29,11 +29,7 @@ it('gives everyone the same daily challenge and includes its link in a shared re
   runScript(session, session.level.reference, session.level.setup.deadlineMs);
   const third = await openGamePage(browser, inject('baseUrl'), '#/course');
   await importText(third, JSON.stringify(session.save()));
-  const findings = third
-    .getByRole('region', { name: 'Incident analysis' })
-    .getByRole('list')
-    .first()
-    .getByRole('listitem');
+  const findings = third.getByRole('region', { name: /^Root cause/ }).getByRole('listitem');
   await findings.first().waitFor();
   expect(await findings.count()).toBe(session.level.drawn?.length);
   const costs = third.getByRole('list', { name: 'Downtime by approach' });

@@ -43,42 +43,25 @@ interface Props {
 /** Shows which weaknesses added downtime, and how much downtime there would have been without them. */
 export function AvoidableDowntimeCard(props: Props) {
   const { t } = useTranslation('debrief');
+  const list = props.search.kind === 'found' ? props.search.list : [];
+  const singles = list.filter((one) => one.weakness !== 'all');
+  const all = list.find((one) => one.weakness === 'all');
+  if (all === undefined) return null;
   return (
     <section className="app-card debrief-card spared" aria-labelledby="spared-title">
       <h2 id="spared-title">{t('spared.title')}</h2>
-      <SearchResults {...props} />
+      <ol className="spared-list">
+        {singles.map((one) => (
+          <SavingItem
+            key={`${one.weakness} ${one.subject} ${one.since}`}
+            {...props}
+            saving={one}
+            parts={[one]}
+          />
+        ))}
+        {all.parts.length > 1 && <SavingItem {...props} saving={all} parts={all.parts} />}
+      </ol>
     </section>
-  );
-}
-
-function SearchResults(props: Props) {
-  const { t } = useTranslation('debrief');
-  const { search } = props;
-  if (search.kind === 'failed') return <p className="app-text">{t('spared.failed')}</p>;
-  if (search.kind === 'searching') {
-    return (
-      <div role="status" className="spared-search">
-        <p className="app-text">{t('spared.searching')}</p>
-        <progress value={search.share} aria-label={t('spared.searching')} />
-      </div>
-    );
-  }
-  const singles = search.list.filter((one) => one.weakness !== 'all');
-  const all = search.list.find((one) => one.weakness === 'all');
-  if (all === undefined) return <p className="app-text">{t('spared.none')}</p>;
-  const hasMultipleWeaknesses = all.parts.length > 1;
-  return (
-    <ol className="spared-list">
-      {singles.map((one) => (
-        <SavingItem
-          key={`${one.weakness} ${one.subject} ${one.since}`}
-          {...props}
-          saving={one}
-          parts={[one]}
-        />
-      ))}
-      {hasMultipleWeaknesses && <SavingItem {...props} saving={all} parts={all.parts} />}
-    </ol>
   );
 }
 

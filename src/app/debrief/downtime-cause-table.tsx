@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { commandNameKey, describeDomainEvent, downtimeKindMessageKey } from '#content';
+import { describeCommand, describeDomainEvent, downtimeKindMessageKey } from '#content';
 import type { Cause, ScoreReport, World } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
@@ -78,5 +78,5 @@ function describeCause(cause: Cause, session: Session, world: World): string {
     return faultEvent === undefined ? cause.fault : describeDomainEvent(faultEvent, translate);
   }
   const entry = session.log().find((envelope) => envelope.seq === cause.seq);
-  return entry === undefined ? String(cause.seq) : translate(commandNameKey(entry.command.type), {});
+  return entry === undefined ? String(cause.seq) : describeCommand(entry.command, translate);
 }

@@ -7,6 +7,8 @@ import {
   compareSolutionToAlternatives,
   computeCounterfactualsStepwise,
   createSession,
+  findMistakesStepwise,
+  type Mistake,
   openSave,
   runScript,
   type Session,
@@ -25,8 +27,8 @@ export interface ReferenceRun {
 /** A message from the worker: first the reference run, then search progress, then the search result. */
 export type ReplayWorkerMessage =
   | { readonly kind: 'reference'; readonly run: ReferenceRun }
-  | { readonly kind: 'progress'; readonly progress: CounterfactualProgress }
-  | { readonly kind: 'found'; readonly list: CounterfactualList }
+  | { readonly kind: 'progress'; readonly share: number }
+  | { readonly kind: 'found'; readonly list: CounterfactualList; readonly mistakes: readonly Mistake[] }
   /** The save could not be replayed. */
   | { readonly kind: 'failed' };
 
@@ -47,6 +49,14 @@ function playReferenceRun({ level, seed }: Session): ReferenceRun {
   };
 }
 
+/** Runs one of the two searches and reports its progress as one half of the total. */
+function runSearch<T>(search: Generator<CounterfactualProgress, T>, half: 0 | 1): T {
+  let step = search.next();
+  for (; step.done !== true; step = search.next())
+    send({ kind: 'progress', share: (half + Math.min(1, step.value.done / step.value.of)) / 2 });
+  return step.value;
+}
+
 /** Receives a save, plays the reference solution and searches for avoidable downtime, off the main thread. */
 self.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
   const opened = openSave(data, () => null);
@@ -57,8 +67,7 @@ self.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
   // Do not reveal the solution while the run is in progress.
   const isOver = opened.value.frame().world.goal.outcome !== 'running';
   if (isOver) send({ kind: 'reference', run: playReferenceRun(opened.value) });
-  const search = computeCounterfactualsStepwise(opened.value);
-  let step = search.next();
-  for (; step.done !== true; step = search.next()) send({ kind: 'progress', progress: step.value });
-  send({ kind: 'found', list: step.value });
+  const mistakes = runSearch(findMistakesStepwise(opened.value), 0);
+  const list = runSearch(computeCounterfactualsStepwise(opened.value), 1);
+  send({ kind: 'found', list, mistakes });
 });

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import type { World } from '#domain';
 import { formatNumber } from '#i18n';
 import { formatSimulatedClock } from '../play/clock-text.ts';
-import { type Outage, type TimelineMark, timelineLaneIds } from './timeline-model.ts';
+import { laneSymbols, type Outage, type TimelineMark, timelineLaneIds } from './timeline-model.ts';
 import { axisTicks, laneY, placeLabels, TIMELINE_HEIGHTS, TIMELINE_PLOT_HEIGHT } from './timeline-scale.ts';
 
 const TICK_GAP_PX = 110;
@@ -31,15 +31,13 @@ export function TimelineChart(props: {
   return (
     <div className="timeline-picture" aria-hidden="true">
       <svg width={width} height={TIMELINE_PLOT_HEIGHT + TIMELINE_HEIGHTS.axis} className="timeline-svg">
+        <Lanes width={width} />
         {ticks.map((tick) => (
           <path
             key={tick}
             d={`M${timeToX(tick)} ${TIMELINE_HEIGHTS.flag} V${TIMELINE_PLOT_HEIGHT}`}
             className="timeline-tick"
           />
-        ))}
-        {timelineLaneIds.map((lane) => (
-          <path key={lane} d={`M0 ${laneY(lane)} H${width}`} className="timeline-rule" />
         ))}
         <OutageBand outages={props.outages} reference={props.reference} timeToX={timeToX} width={width} />
         {visibleMarks.map((mark) => (
@@ -68,6 +66,22 @@ export function TimelineChart(props: {
       )}
     </div>
   );
+}
+
+/** Shades every other lane, so that a label and its mark visibly share a row. */
+function Lanes({ width }: { readonly width: number }) {
+  const { flag, lane: height } = TIMELINE_HEIGHTS;
+  return timelineLaneIds.map((lane, index) => (
+    <g key={lane}>
+      {index % 2 === 0 && (
+        <rect y={flag + index * height} width={width} height={height} className="timeline-lane" />
+      )}
+      <path d={`M0 ${laneY(lane)} H${width}`} className="timeline-rule" />
+      <text x={4} y={laneY(lane) + 4} className="timeline-symbol">
+        {laneSymbols[lane]}
+      </text>
+    </g>
+  ));
 }
 
 function MarkLabels({ labels }: { readonly labels: ReturnType<typeof placeLabels> }) {

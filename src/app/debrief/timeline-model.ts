@@ -61,6 +61,13 @@ const laneByType: Partial<Record<DomainEventType, TimelineLaneId>> = {
   'computer.shutDown': 'cluster',
 };
 
+/** A computer or link that goes down because of a command is not a fault. */
+function laneOf({ type, cause }: DomainEvent): TimelineLaneId | undefined {
+  const [prefix = ''] = type.split('.');
+  if (cause.kind === 'command' && (prefix === 'computer' || prefix === 'link')) return 'cluster';
+  return laneByType[type] ?? laneByPrefix[prefix];
+}
+
 const toneByLane: Readonly<Record<TimelineLaneId, MarkTone>> = {
   fault: 'harm',
   cluster: 'work',
@@ -81,7 +88,7 @@ function toneOf(event: DomainEvent, lane: TimelineLaneId): MarkTone {
 export function createTimelineMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
   const seen = new Set<string>();
   return eventsSinceRunStart(events).flatMap((event) => {
-    const lane = laneByType[event.type] ?? laneByPrefix[event.type.split('.')[0] ?? ''];
+    const lane = laneOf(event);
     if (lane === undefined || event.type === 'link.up') return [];
     const duplicateKey = getDuplicateKey(event);
     if (duplicateKey !== null && seen.has(duplicateKey)) return [];

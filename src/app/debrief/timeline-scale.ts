@@ -2,7 +2,7 @@ import type { DomainEventType } from '#domain';
 import { type TimelineLaneId, type TimelineMark, timelineLaneIds } from './timeline-model.ts';
 
 /** Heights of the timeline's parts in CSS pixels. */
-export const TIMELINE_HEIGHTS = { flag: 30, lane: 62, band: 96, axis: 26, mark: 22 } as const;
+export const TIMELINE_HEIGHTS = { flag: 30, lane: 70, band: 96, axis: 26, mark: 22 } as const;
 
 /** The timeline's height, excluding the time axis. */
 export const TIMELINE_PLOT_HEIGHT =

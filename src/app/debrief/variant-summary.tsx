@@ -21,7 +21,7 @@ export function VariantSummaryCard({ variants, text, report, approaches: answers
   if (report.outcome === 'running' || (describedVariants.length === 0 && answers === null)) return null;
   return (
     <section className="app-card debrief-card" aria-labelledby="case">
-      <h2 id="case">{t('case.title')}</h2>
+      <h2 id="case">{t(describedVariants.length > 0 ? 'case.title' : 'case.costs')}</h2>
       {describedVariants.length > 0 && (
         <ul className="debrief-lessons">
           {describedVariants.map((id) => (

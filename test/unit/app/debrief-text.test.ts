@@ -48,6 +48,8 @@ describe('timeline mark tone', () => {
     expect(toneOf(event(1, 0, 'computer.started', { node: 'NODE1' }))).toBe('cluster work');
     expect(toneOf(event(1, 0, 'computer.shutDown', { node: 'NODE1' }))).toBe('cluster work');
     expect(toneOf(event(1, 0, 'computer.died', { node: 'NODE1' }))).toBe('fault harm');
+    const cause = { kind: 'command', seq: 1, actor: 'trainee:local' } as const;
+    expect(toneOf({ ...event(1, 0, 'computer.died', { node: 'NODE1' }), cause })).toBe('cluster work');
   });
 });
 

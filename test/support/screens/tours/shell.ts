@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core';
+import { playNeedlessRestart } from '../../timed-run.ts';
 import {
   DEFAULT_LEVEL_ID,
   importRun,
@@ -107,9 +108,11 @@ const debrief: ScreenTour = {
     for (const [name, session] of [
       ['won', wonSession()],
       ['lost', lostSession()],
+      ['case', playNeedlessRestart({ component: 'NODE1', cause: 'clockSkew' })],
     ] as const) {
       const page = await openGamePage(browser, baseUrl);
       await importRun(page, session);
+      if (name === 'case') await page.getByRole('region', { name: 'Your costliest mistake' }).waitFor();
       await check(page, `debrief, ${name}`);
       if (name === 'won') {
         await page.getByRole('slider', { name: 'Timeline' }).press('PageUp');

@@ -1,0 +1,64 @@
+import { causeRoles, type Evidence, type IncidentCause, type LocatedClue, type World } from '#domain';
+import {
+  buildClusterLog,
+  listCauseComponents,
+  listUnfixedCauses,
+  listWindowsEvents,
+  sameName,
+} from '#domain/selectors';
+import { type CauseText, type CompiledLevel, getCauseText, type LevelText } from '#levels';
+import { locateClues } from '#session';
+
+/** A cause that occurred in a run, with everything that the debrief shows about it. */
+export interface CauseFinding extends CauseText {
+  readonly cause: IncidentCause;
+  readonly components: readonly string[];
+  readonly isUnfixed: boolean;
+  readonly clues: readonly { readonly clue: LocatedClue; readonly isPinned: boolean }[];
+}
+
+const noText: CauseText = { summary: null, fix: [], takeaway: null, question: null };
+
+/**
+ * Returns the causes that occurred in a case, ordered by role and then by time. Null if the level is not a
+ * case, or if the run is still in progress and the causes must stay hidden.
+ */
+export function analyzeCase(
+  level: CompiledLevel,
+  world: World,
+  text: LevelText | null,
+): readonly CauseFinding[] | null {
+  const { incident, outcome } = world.goal;
+  if (incident === undefined || outcome === 'running') return null;
+  const clues = locateClues(level, world);
+  const unfixed = listUnfixedCauses(world);
+  const rank = ({ role }: IncidentCause) => causeRoles.indexOf(role);
+  return incident.causes
+    .filter(({ occurredAt }) => occurredAt !== null)
+    .toSorted((a, b) => rank(a) - rank(b) || (a.occurredAt ?? 0) - (b.occurredAt ?? 0))
+    .map((cause) => ({
+      ...(text === null ? noText : getCauseText(text, cause.id)),
+      cause,
+      components: listCauseComponents(cause),
+      isUnfixed: unfixed.includes(cause),
+      clues: clues
+        .filter((clue) => clue.cause === cause.id)
+        .map((clue) => ({
+          clue,
+          isPinned: incident.evidence.some((one) => showsClue(world, one, clue, cause)),
+        })),
+    }));
+}
+
+/** Whether pinned evidence shows a clue. A repeated log entry counts as well as the first one. */
+function showsClue(world: World, evidence: Evidence, clue: LocatedClue, cause: IncidentCause): boolean {
+  const { source, node, id, at } = evidence;
+  if (source !== clue.kind || !sameName(node, clue.computer)) return false;
+  const isEntry = (entry: { readonly id: string; readonly at: number }) => entry.id === id && entry.at === at;
+  if (clue.kind === 'event') return listWindowsEvents(world, node).find(isEntry)?.eventId === clue.id;
+  if (clue.kind === 'clusterLog')
+    return buildClusterLog(world, node).lines.find(isEntry)?.type === clue.entry;
+  // Pinned output records only the program, so it must come from the time when the cause was present.
+  const wasPresent = at >= (cause.occurredAt ?? 0) && at <= (cause.fixedAt ?? world.now);
+  return wasPresent && sameName(id.replace(/\.\d+$/, ''), clue.line.split(' ')[0] ?? '');
+}

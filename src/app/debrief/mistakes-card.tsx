@@ -1,0 +1,107 @@
+import { useTranslation } from 'react-i18next';
+import { describeCommand } from '#content';
+import type { DowntimeKind, ScoreReport, World } from '#domain';
+import { formatNumber, translate } from '#i18n';
+import type { Mistake } from '#session';
+import { formatSimulatedClock } from '../play/clock-text.ts';
+import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import type { CounterfactualSearchState } from './use-replays.ts';
+import './avoidable-downtime.css';
+
+interface Props {
+  readonly search: CounterfactualSearchState;
+  readonly world: World;
+  readonly report: ScoreReport;
+  /** Moves the debrief's timeline to the given time. */
+  readonly onSeek: (at: number) => void;
+}
+
+/** The number of mistakes that are listed. The downtime table shows the cost of the others. */
+const MAX_LISTED = 3;
+
+const formatMinutes = (value: number) => formatNumber(value, value < 10 ? 1 : 0);
+
+/** Shows the trainee's actions that added downtime, costliest first. */
+export function MistakesCard(props: Props) {
+  const { t } = useTranslation('debrief');
+  const { search } = props;
+  const mistakes = search.kind === 'found' ? search.mistakes.slice(0, MAX_LISTED) : [];
+  return (
+    <section className="app-card debrief-card" aria-labelledby="mistakes-title">
+      <h2 id="mistakes-title">
+        {mistakes.length === 0 ? t('mistakes.neutralTitle') : t('mistakes.title', { count: mistakes.length })}
+      </h2>
+      {search.kind === 'failed' && <p className="app-text">{t('spared.failed')}</p>}
+      {search.kind === 'searching' && (
+        <div role="status" className="spared-search">
+          <p className="app-text">{t('spared.searching')}</p>
+          <progress value={search.share} aria-label={t('spared.searching')} />
+        </div>
+      )}
+      {search.kind === 'found' && mistakes.length === 0 && <NoMistakes report={props.report} />}
+      {mistakes.length > 0 && (
+        <ol className="spared-list">
+          {mistakes.map((mistake) => (
+            <MistakeItem
+              key={`${mistake.at} ${JSON.stringify(mistake.command)}`}
+              {...props}
+              mistake={mistake}
+            />
+          ))}
+        </ol>
+      )}
+    </section>
+  );
+}
+
+/** Accounts for the downtime of a run in which no action could simply have been left out. */
+function NoMistakes({ report }: Pick<Props, 'report'>) {
+  const { t } = useTranslation('debrief');
+  const minutesOf = (...kinds: readonly DowntimeKind[]) =>
+    report.causes.reduce((sum, { kind, userMs }) => sum + (kinds.includes(kind) ? userMs : 0), 0) /
+    USER_MS_PER_MINUTE;
+  const [own, waiting] = [minutesOf('ownAction'), minutesOf('diagnosis', 'repair')];
+  const isOverPar = report.lostUserMs > (report.floorUserMs ?? 0) + USER_MS_PER_MINUTE;
+  if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
+  return (
+    <div className="spared-line">
+      <p>
+        {own === 0
+          ? t('mistakes.none')
+          : t(isOverPar ? 'mistakes.ownOverPar' : 'mistakes.ownWithinPar', { minutes: formatMinutes(own) })}
+      </p>
+      {isOverPar && waiting > 0 && <p>{t('mistakes.waiting', { minutes: formatMinutes(waiting) })}</p>}
+    </div>
+  );
+}
+
+function MistakeItem({ mistake, world, onSeek }: Props & { readonly mistake: Mistake }) {
+  const { t } = useTranslation('debrief');
+  const { together = [], lostUserMinutes: lost, without } = mistake;
+  const time = (at: number) => t('mistakes.at', { time: formatSimulatedClock(world, at) });
+  return (
+    <li className="spared-line">
+      {[mistake, ...together].map(({ command, at }) => (
+        <p key={`${at} ${JSON.stringify(command)}`}>
+          <strong>{describeCommand(command, translate)}</strong>{' '}
+          <span className="debrief-when">{time(at)}</span>
+        </p>
+      ))}
+      <p>
+        {t('mistakes.without', {
+          count: 1 + together.length,
+          without: formatMinutes(without),
+          lost: formatMinutes(lost),
+        })}
+      </p>
+      <div className="spared-bar" aria-hidden="true">
+        <span style={{ inlineSize: `${(100 * without) / lost}%` }} />
+      </div>
+      <div className="app-row">
+        <button type="button" className="app-button" data-size="small" onClick={() => onSeek(mistake.at)}>
+          {t('mistakes.show')}
+        </button>
+      </div>
+    </li>
+  );
+}

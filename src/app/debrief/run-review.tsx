@@ -1,0 +1,113 @@
+import { useMemo } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ScoreReport, World } from '#domain';
+import type { LevelText } from '#levels';
+import { listEncounteredVariants, type Session } from '#session';
+import { NextLevelCard } from '../shell/next-level-card.tsx';
+import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
+import { analyzeCase, type CauseFinding } from './case-analysis.ts';
+import { CluesCard, formatCauseName, RightFixCard, RootCauseCard } from './case-cards.tsx';
+import type { EventFormatter } from './event-formatter.ts';
+import { MistakesCard } from './mistakes-card.tsx';
+import { ResultSummary } from './result-summary.tsx';
+import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
+import type { ReplayResults } from './use-replays.ts';
+import { VariantSummaryCard } from './variant-summary.tsx';
+
+interface Props extends ReplayResults {
+  readonly session: Session;
+  readonly world: World;
+  readonly report: ScoreReport;
+  readonly text: LevelText | null;
+  readonly formatEvent: EventFormatter;
+  /** Moves the debrief's timeline to the given time. */
+  readonly onSeek: (at: number) => void;
+}
+
+/** The cards above the timeline. A completed case starts with its causes, and any other run with its score. */
+export function RunReview(props: Props) {
+  const { session, world, report, text, reference } = props;
+  const { level } = session;
+  const findings = useMemo(() => analyzeCase(level, world, text), [level, world, text]);
+  const variants = findings === null ? listEncounteredVariants(level, world) : [];
+  const takeaways = [...(findings ?? []).flatMap(({ takeaway }) => takeaway ?? []), ...(text?.lessons ?? [])];
+  const isOpenCase = findings === null && world.goal.incident !== undefined;
+  const summary = (
+    <VariantSummaryCard
+      variants={variants}
+      text={text}
+      report={report}
+      approaches={reference?.answers ?? null}
+    />
+  );
+  return (
+    <>
+      {findings === null ? (
+        <>
+          <ResultSummary report={report} unfixed={[]} />
+          {variants.length > 0 && summary}
+          {report.lostUserMs > 0 && <MistakesCard {...props} />}
+        </>
+      ) : (
+        <CaseReview {...props} findings={findings} />
+      )}
+      <div className="debrief-pair">
+        {!isOpenCase && <TextListCard id="lessons" lines={takeaways} />}
+        <TextListCard id="broken" lines={listUnresolved(props, findings ?? [])} />
+      </div>
+      {report.outcome !== 'running' && <NextLevelCard after={{ levelId: level.id, report }} />}
+      <AvoidableDowntimeCard {...props} />
+      {variants.length === 0 && summary}
+    </>
+  );
+}
+
+function CaseReview(props: Props & { readonly findings: readonly CauseFinding[] }) {
+  const { findings, report } = props;
+  const unfixed = findings.filter(({ cause }) => report.unfixedCauses?.includes(cause.id));
+  return (
+    <>
+      <div className="debrief-pair">
+        <RootCauseCard {...props} />
+        <CluesCard {...props} />
+      </div>
+      <div className="debrief-pair">
+        <MistakesCard {...props} />
+        <RightFixCard findings={findings} />
+      </div>
+      <ResultSummary report={report} unfixed={unfixed.map(formatCauseName)} />
+    </>
+  );
+}
+
+/** Describes the unfixed causes, and the unrepaired faults that no cause accounts for. */
+function listUnresolved({ world, formatEvent }: Props, findings: readonly CauseFinding[]): readonly string[] {
+  const unfixed = findings.filter(({ isUnfixed }) => isUnfixed);
+  const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
+  return [
+    ...unfixed.map((finding) => finding.summary ?? formatCauseName(finding)),
+    ...listUnrepairedFaultEvents(world, listed).map(formatEvent),
+  ];
+}
+
+function TextListCard({
+  id,
+  lines,
+}: {
+  readonly id: 'lessons' | 'broken';
+  readonly lines: readonly string[];
+}) {
+  const { t } = useTranslation('debrief');
+  if (lines.length === 0) return null;
+  return (
+    <section className="app-card debrief-card case-card" aria-labelledby={id}>
+      <h2 id={id}>{t(`${id}.title`)}</h2>
+      {id === 'broken' && <p className="app-text">{t('broken.body')}</p>}
+      <ul className="case-steps">
+        {[...new Set(lines)].map((line) => (
+          <li key={line}>{line}</li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,58 @@
+import { describe, expect, it } from 'vitest';
+import { listWindowsEvents } from '#domain';
+import { createSession, locateClues, runScript, type Session } from '#session';
+import { analyzeCase } from '../../../src/app/debrief/case-analysis.ts';
+import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { playNeedlessRestart } from '../../support/timed-run.ts';
+
+function analyze(session: Session) {
+  const { world } = session.frame();
+  return analyzeCase(session.level, world, getLocalizedLevelText(session.level, 'en', world));
+}
+
+const start = (id: string, seed: number) => createSession({ level: getBuiltInLevel(id), seed });
+
+function finish(session: Session, script = session.level.reference) {
+  runScript(session, script, session.level.setup.deadlineMs + 1);
+  return analyze(session) ?? [];
+}
+
+describe('the analysis of a case', () => {
+  it('is hidden while the run is in progress, and absent from other levels', () => {
+    expect(analyze(start('31-half-the-house', 777))).toBeNull();
+    const build = start('02-two-of-everything', 1);
+    finish(build);
+    expect(analyze(build)).toBeNull();
+  });
+
+  it('lists the root cause before an unrelated problem', () => {
+    const kinds = finish(start('31-half-the-house', 777)).map(({ cause }) => cause.kind);
+    expect(kinds).toEqual(['storeDismounted', 'cableUnplugged']);
+  });
+
+  it('includes the trigger, and marks a cause that was not fixed', () => {
+    const session = start('33-all-lamps-green', 2024);
+    session.submit({ type: 'callTechnician', fault: 'cut', target: { kind: 'network', network: 'Public' } });
+    const [root, trigger] = finish(session, []);
+    expect(root).toMatchObject({ cause: { role: 'root' }, isUnfixed: true });
+    expect(trigger).toMatchObject({ cause: { kind: 'networkPartition' }, isUnfixed: false });
+  });
+
+  it('names the node that actually failed', () => {
+    const later = analyze(playNeedlessRestart())?.at(-1);
+    expect(later?.components).toEqual(['NODE2']);
+    expect(later?.summary).toContain('NODE2');
+  });
+
+  it('marks only the clues that were pinned', () => {
+    const session = start('28-the-red-light', 90_210);
+    const { world } = session.frame();
+    const clue = locateClues(session.level, world).find((one) => one.kind === 'event');
+    const node = clue?.computer ?? '';
+    const event = listWindowsEvents(world, node).findLast(({ eventId }) => eventId === clue?.id);
+    session.submit({ type: 'pinEvidence', source: 'event', node, at: event?.at ?? 0, id: event?.id ?? '' });
+    const clues = finish(session).flatMap((finding) => finding.clues);
+    expect(clues.filter(({ isPinned }) => isPinned).map((one) => one.clue)).toEqual([clue]);
+  });
+});
