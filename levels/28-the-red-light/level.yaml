@@ -129,7 +129,7 @@ causes:
     role: root
     kind: servicePassword
     components: [service-account, NODE2]
-    fixed: [{ kind: nodeReady, node: NODE2 }]
+    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
     required: true
     clues: [{ kind: event, id: 7038, computer: NODE2 }]
   - id: service-right
@@ -137,7 +137,7 @@ causes:
     role: root
     kind: accountRights
     components: [NODE2, service-account]
-    fixed: [{ kind: nodeReady, node: NODE2 }]
+    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
     required: true
     clues: [{ kind: event, id: 7038, computer: NODE2 }]
   - id: administrator
@@ -145,7 +145,7 @@ causes:
     role: root
     kind: accountRights
     components: [NODE2, service-account]
-    fixed: [{ kind: nodeReady, node: NODE2 }]
+    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
     required: true
     clues:
       - { kind: event, id: 7000, computer: NODE2 }
@@ -155,7 +155,7 @@ causes:
     role: root
     kind: clockSkew
     components: [NODE2]
-    fixed: [{ kind: nodeReady, node: NODE2 }]
+    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
     required: true
     clues: [{ kind: event, id: 36, computer: NODE2 }]
   - id: resolver
@@ -163,7 +163,7 @@ causes:
     role: root
     kind: dnsServerAddress
     components: [NODE2]
-    fixed: [{ kind: nodeReady, node: NODE2 }]
+    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
     required: true
     clues:
       - { kind: event, id: 5719, computer: NODE2 }
@@ -173,7 +173,7 @@ causes:
     role: root
     kind: cableUnplugged
     components: [NODE2, Public]
-    fixed: [{ kind: nodeReady, node: NODE2 }]
+    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
     required: true
     clues: [{ kind: emptyPort, name: NODE2/nic1 }, { kind: event, id: 5719, computer: NODE2 }]
   - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }

@@ -19,6 +19,7 @@ export {
   findLastFailureReason,
 } from './cluster/resources/restart-policy.ts';
 export * from './cluster/states.ts';
+export * from './cluster/stopped-cluster.ts';
 export {
   type ClusterObjectRef,
   detectionProperties,

@@ -2,7 +2,6 @@ import { memoizeByIdentity } from '../core/tables.ts';
 import type { Entities, World } from '../core/world.ts';
 import { findAccountByName } from '../windows/accounts.ts';
 import type { Account, ComputerNode } from '../windows/world.ts';
-import { isRunningAsClusterMember } from './states.ts';
 import type { Resource } from './world.ts';
 
 /** Returns the Cluster service account, or undefined if there is no cluster. */
@@ -24,21 +23,4 @@ const membersOf = memoizeByIdentity((table: Entities['node']) =>
 /** Returns all configured cluster nodes, ordered by node ID (N-31, P-13). */
 export function listClusterNodes(world: World): readonly ComputerNode[] {
   return membersOf(world.entities.node);
-}
-
-/** Whether a cluster exists but none of its members is running the Cluster service. */
-export function isClusterStopped(world: World): boolean {
-  return (
-    world.cluster !== null && !listClusterNodes(world).some(({ id }) => isRunningAsClusterMember(world, id))
-  );
-}
-
-/**
- * Whether a new cluster can be created on the node even though one exists. The old cluster must be stopped,
- * and the node must be new, cleaned up or reinstalled (N-28, A-18).
- */
-export function canReplaceCluster(world: World, node: ComputerNode | undefined): boolean {
-  return (
-    node !== undefined && (!node.clusterMember || node.lacksConfiguration === true) && isClusterStopped(world)
-  );
 }

@@ -5,8 +5,9 @@ import { isWindowsRunning, nicsOf } from '../../windows/computers.ts';
 import { supportsClustering } from '../../windows/editions.ts';
 import { canReachDomainController, nicsReachEachOther, usesDomainDns } from '../../windows/network.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { canReplaceCluster, isClusterStopped, listClusterNodes } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import { isRunningAsClusterMember } from '../states.ts';
+import { canReplaceCluster, isClusterStopped } from '../stopped-cluster.ts';
 import {
   type AnalysisRequest,
   type AnalysisTask,

@@ -3,8 +3,9 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { isClusterStopped, listClusterNodes } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import { isRunningAsClusterMember } from '../states.ts';
+import { isClusterStopped } from '../stopped-cluster.ts';
 import { dissolveStoppedCluster, nodeRemovalWarnings } from './node-removal.ts';
 
 /** Clears a node's cluster configuration without contacting the cluster (N-28). */

@@ -38,12 +38,12 @@ import {
   requestGroupOnline,
   startInterfaceMonitoring,
 } from '../cluster-setup.ts';
-import { canReplaceCluster } from '../members.ts';
 import { membershipMachineSpec } from '../membership/membership-actions.ts';
 import { quorumMachineSpec } from '../membership/quorum-actions.ts';
 import { parseDisklessQuorumType } from '../membership/quorum-kind.ts';
 import { addResource, type NewResourceSettings } from '../resources/add-resource.ts';
 import { resourceChartId } from '../states.ts';
+import { canReplaceCluster } from '../stopped-cluster.ts';
 import type { ClusterNetwork } from '../world.ts';
 import { addGroup } from './create-group.ts';
 import { dissolveStoppedCluster } from './node-removal.ts';

@@ -14,8 +14,9 @@ import { startJob } from '../../windows/jobs.ts';
 import { isDiskVisible } from '../../windows/storage.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { restoreComputerSnapshot } from '../computer-snapshot.ts';
-import { isClusterStopped, quorumResource } from '../members.ts';
+import { quorumResource } from '../members.ts';
 import { isRunningAsClusterMember } from '../states.ts';
+import { isClusterStopped } from '../stopped-cluster.ts';
 
 /** Restores a computer's System State from the backup set whose number is `backup`. */
 export interface RestoreSystemState {
