@@ -17,6 +17,7 @@ import type consolesPrompt from './locales/en/consoles-prompt.json';
 import type consolesServices from './locales/en/consoles-services.json';
 import type consolesTaskManager from './locales/en/consoles-task-manager.json';
 import type consolesWindows from './locales/en/consoles-windows.json';
+import type consolesWorkstation from './locales/en/consoles-workstation.json';
 import type debrief from './locales/en/debrief.json';
 import type editor from './locales/en/editor.json';
 import type eventReference from './locales/en/event-reference.json';
@@ -59,6 +60,7 @@ export interface Resources {
   'consoles-backup': typeof consolesBackup;
   'consoles-cluadmin': typeof consolesCluadmin;
   'consoles-windows': typeof consolesWindows;
+  'consoles-workstation': typeof consolesWorkstation;
   'consoles-services': typeof consolesServices;
   'consoles-task-manager': typeof consolesTaskManager;
   'consoles-prompt': typeof consolesPrompt;

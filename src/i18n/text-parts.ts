@@ -56,6 +56,7 @@ export const chunkByNamespace = {
   'consoles-services': 'consoles',
   'consoles-task-manager': 'consoles',
   'consoles-windows': 'consoles',
+  'consoles-workstation': 'consoles',
   'event-reference': 'consoles',
   'windows-events': 'consoles',
 } as const satisfies Readonly<Record<Namespace, TranslationChunkName>>;

@@ -1,5 +1,17 @@
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
 export { listProgramDescriptions } from './program-descriptions.ts';
+export {
+  findMailbox,
+  findMailSymptom,
+  listClientKindsInUse,
+  listMailboxes,
+  type Mailbox,
+  type MailSymptom,
+  type MessageStatus,
+  SAMPLE_MAILBOXES,
+  sendTestMessage,
+} from './network/mailboxes.ts';
+export { workstationName } from './network/reachability.ts';
 export type {
   CommandLinePlan,
   PipedTextFormatter,

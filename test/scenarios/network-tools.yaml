@@ -11,10 +11,10 @@ cases:
           resources: [{ name: IP1, type: IP Address }, { name: N1, type: Network Name, dependsOn: [IP1] }]
     steps:
       - run: netdiag /test:dns
-      - run: dcdiag /s:DC1 /test:dns
+      - run: dcdiag /s:DC /test:dns
       - fault: { kind: dns }
       - refused: { step: { run: "netdiag /test:dns" }, code: 1 }
-      - refused: { step: { run: "dcdiag /s:DC1 /test:dns" }, code: 1 }
+      - refused: { step: { run: "dcdiag /s:DC /test:dns" }, code: 1 }
       - run: nslookup B # existing records still resolve
 
   - id: L-46-a-node-with-the-wrong-dns-server-cannot-locate-a-domain-controller
@@ -24,8 +24,8 @@ cases:
       - run: { line: "nltest /dsgetdc:", on: B }
       - run: { line: netsh interface ip set dns Public static 10.1.0.99, on: B }
       - refused: { step: { run: { line: "nltest /dsgetdc:", on: B } }, code: 1 }
-      - refused: { step: { run: { line: nslookup DC1, on: B } }, code: 1 }
-      - run: { line: ping DC1, on: B } # NetBIOS still resolves the short name
+      - refused: { step: { run: { line: nslookup DC, on: B } }, code: 1 }
+      - run: { line: ping DC, on: B } # NetBIOS still resolves the short name
 
   - id: B-23-a-stopped-nlb-cluster-accepts-no-connections
     cites: [B-23]

@@ -8,6 +8,7 @@ import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { loadConsoles } from './load-consoles.ts';
+import { hasWorkstation, WORKSTATION_SCREEN } from './screens.ts';
 import { usePanelFocus } from './use-panel-focus.ts';
 import './kvm-panel.css';
 
@@ -30,6 +31,7 @@ export function KvmPanel(props: {
   const panel = useRef<HTMLElement>(null);
   usePanelFocus(panel, node !== null);
   if (!wasOpened) return null;
+  const isWorkstation = node === WORKSTATION_SCREEN;
   return (
     <section
       ref={panel}
@@ -38,24 +40,10 @@ export function KvmPanel(props: {
       data-large={isLarge}
       data-window=""
       tabIndex={-1}
-      aria-label={t('room:kvm.label', { node: node ?? '' })}
+      aria-label={isWorkstation ? t('room:kvm.workstation') : t('room:kvm.label', { node: node ?? '' })}
     >
       <div className="kvm-switch">
-        <ul className="kvm-servers" aria-label={t('room:kvm.choose')}>
-          {rows(props.world, 'node').map(({ name }) => (
-            <li key={name}>
-              <button
-                type="button"
-                className="app-button"
-                data-size="small"
-                aria-pressed={name === node}
-                onClick={() => props.onNode(name)}
-              >
-                {name}
-              </button>
-            </li>
-          ))}
-        </ul>
+        <ScreenSelector world={props.world} shown={node} onSelect={props.onNode} />
         <div className="app-row">
           <DockButton />
           <button
@@ -75,11 +63,46 @@ export function KvmPanel(props: {
       <div className="kvm-body">
         <ErrorBoundary name={t('room:kvm.view')}>
           <Suspense fallback={<p role="status">{t('shell.loading')}</p>}>
-            <ServerDesktop session={session} node={node} tools={session.level.tools} onHelp={onHelp} />
+            <ServerDesktop
+              session={session}
+              node={node}
+              showsWorkstation={isWorkstation}
+              tools={session.level.tools}
+              onHelp={onHelp}
+            />
           </Suspense>
         </ErrorBoundary>
       </div>
     </section>
+  );
+}
+
+function ScreenSelector(props: {
+  readonly world: World;
+  readonly shown: string | null;
+  readonly onSelect: (screen: string) => void;
+}) {
+  const { t } = useTranslation('room');
+  const screens = [
+    ...rows(props.world, 'node').map(({ name }) => name),
+    ...(hasWorkstation(props.world) ? [WORKSTATION_SCREEN] : []),
+  ];
+  return (
+    <ul className="kvm-servers" aria-label={t('kvm.choose')}>
+      {screens.map((name) => (
+        <li key={name}>
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            aria-pressed={name === props.shown}
+            onClick={() => props.onSelect(name)}
+          >
+            {name === WORKSTATION_SCREEN ? t('kvm.workstation') : name}
+          </button>
+        </li>
+      ))}
+    </ul>
   );
 }
 

@@ -1,6 +1,6 @@
 import { type ReactNode, use } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NodeId, PortId } from '#domain';
+import type { PortId } from '#domain';
 import { rows } from '#domain/selectors';
 import type { Session } from '#session';
 import { useNarrowScreen } from '#ui';
@@ -26,6 +26,7 @@ import { getSidebarTab } from './mobile-tab-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
+import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { useSlowdownNotice, useWrapUpNotice } from './use-run-notices.ts';
 import { WiringPanel } from './wiring/wiring-panel.tsx';
@@ -86,7 +87,7 @@ function GameInspector({
 export function Overlays(props: {
   readonly game: Game;
   readonly view: PlayScreenPaneId;
-  readonly node: NodeId | null;
+  readonly node: ScreenId | null;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
   readonly onParts: () => void;
@@ -98,6 +99,7 @@ export function Overlays(props: {
   // The selected server might have been returned to the parts shelf.
   const servers = rows(world, 'node');
   const server = servers.find(({ id }) => id === props.node) ?? servers[0];
+  const screen = props.node === WORKSTATION_SCREEN ? props.node : (server?.name ?? null);
   return (
     <>
       {isNarrow && props.view === 'room' && (
@@ -119,11 +121,11 @@ export function Overlays(props: {
       <KvmPanel
         session={session}
         world={world}
-        node={props.view === 'kvm' ? (server?.name ?? null) : null}
+        node={props.view === 'kvm' ? screen : null}
         onNode={props.onScreen}
         onClose={props.onClose}
       />
-      {props.view === 'kvm' && server === undefined && (
+      {props.view === 'kvm' && screen === null && (
         <NoServersPanel
           onParts={world.shelf === undefined ? undefined : props.onParts}
           onClose={props.onClose}
@@ -136,7 +138,7 @@ export function Overlays(props: {
 
 export function Sidebar(props: {
   readonly game: Game;
-  readonly node: NodeId | null;
+  readonly node: ScreenId | null;
   readonly onScreen: (node: string) => void;
   readonly onWiring: () => void;
   readonly aside: ReactNode;
@@ -163,11 +165,7 @@ export function Sidebar(props: {
           {!game.isTrial && <ObjectivesPanel game={game} />}
           <EvidencePanel game={game} world={world} />
           <ClientAccessPanel world={world} />
-          <ServerScreenButtons
-            world={world}
-            shown={props.node === null ? null : (world.entities.node[props.node]?.name ?? null)}
-            onOpen={props.onScreen}
-          />
+          <ServerScreenButtons world={world} shown={props.node} onOpen={props.onScreen} />
           <WiringSummary world={world} onOpen={props.onWiring} />
         </div>
         <AddressPlanPanel level={game.session.level} />

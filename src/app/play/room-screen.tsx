@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type NodeId, type PortId, simVersion } from '#domain';
+import { type PortId, simVersion } from '#domain';
 import { findNodeByName, rows } from '#domain/selectors';
 import { isRealTime, type Session } from '#session';
 import type { Game } from '../game/game.ts';
@@ -20,6 +20,7 @@ import { MobileTabBar } from './mobile-tab-bar.tsx';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { RoomStage } from './room-stage.tsx';
+import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 import { TopBar } from './top-bar.tsx';
 import { useRoomPanels } from './use-room-panels.ts';
 import './play.css';
@@ -52,7 +53,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
   const { session } = game;
   const [view, setView] = useState<PlayScreenPaneId>('room');
   // Store the ID because Windows Setup can rename the server while its screen is open.
-  const [node, setNode] = useState<NodeId | null>(null);
+  const [node, setNode] = useState<ScreenId | null>(null);
   const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
   const room = useRef<RoomHandle | null>(null);
   const [hasRoom, setHasRoom] = useState(true);
@@ -61,7 +62,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
   usePauseOnUnmount(game);
   useRealTimeClock(game, isRoomUp);
   const openScreen = (name: string) => {
-    setNode(findNodeByName(session.frame().world, name)?.id ?? null);
+    setNode(name === WORKSTATION_SCREEN ? name : (findNodeByName(session.frame().world, name)?.id ?? null));
     setView('kvm');
   };
   const show = (next: PlayScreenPaneId) => {

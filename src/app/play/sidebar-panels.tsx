@@ -2,11 +2,12 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { cableStatusAtPort, computerState, rows } from '#domain/selectors';
 import { formatPortName, getLinkStateTextKeys } from '../rack-room/port-text.ts';
+import { hasWorkstation, type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 
-/** Shows a button for each server that opens its screen. */
+/** Shows a button for each server, and for the user's workstation, that opens its screen. */
 export function ServerScreenButtons(props: {
   readonly world: World;
-  readonly shown: string | null;
+  readonly shown: ScreenId | null;
   readonly onOpen: (node: string) => void;
 }) {
   const { t } = useTranslation('room');
@@ -25,7 +26,7 @@ export function ServerScreenButtons(props: {
                 type="button"
                 className="app-button screen-button"
                 aria-label={t('kvm.open', { node: node.name })}
-                aria-pressed={props.shown === node.name}
+                aria-pressed={props.shown === node.id}
                 onClick={() => props.onOpen(node.name)}
               >
                 <ScreenIcon isLit={state === 'running' || state === 'noSystem' || state === 'setup'} />
@@ -34,6 +35,19 @@ export function ServerScreenButtons(props: {
             </li>
           );
         })}
+        {hasWorkstation(props.world) && (
+          <li>
+            <button
+              type="button"
+              className="app-button screen-button"
+              aria-pressed={props.shown === WORKSTATION_SCREEN}
+              onClick={() => props.onOpen(WORKSTATION_SCREEN)}
+            >
+              <ScreenIcon isLit />
+              {t('kvm.workstation')}
+            </button>
+          </li>
+        )}
       </ul>
     </section>
   );

@@ -1,15 +1,23 @@
 import { Activity, type ReactNode, useRef, useState } from 'react';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
+import { lazyView } from '#ui';
 import { type HelpTopicRef, OpenHelpContext } from '../shared/help.ts';
 import { KvmScreen } from './kvm-screen.tsx';
 import { useFunctionKeyCapture } from './use-function-key-capture.ts';
 import './desktop.css';
 
+const Workstation = lazyView(async () => (await import('../workstation/workstation.tsx')).Workstation);
+
+/** The workstation's key among the visited screens. No server has an empty name. */
+const WORKSTATION = '';
+
 export interface KvmSwitchProps {
   readonly session: Session;
   /** The name of the server to show. Null hides the screen but preserves all open windows. */
   readonly node: string | null;
+  /** Shows a user's workstation instead of a server. */
+  readonly showsWorkstation?: boolean;
   /** The consoles that the level allows. */
   readonly tools: readonly ConsoleId[];
   /** Opens a help topic. If omitted, the consoles do not offer help. */
@@ -25,7 +33,9 @@ interface Visited {
  * The KVM switch, which shows one server's screen. Keep it mounted and change `node` to switch servers.
  * Previously shown desktops keep their state, including unfinished wizards.
  */
-export function KvmSwitch({ session, node, tools, onHelp }: KvmSwitchProps): ReactNode {
+export function KvmSwitch(props: KvmSwitchProps): ReactNode {
+  const { session, tools, onHelp } = props;
+  const node = props.showsWorkstation === true ? WORKSTATION : props.node;
   const [visited, setVisited] = useState<Visited>({ session, nodes: node === null ? [] : [node] });
   const screen = useRef<HTMLDivElement>(null);
   useFunctionKeyCapture(screen, node !== null);
@@ -39,7 +49,11 @@ export function KvmSwitch({ session, node, tools, onHelp }: KvmSwitchProps): Rea
       {known.map((name) => (
         <Activity key={name} mode={name === node ? 'visible' : 'hidden'}>
           <OpenHelpContext value={onHelp}>
-            <KvmScreen session={session} node={name} tools={tools} />
+            {name === WORKSTATION ? (
+              <Workstation session={session} />
+            ) : (
+              <KvmScreen session={session} node={name} tools={tools} />
+            )}
           </OpenHelpContext>
         </Activity>
       ))}

@@ -1,0 +1,55 @@
+import { expect, inject, test } from 'vitest';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { startVariant } from '../support/level-variants.ts';
+import { DesktopDriver } from '../support/screens/desktop-driver.ts';
+import { blockRackScene, exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+test('the workstation reproduces a complaint and confirms the fix', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await blockRackScene(page);
+  await importRun(page, startVariant('32-every-second-click', 'web1-hangs'));
+  const driver = new DesktopDriver(page);
+  const sidebar = page.getByRole('complementary');
+  const type = async (line: string) => {
+    const input = page.getByRole('textbox', { name: /^Command line/ });
+    await input.fill(line);
+    await input.press('Enter');
+  };
+  await sidebar.getByRole('button', { name: 'Workstation' }).click();
+  await driver.press('Connect');
+  await page.getByText('The mailbox of user1 is open.').waitFor();
+  await driver.choose('Client:', 'Outlook Web Access');
+  await driver.press('Send test message');
+  await page.getByText('The page keeps loading').waitFor();
+  await page.getByText('Message 1 could not be sent.').waitFor();
+  expect(await findScreenProblems(page, 'workstation', '.kvm-panel')).toEqual([]);
+
+  await driver.start('Command Prompt');
+  for (const line of ['telnet evs1 25', 'HELO test', 'MAIL FROM:<user1@corp.example>', 'QUIT'])
+    await type(line);
+  await page.getByText('Sender OK').waitFor();
+  expect(await findScreenProblems(page, 'workstation prompt', '.kvm-panel')).toEqual([]);
+  await type('exit');
+  expect((await exportRun(page)).log).toEqual([]);
+
+  await driver.openScreen('WEB1');
+  await driver.start('Accessories', 'Command Prompt');
+  await type('nlb stop');
+  await page.getByRole('radio', { name: '10×' }).click();
+  await page
+    .getByRole('list', { name: 'Select a server' })
+    .getByRole('button', { name: 'Workstation' })
+    .click();
+  await expect
+    .poll(
+      async () => {
+        await driver.press('Connect');
+        return page.getByText('Message 1 arrived in the Inbox.').count();
+      },
+      { timeout: 30_000 },
+    )
+    .toBe(1);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
