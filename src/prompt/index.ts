@@ -1,5 +1,4 @@
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
-export { listProgramDescriptions } from './program-descriptions.ts';
 export {
   findMailbox,
   findMailSymptom,
@@ -12,6 +11,7 @@ export {
   sendTestMessage,
 } from './network/mailboxes.ts';
 export { workstationName } from './network/reachability.ts';
+export { listProgramDescriptions } from './program-descriptions.ts';
 export type {
   CommandLinePlan,
   PipedTextFormatter,

@@ -7,12 +7,13 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 test('the workstation reproduces a complaint and confirms the fix', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  page.setDefaultTimeout(30_000);
   await blockRackScene(page);
   await importRun(page, startVariant('32-every-second-click', 'web1-hangs'));
   const driver = new DesktopDriver(page);
   const sidebar = page.getByRole('complementary');
   const type = async (line: string) => {
-    const input = page.getByRole('textbox', { name: /^Command line/ });
+    const input = page.getByLabel(/^Command line on/).filter({ visible: true });
     await input.fill(line);
     await input.press('Enter');
   };

@@ -1,7 +1,14 @@
-import { type ComputerNode, exceedsKerberosSkew, findNodeByName, sameName, type World } from '#domain';
+import {
+  type ComputerNode,
+  canReachDomainController,
+  exceedsKerberosSkew,
+  findNodeByName,
+  sameName,
+  type World,
+} from '#domain';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse } from '../../responses.ts';
-import { canLocateDomainController, isDomainName, SITE_NAME } from '../domain-controller.ts';
+import { isDomainName, SITE_NAME } from '../domain-controller.ts';
 import { domainControllerName } from '../hosts.ts';
 import { qualifyName, resolveHostName } from '../names.ts';
 import { failWith, line, parseSwitch, rejectArgument, serverProgram } from '../output.ts';
@@ -43,7 +50,7 @@ function bind(world: World, node: ComputerNode, server: string): ProgramResponse
 function runTest(world: World, node: ComputerNode, test: string): TestResult {
   const { domain } = world.directory;
   const name = qualifyName(world, domainControllerName(world));
-  if (test === 'Connectivity' && !canLocateDomainController(world, node))
+  if (test === 'Connectivity' && !canReachDomainController(world, node.id))
     return { test, errors: [line('dcdiag.notResolved', { name })] };
   if (test === 'DNS' && world.surroundings.dnsDown)
     return { test, errors: [line('dcdiag.noDynamicUpdate', { domain })] }; // F-23
@@ -61,7 +68,7 @@ export const dcdiag = serverProgram('help.dcdiag', ({ world, args }, node) => {
   const valuesOf = (wanted: string) =>
     args.map(parseSwitch).flatMap(({ name, value }) => (name === wanted ? [value] : []));
   const [domain] = valuesOf('n');
-  if (domain !== undefined && !(isDomainName(world, domain) && canLocateDomainController(world, node)))
+  if (domain !== undefined && !(isDomainName(world, domain) && canReachDomainController(world, node.id)))
     return failWith('dcdiag.unknownDomain', { domain });
   const server = domainControllerName(world);
   const [target = domain === undefined ? node.name : server] = valuesOf('s');

@@ -1,5 +1,6 @@
 import {
   type ComputerNode,
+  canReachDomainController,
   clockSkewErrorParams,
   exceedsKerberosSkew,
   findConflictingNic,
@@ -14,7 +15,6 @@ import {
 import type { PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse } from '../../responses.ts';
 import { ANY_ADDRESS } from '../addresses.ts';
-import { canLocateDomainController } from '../domain-controller.ts';
 import { listNetworkHosts } from '../hosts.ts';
 import { hasWorkingDns, listDnsServers, qualifyName, queryDnsServer } from '../names.ts';
 import { line, parseSwitch, rejectArgument, serverProgram } from '../output.ts';
@@ -72,7 +72,7 @@ const domainTest =
   (error: 'noController' | 'noSecureChannel', test: GlobalTest = () => passed): GlobalTest =>
   (world, node) => {
     if (node.domain === null) return skipped();
-    if (canLocateDomainController(world, node)) return test(world, node);
+    if (canReachDomainController(world, node.id)) return test(world, node);
     return failedBy(line(`netdiag.${error}`, { domain: world.directory.netbiosName }));
   };
 

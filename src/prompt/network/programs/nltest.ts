@@ -1,7 +1,7 @@
-import { type ComputerNode, findNodeByName, type World } from '#domain';
+import { type ComputerNode, canReachDomainController, findNodeByName, type World } from '#domain';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { outputResponse, rawLine } from '../../responses.ts';
-import { canLocateDomainController, isDomainName, SITE_NAME } from '../domain-controller.ts';
+import { isDomainName, SITE_NAME } from '../domain-controller.ts';
 import { canReachServer, domainControllerName } from '../hosts.ts';
 import { qualifyName } from '../names.ts';
 import { failWith, line, parseSwitch, rejectArgument, serverProgram } from '../output.ts';
@@ -31,7 +31,7 @@ const withController =
   (describe: (world: World, controller: string) => PromptOutputItem): Operation =>
   (world, node, domain) =>
     (domain === '' ? node.domain !== null : isDomainName(world, domain)) &&
-    canLocateDomainController(world, node)
+    canReachDomainController(world, node.id)
       ? succeed(describe(world, qualifyName(world, domainControllerName(world))))
       : fail('DsGetDcName', 'ERROR_NO_SUCH_DOMAIN');
 
@@ -40,7 +40,7 @@ const checkSecureChannel: Operation = (world, node, domain) => {
   // Net Logon runs only on domain members.
   if (node.domain === null) return fail('I_NetLogonControl', 'RPC_S_UNKNOWN_IF');
   if (domain !== '' && !isDomainName(world, domain)) return fail('I_NetLogonControl', 'ERROR_NO_SUCH_DOMAIN');
-  const isUp = canLocateDomainController(world, node);
+  const isUp = canReachDomainController(world, node.id);
   const channel = line('nltest.channel', {
     flags: isUp ? '30 HAS_IP  HAS_TIMESERV' : '0',
     controller: isUp ? `\\\\${qualifyName(world, domainControllerName(world))}` : '',
