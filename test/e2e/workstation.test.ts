@@ -7,7 +7,6 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 test('the workstation reproduces a complaint and confirms the fix', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
-  page.setDefaultTimeout(30_000);
   await blockRackScene(page);
   await importRun(page, startVariant('32-every-second-click', 'web1-hangs'));
   const driver = new DesktopDriver(page);
@@ -35,7 +34,7 @@ test('the workstation reproduces a complaint and confirms the fix', async () => 
   expect((await exportRun(page)).log).toEqual([]);
 
   await driver.openScreen('WEB1');
-  await driver.start('Accessories', 'Command Prompt');
+  await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
   await type('nlb stop');
   await page.getByRole('radio', { name: '10×' }).click();
   await page
