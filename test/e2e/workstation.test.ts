@@ -2,12 +2,11 @@ import { expect, inject, test } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { blockRackScene, exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 test('the workstation reproduces a complaint and confirms the fix', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
-  await blockRackScene(page);
   await importRun(page, startVariant('32-every-second-click', 'web1-hangs'));
   const driver = new DesktopDriver(page);
   const sidebar = page.getByRole('complementary');
