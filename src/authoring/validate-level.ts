@@ -1,4 +1,10 @@
-import { listInvariantViolations, type Medal, type World } from '#domain';
+import {
+  type DowntimeCauseRow,
+  type DowntimeKind,
+  listInvariantViolations,
+  type Medal,
+  type World,
+} from '#domain';
 import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns } from '#levels';
 import {
   createSession,
@@ -200,8 +206,7 @@ function validateFaultyRun(
     createReporter(state.remarks, seed, faultyRun.id)('betterMedal', both);
   else if (medal !== null && report.medal !== medal) addFinding('medal', both);
   if (loss !== null) {
-    const lines = report.causes.filter(({ kind }) => kind === loss.kind);
-    const lostMs = lines.reduce((sum, line) => sum + line.userMs, 0);
+    const lostMs = sumDowntimeOfKind(report.causes, loss.kind);
     if (lostMs < loss.userMinutes * 60_000)
       addFinding('loss', { is: Math.floor(lostMs / 60_000), kind: loss.kind, wanted: loss.userMinutes });
   }
@@ -211,6 +216,20 @@ function validateFaultyRun(
     if (report.objectives.some((objective) => objective.id === id && objective.metAtMs !== null))
       addFinding('met', { objective: id });
   }
+}
+
+/**
+ * Totals the downtime in a category. An outage that the script caused counts in full, even if a scheduled fault
+ * takes over its later minutes at a time that depends on the seed.
+ */
+function sumDowntimeOfKind(rows: readonly DowntimeCauseRow[], kind: DowntimeKind): number {
+  const counted: DowntimeCauseRow[] = [];
+  for (const row of rows) {
+    const continuesOwnOutage =
+      kind === 'ownAction' && row.cause.kind === 'fault' && counted.some(({ toMs }) => toMs === row.fromMs);
+    if (row.kind === kind || continuesOwnOutage) counted.push(row);
+  }
+  return counted.reduce((sum, { userMs }) => sum + userMs, 0);
 }
 
 /** The highest seed to try when searching for seeds that select a variant. */
