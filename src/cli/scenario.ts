@@ -19,6 +19,7 @@ import {
   reportUsageError,
   type UsageError,
 } from './output.ts';
+import { createEnglishFormatter } from './prompt-formatter.ts';
 import { readYamlFile } from './yaml-source.ts';
 
 export interface ScenarioOptions extends JsonOption {
@@ -65,7 +66,7 @@ export function runScenarioCommand(
     });
   }
   return report(
-    chosen.map((scenario) => runScenario(scenario)),
+    chosen.map((scenario) => runScenario(scenario, undefined, createEnglishFormatter)),
     options,
     output,
   );
@@ -114,14 +115,29 @@ function report(
   return allPassed ? exitCodes.ok : exitCodes.notWon;
 }
 
-function toJson({ trace, ...result }: ScenarioResult, withTrace: boolean): unknown {
-  return { ...result, ok: result.failure === null, ...(withTrace ? { trace } : {}) };
+function toJson({ trace, commandLines, ...result }: ScenarioResult, withTrace: boolean): unknown {
+  return { ...result, ok: result.failure === null, ...(withTrace ? { trace, commandLines } : {}) };
 }
 
-function printResult({ id, failure, trace }: ScenarioResult, withTrace: boolean, output: Output): void {
+function printResult(result: ScenarioResult, withTrace: boolean, output: Output): void {
+  const { id, failure } = result;
   output.line(failure === null ? `ok ${id}` : `FAILED ${id}`);
-  if (withTrace) for (const event of trace) output.line(`  ${eventText(event)}`);
+  if (withTrace) for (const line of traceLines(result)) output.line(`  ${line}`.trimEnd());
   if (failure !== null) for (const line of failureLines(failure)) output.line(`  ${line}`);
+}
+
+/** Merges the events and the command lines by time. A command line precedes the events of the same moment. */
+function traceLines({ trace, commandLines }: ScenarioResult): readonly string[] {
+  const typed = commandLines.map(({ atMs, node, prompt, line, output, exitCode }) => ({
+    atMs,
+    lines: [
+      `${formatTimeSpan(atMs).padStart(9)} ${node} ${prompt}${line} (exit code ${exitCode})`,
+      ...output.map((text) => `${' '.repeat(10)}| ${text}`),
+    ],
+  }));
+  return [...typed, ...trace.map((event) => ({ atMs: event.atMs, lines: [eventText(event)] }))]
+    .toSorted((one, other) => one.atMs - other.atMs)
+    .flatMap(({ lines }) => lines);
 }
 
 function failureLines({ step, wanted, was, atMs, events }: StepFailure): readonly string[] {

@@ -58,7 +58,7 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
     .argument('<paths...>', 'YAML files, or folders that contain them')
     .option('--only <id>', 'run only the specified scenario')
     .option('--objective <id>', 'run only the scenarios for this exam objective')
-    .option('--trace', 'print every event')
+    .option('--trace', 'print every event and all prompt output')
     .addOption(json())
     .addHelpText(
       'after',

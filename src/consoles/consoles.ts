@@ -1,5 +1,3 @@
-import type { World } from '#domain';
-import { findNodeByName, hasSystemManager } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 import { type IconName, type LazyView, lazyView } from '#ui';
 import type { ConsoleProps } from './shared/console-props.ts';
@@ -26,8 +24,6 @@ export interface ConsoleEntry {
   readonly onDesktop?: true;
   readonly width: number;
   readonly height: number;
-  /** Whether the console is installed on a server. If omitted, it is installed on all servers. */
-  readonly isInstalled?: (world: World, node: string) => boolean;
   /** The console component, lazily loaded from a separate chunk. */
   readonly load: LazyView<ConsoleProps>;
 }
@@ -114,10 +110,6 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     folder: 'microsoftExchange',
     width: 820,
     height: 520,
-    isInstalled: (world, node) => {
-      const computer = findNodeByName(world, node);
-      return computer !== undefined && hasSystemManager(computer);
-    },
     load: lazyView(
       async () =>
         (await import('./exchange-system-manager/exchange-system-manager.tsx')).ExchangeSystemManager,
@@ -158,7 +150,6 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     folder: 'windowsCd',
     width: 580,
     height: 460,
-    isInstalled: ({ servicePacks }) => servicePacks !== undefined,
     load: lazyView(async () => (await import('./service-pack/service-pack.tsx')).ServicePackSetup),
   },
   'date-and-time': {

@@ -6,6 +6,7 @@ export {
   toCanonicalWindowsPath,
 } from './built-in-names.ts';
 export { describeClue } from './clue-text.ts';
+export { formatClusterLogEntry, toCalendarDate } from './cluster-log-entry.ts';
 export { explainClusterLogLine } from './cluster-log-meaning.ts';
 export {
   clusterLogComponentDescriptionKey,

@@ -1,10 +1,14 @@
 import clusterLog from './locales/en/cluster-log.json' with { type: 'json' };
 import commands from './locales/en/commands.json' with { type: 'json' };
+import consolesPrompt from './locales/en/consoles-prompt.json' with { type: 'json' };
+import consolesServices from './locales/en/consoles-services.json' with { type: 'json' };
 import debrief from './locales/en/debrief.json' with { type: 'json' };
 import eventReference from './locales/en/event-reference.json' with { type: 'json' };
 import events from './locales/en/events.json' with { type: 'json' };
 import incident from './locales/en/incident.json' with { type: 'json' };
 import levelsSchema from './locales/en/levels-schema.json' with { type: 'json' };
+import promptNetwork from './locales/en/prompt-network.json' with { type: 'json' };
+import promptSystem from './locales/en/prompt-system.json' with { type: 'json' };
 import reasons from './locales/en/reasons.json' with { type: 'json' };
 import values from './locales/en/values.json' with { type: 'json' };
 import windowsEvents from './locales/en/windows-events.json' with { type: 'json' };
@@ -21,6 +25,10 @@ const namespaces: Readonly<Record<string, MessageTree>> = {
   values,
   'levels-schema': levelsSchema,
   reasons,
+  'prompt-network': promptNetwork,
+  'prompt-system': promptSystem,
+  'consoles-services': consolesServices,
+  'consoles-prompt': consolesPrompt,
   'windows-events': windowsEvents,
 };
 

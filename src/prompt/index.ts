@@ -25,6 +25,13 @@ export type {
   ShellState,
 } from './prompt-types.ts';
 export { renderOutput } from './render.ts';
-export { EXIT_COMMAND_NOT_FOUND, formatPromptString, initialShellState, planCommandLine } from './shell.ts';
+export { EXIT_COMMAND_NOT_FOUND } from './responses.ts';
+export {
+  finishCommand,
+  formatPromptString,
+  initialShellState,
+  planCommandLine,
+  untranslatedFormatter,
+} from './shell.ts';
 export { getTabCompletions, type TabCompletions } from './tab-completions.ts';
 export { type PromptMessageKey, promptMessageKeys, toTranslationKey } from './text-keys.ts';

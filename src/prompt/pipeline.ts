@@ -1,43 +1,127 @@
-import { moreProgram, textSearchProgram } from './programs/text-files.ts';
-import type { CommandLinePlan, PipedTextFormatter, Program, ProgramResponse } from './prompt-types.ts';
+import { addSourceComputerToCommand, validateCommand } from '#domain';
+import type { Stage } from './command-line.ts';
+import { isFailureExitCode } from './errors.ts';
+import { fileErrorLine, readSimulatedFile } from './files/file-access.ts';
+import { findProgramEntry, programs } from './programs/registry.ts';
+import type {
+  CommandLinePlan,
+  ProgramContext,
+  ProgramResponse,
+  PromptOutputAndExitCode,
+  PromptOutputItem,
+} from './prompt-types.ts';
 import { renderOutput } from './render.ts';
-import { messageLine, outputResponse } from './responses.ts';
-import { splitOnce } from './tokens.ts';
+import { notRecognizedResponse, outputResponse, systemLine } from './responses.ts';
+import { connectStreams, findOpenError, routeOutput } from './streams.ts';
+import { parseProgramCall } from './tokens.ts';
 
-/** The programs that accept piped input. */
-const filters: Readonly<Record<string, Program>> = { find: textSearchProgram, more: moreProgram };
-
-/** Splits a command line at unquoted pipe characters. */
-export function splitPipeline(line: string): readonly [first: string, ...rest: string[]] {
-  const [head, tail] = splitOnce(line, '|');
-  return tail === null ? [head] : [head, ...splitPipeline(tail)];
-}
-
-/** Returns the named program if it accepts piped input. */
-export function findFilterByName(name: string): Program | undefined {
-  return Object.hasOwn(filters, name) ? filters[name] : undefined;
-}
-
-/**
- * Returns a plan that pipes the complete output of `run` through a filter, such as `find`. Only the filter's
- * output is shown, and window effects are suppressed.
- */
-export function pipeThrough(
-  run: CommandLinePlan,
-  reader: PipedTextFormatter,
-  filter: (input: readonly string[]) => ProgramResponse,
-): CommandLinePlan {
+/** Converts a program's response to a plan for a single command. */
+export function createPlan({ world, at }: ProgramContext, response: ProgramResponse): CommandLinePlan {
+  const { output = [], exitCode = 0, opening = [], waitFor = null, effect = 'none', interactive } = response;
+  const place = { ...(response.place ?? at), interactive };
+  const requested = (response.commands ?? []).map((command) => addSourceComputerToCommand(command, at.node));
+  // A program call is all or nothing. If any command would be rejected, submit only that one so that the
+  // rejection is logged.
+  const rejected = requested.find((command) => !validateCommand(world, command).ok);
+  const commands = requested.length > 1 && rejected !== undefined ? [rejected] : requested;
+  const outcome = response.outcome ?? (() => ({ output, exitCode }));
+  const { opensConsole = null } = response;
   return {
-    ...run,
-    opening: [],
-    effect: 'none',
+    commands,
+    opening,
+    waitFor,
+    effect,
+    opensConsole,
+    place,
+    outcome,
+    isChained: false,
+    next: () => null,
+  };
+}
+
+/** Plans a pipeline. Only its first stage can submit commands; the other stages filter text. */
+export function planPipeline(context: ProgramContext, stages: readonly Stage[]): CommandLinePlan {
+  const [first, ...filters] = stages;
+  const error = findPipelineError(context, stages);
+  if (first === undefined || error !== null)
+    return createPlan(context, outputResponse(error === null ? [] : [error], 1));
+  const plan = createPlan(context, runStage(context, first, null));
+  if (filters.length === 0 && first.redirections.length === 0) return plan;
+  const keepsWindow = filters.length === 0 && connectStreams(first.redirections).stdout === 'default';
+  return {
+    ...plan,
+    // Each stage of a pipeline runs in its own shell, so it cannot change this one.
+    ...(filters.length === 0 ? {} : { effect: 'none', place: context.at }),
+    opening: keepsWindow ? plan.opening : [],
     outcome: (verdicts, world) => {
-      const input = renderOutput([...run.opening, ...run.outcome(verdicts, world).output], reader);
-      const { output = [], exitCode = 0 } = filter(input);
-      return { output, exitCode };
+      const opening = keepsWindow ? [] : plan.opening;
+      return runFilters({ ...context, world }, stages, { ...plan.outcome(verdicts, world), opening });
     },
   };
 }
 
-/** The response to a pipeline with an empty stage. */
-export const pipeSyntaxErrorResponse: ProgramResponse = outputResponse([messageLine('shell.badSyntax')], 1);
+function findPipelineError(context: ProgramContext, stages: readonly Stage[]): PromptOutputItem | null {
+  const unread = stages.slice(1).some(({ text }) => entryOf(text)?.readsInput !== true);
+  if (unread) return systemLine('shell.noFilter');
+  const errors = stages.flatMap((stage) => {
+    const input = readRedirectedInput(context, stage);
+    return typeof input === 'string'
+      ? fileErrorLine(input)
+      : (findOpenError(context, connectStreams(stage.redirections)) ?? []);
+  });
+  return errors[0] ?? null;
+}
+
+const entryOf = (text: string) => findProgramEntry(parseProgramCall(text).name);
+
+function readRedirectedInput(context: ProgramContext, { redirections }: Stage) {
+  const path = redirections.findLast(({ mode }) => mode === 'read')?.target;
+  if (path === undefined) return null;
+  return /^nul$/i.test(path) ? { lines: [] } : readSimulatedFile(context, path);
+}
+
+function runStage(context: ProgramContext, stage: Stage, piped: readonly string[] | null): ProgramResponse {
+  const { name, first, words, rest } = parseProgramCall(stage.text.trimEnd());
+  if (first === '') return outputResponse([], context.at.errorLevel);
+  const program = Object.hasOwn(programs, name) ? programs[name] : undefined;
+  if (program === undefined) return notRecognizedResponse(first);
+  const file = readRedirectedInput(context, stage);
+  const input = typeof file === 'object' && file !== null ? file.lines : piped;
+  return program({ ...context, input, words, rest });
+}
+
+type StageResult = Pick<ProgramResponse, 'opening' | 'output' | 'exitCode'>;
+
+/** Passes the first stage's result through the redirections and the remaining stages. */
+function runFilters(
+  context: ProgramContext,
+  stages: readonly Stage[],
+  firstResult: StageResult,
+): PromptOutputAndExitCode {
+  const window: PromptOutputItem[] = [];
+  let stdout: readonly PromptOutputItem[] = [];
+  let { at } = context;
+  let lastExitCode = 0;
+  for (const [index, stage] of stages.entries()) {
+    const result =
+      index === 0 ? firstResult : runStage({ ...context, at }, stage, renderOutput(stdout, context.reader));
+    const { opening = [], output = [], exitCode = 0 } = result;
+    const isError = writesToStderr(stage, exitCode);
+    const routed = routeOutput({ ...context, at }, connectStreams(stage.redirections), {
+      stdout: isError ? opening : [...opening, ...output],
+      stderr: isError ? output : [],
+    });
+    window.push(...routed.window);
+    stdout = routed.stdout;
+    at = { ...at, files: routed.files };
+    lastExitCode = exitCode;
+  }
+  return { output: [...window, ...stdout], exitCode: lastExitCode, files: at.files };
+}
+
+/** The shell reports its own errors, such as an unknown program or drive, on standard error. */
+function writesToStderr({ text }: Stage, exitCode: number): boolean {
+  const entry = entryOf(text);
+  const from = entry === undefined ? 1 : entry.stderrFromExitCode;
+  return from !== undefined && isFailureExitCode(exitCode) && exitCode >= from;
+}

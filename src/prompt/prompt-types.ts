@@ -9,8 +9,23 @@ export interface ShellState {
   readonly cwd: string;
   /** The previous command's exit code, available as `%errorlevel%`. */
   readonly errorLevel: number;
+  /** The last directory used on each drive, keyed like `S:`. */
+  readonly otherDirectories?: Readonly<Record<string, string>>;
+  /** The files created by redirection. They are not part of the simulation state. */
+  readonly files?: readonly UserFile[] | undefined;
+  /** The IDs of the consoles that this server offers. If absent, it offers all of them. */
+  readonly consoles?: readonly string[];
   /** The program that receives the typed lines instead of the shell. */
   readonly interactive?: InteractiveProgram | undefined;
+}
+
+/** A text file created by redirection. */
+export interface UserFile {
+  /** Identifies the volume and the folder on it. */
+  readonly folder: string;
+  readonly name: string;
+  readonly lines: readonly string[];
+  readonly writtenAt: number;
 }
 
 /** A running program that reads lines from the keyboard, such as `diskpart` or `telnet`. */
@@ -22,6 +37,8 @@ export interface InteractiveProgram {
    * `interactive` again.
    */
   readonly readLine: Program;
+  /** The words that Tab completes. */
+  readonly completions?: readonly string[];
 }
 
 /** Values for a message's placeholders. */
@@ -37,7 +54,8 @@ export interface PromptColumn {
 /** Output text, either a translatable message or a literal string. */
 export type PromptOutputText =
   | { readonly kind: 'text'; readonly key: PromptMessageKey; readonly params: PromptMessageParams }
-  | { readonly kind: 'raw'; readonly text: string };
+  /** Text with `isColumnar` is aligned in columns and must not wrap. */
+  | { readonly kind: 'raw'; readonly text: string; readonly isColumnar?: true };
 
 /** An output item: text, a labeled field, a table, or the engine's explanation of a rejection or warning. */
 export type PromptOutputItem =
@@ -65,10 +83,12 @@ export interface PromptOutputAndExitCode {
   readonly output: readonly PromptOutputItem[];
   /** A Windows error code. 0 means success, and 997 means that the operation is still in progress. */
   readonly exitCode: number;
+  /** The user's files after a redirection. Absent if they are unchanged. */
+  readonly files?: ShellState['files'];
 }
 
 /** A side effect in the user interface, such as clearing or closing the window. */
-export type PromptEffect = 'none' | 'clear' | 'exit' | 'openBackup';
+export type PromptEffect = 'none' | 'clear' | 'exit';
 
 /** An interpreted command line: the engine commands to submit, and how to report their result. */
 export interface CommandLinePlan {
@@ -80,8 +100,14 @@ export interface CommandLinePlan {
   /** Computes the final output. Call it with the current world after submitting the commands and waiting. */
   readonly outcome: (verdicts: readonly Verdict[], world: World) => PromptOutputAndExitCode;
   readonly effect: PromptEffect;
-  /** The shell state for the next command line. The caller must set its `errorLevel` from the outcome. */
+  /** The ID of a console to open. */
+  readonly opensConsole: string | null;
+  /** The shell state for the next command. `finishCommand` adds the outcome to it. */
   readonly place: ShellState;
+  /** Whether the line contains another command after this one. */
+  readonly isChained: boolean;
+  /** Plans the command that follows `&`, `&&` or `||`, given the state from `finishCommand`. */
+  readonly next: (world: World, at: ShellState) => CommandLinePlan | null;
 }
 
 /** Translates output messages. The CLI and the Command Prompt window each provide an implementation. */
@@ -96,10 +122,14 @@ export interface PipedTextFormatter extends PromptTranslator {
   readonly logLine: (line: ClusterLogLine) => string;
 }
 
-export interface ProgramCall {
+/** The environment in which a program runs. */
+export interface ProgramContext {
   readonly world: World;
   readonly at: ShellState;
   readonly reader: PipedTextFormatter;
+}
+
+export interface ProgramCall extends ProgramContext {
   /** The piped input lines, or null if there is no pipe. */
   readonly input: readonly string[] | null;
   /** The arguments after the program name, including any quotes. */
@@ -112,7 +142,7 @@ export interface ProgramCall {
 export type Program = (call: ProgramCall) => ProgramResponse;
 
 /** A program's response. Omitted fields default to doing nothing. */
-export type ProgramResponse = Partial<Omit<CommandLinePlan, 'outcome'>> & {
+export type ProgramResponse = Partial<Omit<CommandLinePlan, 'outcome' | 'isChained' | 'next'>> & {
   /** Fixed output, used when there is no `outcome` function. */
   readonly output?: readonly PromptOutputItem[];
   readonly exitCode?: number;
@@ -127,6 +157,14 @@ export interface ProgramEntry {
   /** The one-line description that `help` prints. */
   readonly summary: PromptMessageKey;
   readonly aliases?: readonly string[];
+  /** The ID of the console that the program opens. */
+  readonly console?: string;
+  /** Whether the program can follow `|`. */
+  readonly readsInput?: true;
+  /** The lowest exit code at which the output goes to standard error. Many tools never use that stream. */
+  readonly stderrFromExitCode?: number;
+  /** Whether Tab completes the arguments as paths. */
+  readonly takesPaths?: 'folders' | 'files';
   /** Returns the tab completion candidates for the argument that follows `words`. */
   readonly complete?: (world: World, words: readonly string[]) => readonly string[];
 }

@@ -6,9 +6,12 @@ import type {
   PromptMessageParams,
   PromptOutputItem,
   PromptOutputText,
+  PromptTranslator,
   PromptWait,
 } from './prompt-types.ts';
+import type { SystemMessageName } from './system-text-keys.ts';
 import type { PromptMessageKey } from './text-keys.ts';
+import { stripQuotes } from './tokens.ts';
 
 /** Creates an output line from a translation key. */
 export function messageLine(key: PromptMessageKey, params: PromptMessageParams = {}): PromptOutputText {
@@ -18,6 +21,24 @@ export function messageLine(key: PromptMessageKey, params: PromptMessageParams =
 /** Creates an output line that is printed without translation, such as a name, an address or `echo` text. */
 export function rawLine(text: string): PromptOutputText {
   return { kind: 'raw', text };
+}
+
+/** Creates an output line from the `prompt-system` namespace. */
+export function systemLine(name: SystemMessageName, params: PromptMessageParams = {}): PromptOutputText {
+  return messageLine(`prompt-system:${name}`, params);
+}
+
+/** Creates lines that are already aligned in columns. */
+export function preformatted(lines: readonly string[]): PromptOutputText {
+  return { kind: 'raw', text: lines.join('\n'), isColumnar: true };
+}
+
+/** Formats an integer with the language's thousands separator. */
+export function formatNumber(texts: PromptTranslator, value: number): string {
+  return String(Math.round(value)).replaceAll(
+    /\B(?=(\d{3})+$)/g,
+    texts.text('prompt-system:format.thousands', {}),
+  );
 }
 
 export const blankLine: PromptOutputItem = rawLine('');
@@ -33,6 +54,16 @@ export function tableOutput(
 /** Creates a response that prints output and issues no commands. */
 export function outputResponse(output: readonly PromptOutputItem[], exitCode = 0): ProgramResponse {
   return { output, exitCode };
+}
+
+/** The exit code that cmd.exe uses for an unrecognized command. */
+export const EXIT_COMMAND_NOT_FOUND = 9009;
+
+export function notRecognizedResponse(typed: string): ProgramResponse {
+  return outputResponse(
+    [messageLine('shell.notRecognized', { name: stripQuotes(typed) })],
+    EXIT_COMMAND_NOT_FOUND,
+  );
 }
 
 /**

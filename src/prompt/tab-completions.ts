@@ -8,8 +8,12 @@ import {
 } from '#domain';
 import { type ClusterObjectType, parseClusterCommandLine } from './cluster/cluster-command-line.ts';
 import { clusterSubcommands } from './cluster/cluster-program.ts';
-import { completableProgramNames, findProgramEntry } from './programs/registry.ts';
-import { stripQuotes, tokenize } from './tokens.ts';
+import { lastStageText } from './command-line.ts';
+import { completePath } from './files/file-access.ts';
+import { findProgramEntry, listProgramNames } from './programs/registry.ts';
+import type { ShellState } from './prompt-types.ts';
+import { initialShellState, untranslatedFormatter } from './shell.ts';
+import { parseProgramCall, stripQuotes, tokenize } from './tokens.ts';
 
 /** Tab completion candidates for the last token on a command line. */
 export interface TabCompletions {
@@ -21,15 +25,21 @@ export interface TabCompletions {
 
 const subcommandNames = ['node', 'group', 'resource', 'resourcetype', 'network', 'netinterface'];
 
-/** Completes program names, cluster object names and the options of the current subcommand. */
-export function getTabCompletions(world: World, line: string): TabCompletions {
-  const tokens = tokenize(line);
+/** Completes program names, paths, object names and the options of the current program. */
+export function getTabCompletions(world: World, line: string, at = initialShellState('')): TabCompletions {
+  const tokens = tokenize(lastStageText(line));
   const last = endsInsideToken(line) ? (tokens.at(-1) ?? '') : '';
   const before = line.slice(0, line.length - last.length);
   const earlier = last === '' ? tokens : tokens.slice(0, -1);
-  const [lead, part] = partToComplete(last);
+  const paths = findProgramEntry(parseProgramCall(earlier[0] ?? '').name)?.takesPaths;
+  const [lead, part] = paths === undefined ? partToComplete(last) : ['', last];
   const typed = stripQuotes(part).toLowerCase();
-  const choices = candidates(world, earlier, last)
+  const context = { world, at, reader: untranslatedFormatter };
+  const names =
+    paths === undefined
+      ? candidates(world, at, earlier, last)
+      : completePath(context, stripQuotes(last), paths === 'files');
+  const choices = (at.interactive === undefined ? names : (at.interactive.completions ?? []))
     .filter((name) => name.toLowerCase().startsWith(typed))
     .map((name) => `${lead}${/[\s,]/.test(name) ? `"${name}"` : name}`);
   return { before, choices: [...new Set(choices)] };
@@ -47,14 +57,15 @@ function partToComplete(word: string): readonly [lead: string, part: string] {
   return match === null ? ['', word] : [match[1] ?? '', match[2] ?? ''];
 }
 
-function candidates(world: World, earlier: readonly string[], last: string): readonly string[] {
+function candidates(
+  world: World,
+  at: ShellState,
+  earlier: readonly string[],
+  last: string,
+): readonly string[] {
   const [program] = earlier;
-  if (program === undefined) return completableProgramNames;
-  const entry = findProgramEntry(
-    stripQuotes(program)
-      .toLowerCase()
-      .replace(/\.exe$/, ''),
-  );
+  if (program === undefined) return listProgramNames(at);
+  const entry = findProgramEntry(parseProgramCall(program).name);
   if (entry?.complete !== undefined) return entry.complete(world, earlier.slice(1).map(stripQuotes));
   const nodes = listClusterNodes(world).map(({ name }) => name);
   if (/^reg(\.exe)?$/i.test(stripQuotes(program)))

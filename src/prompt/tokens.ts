@@ -68,3 +68,19 @@ export function matchesAbbreviation(pattern: string, typed: string): boolean {
   const lower = typed.toLowerCase();
   return lower.startsWith(required) && `${required}${optional}`.startsWith(lower);
 }
+
+/** Splits a program call into the program's name, its arguments and the unparsed remainder. */
+export function parseProgramCall(typed: string) {
+  // Built-in commands need no space before a path or a switch, as in `cd..` and `dir/s`.
+  const line = typed.replace(/^\s*(cd|chdir|dir)(?=[.\\/])/i, '$1 ');
+  const [first = '', ...words] = tokenize(line);
+  return { name: programName(first), first, words, rest: line.slice(line.indexOf(first) + first.length) };
+}
+
+/** Normalizes a program name by removing its path and extension. `echo.` is a special case. */
+function programName(word: string): string {
+  const plain = stripQuotes(word).toLowerCase();
+  if (/^echo[.:]$/.test(plain)) return 'echo.';
+  const file = plain.split('\\').at(-1) ?? plain;
+  return file.replace(/\.(exe|com)$/, '');
+}

@@ -1,16 +1,7 @@
-import {
-  type DomainEvent,
-  deviceId,
-  deviceOperatingStatus,
-  nodeId,
-  nodeState,
-  type ReasonCode,
-  type Verdict,
-  type World,
-} from '#domain';
+import { type DomainEvent, deviceId, deviceOperatingStatus, type ReasonCode, type Verdict } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
-import { initialShellState, isFailureExitCode, planCommandLine, toWindowsErrorCode } from '#prompt';
+import { isFailureExitCode, toWindowsErrorCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';
 import { buildEvs } from './build-evs.ts';
 import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
@@ -24,6 +15,7 @@ import {
 import { formatRejection } from './format-rejection.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
 import type { Expectation, GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
+import { type FormatterFactory, ScenarioShell, type TracedCommandLine } from './scenario-shell.ts';
 import { expandNameShorthand } from './shorthand.ts';
 import { stepToCommands } from './step-commands.ts';
 import { StepScheduler } from './step-scheduler.ts';
@@ -56,19 +48,30 @@ export interface ScenarioResult {
   readonly failure: StepFailure | null;
   /** All events since the start of the scenario. */
   readonly trace: readonly ScenarioEvent[];
+  /** The command lines that were run, with their output. */
+  readonly commandLines: readonly TracedCommandLine[];
 }
 
 const RECENT_EVENT_COUNT = 10;
 const dayMs = 86_400_000;
 
 /** Runs a scenario in a new lab, or in a copy of `built`, and stops at the first step that fails. */
-export function runScenario(scenario: TestScenario, built = buildInitialLab(scenario)): ScenarioResult {
+export function runScenario(
+  scenario: TestScenario,
+  built = buildInitialLab(scenario),
+  createFormatter: FormatterFactory = () => untranslatedFormatter,
+): ScenarioResult {
   const { id, cites = [] } = scenario;
   if (!built.ok) {
     const failure = { step: 0, wanted: scenario.given, was: built.error, atMs: 0, events: [] };
-    return { id, cites, failure, trace: [] };
+    return { id, cites, failure, trace: [], commandLines: [] };
   }
-  const runner = new StepRunner({ ...built.value, stage: worldToScriptTarget(built.value.stage.world()) });
+  const shell = new ScenarioShell(createFormatter);
+  const commandLines = shell.trace;
+  const runner = new StepRunner(
+    { ...built.value, stage: worldToScriptTarget(built.value.stage.world()) },
+    shell,
+  );
   for (const [index, step] of scenario.steps.entries()) {
     const actual = runner.run(step);
     if (actual === null) continue;
@@ -79,9 +82,10 @@ export function runScenario(scenario: TestScenario, built = buildInitialLab(scen
       cites,
       failure: { step: index + 1, wanted: step, was: actual, atMs: runner.atMs, events },
       trace,
+      commandLines,
     };
   }
-  return { id, cites, failure: null, trace: runner.trace() };
+  return { id, cites, failure: null, trace: runner.trace(), commandLines };
 }
 
 /** Returns a function that runs one step in the lab and returns a failure description, or null on success. */
@@ -120,8 +124,10 @@ class StepRunner {
   #eventsBefore = 0;
   readonly #toStart = new Set<string>();
   readonly #scheduler = new StepScheduler();
+  readonly #shell: ScenarioShell;
 
-  constructor(lab: ScenarioLab) {
+  constructor(lab: ScenarioLab, shell = new ScenarioShell(() => untranslatedFormatter)) {
+    this.#shell = shell;
     this.#lab = lab;
     this.#lastFault = lab.stage.world().now;
     this.#lastRequest = this.#lastFault;
@@ -215,7 +221,7 @@ class StepRunner {
     const evs = expandNameShorthand<GivenEvs>(step.create?.evs);
     if (evs !== undefined) return this.#createEvs(evs);
     if (step.run !== undefined) {
-      const { exitCode } = runCommandLine(this.#lab, step.run);
+      const { exitCode } = this.#runCommandLine(step.run);
       return isFailureExitCode(exitCode) ? `the command failed with error ${exitCode}` : null;
     }
     if (step.powerOn !== undefined && this.#isShuttingDown(step.powerOn)) {
@@ -229,6 +235,10 @@ class StepRunner {
       if (!verdict.ok) return `the step was rejected: ${formatRejection(verdict)}`;
     }
     return null;
+  }
+
+  #runCommandLine(given: NonNullable<ScenarioStep['run']>) {
+    return this.#shell.run(this.#lab, given, (untilMs, done) => this.#advanceUntilMs(untilMs, done));
   }
 
   /** Creates an EVS. This advances time, because the network name and disk must come online first (E-29). */
@@ -245,7 +255,11 @@ class StepRunner {
   /** Checks that a step is rejected. It runs on a copy of the lab, so accepted commands have no effect. */
   #expectRejection({ step, code }: NonNullable<ScenarioStep['refused']>): ExpectationCheckResult {
     const trial: ScenarioLab = { ...this.#lab, stage: worldToScriptTarget(this.#world) };
-    if (step.run !== undefined) return expectCommandLineFailure(trial, step.run, code);
+    if (step.run !== undefined)
+      return checkCommandLineFailure(
+        new StepRunner(trial, this.#shell.fork()).#runCommandLine(step.run),
+        code,
+      );
     const evs = expandNameShorthand<GivenEvs>(step.create?.evs);
     if (evs !== undefined)
       return new StepRunner(trial).#createEvs(evs) === null ? 'the step was accepted' : null;
@@ -311,28 +325,10 @@ class StepRunner {
   }
 }
 
-/** Runs a command line on the specified node, or on the first node that is Up, and submits its commands. */
-function runCommandLine(
-  { stage, plan }: ScenarioLab,
-  given: NonNullable<ScenarioStep['run']>,
-): { exitCode: number; verdicts: readonly Verdict[] } {
-  const { line, on = firstUp(stage.world(), plan.nodes) } =
-    typeof given === 'string' ? { line: given } : given;
-  const run = planCommandLine(stage.world(), initialShellState(on), line);
-  const verdicts = run.commands.map((command) => stage.submit(command));
-  return { exitCode: run.outcome(verdicts, stage.world()).exitCode, verdicts };
-}
-
-function firstUp(world: World, nodes: readonly string[]): string {
-  return nodes.find((name) => nodeState(world, nodeId(name)) === 'Up') ?? nodes[0] ?? '';
-}
-
-function expectCommandLineFailure(
-  lab: ScenarioLab,
-  line: NonNullable<ScenarioStep['run']>,
+function checkCommandLineFailure(
+  { exitCode, verdicts }: ReturnType<ScenarioShell['run']>,
   code: string | number | undefined,
 ): ExpectationCheckResult {
-  const { exitCode, verdicts } = runCommandLine(lab, line);
   if (!isFailureExitCode(exitCode)) return 'the step was accepted';
   const reasons = verdicts.flatMap((verdict) => (verdict.ok ? [] : [verdict.reason]));
   const matches = code === exitCode || reasons.some((reason) => matchesCode(reason, code));

@@ -99,6 +99,28 @@ describe('the command prompt', () => {
     await page.context().close();
   });
 
+  it('browses folders, redirects output, runs diskpart and starts a console', async () => {
+    const desk = await openNodeScreen('NODE1');
+    const { page } = desk;
+    await openPrompt(desk);
+    await type(page, 'cd /d q:\\mscs && dir', /Directory of Q:\\MSCS[^$]*quolog\.log/);
+    await page.getByLabel(/Q:\\MSCS>$/).waitFor();
+    await type(page, 'cluster node > c:\\nodes.txt & exit', null);
+    await openPrompt(desk);
+    await type(page, 'dir /b & findstr NODE2 nodes.txt', /nodes\.txt\n.*NODE2 +2 Up/s);
+    await type(page, 'diskpart', /DiskPart version/);
+    await type(page, 'list volume', /DISKPART> list volume.*Volume 1 +Q/s);
+    await page.keyboard.press('Control+c');
+    await type(page, 'tasklist /svc', /clussvc\.exe +\d+ ClusSvc/);
+    expect(await findScreenProblems(page, 'command prompt tools', '.kvm-panel')).toEqual([]);
+    await page.getByLabel(/^Command line on NODE1/).focus();
+    await type(page, 'nlbmgr', /'nlbmgr' is not recognized/);
+    await type(page, 'start eventvwr', null);
+    await page.getByRole('dialog', { name: 'Event Viewer' }).waitFor();
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
   it('has no layout or accessibility problems at any size or in any language', async () => {
     const desk = await openNodeScreen('NODE1');
     const { page } = desk;

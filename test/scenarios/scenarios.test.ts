@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenarios, runScenario, scenarioJsonSchema } from '#scenarios';
 import { parseYaml } from '../../src/authoring/parse-yaml.ts';
+import { createEnglishFormatter } from '../../src/cli/prompt-formatter.ts';
 import { runSimCli } from '../../src/cli/run.ts';
 
 const folder = new URL('.', import.meta.url);
@@ -20,7 +21,7 @@ describe.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))('%s'
     for (const { id, cites = [] } of cases) expect(cites, id).not.toEqual([]);
   });
   it.each(cases.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
-    expect(runScenario(scenario).failure).toBeNull();
+    expect(runScenario(scenario, undefined, createEnglishFormatter).failure).toBeNull();
   });
 });
 

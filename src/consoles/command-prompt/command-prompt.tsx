@@ -1,6 +1,7 @@
 import {
   type ClipboardEvent,
   type KeyboardEvent,
+  memo,
   type ReactNode,
   type RefObject,
   useEffect,
@@ -23,7 +24,7 @@ import {
 import { PinOutputButton } from './pin-output.tsx';
 import { promptTranslator } from './prompt-reader.ts';
 import type { ScrollbackEntry } from './terminal.ts';
-import { type TerminalControl, useTerminal } from './use-terminal.ts';
+import { currentShellState, type TerminalControl, useTerminal } from './use-terminal.ts';
 import './command-prompt.css';
 
 /** A server's Command Prompt window. */
@@ -39,20 +40,19 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   useEffect(() => {
     if (isOver) close();
   }, [isOver, close]);
-  const { backupsOpened } = terminal;
-  const hasBackup = session.level.tools.includes('backup');
-  const openedBefore = useRef(backupsOpened); // Effects run again when a hidden desktop reappears.
+  const { startedConsoles } = terminal;
+  const opened = useRef(startedConsoles.length); // Effects run again when a hidden desktop reappears.
   useEffect(() => {
-    if (openedBefore.current === backupsOpened) return;
-    openedBefore.current = backupsOpened;
-    if (hasBackup) openConsole('backup');
-  }, [backupsOpened, hasBackup, openConsole]);
+    const started = startedConsoles.slice(opened.current);
+    opened.current = startedConsoles.length;
+    for (const id of session.level.tools.filter((tool) => started.includes(tool))) openConsole(id);
+  }, [startedConsoles, session, openConsole]);
   useInitialFocus(input);
   useLayoutEffect(() => {
     const last = terminal.nextId;
     if (last > 0 && screen.current !== null) screen.current.scrollTop = screen.current.scrollHeight;
   }, [terminal.nextId]);
-  const keys = useLineKeys({ control, line, setLine, world: () => session.frame().world });
+  const keys = useLineKeys({ control, line, setLine, session });
   const isWaiting = waiting !== null;
   return (
     <div
@@ -63,7 +63,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
     >
       <div className="prompt-log" role="log" aria-label={t('window.log')}>
         {terminal.entries.map((entry) => (
-          <EntryView key={entry.id} entry={entry} />
+          <MemoizedEntry key={entry.id} entry={entry} />
         ))}
       </div>
       <div className="prompt-line">
@@ -115,12 +115,15 @@ function EntryView({ entry }: { entry: ScrollbackEntry }): ReactNode {
   );
 }
 
+/** A listing can have thousands of lines, and the window renders on every frame. */
+const MemoizedEntry = memo(EntryView);
+
 /** Renders output lines to text blocks. They are never reordered, so the index is a stable key. */
 function toTextBlocks(output: readonly PromptOutputItem[]) {
   return output.map((line, id) => ({
     id,
     text: renderOutput([line], promptTranslator).join('\n'),
-    isTable: line.kind === 'table',
+    isTable: line.kind === 'table' || (line.kind === 'raw' && line.isColumnar === true),
   }));
 }
 
@@ -138,14 +141,14 @@ interface LineKeys {
   readonly control: TerminalControl;
   readonly line: LineEditorState;
   readonly setLine: (line: LineEditorState) => void;
-  readonly world: () => Parameters<typeof cycleCompletion>[1];
+  readonly session: ConsoleProps['session'];
 }
 
 /** Returns the input line's key and paste handlers. Shift+Tab passes through to avoid a keyboard trap. */
-function useLineKeys({ control, line, setLine, world }: LineKeys) {
+function useLineKeys({ control, line, setLine, session }: LineKeys) {
   const { turn, enter, interrupt } = control;
   const isWaiting = turn.waiting !== null;
-  const { history } = turn.terminal;
+  const { history, place } = turn.terminal;
   const actions = new Map([
     [
       'Enter',
@@ -156,7 +159,7 @@ function useLineKeys({ control, line, setLine, world }: LineKeys) {
     ],
     ['ArrowUp', () => setLine(navigateHistory(line, history, 'up'))],
     ['ArrowDown', () => setLine(navigateHistory(line, history, 'down'))],
-    ['Tab', () => setLine(cycleCompletion(line, world()))],
+    ['Tab', () => setLine(cycleCompletion(line, session.frame().world, currentShellState(session, place)))],
     ['Escape', () => setLine(emptyLineEditorState)],
   ]);
   const onKeyDown = (event: KeyboardEvent<HTMLInputElement>) => {

@@ -1,6 +1,7 @@
 import type { Verdict, World } from '#domain';
 import {
   type CommandLinePlan,
+  finishCommand,
   formatPromptString,
   initialShellState,
   type PromptOutputItem,
@@ -31,8 +32,8 @@ export interface TerminalState {
   readonly nextId: number;
   /** Previously entered commands, newest last. */
   readonly history: readonly string[];
-  /** The number of times that a command has requested the Backup window. */
-  readonly backupsOpened: number;
+  /** The IDs of the consoles that commands have started, in order. */
+  readonly startedConsoles: readonly string[];
 }
 
 /** A command that is waiting for the cluster, and any pasted lines queued behind it. */
@@ -63,7 +64,7 @@ export function createTerminal(node: string): TerminalState {
     entries: [{ id: 0, kind: 'greeting' }],
     nextId: 1,
     history: [],
-    backupsOpened: 0,
+    startedConsoles: [],
   };
 }
 
@@ -105,8 +106,25 @@ export function runTerminalLines(
       add(next, { kind: 'typed', prompt: formatPromptString(next.place), line, at: before.now }),
       line,
     );
+    const result = runChain(session, next, run, lines.slice(index + 1));
+    if (result.waiting !== null || result.isOver) return result;
+    next = result.terminal;
+  }
+  return { terminal: next, waiting: null, isOver: false };
+}
+
+/** Runs the commands of one line, starting with `first`. `rest` holds the lines queued behind it. */
+function runChain(
+  session: SimCommandTarget,
+  terminal: TerminalState,
+  first: CommandLinePlan | null,
+  rest: readonly string[],
+): TerminalResult {
+  let next = terminal;
+  for (let run = first; run !== null; run = run.next(session.frame().world, next.place)) {
     if (run.effect === 'exit') return { terminal: next, waiting: null, isOver: true };
-    if (run.effect === 'openBackup') next = { ...next, backupsOpened: next.backupsOpened + 1 };
+    if (run.opensConsole !== null)
+      next = { ...next, startedConsoles: [...next.startedConsoles, run.opensConsole] };
     if (run.effect === 'clear') next = { ...next, entries: [] };
     next = print(next, run.opening);
     const verdicts: Verdict[] = [];
@@ -116,14 +134,9 @@ export function runTerminalLines(
     }
     const { world } = session.frame();
     const { waitFor } = run;
-    const waits = waitFor !== null && verdicts.every(({ ok }) => ok) && !waitFor.done(world);
-    if (waits) {
+    if (waitFor !== null && verdicts.every(({ ok }) => ok) && !waitFor.done(world)) {
       const untilMs = waitFor.timeoutMs === null ? null : world.now + waitFor.timeoutMs;
-      return {
-        terminal: next,
-        waiting: { run, verdicts, untilMs, rest: lines.slice(index + 1) },
-        isOver: false,
-      };
+      return { terminal: next, waiting: { run, verdicts, untilMs, rest }, isOver: false };
     }
     next = finish(next, run, verdicts, world);
   }
@@ -136,8 +149,8 @@ function finish(
   verdicts: readonly Verdict[],
   world: World,
 ): TerminalState {
-  const { output, exitCode } = run.outcome(verdicts, world);
-  return { ...print(terminal, output), place: { ...run.place, errorLevel: exitCode } };
+  const { output, place } = finishCommand(run, verdicts, world);
+  return { ...print(terminal, output), place };
 }
 
 /** Whether the command has completed, its wait has timed out or the level has ended. */
@@ -146,14 +159,18 @@ export function isWaitOver({ run, untilMs }: PendingCommand, world: World): bool
   return untilMs !== null && world.now >= untilMs;
 }
 
-/** Prints the result of a finished wait and runs any queued lines. */
+/** Prints the result of a finished wait and runs the rest of its line and any queued lines. */
 export function completePendingCommand(
   session: SimCommandTarget,
   terminal: TerminalState,
   waiting: PendingCommand,
 ): TerminalResult {
-  const ended = finish(terminal, waiting.run, waiting.verdicts, session.frame().world);
-  return runTerminalLines(session, ended, waiting.rest);
+  const { world } = session.frame();
+  const ended = finish(terminal, waiting.run, waiting.verdicts, world);
+  const result = runChain(session, ended, waiting.run.next(world, ended.place), waiting.rest);
+  return result.waiting !== null || result.isOver
+    ? result
+    : runTerminalLines(session, result.terminal, waiting.rest);
 }
 
 /** Handles Ctrl+C during a wait. The prompt returns, but the cluster operation continues. */

@@ -1,4 +1,3 @@
-import type { World } from '#domain';
 import type { ConsoleId } from '#levels';
 import { consoleRegistry, type StartMenuFolder, startMenuFolders } from '../consoles.ts';
 
@@ -13,16 +12,4 @@ export function groupByStartMenuFolder(ids: readonly ConsoleId[]): readonly Star
   return startMenuFolders
     .map((folder) => ({ folder, ids: ids.filter((id) => consoleRegistry[id].folder === folder) }))
     .filter((entry) => entry.ids.length > 0);
-}
-
-/**
- * Filters a level's consoles to those installed on a server. For example, System Manager requires Exchange
- * Setup.
- */
-export function installedConsoles(
-  allowed: readonly ConsoleId[],
-  world: World,
-  node: string,
-): readonly ConsoleId[] {
-  return allowed.filter((id) => consoleRegistry[id].isInstalled?.(world, node) !== false);
 }

@@ -19,9 +19,10 @@ import {
 import { consoleRegistry, type StartMenuFolder } from '../consoles.ts';
 import { useConsoleRequests } from '../shared/console-requests.ts';
 import { ActiveHelpTopicsContext, type HelpTopicRef, OpenHelpContext } from '../shared/help.ts';
+import { installedConsoles } from '../shared/installed-consoles.ts';
 import { CommandErrorHost } from '../shared/use-commands.tsx';
 import { useWorld, useWorldValue } from '../shared/use-world.ts';
-import { groupByStartMenuFolder, installedConsoles } from './desktop-menu.ts';
+import { groupByStartMenuFolder } from './desktop-menu.ts';
 import { getSavedWindows, saveWindows } from './desktop-store.ts';
 import { LogOffDialog } from './log-off-dialog.tsx';
 import { ShutDownDialog } from './shut-down-dialog.tsx';

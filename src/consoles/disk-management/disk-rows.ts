@@ -5,6 +5,7 @@ import {
   listJobsByKind,
   listNodesWithDiskMounted,
   mountPath,
+  systemDiskSize,
   visibleDisks,
   volumeAccessPath,
 } from '#domain/selectors';
@@ -61,8 +62,7 @@ export const bootDiskRow: DiskRow = {
   status: 'online',
   isDynamic: false,
   isGpt: false,
-  sizeMb: 34_732,
-  freeMb: 30_105,
+  ...systemDiskSize,
   bar: {
     kind: 'partition',
     letter: 'C',

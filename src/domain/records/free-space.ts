@@ -8,6 +8,12 @@ import { findDiskContainingPath } from '../windows/volumes.ts';
 /** The fraction of each volume that NTFS reserves for metadata [SIM]. */
 const NTFS_OVERHEAD = 0.01;
 
+/** The size and free space of every server's system disk (L-60) [SIM]. */
+export const systemDiskSize = { sizeMb: 34_732, freeMb: 30_105 } as const;
+
+/** Returns the space on a shared disk that files can occupy, in MB. */
+export const usableDiskSpaceMb = ({ sizeMb }: Disk): number => Math.floor(sizeMb * (1 - NTFS_OVERHEAD));
+
 /** Returns the disk size, in MB, needed to store `filesMb` of files. */
 export const requiredDiskSizeMb = (filesMb: number): number => Math.ceil(filesMb / (1 - NTFS_OVERHEAD));
 

@@ -48,7 +48,7 @@ const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean 
   rights.split(',').includes('logOnAsService');
 
 /** A failed logon (1069), a missing group membership (5) or a missing privilege (1314). */
-function missingRightsStatus(data: LogData<'service.rightsMissing'>): number {
+export function missingRightsStatus(data: LogData<'service.rightsMissing'>): number {
   if (lacksLogonRight(data)) return 1069;
   return data.rights.startsWith('administrator') ? 5 : 1314;
 }

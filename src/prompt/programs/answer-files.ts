@@ -1,7 +1,7 @@
 import { type AnswerFile, findNodeByName, sameName, type World } from '#domain';
+import { resolveWindowsPath } from '../files/paths.ts';
 import { canReachServer } from '../network/hosts.ts';
 import type { ShellState } from '../prompt-types.ts';
-import { resolveWindowsPath } from './folders.ts';
 
 /**
  * Finds a Setup answer file at a local path or on a reachable server's `\\server\c$` administrative share.

@@ -1,9 +1,10 @@
-import { chartStatePath, findNodeByName, type World } from '#domain';
+import { chartStatePath, findNodeByName, sameName, serviceRows, type World } from '#domain';
 import { isClusterServiceSettled } from '../cluster/node-subcommand.ts';
 import type { WindowsErrorCode } from '../errors.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
+import { displayNameOf } from './services.ts';
 
 /**
  * Cluster service startup switches and their Windows Server 2003 abbreviations (Q-41 to Q-45). A `list`
@@ -55,7 +56,7 @@ const isClusterService = (word: string | undefined): boolean =>
 export function handleNetStart(call: ProgramCall, args: readonly string[]): ProgramResponse {
   const { world, at } = call;
   const [service, ...rest] = args;
-  if (!isClusterService(service)) return otherService(service, 2182);
+  if (!isClusterService(service)) return otherService(call, service, 'start');
   const read = parseSwitches(rest);
   if (read === null) return netErrorResponse(3506);
   const node = findNodeByName(world, at.node);
@@ -79,7 +80,7 @@ export function handleNetStart(call: ProgramCall, args: readonly string[]): Prog
 export function handleNetStop(call: ProgramCall, args: readonly string[]): ProgramResponse {
   const { world, at } = call;
   const [service, ...rest] = args;
-  if (!isClusterService(service)) return otherService(service, 1051);
+  if (!isClusterService(service)) return otherService(call, service, 'stop');
   if (rest.some((word) => !/^\/y(es)?$/i.test(word))) return netErrorResponse(3506);
   const node = findNodeByName(world, at.node);
   if (node === undefined || !node.clusterMember) return netErrorResponse(3521);
@@ -101,22 +102,27 @@ function isStarted(world: World, name: string): boolean {
 }
 
 /**
- * Returns the error for starting or stopping any service other than the Cluster service. Known services are
- * always running and cannot be stopped, because others depend on them (C-13).
+ * Returns the error for starting or stopping any service other than the Cluster service. A service that others
+ * depend on cannot be stopped (C-13).
  */
-function otherService(typed: string | undefined, whenKnown: WindowsErrorCode): ProgramResponse {
-  const known = [
-    'rpcss',
-    'eventlog',
-    'lanmanserver',
-    'server',
-    'lanmanworkstation',
-    'workstation',
-    'netlogon',
-  ];
-  return known.includes(stripQuotes(typed ?? '').toLowerCase())
-    ? netErrorResponse(whenKnown)
-    : netErrorResponse(2185);
+function otherService(
+  call: ProgramCall,
+  typed: string | undefined,
+  action: 'start' | 'stop',
+): ProgramResponse {
+  const node = findNodeByName(call.world, call.at.node);
+  const row = (node === undefined ? [] : serviceRows(call.world, node)).find((each) =>
+    [each.name, displayNameOf(call, each)].some((name) => sameName(name, stripQuotes(typed ?? ''))),
+  );
+  if (row === undefined) return netErrorResponse(2185);
+  if ((row.status === 'stopped') === (action === 'stop'))
+    return netErrorResponse(action === 'stop' ? 3521 : 2182);
+  if (action === 'stop' && row.untouchable !== 'clustered' && row.neededBy.length > 0)
+    return netErrorResponse(1051);
+  return outputResponse(
+    [messageLine(`consoles-services:untouchable.${row.untouchable ?? 'notSimulated'}`)],
+    50,
+  );
 }
 
 /**

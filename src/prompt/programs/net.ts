@@ -1,28 +1,17 @@
-import { findNodeByName, isRunningAsClusterMember } from '#domain';
+import { findNodeByName, listDomainAccounts, serviceCatalog, serviceRows, type World } from '#domain';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
 import { resolveHostName } from '../network/names.ts';
 import { sendEchoRequest, serverSender } from '../network/reachability.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
-import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
+import { blankLine, messageLine, outputResponse, rawLine, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { netLocalGroup } from './net-local-group.ts';
 import { handleNetStart, handleNetStop, netErrorResponse } from './net-service.ts';
+import { netShare } from './net-share.ts';
+import { netUser } from './net-user.ts';
+import { listServerNames } from './remote-server.ts';
+import { displayNameOf } from './services.ts';
 import { netTime } from './time.ts';
-
-/** Services that run on every server. */
-const standardServices = [
-  'COM+ Event System',
-  'Computer Browser',
-  'DNS Client',
-  'Event Log',
-  'Net Logon',
-  'Network Connections',
-  'Plug and Play',
-  'Remote Procedure Call (RPC)',
-  'Server',
-  'Workstation',
-];
-const exchangeServices = ['Microsoft Exchange System Attendant', 'Microsoft Exchange Information Store'];
 
 /** The supported net.exe subcommands. */
 const subcommands: Readonly<
@@ -32,33 +21,42 @@ const subcommands: Readonly<
   stop: (call, words) => handleNetStop(call, words),
   localgroup: (call, words) => netLocalGroup(call, words),
   use: (call, words) => netUse(call, words),
+  user: netUser,
+  share: netShare,
   time: (call, words) => netTime(call, words),
   helpmsg: (_, words) => helpMessage(words),
   help: () => outputResponse([messageLine('help.net')]),
 };
 
-/** Simulates `net start`, `net stop`, `net use`, `net localgroup`, `net time` and `net helpmsg`. */
+/** Simulates net.exe. */
 export const netProgram: Program = (call) => {
   const [subcommand = '', ...words] = call.words;
   const known = Object.hasOwn(subcommands, subcommand.toLowerCase())
     ? subcommands[subcommand.toLowerCase()]
     : undefined;
   const isHelpRequest = words.some((word) => /^[-/](\?|help)$/i.test(word));
+  if (isHelpRequest && /^(user|share)$/i.test(subcommand))
+    return outputResponse([systemLine(/^user$/i.test(subcommand) ? 'help.netUser' : 'help.netShare')]);
   if (known === undefined || isHelpRequest)
     return outputResponse([messageLine('help.net')], subcommand === '' || !isHelpRequest ? 1 : 0);
   return known(call, words);
 };
 
-function listStartedServices({ world, at }: ProgramCall): ProgramResponse {
-  const node = findNodeByName(world, at.node);
+export function completeNet(world: World, [subcommand]: readonly string[]): readonly string[] {
+  if (subcommand === undefined) return Object.keys(subcommands);
+  if (/^(start|stop)$/i.test(subcommand)) return Object.values(serviceCatalog).map(({ name }) => name);
+  if (/^user$/i.test(subcommand))
+    return [...listDomainAccounts(world).map(({ name }) => name), '/domain', '/add'];
+  return listServerNames(world);
+}
+
+function listStartedServices(call: ProgramCall): ProgramResponse {
+  const node = findNodeByName(call.world, call.at.node);
   if (node === undefined) return netErrorResponse(53);
-  const services = [
-    ...standardServices.filter((name) => name !== 'Net Logon' || node.domain !== null),
-    ...(isRunningAsClusterMember(world, node.id) ? ['Cluster Service'] : []),
-    ...(isRunningAsClusterMember(world, node.id) && node.exchange !== null
-      ? exchangeServices.slice(0, 1)
-      : []),
-  ].toSorted();
+  const services = serviceRows(call.world, node)
+    .filter(({ status }) => status === 'started')
+    .map((row) => displayNameOf(call, row))
+    .toSorted();
   return outputResponse([
     messageLine('net.started'),
     blankLine,

@@ -15,7 +15,7 @@ export const ntbackup: Program = ({ at, words }) => {
   if (verb === undefined)
     return {
       output: [messageLine('ntbackup.window'), blankLine, messageLine('help.ntbackup')],
-      effect: 'openBackup',
+      opensConsole: 'backup',
     };
   if (verb === '/?') return outputResponse([messageLine('help.ntbackup')]);
   const media = fileOf(args);

@@ -1,61 +1,135 @@
+import { listDomainAccounts } from '#domain';
 import { clusterProgram } from '../cluster/cluster-program.ts';
 import { listHostNames } from '../network/names.ts';
 import { networkPrograms } from '../network/program-table.ts';
 import { restrictOnWorkstation } from '../network/workstation.ts';
-import type { Program, ProgramEntry, ProgramResponse } from '../prompt-types.ts';
-import { outputResponse } from '../responses.ts';
+import type { Program, ProgramCall, ProgramEntry, ProgramResponse, ShellState } from '../prompt-types.ts';
+import { notRecognizedResponse, outputResponse, systemLine } from '../responses.ts';
+import { parseProgramCall } from '../tokens.ts';
 import { chkdsk } from './chkdsk.ts';
+import { consolePrograms, offersConsole } from './consoles.ts';
 import { convertProgram } from './convert.ts';
+import { changeDirectory, createChangeDriveProgram, dir } from './directories.ts';
+import { diskpart } from './diskpart.ts';
+import { findstr } from './findstr.ts';
+import { gpresult } from './gpresult.ts';
 import { ipconfig } from './ipconfig.ts';
 import { iscsicli } from './iscsicli.ts';
 import { mountvol } from './mountvol.ts';
 import { nbtstat } from './nbtstat.ts';
-import { netProgram } from './net.ts';
+import { completeNet, netProgram } from './net.ts';
 import { nlb } from './nlb.ts';
 import { ntbackup } from './ntbackup.ts';
 import { ping } from './ping.ts';
 import { regProgram } from './reg.ts';
-import { scProgram } from './sc.ts';
+import { listServerNames } from './remote-server.ts';
+import { completeSc, scProgram } from './sc.ts';
 import { exchangeSetupProgram } from './setup.ts';
-import { createChangeDriveProgram, shellBuiltins } from './shell-builtins.ts';
+import { shellBuiltins } from './shell-builtins.ts';
 import { shutdown } from './shutdown.ts';
 import { systeminfo } from './systeminfo.ts';
+import { tasklist } from './tasklist.ts';
 import { moreProgram, textSearchProgram, typeProgram } from './text-files.ts';
 import { timeProgram, w32tm } from './time.ts';
 
 /** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programTable: Readonly<Record<string, ProgramEntry>> = {
   ...networkPrograms,
-  cd: { run: shellBuiltins.cd, summary: 'prompt-system:summary.cd', aliases: ['chdir'] },
+  cd: {
+    run: changeDirectory,
+    summary: 'prompt-system:summary.cd',
+    stderrFromExitCode: 1,
+    takesPaths: 'folders',
+    aliases: ['chdir'],
+  },
   chkdsk: { run: chkdsk, summary: 'prompt-system:summary.chkdsk' },
   cls: { run: shellBuiltins.cls, summary: 'prompt-system:summary.cls' },
-  cluster: { run: clusterProgram, summary: 'prompt-system:summary.cluster' },
+  cluster: { run: clusterProgram, summary: 'prompt-system:summary.cluster', stderrFromExitCode: 1 },
   convert: { run: convertProgram, summary: 'prompt-system:summary.convert' },
   echo: { run: shellBuiltins.echo, summary: 'prompt-system:summary.echo' },
   exit: { run: shellBuiltins.exit, summary: 'prompt-system:summary.exit' },
-  find: { run: textSearchProgram, summary: 'prompt-system:summary.find' },
+  find: {
+    run: textSearchProgram,
+    summary: 'prompt-system:summary.find',
+    stderrFromExitCode: 2,
+    takesPaths: 'files',
+    readsInput: true,
+  },
   help: { run: listPrograms, summary: 'prompt-system:summary.help' },
   hostname: { run: shellBuiltins.hostname, summary: 'prompt-system:summary.hostname' },
   ipconfig: { run: ipconfig, summary: 'prompt-system:summary.ipconfig' },
   iscsicli: { run: iscsicli, summary: 'prompt-system:summary.iscsicli' },
-  more: { run: moreProgram, summary: 'prompt-system:summary.more' },
+  more: {
+    run: moreProgram,
+    summary: 'prompt-system:summary.more',
+    stderrFromExitCode: 1,
+    takesPaths: 'files',
+    readsInput: true,
+  },
   mountvol: { run: mountvol, summary: 'prompt-system:summary.mountvol' },
   nbtstat: { run: nbtstat, summary: 'prompt-system:summary.nbtstat' },
-  net: { run: netProgram, summary: 'prompt-system:summary.net', aliases: ['net1'] },
+  net: {
+    run: netProgram,
+    summary: 'prompt-system:summary.net',
+    stderrFromExitCode: 1,
+    complete: completeNet,
+    aliases: ['net1'],
+  },
   nlb: { run: nlb, summary: 'prompt-system:summary.nlb', aliases: ['wlbs'] },
   ntbackup: { run: ntbackup, summary: 'prompt-system:summary.ntbackup' },
   ping: { run: ping, summary: 'prompt-system:summary.ping', complete: listHostNames },
-  reg: { run: regProgram, summary: 'prompt-system:summary.reg' },
+  reg: { run: regProgram, summary: 'prompt-system:summary.reg', stderrFromExitCode: 1 },
   rem: { run: shellBuiltins.rem, summary: 'prompt-system:summary.rem' },
-  sc: { run: scProgram, summary: 'prompt-system:summary.sc' },
+  sc: { run: scProgram, summary: 'prompt-system:summary.sc', complete: completeSc },
   setup: { run: exchangeSetupProgram, summary: 'prompt-system:summary.setup' },
-  shutdown: { run: shutdown, summary: 'prompt-system:summary.shutdown' },
+  shutdown: { run: shutdown, summary: 'prompt-system:summary.shutdown', stderrFromExitCode: 1 },
   systeminfo: { run: systeminfo, summary: 'prompt-system:summary.systeminfo' },
   time: { run: timeProgram, summary: 'prompt-system:summary.time' },
-  type: { run: typeProgram, summary: 'prompt-system:summary.type' },
+  type: {
+    run: typeProgram,
+    summary: 'prompt-system:summary.type',
+    stderrFromExitCode: 1,
+    takesPaths: 'files',
+  },
   ver: { run: shellBuiltins.ver, summary: 'prompt-system:summary.ver' },
   w32tm: { run: w32tm, summary: 'prompt-system:summary.w32tm' },
   whoami: { run: shellBuiltins.whoami, summary: 'prompt-system:summary.whoami' },
+  dir: { run: dir, summary: 'prompt-system:summary.dir', stderrFromExitCode: 1, takesPaths: 'files' },
+  diskpart: {
+    run: diskpart,
+    summary: 'prompt-system:summary.diskpart',
+    readsInput: true,
+    takesPaths: 'files',
+  },
+  findstr: {
+    run: findstr,
+    summary: 'prompt-system:summary.findstr',
+    stderrFromExitCode: 2,
+    takesPaths: 'files',
+    readsInput: true,
+  },
+  gpresult: {
+    run: gpresult,
+    summary: 'prompt-system:summary.gpresult',
+    stderrFromExitCode: 1,
+    complete: (world, words) =>
+      words.at(-1)?.toLowerCase() === '/user'
+        ? listDomainAccounts(world).map(({ name }) => name)
+        : ['/s', '/scope', '/user', '/v', '/z', ...listServerNames(world), 'computer', 'user'],
+  },
+  start: {
+    run: start,
+    summary: 'prompt-system:summary.start',
+    stderrFromExitCode: 1,
+    complete: () => Object.keys(consolePrograms),
+  },
+  tasklist: {
+    run: tasklist,
+    summary: 'prompt-system:summary.tasklist',
+    stderrFromExitCode: 1,
+    complete: (world) => ['/fi', '/fo', '/nh', '/s', '/svc', '/v', ...listServerNames(world)],
+  },
+  ...consolePrograms,
 };
 
 const entriesByName = new Map(
@@ -73,22 +147,34 @@ export function findProgramEntry(name: string): ProgramEntry | undefined {
 export const programs: Readonly<Record<string, Program>> = {
   ...shellBuiltins,
   ...Object.fromEntries(
-    [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => [
-      `${letter}:`,
-      createChangeDriveProgram(letter.toUpperCase()),
-    ]),
+    [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => [`${letter}:`, createChangeDriveProgram(`${letter}:`)]),
   ),
   ...Object.fromEntries(
     [...entriesByName].map(([name, { run }]) => [name, restrictOnWorkstation(name, run)]),
   ),
 };
 
-/** The program names that tab completion offers. */
-export const completableProgramNames: readonly string[] = [...entriesByName.keys()];
+const isAvailable = (at: ShellState, { console: id }: ProgramEntry): boolean =>
+  id === undefined || offersConsole(at, id);
 
-function listPrograms(): ProgramResponse {
+/** Returns the program names that tab completion offers. */
+export function listProgramNames(at: ShellState): readonly string[] {
+  return Object.entries(programTable)
+    .filter(([, entry]) => isAvailable(at, entry))
+    .flatMap(([name, entry]) => [name, ...(entry.console === undefined ? (entry.aliases ?? []) : [])]);
+}
+
+/** Simulates `start ["title"] program`. A command-line program runs in this window instead of a new one. */
+function start(call: ProgramCall): ProgramResponse {
+  const { name, first, words, rest } = parseProgramCall(call.rest.replace(/^\s*"[^"]*"\s+(?=\S)/, ''));
+  if (first === '' || first === '/?') return outputResponse([systemLine('help.start')]);
+  return findProgramEntry(name)?.run({ ...call, words, rest }) ?? notRecognizedResponse(first);
+}
+
+function listPrograms({ at }: ProgramCall): ProgramResponse {
   return outputResponse(
     Object.entries(programTable)
+      .filter(([, entry]) => isAvailable(at, entry))
       .toSorted(([one], [other]) => (one < other ? -1 : 1))
       .map(([name, { summary }]) => ({ kind: 'definition', term: name.toUpperCase(), text: summary })),
   );

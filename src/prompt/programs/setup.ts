@@ -1,3 +1,4 @@
+import { resolveWindowsPath } from '../files/paths.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,
@@ -8,7 +9,6 @@ import {
 } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { findAnswerFile } from './answer-files.ts';
-import { resolveWindowsPath } from './folders.ts';
 
 /** Maps Exchange Setup's preparation switches to engine commands (E-39b). */
 const preparations: Readonly<Record<string, 'prepareForest' | 'prepareDomain'>> = {

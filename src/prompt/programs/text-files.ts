@@ -1,13 +1,7 @@
+import { fileErrorLine, readSimulatedFile } from '../files/file-access.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { isOption, stripQuotes } from '../tokens.ts';
-import { type FileReadResult, readSimulatedFile } from './files.ts';
-
-const readErrors = {
-  isFolder: messageLine('file.denied'),
-  noFile: messageLine('file.notFound'),
-  noFolder: messageLine('shell.noFolder'),
-} as const satisfies Readonly<Record<Exclude<FileReadResult, object>, PromptOutputItem>>;
 
 const asText = (lines: readonly string[]): readonly PromptOutputItem[] =>
   lines.length === 0 ? [] : [rawLine(lines.join('\n'))];
@@ -20,7 +14,7 @@ export const typeProgram: Program = (call) => {
   const shown = names.map(
     (name): ProgramResponse & { output: readonly PromptOutputItem[]; exitCode: number } => {
       const found = readSimulatedFile(call, name);
-      if (typeof found === 'string') return { output: [readErrors[found]], exitCode: 1 };
+      if (typeof found === 'string') return { output: [fileErrorLine(found)], exitCode: 1 };
       const heading = names.length > 1 ? [blankLine, rawLine(name), blankLine] : [];
       return { output: [...heading, ...asText(found.lines)], exitCode: 0 };
     },
@@ -83,7 +77,9 @@ function searchFiles(call: ProgramCall, search: Search): ProgramResponse {
     const shown = name.toUpperCase();
     if (typeof found === 'string') {
       codes.push(exitCodes.wrong);
-      return found === 'isFolder' ? [readErrors.isFolder] : [messageLine('find.noFile', { name: shown })];
+      return found === 'isFolder' || found === 'binary'
+        ? [fileErrorLine(found)]
+        : [messageLine('find.noFile', { name: shown })];
     }
     codes.push(getExitCode(found.lines, search));
     const heading = `---------- ${shown}`;

@@ -7,9 +7,9 @@ import { clusterRun, typeLine } from './support.ts';
 test('help lists every program with a one-line description', () => {
   const lines = typeLine(clusterRun(), 'help').text.split('\n');
   for (const name of Object.keys(programTable))
-    expect(lines.filter((line) => new RegExp(`^${name.toUpperCase()} +\\S.+\\.$`).test(line))).toHaveLength(
-      1,
-    );
+    expect(
+      lines.filter((line) => new RegExp(`^${name.toUpperCase().replace('.', '\\.')} +\\S.+\\.$`).test(line)),
+    ).toHaveLength(1);
 });
 
 test('an interactive program receives the line unchanged and ends unless it asks for another', () => {

@@ -318,11 +318,11 @@ describe('shell', () => {
     expect(planCommandLine(world, at, 's:').place.cwd).toBe('S:\\');
     expect(planCommandLine(world, initialShellState('NODE2'), 's:').place.cwd).toBe('C:\\');
     const cd = planCommandLine(world, at, 'cd windows\\cluster').place;
-    expect(cd.cwd).toBe('C:\\WINDOWS\\CLUSTER');
+    expect(cd.cwd).toBe('C:\\WINDOWS\\Cluster');
     expect(planCommandLine(world, cd, 'cd ..').place.cwd).toBe('C:\\WINDOWS');
     expect(planCommandLine(world, cd, 'cd\\').place.cwd).toBe('C:\\');
     expect(typeLine(clusterRun(), 'z:').exitCode).toBe(1);
-    expect(typeLine(clusterRun(), 'cluster node > x').exitCode).toBe(1);
+    expect(typeLine(clusterRun(), 'cluster node > z:\\x').exitCode).toBe(1);
     expect(typeLine(clusterRun(), '')).toMatchObject({ text: '', exitCode: 0 });
   });
 

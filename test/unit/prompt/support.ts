@@ -1,6 +1,8 @@
 import type { Command, Verdict, World } from '#domain';
 import { hours } from '#kernel';
 import {
+  type CommandLinePlan,
+  finishCommand,
   initialShellState,
   type PipedTextFormatter,
   type PromptOutputItem,
@@ -10,9 +12,11 @@ import {
   toTranslationKey,
 } from '#prompt';
 import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
+import services from '../../../src/i18n/locales/en/consoles-services.json' with { type: 'json' };
 import network from '../../../src/i18n/locales/en/prompt-network.json' with { type: 'json' };
 import system from '../../../src/i18n/locales/en/prompt-system.json' with { type: 'json' };
 import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'json' };
+import values from '../../../src/i18n/locales/en/values.json' with { type: 'json' };
 import { createClusterRun } from '../../support/build-cluster.ts';
 import type { EngineHarness } from '../../support/engine-harness.ts';
 
@@ -37,7 +41,13 @@ function textAt(tree: unknown, key: string, params: Readonly<Record<string, stri
   });
 }
 
-const namespaces = { 'consoles-prompt': prompt, 'prompt-network': network, 'prompt-system': system };
+const namespaces = {
+  'consoles-prompt': prompt,
+  'prompt-system': system,
+  'consoles-services': services,
+  'prompt-network': network,
+  values,
+};
 
 const reader: PipedTextFormatter = {
   text: (key, params) => textAt(namespaces, toTranslationKey(key).replace(':', '.'), params),
@@ -61,7 +71,24 @@ export function typeLine(
   line: string,
   place: ShellState = initialShellState('NODE1'),
 ): CommandLineResult {
-  const read = planCommandLine(run.world, place, line, reader);
+  let read: CommandLinePlan | null = planCommandLine(run.world, place, line, reader);
+  const results: CommandLineResult[] = [];
+  let at = place;
+  for (; read !== null; read = read.next(run.world, at)) {
+    const result = runPlan(run, read);
+    results.push(result);
+    at = result.place;
+  }
+  return {
+    commands: results.flatMap(({ commands }) => commands),
+    verdicts: results.flatMap(({ verdicts }) => verdicts),
+    exitCode: at.errorLevel,
+    text: results.flatMap(({ text }) => text || []).join('\n'),
+    place: at,
+  };
+}
+
+function runPlan(run: EngineHarness, read: CommandLinePlan): CommandLineResult {
   const verdicts: Verdict[] = [];
   for (const command of read.commands) {
     verdicts.push(run.try(command));
@@ -73,10 +100,9 @@ export function typeLine(
     const until = run.world.now + (waitFor.timeoutMs ?? hours(1));
     while (!waitFor.done(run.world) && run.world.now < until) run.wait(Math.min(500, until - run.world.now));
   }
-  const { output, exitCode } = read.outcome(verdicts, run.world);
+  const { output, place } = finishCommand(read, verdicts, run.world);
   const text = renderEnglish([...read.opening, ...output]);
-  const { commands, place: next } = read;
-  return { commands, verdicts, exitCode, text, place: { ...next, errorLevel: exitCode } };
+  return { commands: read.commands, verdicts, exitCode: place.errorLevel, text, place };
 }
 
 /** Returns a run in which NODE1 and NODE2 are up and NODE1 hosts EVS1. */

@@ -1,6 +1,8 @@
 import { describe, expect, it, test } from 'vitest';
 import { buildClusterLog } from '#domain';
 import { initialShellState } from '#prompt';
+import { EngineHarness } from '../../support/engine-harness.ts';
+import { twoNodeRoom } from '../../support/worlds.ts';
 import { clusterRun, typeLine } from './support.ts';
 
 const file = '%SystemRoot%\\cluster\\cluster.log';
@@ -29,7 +31,8 @@ describe('type', () => {
   it.each([
     ['type nothing.log', 'cannot find the file'],
     ['type C:\\nowhere\\x.log', 'cannot find the path'],
-    ['type S:\\x.log', 'cannot find the path'],
+    ['type Z:\\x.log', 'cannot find the path'],
+    ['type S:\\x.log', 'cannot find the file'],
     ['type C:\\WINDOWS', 'Access is denied'],
     ['type', 'syntax of the command is incorrect'],
   ])('%s', (line, part) => {
@@ -110,9 +113,9 @@ describe('pipes', () => {
   it.each([
     ['cluster node |', 'syntax of the command is incorrect'],
     ['| find "a"', 'syntax of the command is incorrect'],
-    ['cluster node | cluster group EVS1 /offline', 'only to FIND or MORE'],
-    ['cluster group EVS1 /offline | nothing', 'only to FIND or MORE'],
-    ['cluster node > x.txt', 'only to FIND or MORE'],
+    ['cluster node | cluster group EVS1 /offline', 'only to FIND, FINDSTR'],
+    ['cluster group EVS1 /offline | nothing', 'only to FIND, FINDSTR'],
+    ['cluster node >', 'syntax of the command is incorrect'],
   ])('%s', (line, part) => {
     const answer = typed(line);
     expect(answer).toMatchObject({ exitCode: 1, commands: [] });
@@ -121,8 +124,8 @@ describe('pipes', () => {
 });
 
 test('a server on which the Cluster service has never run has no log', () => {
-  const never = { ...initialShellState('NODE1'), node: 'EXCDC1' };
-  expect(typeLine(run, `type ${file}`, never).text).toContain('cannot find the file');
+  const never = new EngineHarness(twoNodeRoom(), 1);
+  expect(typeLine(never, `type ${file}`).text).toContain('cannot find the file');
 });
 
 test('expands system environment variables', () => {

@@ -23,7 +23,7 @@ describe('Backup', () => {
   it('opens from Accessories > System Tools and from the command prompt (A-4)', () => {
     expect(groupByStartMenuFolder(['backup']).map(({ folder }) => folder)).toEqual(['systemTools']);
     const run = createRunAfterExchangeSetup();
-    expect(planCommandLine(run.world, initialShellState('NODE1'), 'ntbackup').effect).toBe('openBackup');
+    expect(planCommandLine(run.world, initialShellState('NODE1'), 'ntbackup').opensConsole).toBe('backup');
     expect(
       planCommandLine(run.world, initialShellState('NODE1'), 'ntbackup backup c:').outcome([], run.world)
         .exitCode,

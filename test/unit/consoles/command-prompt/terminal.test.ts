@@ -71,6 +71,17 @@ describe('Command Prompt window', () => {
     expect(last).toMatchObject({ kind: 'output', output: [{ kind: 'raw', text: expected.join('\n') }] });
   });
 
+  test('continues a chain after a wait, and then runs the queued lines', () => {
+    const { run, session } = createPromptFixture();
+    const lines = ['cluster group EVS1 /moveto:NODE2 /wait && eventvwr || cluadmin', 'services'];
+    const { terminal, waiting } = runTerminalLines(session, createTerminal('NODE1'), lines);
+    if (waiting === null) throw new Error('The move did not wait.');
+    expect(terminal.startedConsoles).toEqual([]);
+    while (!isWaitOver(waiting, run.world)) run.wait(seconds(5));
+    const done = completePendingCommand(session, terminal, waiting);
+    expect(done.terminal.startedConsoles).toEqual(['event-viewer', 'services']);
+  });
+
   test('waits for a move to finish before running the remaining pasted lines', () => {
     const { run, session, given: submitted } = createPromptFixture();
     const turn = runTerminalLines(session, createTerminal('NODE1'), [

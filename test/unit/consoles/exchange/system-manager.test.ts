@@ -2,7 +2,6 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { type Command, findEvsByName, type World } from '#domain';
 import { initI18n, loadTranslations, t } from '#i18n';
 import { createSession, type Session } from '#session';
-import { installedConsoles } from '../../../../src/consoles/desktop/desktop-menu.ts';
 import {
   createManagerFormatters,
   type ManagerFormatters,
@@ -36,6 +35,7 @@ import {
   parseTreeNodeId,
   toTreeNodeId,
 } from '../../../../src/consoles/exchange-system-manager/tree-location.ts';
+import { installedConsoles } from '../../../../src/consoles/shared/installed-consoles.ts';
 import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
 import { getBuiltInLevel } from '../../../levels/support.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';

@@ -1,0 +1,185 @@
+import {
+  type ComputerNode,
+  clockOffset,
+  type Disk,
+  findDiskContainingPath,
+  findNodeByName,
+  freeDiskSpaceMb,
+  mountPath,
+  sameName,
+  volumeAccessPath,
+} from '#domain';
+import { findServer } from '../programs/remote-server.ts';
+import type { ProgramContext, PromptOutputItem, ShellState, UserFile } from '../prompt-types.ts';
+import { messageLine } from '../responses.ts';
+import type { PromptMessageKey } from '../text-keys.ts';
+import { baseNameOf, createWildcardTest, driveOf, parentOf, resolveWindowsPath } from './paths.ts';
+import { listMountedDisks, listShares } from './shares.ts';
+import {
+  type FolderContents,
+  listSharedFolders,
+  listSystemFolders,
+  type SimulatedFile,
+  textFile,
+} from './volume-contents.ts';
+
+const errorMessages = {
+  isFolder: 'file.denied',
+  denied: 'file.denied',
+  noFile: 'file.notFound',
+  noFolder: 'shell.noFolder',
+  noServer: 'error.e53',
+  noShare: 'error.e67',
+  diskFull: 'error.e112',
+  binary: 'prompt-system:file.binary',
+  unformatted: 'prompt-system:file.unformatted',
+} as const satisfies Readonly<Record<string, PromptMessageKey>>;
+
+export type FileError = keyof typeof errorMessages;
+
+export const fileErrorLine = (error: FileError): PromptOutputItem => messageLine(errorMessages[error]);
+
+/** An existing folder. */
+export interface Folder {
+  /** The path as the user addresses it, in its stored capitalization. */
+  readonly path: string;
+  /** The path on the server that holds the folder. */
+  readonly localPath: string;
+  readonly node: ComputerNode;
+  /** The shared disk, or undefined for the system drive. */
+  readonly disk: Disk | undefined;
+  readonly subfolders: readonly string[];
+  readonly listFiles: () => readonly SimulatedFile[];
+}
+
+/** Opens a local folder or a folder on a share. A shared disk is accessible only where it is mounted (L-41). */
+export function openFolder(context: ProgramContext, typed: string): Folder | FileError {
+  const { world, at } = context;
+  const path = resolveWindowsPath(at, typed);
+  const [root, server, shareName = ''] = /^\\\\([^\\]*)\\?([^\\]*)/.exec(path) ?? [''];
+  const node = server === undefined ? findNodeByName(world, at.node) : findServer(context, server);
+  if (node === undefined) return server === undefined ? 'noFolder' : 'noServer';
+  if (server === undefined) return openLocalFolder(context, node, path);
+  const share = listShares(world, node).find((each) => sameName(each.name, shareName) && each.path !== '');
+  if (share === undefined) return 'noShare';
+  const sharePath = resolveWindowsPath(at, share.path);
+  const folder = openLocalFolder(context, node, `${sharePath}${path.slice(root.length)}`);
+  return typeof folder === 'string'
+    ? folder
+    : { ...folder, path: root + folder.path.slice(sharePath.length) };
+}
+
+function openLocalFolder(context: ProgramContext, node: ComputerNode, path: string): Folder | FileError {
+  const { world, at } = context;
+  const mounted = listMountedDisks(world, node);
+  const disk = findDiskContainingPath(world, path);
+  if (disk === undefined ? driveOf(path) !== 'C:' : !mounted.includes(disk)) return 'noFolder';
+  if (disk?.volume?.fileSystem === 'RAW') return 'unformatted';
+  const entries: readonly FolderContents[] = [
+    { path: driveOf(path) },
+    ...listMountPointFolders(context),
+    ...listSystemFolders(world, node, context.reader),
+    ...listSharedFolders(world),
+  ].map((entry) => ({ ...entry, path: entry.path.replace(/\\+$/, '') }));
+  const inside = entries.filter((entry) =>
+    `${entry.path}\\`.toLowerCase().startsWith(`${path}\\`.toLowerCase()),
+  );
+  const localPath = inside[0]?.path.slice(0, path.length);
+  if (localPath === undefined) return 'noFolder';
+  const names = inside.flatMap((entry) => entry.path.slice(path.length + 1).split('\\')[0] || []);
+  const folder = { path: localPath, localPath, node, disk };
+  const key = folderKey(context, folder);
+  return {
+    ...folder,
+    subfolders: names.filter((name, index) => names.findIndex((other) => sameName(other, name)) === index),
+    listFiles: () => [
+      ...inside.flatMap((entry) => (entry.path.length === path.length ? (entry.listFiles?.() ?? []) : [])),
+      ...(at.files ?? [])
+        .filter((file) => file.folder === key)
+        .map(({ name, lines, writtenAt }) => textFile(name, lines, writtenAt)),
+    ],
+  };
+}
+
+function listMountPointFolders({ world }: ProgramContext): readonly FolderContents[] {
+  return Object.values(world.entities.disk).map((disk) => ({ path: mountPath(world, disk) }));
+}
+
+/** Identifies a folder by its volume, so that a file on a shared disk follows the disk to another node. */
+function folderKey({ world }: ProgramContext, folder: Pick<Folder, 'localPath' | 'node' | 'disk'>): string {
+  const { localPath, node, disk } = folder;
+  const root = disk === undefined ? 'C:' : volumeAccessPath(world, disk);
+  return `${disk?.id ?? node.id}${localPath.slice(root.length)}`.toLowerCase();
+}
+
+/** Returns the files that match a path, whose last part can contain wildcards. */
+export function findFiles(context: ProgramContext, typed: string): readonly SimulatedFile[] | FileError {
+  if (typeof openFolder(context, typed) !== 'string') return 'isFolder';
+  const path = resolveWindowsPath(context.at, typed);
+  const folder = openFolder(context, `${parentOf(path)}\\`);
+  if (typeof folder === 'string') return path.includes('\\') ? folder : 'noFolder';
+  const matches = createWildcardTest(baseNameOf(path));
+  const files = folder.listFiles().filter(({ name }) => matches(name));
+  return files.length === 0 ? 'noFile' : files;
+}
+
+/** Returns the lines of a text file, or the reason it cannot be read. */
+export function readSimulatedFile(
+  context: ProgramContext,
+  typed: string,
+): { readonly lines: readonly string[] } | FileError {
+  const files = findFiles(context, typed);
+  if (typeof files === 'string') return files;
+  const texts = files.flatMap(({ lines }) => (lines === undefined ? [] : [lines]));
+  return texts.length === 0 ? 'binary' : { lines: texts.flat() };
+}
+
+function locateUserFile(context: ProgramContext, typed: string) {
+  const path = resolveWindowsPath(context.at, typed);
+  const name = baseNameOf(path);
+  const folder = openFolder(context, `${parentOf(path)}\\`);
+  if (typeof folder === 'string') return folder;
+  const key = folderKey(context, folder);
+  const existing = context.at.files?.find((file) => file.folder === key && sameName(file.name, name));
+  return { folder, name, key, existing };
+}
+
+/** Returns the error that prevents writing a file, or null. Files of the simulation are read-only. */
+export function checkWritable(context: ProgramContext, typed: string): PromptOutputItem | null {
+  const found = locateUserFile(context, typed);
+  if (typeof found === 'string') return fileErrorLine(found);
+  const { folder, name, existing } = found;
+  if (/[*?:/]/.test(name)) return messageLine('error.e161');
+  if (existing === undefined && findFiles(context, typed) !== 'noFile') return fileErrorLine('denied');
+  const isFull = folder.disk !== undefined && freeDiskSpaceMb(context.world, folder.disk) === 0;
+  return isFull ? fileErrorLine('diskFull') : null;
+}
+
+/** Returns the user's files after a write. Nothing is written if the folder has become unavailable. */
+export function writeUserFile(
+  context: ProgramContext,
+  typed: string,
+  lines: readonly string[],
+  appends: boolean,
+): ShellState['files'] {
+  const { world, at } = context;
+  const found = locateUserFile(context, typed);
+  if (typeof found === 'string') return at.files;
+  const { folder, name, key, existing } = found;
+  const file: UserFile = {
+    folder: key,
+    name: existing?.name ?? name,
+    lines: appends ? [...(existing?.lines ?? []), ...lines] : lines,
+    writtenAt: world.now + clockOffset(folder.node),
+  };
+  return [...(at.files ?? []).filter((other) => other !== existing), file];
+}
+
+/** Returns the tab completion candidates for a partly typed path. */
+export function completePath(context: ProgramContext, typed: string, withFiles: boolean): readonly string[] {
+  const lead = /^(.*\\|[a-z]:)/i.exec(typed)?.[0] ?? '';
+  const folder = openFolder(context, lead);
+  if (typeof folder === 'string') return [];
+  const files = withFiles ? folder.listFiles().map(({ name }) => name) : [];
+  return [...folder.subfolders, ...files].map((name) => `${lead}${name}`);
+}

@@ -1,0 +1,47 @@
+import type { ShellState } from '../prompt-types.ts';
+
+/**
+ * Resolves a path against the current directory of its drive. The result starts with a drive letter or with
+ * `\\server`, and has no trailing backslash.
+ */
+export function resolveWindowsPath(at: ShellState, typed: string): string {
+  const isUnc = typed.startsWith('\\\\');
+  const parts: string[] = [];
+  for (const part of (isUnc ? typed : toAbsolutePath(at, typed)).split('\\')) {
+    if (part === '..') parts.splice(Math.max(isUnc ? 2 : 1, parts.length - 1));
+    else if (part !== '' && part !== '.') parts.push(part);
+  }
+  return `${isUnc ? '\\\\' : ''}${parts.join('\\')}`;
+}
+
+function toAbsolutePath(at: ShellState, typed: string): string {
+  const [, drive = driveOf(at.cwd), path = ''] = /^([a-z]:)?(.*)$/is.exec(typed) ?? [];
+  return `${path.startsWith('\\') ? drive : currentDirectoryOn(at, drive)}\\${path}`;
+}
+
+/** Returns a path's drive, such as `C:`. */
+export const driveOf = (path: string): string => path.slice(0, 2).toUpperCase();
+
+/** The shell remembers a current directory for each drive. */
+export function currentDirectoryOn({ cwd, otherDirectories = {} }: ShellState, drive: string): string {
+  return driveOf(cwd) === driveOf(drive) ? cwd : (otherDirectories[driveOf(drive)] ?? `${driveOf(drive)}\\`);
+}
+
+export const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('\\')));
+
+export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('\\') + 1);
+
+/** Formats a folder for display. Only the root of a drive ends with a backslash. */
+export const formatFolder = (path: string): string => (path.length === 2 ? `${path}\\` : path);
+
+export const hasWildcard = (name: string): boolean => /[*?]/.test(name);
+
+/** Returns a case-insensitive test for a name pattern with the wildcards `*` and `?`. */
+export function createWildcardTest(pattern: string): (name: string) => boolean {
+  const source = (pattern === '*.*' ? '*' : pattern)
+    .replaceAll(/[^\w*?]/g, '\\$&')
+    .replaceAll(/\*+/g, '.*')
+    .replaceAll('?', '.');
+  const expression = new RegExp(`^${source}$`, 'i');
+  return (name) => expression.test(name);
+}

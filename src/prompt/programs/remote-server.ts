@@ -1,0 +1,27 @@
+import { type ComputerNode, findNodeByName, nicsOf, rows, type World } from '#domain';
+import { clusterAddressesOn } from '../network/addresses.ts';
+import { canReachServer } from '../network/hosts.ts';
+import { resolveHostName } from '../network/names.ts';
+import { sendEchoRequest, serverSender } from '../network/reachability.ts';
+import type { ProgramContext } from '../prompt-types.ts';
+
+/**
+ * Finds the server that answers to a name or address, with or without leading backslashes. A cluster network
+ * name leads to its current owner. Without a name, returns the local server.
+ */
+export function findServer({ world, at }: ProgramContext, typed?: string): ComputerNode | undefined {
+  const from = findNodeByName(world, at.node);
+  const name = typed?.replace(/^\\\\/, '') ?? '.';
+  if (from === undefined || /^(\.|localhost|127\.0\.0\.1)$/i.test(name)) return from;
+  if (findNodeByName(world, name)?.id === from.id) return from;
+  const address = resolveHostName(world, serverSender(from), name);
+  if (address === null || sendEchoRequest(world, serverSender(from), address) !== 'replies') return undefined;
+  return rows(world, 'node').find(
+    (node) =>
+      [...nicsOf(world, node), ...clusterAddressesOn(world, node)].some((each) => each.address === address) &&
+      canReachServer(world, from, node),
+  );
+}
+
+export const listServerNames = (world: World): readonly string[] =>
+  rows(world, 'node').map(({ name }) => name);

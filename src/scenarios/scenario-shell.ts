@@ -1,0 +1,90 @@
+import { nodeId, nodeState, type Verdict } from '#domain';
+import { hours } from '#kernel';
+import {
+  type CommandLinePlan,
+  finishCommand,
+  formatPromptString,
+  initialShellState,
+  type PipedTextFormatter,
+  type PromptOutputItem,
+  planCommandLine,
+  renderOutput,
+  type ShellState,
+} from '#prompt';
+import type { ScenarioLab } from './build-initial-state.ts';
+import type { ScenarioStep } from './scenario-schema.ts';
+
+/** Creates the formatter for prompt output, given the world's `startsAtMs`. */
+export type FormatterFactory = (startsAtMs: number) => PipedTextFormatter;
+
+/** A command line that a `run` step executed. */
+export interface TracedCommandLine {
+  readonly atMs: number;
+  readonly node: string;
+  readonly prompt: string;
+  readonly line: string;
+  readonly output: readonly string[];
+  readonly exitCode: number;
+}
+
+/** Advances the lab until `done` returns true or the time is reached. */
+type Advance = (untilMs: number, done: () => boolean) => unknown;
+
+/** The longest that a chain waits for a command without a timeout of its own. */
+const MAX_WAIT_MS = hours(1);
+
+/** The command prompts of a scenario. Directories and redirected files persist between steps. */
+export class ScenarioShell {
+  readonly trace: TracedCommandLine[] = [];
+  readonly #createFormatter: FormatterFactory;
+  #places = new Map<string, ShellState>();
+  #files: ShellState['files'];
+
+  constructor(createFormatter: FormatterFactory) {
+    this.#createFormatter = createFormatter;
+  }
+
+  /** Returns a copy for a trial run. It shares the trace but no other state. */
+  fork(): ScenarioShell {
+    const copy = Object.assign(new ScenarioShell(this.#createFormatter), { trace: this.trace });
+    copy.#places = new Map(this.#places);
+    copy.#files = this.#files;
+    return copy;
+  }
+
+  /**
+   * Runs a command line on the specified node, or on the first node that is Up. Time advances only while
+   * the line has another command to run.
+   */
+  run(lab: ScenarioLab, given: NonNullable<ScenarioStep['run']>, advance: Advance) {
+    const { stage } = lab;
+    const { line, on: node = firstUp(lab) } = typeof given === 'string' ? { line: given } : given;
+    const { now: atMs, startsAtMs } = stage.world();
+    const formatter = this.#createFormatter(startsAtMs);
+    let at: ShellState = { ...(this.#places.get(node) ?? initialShellState(node)), files: this.#files };
+    const prompt = formatPromptString(at);
+    const printed: PromptOutputItem[] = [];
+    const verdicts: Verdict[] = [];
+    let plan: CommandLinePlan | null = planCommandLine(stage.world(), at, line, formatter);
+    while (plan !== null) {
+      const own = plan.commands.map((command) => stage.submit(command));
+      const { waitFor } = plan;
+      if (waitFor !== null && plan.isChained && own.every(({ ok }) => ok))
+        advance(stage.world().now + (waitFor.timeoutMs ?? MAX_WAIT_MS), () => waitFor.done(stage.world()));
+      const { output, place } = finishCommand(plan, own, stage.world());
+      printed.push(...plan.opening, ...output);
+      verdicts.push(...own);
+      at = place;
+      plan = plan.next(stage.world(), at);
+    }
+    this.#places.set(node, { ...at, interactive: undefined });
+    this.#files = at.files;
+    const exitCode = at.errorLevel;
+    this.trace.push({ atMs, node, prompt, line, output: renderOutput(printed, formatter), exitCode });
+    return { exitCode, verdicts };
+  }
+}
+
+function firstUp({ stage, plan: { nodes } }: ScenarioLab): string {
+  return nodes.find((name) => nodeState(stage.world(), nodeId(name)) === 'Up') ?? nodes[0] ?? '';
+}
