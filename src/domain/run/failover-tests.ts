@@ -25,24 +25,30 @@ const MAX_TEST_MS = 180_000;
 
 /**
  * Returns the downtime of the outage that a command started at `at`, or 0 if the cluster did not recover
- * automatically or another node was stopped in the meantime.
+ * automatically or the trainee also stopped the destination node.
  */
-function downtimeCausedBy({ ledger, events }: World, evs: EvsId, at: number, { seq }: CommandCause): number {
+function downtimeCausedBy(
+  { ledger, events }: World,
+  evs: EvsId,
+  at: number,
+  { seq }: CommandCause,
+  destination: string | null,
+): number {
   const end = events.find(
     ({ type, subject, at: when }) => type === 'users.restored' && subject === evs && when > at,
   );
   const firstFault = events.find(({ type }) => type === 'fault.struck');
   const isInterrupted = firstFault !== undefined && firstFault.at - at <= MAX_TEST_MS;
   if (end === undefined || (end.cause.kind === 'command' ? end.cause.seq !== seq : !isInterrupted)) return 0;
-  const stoppedAnotherNode = events.some(
-    ({ type, cause, at: when }) =>
-      type === 'service.stopped' &&
-      cause.kind === 'command' &&
-      cause.seq !== seq &&
-      when >= at &&
-      when < end.at,
+  const stoppedDestination = events.some(
+    (event) =>
+      event.type === 'service.stopped' &&
+      event.data.node === destination &&
+      event.cause.kind === 'command' &&
+      event.at >= at &&
+      event.at < end.at,
   );
-  if (stoppedAnotherNode) return 0;
+  if (stoppedDestination) return 0;
   const lost = ledger.entries
     .filter(({ cause, ...entry }) => entry.evs === evs && cause.kind === 'command' && cause.seq === seq)
     .filter(({ from, to }) => from >= at && to <= end.at);
@@ -63,7 +69,8 @@ export function listFailoverTests(world: World): readonly FailoverTest[] {
     const isMove = type === 'group.moving' || type === 'group.failingBack';
     if (!isMove && !(type === 'resource.failed' && data.reason === 'initiated')) continue;
     const evs = rows(world, 'evs').find(({ group }) => world.entities.group[group]?.name === data.group);
-    const userMs = evs === undefined ? 0 : downtimeCausedBy(world, evs.id, at, cause);
+    const userMs =
+      evs === undefined ? 0 : downtimeCausedBy(world, evs.id, at, cause, isMove ? data.to : null);
     if (evs === undefined || userMs === 0) continue;
     tests.push({
       evs: evs.id,
