@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
 import { causeSchema, fixConditionKinds } from './cause-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
+import { clueSchema } from './clue-schema.ts';
 import {
   objectiveConditionKinds,
   objectiveConditionSchema,
@@ -33,6 +34,7 @@ export const kindsByUnion = {
   need: objectiveConditionKinds,
   step: [...objectiveConditionKinds, ...stepOnlyConditionKinds],
   fixed: fixConditionKinds,
+  clue: clueSchema.options.map(({ shape }) => shape.kind.value),
   target: targetKinds,
 } as const;
 

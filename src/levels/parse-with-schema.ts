@@ -123,6 +123,7 @@ function addNotOneOf(
 /** Returns the allowed `kind` values for the condition or fault target at `path`. */
 function unionKinds(path: readonly PropertyKey[]): readonly string[] {
   if (path.includes('target')) return kindsByUnion.target;
+  if (path.includes('clues')) return kindsByUnion.clue;
   if (path.includes('fixed')) return kindsByUnion.fixed;
   return path.includes('steps') ? kindsByUnion.step : kindsByUnion.need;
 }

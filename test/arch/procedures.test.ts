@@ -41,7 +41,9 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
   },
   recovery: {
     'Back up a node for Automated System Recovery': 10,
-    'Restore a node with Automated System Recovery': 19,
+    'Restore a node with Automated System Recovery': 20,
+    'Check a cluster disk': 3,
+    'Rebuild a cluster that cannot start': 3,
   },
   balancing: {
     'Configure network adapters for NLB': 4,

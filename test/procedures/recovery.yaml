@@ -101,3 +101,31 @@
     - do: Wait while Backup restores the system
       where: Progress page. Windows then starts and the node rejoins the cluster (A-7)
       tests: [backup, recovery-cases]
+- procedure: Check a cluster disk
+  steps:
+    - do: Turn on maintenance mode
+      where: cluster res /maint:on at the prompt (H-11)
+      commands: [setResourceProperties]
+      tests: [maintenance-cases]
+    - do: Check the volume
+      where: chkdsk /f at the prompt of the owner node
+      commands: [repairVolume]
+      tests: [chkdsk]
+    - do: Turn off maintenance mode
+      where: cluster res /maint:off at the prompt
+      commands: [setResourceProperties]
+      tests: [maintenance-cases]
+- procedure: Rebuild a cluster that cannot start
+  steps:
+    - do: Clean up each node
+      where: cluster node /forcecleanup at the prompt (N-28)
+      commands: [cleanUpNode]
+      tests: [rebuilding-cases]
+    - do: Create the new cluster
+      where: New Server Cluster Wizard, or cluster /create at the prompt
+      commands: [createCluster]
+      tests: [rebuilding-cases]
+    - do: Add the other nodes
+      where: Add Nodes Wizard, or cluster /add at the prompt
+      commands: [addNode]
+      tests: [cluster-wizards]

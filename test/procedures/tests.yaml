@@ -59,3 +59,6 @@ iscsi: test/unit/domain/hardware/iscsi.test.ts
 hardware-cases: test/scenarios/hardware.yaml
 level-09: levels/09-from-the-catalogue/blunders.yaml
 teams: test/unit/domain/hardware/teams.test.ts
+chkdsk: test/unit/prompt/chkdsk.test.ts
+rebuilding-cases: test/scenarios/rebuilding-a-cluster.yaml
+maintenance-cases: test/scenarios/maintenance-mode.yaml

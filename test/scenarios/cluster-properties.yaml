@@ -63,7 +63,13 @@ cases:
 
   - id: Q-37-a-witness-votes-only-while-its-server-runs
     cites: [Q-37, Q-38]
-    given: { nodes: [A, B], quorum: mns, computers: [FILES], groups: [{ name: G1, owner: A, resources: [{ name: R1 }] }] }
+    given:
+      {
+        nodes: [A, B],
+        quorum: mns,
+        computers: [FILES],
+        groups: [{ name: G1, owner: A, resources: [{ name: R1 }] }],
+      }
     steps:
       - run: cluster res "Majority Node Set" /priv MNSFileShare=\\FILES\vote
       - fault: { kind: power, node: A }
@@ -75,7 +81,11 @@ cases:
 
   - id: R-55-a-generic-service-must-be-installed
     cites: [R-55, V-25]
-    given: { nodes: [A, B], groups: [{ name: G1, owner: A, failover: { threshold: 1 }, resources: [{ name: R1 }] }] }
+    given:
+      {
+        nodes: [A, B],
+        groups: [{ name: G1, owner: A, failover: { threshold: 1 }, resources: [{ name: R1 }] }],
+      }
     steps:
       - run: cluster res Fax /create /group:G1 /type:"Generic Service" /priv ServiceName=Misspelled
       - online: { resource: Fax }
@@ -89,7 +99,8 @@ cases:
 
   - id: R-55-a-service-that-the-scenario-names-is-installed
     cites: [R-55]
-    given: { nodes: [A, B], groups: [{ name: G1, owner: A, resources: [{ name: Stock, type: Generic Service }] }] }
+    given:
+      { nodes: [A, B], groups: [{ name: G1, owner: A, resources: [{ name: Stock, type: Generic Service }] }] }
     steps:
       - create: { resource: { name: Orders, type: Generic Service }, group: G1 }
       - online: { resource: Orders }

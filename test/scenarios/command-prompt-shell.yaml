@@ -4,10 +4,10 @@ cases:
     cites: [C-11]
     given: { nodes: [A, B], quorum: { kind: disk, owner: A } }
     steps:
-      - run: 'cluster node || cluster node B /pause'
+      - run: "cluster node || cluster node B /pause"
       - run: 'cluster node B | find "Up"'
-      - refused: { step: { run: 'cluster group Missing && echo found' }, code: 5013 }
-      - run: 'cluster group Missing || cluster node B /pause'
+      - refused: { step: { run: "cluster group Missing && echo found" }, code: 5013 }
+      - run: "cluster group Missing || cluster node B /pause"
       - run: 'cluster node B | find "Paused"'
 
   - id: C-2-a-redirected-listing-can-be-searched-later

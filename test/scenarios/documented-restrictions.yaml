@@ -10,10 +10,12 @@ cases:
       spareDisks: [new]
     steps:
       - disks: { do: initialise, node: A, disk: 3 }
-      - refused: { step: { disks: { do: format, node: A, disk: 3, folder: 'Q:\Logs' } }, code: mount.hostIsQuorum }
+      - refused:
+          { step: { disks: { do: format, node: A, disk: 3, folder: 'Q:\Logs' } }, code: mount.hostIsQuorum }
       - disks: { do: format, node: A, disk: 3, letter: L }
       - wait: 2m
-      - refused: { step: { disks: { do: mount, node: A, disk: 3, folder: 'Q:\Logs' } }, code: mount.hostIsQuorum }
+      - refused:
+          { step: { disks: { do: mount, node: A, disk: 3, folder: 'Q:\Logs' } }, code: mount.hostIsQuorum }
       - disks: { do: mount, node: A, disk: 3, folder: 'E:\Logs' }
       - refused: { step: { run: "cluster /quorum:D1" }, code: mount.hostIsQuorum }
 
@@ -79,6 +81,7 @@ cases:
       - delegate: { account: ada, role: viewOnly }
       - logOff: A
       - logOn: { node: A, account: ada }
-      - refused: { step: { systemManager: { do: dismountStore, server: EVS1 } }, code: exchange.notAdministrator }
+      - refused:
+          { step: { systemManager: { do: dismountStore, server: EVS1 } }, code: exchange.notAdministrator }
       - delegate: { account: ada, role: administrator }
       - systemManager: { do: dismountStore, server: EVS1 }

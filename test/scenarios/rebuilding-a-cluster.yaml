@@ -12,7 +12,11 @@ cases:
       - within: { time: 2m, expect: { node: A, service: Stopped } }
       - wait: 30s
       - refused:
-          step: { run: { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: A } }
+          step:
+            {
+              run:
+                { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: A },
+            }
           code: cluster.exists
       - run: { line: cluster node B /forcecleanup, on: B }
       - refused: { step: { run: { line: cluster node B /forcecleanup, on: B } }, code: node.nothingToCleanUp }
@@ -57,7 +61,11 @@ cases:
       - within: { time: 5m, expect: { group: G1, state: Online, owner: A } }
       - refused: { step: { startService: B }, code: node.lacksConfiguration }
       - refused:
-          step: { run: { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: B } }
+          step:
+            {
+              run:
+                { line: "cluster NEW /create /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat", on: B },
+            }
           code: cluster.exists
       - evict: B
       - add: B
