@@ -27,7 +27,9 @@ const TIMEOUT_MS = 10_000;
 function resolveLabel(name: string): string {
   const [key = '', values] = name.split('?');
   if (!/^[a-z-]+:[\w.]+$/.test(key)) return name;
-  return translate(key, Object.fromEntries(new URLSearchParams(values)));
+  // Released question files refer to the `values` namespace by its former location.
+  const current = key.replace(/^events:(?:value\.|(?=ownName\.|programFiles$))/, 'values:');
+  return translate(current, Object.fromEntries(new URLSearchParams(values)));
 }
 
 /** Navigates a console to the view that a question needs by simulating a trainee's clicks. */
