@@ -249,6 +249,17 @@ describe('the rack room canvas', () => {
     await page.context().close();
   });
 
+  it('ignores an update that arrives after it is destroyed', async () => {
+    const page = await openRoom(browser, site, '');
+    await page.evaluate(`{
+      ${ROOM}.scene.destroy();
+      ${ROOM}.scene.update(${CHANGED});
+    }`);
+    await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
   it('renders no frames while idle with reduced motion', async () => {
     const page = await openRoom(browser, site, 'motion=none');
     const before = await page.evaluate(`${ROOM}.scene.framesDrawn()`);

@@ -60,6 +60,7 @@ export class RackRoomRenderer {
   #settleTimer: ReturnType<typeof setTimeout> | null = null;
   #isHidden = false;
   #ready = false;
+  #isDestroyed = false;
   #busy = true;
   #idleWaiters: (() => void)[] = [];
 
@@ -72,9 +73,9 @@ export class RackRoomRenderer {
     this.#pointer = new PointerController(scene, { ...host, text: () => this.#text });
   }
 
-  /** Whether the room has been laid out. Until then, a frame would be empty. */
+  /** Whether a frame can be drawn: the room has been laid out and not yet destroyed. */
   get isReady(): boolean {
-    return this.#ready;
+    return this.#ready && !this.#isDestroyed;
   }
 
   get view(): RackSide {
@@ -236,7 +237,9 @@ export class RackRoomRenderer {
     await new Promise<void>((resolve) => this.#idleWaiters.push(resolve));
   }
 
+  /** Later updates are ignored, because React unsubscribes from a replaced scene only on its next render. */
   destroy(): void {
+    this.#isDestroyed = true;
     if (this.#blinkTimer !== null) clearInterval(this.#blinkTimer);
     if (this.#settleTimer !== null) clearTimeout(this.#settleTimer);
     this.#pointer.stop();
@@ -258,6 +261,7 @@ export class RackRoomRenderer {
   }
 
   #apply(changes: SceneDirtyFlags): void {
+    if (this.#isDestroyed) return;
     if (changes.places) {
       const before = this.#layout;
       this.#layout = layoutRoom(this.#viewModel, this.#side);
