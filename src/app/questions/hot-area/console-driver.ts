@@ -1,6 +1,7 @@
 import type { HotAreaScreenSpec } from '#exam';
 import { translate } from '#i18n';
 import { accessibleName, elementText, simulateRowSelection } from '../../coach/guidance.ts';
+import { resolveMovedKey } from './moved-keys.ts';
 
 /** A rectangle in CSS pixels, relative to the top left corner of the console picture. */
 export interface PixelBounds {
@@ -27,9 +28,7 @@ const TIMEOUT_MS = 10_000;
 function resolveLabel(name: string): string {
   const [key = '', values] = name.split('?');
   if (!/^[a-z-]+:[\w.]+$/.test(key)) return name;
-  // Released question files refer to the `values` namespace by its former location.
-  const current = key.replace(/^events:(?:value\.|(?=ownName\.|programFiles$))/, 'values:');
-  return translate(current, Object.fromEntries(new URLSearchParams(values)));
+  return translate(resolveMovedKey(key), Object.fromEntries(new URLSearchParams(values)));
 }
 
 /** Navigates a console to the view that a question needs by simulating a trainee's clicks. */

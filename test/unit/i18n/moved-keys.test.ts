@@ -1,0 +1,18 @@
+import { expect, it } from 'vitest';
+import { resolveMovedKey } from '../../../src/app/questions/hot-area/moved-keys.ts';
+import { translateEnglish } from '../../../src/i18n/english.ts';
+
+it.each([
+  'events:value.port.outlet',
+  'events:ownName.Administrators',
+  'events:programFiles',
+  'events:windows.1069.title',
+  'events:windowsVariant.clusterFatal.title',
+])('a question file can still use the released key %s', (key) => {
+  const current = resolveMovedKey(key);
+  expect(translateEnglish(current, {})).not.toBe(current);
+});
+
+it('leaves a current key unchanged', () => {
+  expect(resolveMovedKey('events:line.node.down')).toBe('events:line.node.down');
+});
