@@ -90,8 +90,18 @@ function earnsGold(
   return target.world().goal.outcome === 'won' && session.report().medal === 'gold';
 }
 
-/** Whether the strategy earns gold on this seed, either when used once at the start or after each alarm. */
-export function earnsGoldBlindly(level: CompiledLevel, seed: number, id: BlindStrategyId): boolean {
-  const timings = id === 'wait' ? [false] : [false, true];
-  return timings.some((isReactive) => earnsGold(level, seed, strategies[id], isReactive));
+/** Waives the planned work of an on-call shift, which a trainee can complete without any diagnosis. */
+function withoutPlannedWork(level: CompiledLevel): CompiledLevel {
+  const objectives = level.setup.objectives.filter(({ predicate }) => predicate.kind === 'shiftOver');
+  return objectives.length === 0 ? level : { ...level, setup: { ...level.setup, objectives } };
+}
+
+/** Lists the strategies that earn gold on this seed, either when used once at the start or after each alarm. */
+export function listBlindGolds(level: CompiledLevel, seed: number): readonly BlindStrategyId[] {
+  const incidentOnly = withoutPlannedWork(level);
+  return blindStrategyIds.filter((id) =>
+    (id === 'wait' ? [false] : [false, true]).some((isReactive) =>
+      earnsGold(incidentOnly, seed, strategies[id], isReactive),
+    ),
+  );
 }

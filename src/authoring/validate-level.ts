@@ -1,6 +1,7 @@
 import {
-  type DowntimeCauseRow,
   type DowntimeKind,
+  type EvsDowntimeRow,
+  listDowntimeRows,
   listInvariantViolations,
   type Medal,
   type World,
@@ -18,7 +19,7 @@ import {
 import {
   type BlindStrategyId,
   blindStrategyIds,
-  earnsGoldBlindly,
+  listBlindGolds,
   MAX_BLIND_GOLD_SHARE,
 } from './blind-strategies.ts';
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
@@ -115,7 +116,7 @@ export function* validateLevelIncrementally(
     number
   >;
   for (let seed = 1; seed <= seeds; seed++) {
-    for (const id of blindStrategyIds) if (earnsGoldBlindly(level, seed, id)) blindGolds[id] += 1;
+    for (const id of listBlindGolds(level, seed)) blindGolds[id] += 1;
     yield { done: ++done, of: total };
   }
   for (const [strategy, count] of Object.entries(blindGolds))
@@ -206,7 +207,7 @@ function validateFaultyRun(
     createReporter(state.remarks, seed, faultyRun.id)('betterMedal', both);
   else if (medal !== null && report.medal !== medal) addFinding('medal', both);
   if (loss !== null) {
-    const lostMs = sumDowntimeOfKind(report.causes, loss.kind);
+    const lostMs = sumDowntimeOfKind(session.frame().world, loss.kind);
     if (lostMs < loss.userMinutes * 60_000)
       addFinding('loss', { is: Math.floor(lostMs / 60_000), kind: loss.kind, wanted: loss.userMinutes });
   }
@@ -222,11 +223,13 @@ function validateFaultyRun(
  * Totals the downtime in a category. An outage that the script caused counts in full, even if a scheduled fault
  * takes over its later minutes at a time that depends on the seed.
  */
-function sumDowntimeOfKind(rows: readonly DowntimeCauseRow[], kind: DowntimeKind): number {
-  const counted: DowntimeCauseRow[] = [];
-  for (const row of rows) {
+function sumDowntimeOfKind(world: World, kind: DowntimeKind): number {
+  const counted: EvsDowntimeRow[] = [];
+  for (const row of listDowntimeRows(world)) {
     const continuesOwnOutage =
-      kind === 'ownAction' && row.cause.kind === 'fault' && counted.some(({ toMs }) => toMs === row.fromMs);
+      kind === 'ownAction' &&
+      row.cause.kind === 'fault' &&
+      counted.some(({ evs, toMs }) => evs === row.evs && toMs === row.fromMs);
     if (row.kind === kind || continuesOwnOutage) counted.push(row);
   }
   return counted.reduce((sum, { userMs }) => sum + userMs, 0);

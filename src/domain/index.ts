@@ -60,7 +60,13 @@ export { causeKinds, causeRoles, incidentStatuses } from './run/incident/inciden
 export { listInvariantViolations } from './run/invariants.ts';
 export type * from './run/ledger.ts';
 export type * from './run/predicate.ts';
-export { buildScoreReport, getSlaCreditBand, type MedalMargins } from './run/score.ts';
+export {
+  buildScoreReport,
+  type EvsDowntimeRow,
+  getSlaCreditBand,
+  listDowntimeRows,
+  type MedalMargins,
+} from './run/score.ts';
 export type * from './run/score-report.ts';
 export type { RemedyCommand } from './run/weaknesses/weakness.ts';
 export type { WeaknessId } from './run/weaknesses/weakness-id.ts';

@@ -69,7 +69,12 @@ export {
   MAX_EVIDENCE,
   MAX_STATUS_UPDATES,
 } from './run/incident/incident-commands.ts';
-export { isWrappingUp, listUnfixedCauses, WRAP_UP_MS } from './run/incident/incident-state.ts';
+export {
+  isWrappingUp,
+  listUnfixedCauses,
+  listUnfixedRequiredCauseIds,
+  WRAP_UP_MS,
+} from './run/incident/incident-state.ts';
 export * from './run/monitoring.ts';
 export * from './run/progress.ts';
 export * from './run/risk.ts';

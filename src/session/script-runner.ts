@@ -1,5 +1,5 @@
 import type { Command, Verdict, World } from '#domain';
-import { faultIdStartedBy, isWrappingUp, listUnfixedCauses } from '#domain/selectors';
+import { faultIdStartedBy, isWrappingUp, listUnfixedRequiredCauseIds } from '#domain/selectors';
 import { ms, type SimTime } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
@@ -68,7 +68,7 @@ export function* runStepwise(
   return { refused, given };
 }
 
-const isRepaired = (world: World): boolean => !listUnfixedCauses(world).some(({ isRequired }) => isRequired);
+const isRepaired = (world: World): boolean => listUnfixedRequiredCauseIds(world).length === 0;
 
 /** Waits for a step's preconditions. Returns false if the run ends or the time limit is reached first. */
 function* waitFor(target: ScriptTarget, step: CompiledScriptStep, untilMs: number): Generator<void, boolean> {

@@ -11,7 +11,7 @@ import {
   timeAtRiskMs,
 } from '../exchange/availability.ts';
 import { gradeDiagnosis } from './incident/diagnosis.ts';
-import { listUnfixedCauses } from './incident/incident-state.ts';
+import { listUnfixedRequiredCauseIds } from './incident/incident-state.ts';
 import type { DowntimeCauseRow, Medal, ScoreReport, SlaCreditBand } from './score-report.ts';
 
 /** The scoring parameters that are not stored in the world. */
@@ -60,9 +60,6 @@ function medalOf(
   return earns('silver') ? 'silver' : 'bronze';
 }
 
-const listUnfixedRequiredCauseIds = (world: World): readonly string[] =>
-  listUnfixedCauses(world).flatMap(({ id, isRequired }) => (isRequired ? id : []));
-
 /** Returns the report fields that only a case has. */
 function getIncidentFields(world: World): Pick<ScoreReport, 'unfixedCauses' | 'diagnosis' | 'realTime'> {
   const { incident } = world.goal;
@@ -75,12 +72,13 @@ function getIncidentFields(world: World): Pick<ScoreReport, 'unfixedCauses' | 'd
   };
 }
 
-/**
- * Converts ledger intervals to report rows. Adjacent intervals with the same EVS, kind and cause are merged.
- */
-function buildCauseRows(world: World): readonly DowntimeCauseRow[] {
+/** A report row together with the EVS whose users were affected. */
+export type EvsDowntimeRow = DowntimeCauseRow & { readonly evs: string };
+
+/** Converts ledger intervals to rows. Adjacent intervals with the same EVS, kind and cause are merged. */
+export function listDowntimeRows(world: World): readonly EvsDowntimeRow[] {
   const open = Object.entries(world.ledger.open).map(([evs, loss]) => ({ ...loss, evs, to: world.now }));
-  const lines: (DowntimeCauseRow & { readonly evs: string })[] = [];
+  const lines: EvsDowntimeRow[] = [];
   for (const loss of [...world.ledger.entries, ...open]) {
     const { evs, kind, cause, from, to } = loss;
     const line = {
@@ -98,7 +96,7 @@ function buildCauseRows(world: World): readonly DowntimeCauseRow[] {
       lines[before] = { ...last, toMs: to, userMs: last.userMs + line.userMs };
     else lines.push(line);
   }
-  return lines.map(({ evs: _evs, ...line }) => line);
+  return lines;
 }
 
 function canMerge(last: DowntimeCauseRow, next: DowntimeCauseRow): boolean {
@@ -133,7 +131,7 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     slaBand: getSlaCreditBand(availability),
     timeAtRiskMs: timeAtRiskMs(world),
     dataLoss: world.ledger.dataLoss === true,
-    causes: buildCauseRows(world),
+    causes: listDowntimeRows(world).map(({ evs: _evs, ...row }) => row),
     objectives: world.goal.objectives.map(({ id, metAt }) => ({ id, metAtMs: metAt })),
     floorUserMs: input.floorUserMs,
     medal: medalOf(world, lost, input),

@@ -1,10 +1,10 @@
-import { type DowntimeCauseRow, lostUserMs } from '#domain';
+import { type DowntimeCauseRow, listDowntimeRows, lostUserMs } from '#domain';
 import type { Session } from '../session-types.ts';
 import { isAutomatic } from '../unavoidable-loss.ts';
 import type { CounterfactualProgress } from './compute-counterfactuals.ts';
 import type { Mistake } from './counterfactual-types.ts';
 import { type LogEntry, type OmissionReplay, replayWithout } from './replay-without.ts';
-import { directLoss, listDowntimeRows, listOwnActions, listSuspectActions } from './suspect-actions.ts';
+import { directLoss, listOwnActions, listSuspectActions } from './suspect-actions.ts';
 
 const USER_MINUTE = 60_000;
 /**

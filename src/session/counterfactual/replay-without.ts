@@ -4,7 +4,7 @@ import {
   countAllAffectedUsers,
   executeCommand,
   type FaultOccurrence,
-  listUnfixedCauses,
+  listUnfixedRequiredCauseIds,
   lostUserMs,
   type Objective,
   pinFaultsToOccurrences,
@@ -43,10 +43,10 @@ export function listAcceptedEntries(session: Session): readonly LogEntry[] {
 
 function achievesAsMuch(replay: World, original: World): boolean {
   const isMet = (id: string) => replay.goal.objectives.some((one) => one.id === id && one.metAt !== null);
-  const unfixed = listUnfixedCauses(original).map(({ id }) => id);
+  const unfixed = listUnfixedRequiredCauseIds(original);
   return (
     original.goal.objectives.every(({ id, metAt }) => metAt === null || isMet(id)) &&
-    listUnfixedCauses(replay).every(({ id, isRequired }) => !isRequired || unfixed.includes(id)) &&
+    listUnfixedRequiredCauseIds(replay).every((id) => unfixed.includes(id)) &&
     countAllAffectedUsers(replay) <= countAllAffectedUsers(original) &&
     (replay.ledger.dataLoss !== true || original.ledger.dataLoss === true)
   );

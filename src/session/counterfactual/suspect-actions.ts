@@ -1,10 +1,9 @@
 import {
-  buildScoreReport,
   type CommandType,
   type DowntimeCauseRow,
   isCommandAllowedForActor,
   isIncidentCommand,
-  type World,
+  listDowntimeRows,
 } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { createSession } from '../create-session.ts';
@@ -21,10 +20,6 @@ const REFERENCE_TOLERANCE = 2;
 
 /** The commands with which an administrator tests failover. */
 const testCommands: readonly CommandType[] = ['moveGroup', 'stopClusterService', 'failResource'];
-
-/** Returns the rows of the downtime breakdown. */
-export const listDowntimeRows = (world: World): readonly DowntimeCauseRow[] =>
-  buildScoreReport(world, { horizonMs: 1, floorUserMs: null }).causes;
 
 /** Returns the downtime, in user-milliseconds, that the ledger attributes to a command. */
 export function directLoss(rows: readonly DowntimeCauseRow[], { seq, at }: LogEntry): number {

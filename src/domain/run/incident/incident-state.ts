@@ -57,6 +57,10 @@ const needsFix = ({ occurredAt, fixed, fixedAt }: IncidentCause): boolean =>
 export const listUnfixedCauses = ({ goal }: World): readonly IncidentCause[] =>
   goal.incident?.causes.filter(needsFix) ?? [];
 
+/** Lists the IDs of the unfixed causes that rule out gold. */
+export const listUnfixedRequiredCauseIds = (world: World): readonly string[] =>
+  listUnfixedCauses(world).flatMap(({ id, isRequired }) => (isRequired ? id : []));
+
 /** Records each cause whose fix conditions have become true. */
 export function settleCauses(tx: Tx): void {
   const { world } = tx;
