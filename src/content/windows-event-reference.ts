@@ -96,6 +96,7 @@ const referenceIds = {
   'MSExchangeIS 9523': null,
   'MSExchangeIS 9539': null,
   'Service Control Manager 7036': null,
+  'W3SVC 1010': null,
   'WLBS 5': null,
   'WLBS 6': null,
   'WLBS 23': null,

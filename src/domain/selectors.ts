@@ -86,7 +86,6 @@ export * from './windows/components.ts';
 export * from './windows/computers.ts';
 export * from './windows/device-status.ts';
 export * from './windows/editions.ts';
-export { isServiceInstalled } from './windows/installed-services.ts';
 export * from './windows/iscsi.ts';
 export * from './windows/network.ts';
 export * from './windows/nic-teams.ts';

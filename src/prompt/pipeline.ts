@@ -22,7 +22,8 @@ export function createPlan({ world, at }: ProgramContext, response: ProgramRespo
   const requested = (response.commands ?? []).map((command) => addSourceComputerToCommand(command, at.node));
   // A program call is all or nothing. If any command would be rejected, submit only that one so that the
   // rejection is logged.
-  const rejected = requested.find((command) => !validateCommand(world, command).ok);
+  const validated = response.isSequence === true ? requested.slice(0, 1) : requested;
+  const rejected = validated.find((command) => !validateCommand(world, command).ok);
   const commands = requested.length > 1 && rejected !== undefined ? [rejected] : requested;
   const outcome = response.outcome ?? (() => ({ output, exitCode }));
   const { opensConsole = null } = response;

@@ -147,6 +147,8 @@ export type ProgramResponse = Partial<Omit<CommandLinePlan, 'outcome' | 'isChain
   readonly output?: readonly PromptOutputItem[];
   readonly exitCode?: number;
   readonly outcome?: CommandLinePlan['outcome'];
+  /** Whether each command acts on the result of the one before, so that it cannot be validated in advance. */
+  readonly isSequence?: true;
   /** Keeps the program running, so that it receives the next line. */
   readonly interactive?: InteractiveProgram;
 };

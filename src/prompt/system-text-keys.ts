@@ -56,7 +56,6 @@ const names = [
   'dir.notFound',
   'findstr.badCommandLine',
   'findstr.cannotOpen',
-  'sc.noDetails',
   'sc.failed',
   'sc.succeeded',
   'tasklist.none',

@@ -208,6 +208,7 @@ export const promptMessageKeys = [
   'convert.complete',
   'time.invalid',
   'netTime.current',
+  'netTime.onlyController',
   'w32tm.sending',
   'w32tm.done',
   'w32tm.noData',

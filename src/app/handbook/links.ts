@@ -122,7 +122,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   balancing: ['WLBS 5', 'WLBS 6'],
   filtering: ['WLBS 23', 'WLBS 24'],
   convergence: ['WLBS 28'],
-  'front-end': ['WLBS 44'],
+  'front-end': ['WLBS 44', 'W3SVC 1010'],
   backup: ['ESE 210', 'ESE 213', 'ESE 224'],
   'before-exchange': ['Exchange Server Setup 1000'],
 };

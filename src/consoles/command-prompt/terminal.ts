@@ -17,6 +17,8 @@ interface TypedLine {
   readonly line: string;
   /** The simulated time at which the line was run. Absent if it was canceled. */
   readonly at?: number;
+  /** Whether an interactive program, such as `telnet`, read the line instead of the shell. */
+  readonly isProgramInput?: boolean;
 }
 
 /** A scrollback entry: the banner, a typed command or its output. */
@@ -102,10 +104,9 @@ export function runTerminalLines(
   for (const [index, line] of lines.entries()) {
     const { world: before } = session.frame();
     const run = planCommandLine(before, next.place, line, createPipedTextFormatter(before.startsAtMs));
-    next = addToHistory(
-      add(next, { kind: 'typed', prompt: formatPromptString(next.place), line, at: before.now }),
-      line,
-    );
+    const prompt = formatPromptString(next.place);
+    const isProgramInput = next.place.interactive !== undefined;
+    next = addToHistory(add(next, { kind: 'typed', prompt, line, at: before.now, isProgramInput }), line);
     const result = runChain(session, next, run, lines.slice(index + 1));
     if (result.waiting !== null || result.isOver) return result;
     next = result.terminal;

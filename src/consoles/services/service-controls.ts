@@ -1,10 +1,5 @@
 import type { Command, Verdict } from '#domain';
-import {
-  getServiceEntry,
-  type ServiceId,
-  type ServiceReadOnlyReason,
-  type ServiceRow,
-} from '#domain/selectors';
+import type { ServiceReadOnlyReason, ServiceRow } from '#domain/selectors';
 
 export type ServiceAction = 'start' | 'stop';
 
@@ -43,13 +38,17 @@ export function checkServiceAction(
  * Builds the command that starts the Cluster service with the given start parameters (Q-40 to Q-43). Returns
  * null for any other service.
  */
-export function buildStartIfClusterService(id: ServiceId, node: string, parameters: string): Command | null {
-  if (getServiceEntry(id).rule.kind !== 'cluster') return null;
+export function buildStartIfClusterService(
+  id: ServiceRow['id'],
+  node: string,
+  parameters: string,
+): Command | null {
+  if (id !== 'cluster') return null;
   const switches = parameters.trim();
   return { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
 }
 
 /** Builds the command that stops the Cluster service. Returns null for any other service. */
-function buildStopIfClusterService(id: ServiceId, node: string): Command | null {
-  return getServiceEntry(id).rule.kind === 'cluster' ? { type: 'stopClusterService', node } : null;
+function buildStopIfClusterService(id: ServiceRow['id'], node: string): Command | null {
+  return id === 'cluster' ? { type: 'stopClusterService', node } : null;
 }

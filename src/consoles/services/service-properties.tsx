@@ -5,12 +5,10 @@ import { Button, Icon, PropertySheet, Select, TextField } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { LogOnPage, RecoveryPage, ServiceDependenciesPage } from './service-pages.tsx';
-import { formatUnavailableReason } from './service-texts.ts';
+import { formatDescription, formatDisplayName, formatUnavailableReason } from './service-texts.ts';
 
 export interface ServicePropertiesProps {
   readonly row: ServiceRow;
-  /** All services on the computer. */
-  readonly rows: readonly ServiceRow[];
   readonly node: string;
   /** The delay in ms before Windows restarts a failed Cluster service (N-23). */
   readonly restartMs: number;
@@ -33,7 +31,7 @@ export function ServiceProperties(props: ServicePropertiesProps): ReactNode {
     commands.submit({ type: 'setServiceStartType', node, service: row.settable, startType: chosen }).ok;
   return (
     <PropertySheet
-      title={t('properties.title', { name: t(`service.${row.id}.name`) })}
+      title={t('properties.title', { name: formatDisplayName(t, row) })}
       icon={<Icon name="services" />}
       onOk={() => apply() && onClose()}
       onApply={apply}
@@ -91,13 +89,13 @@ function GeneralPage({ row, node, commands, startType, onStartType }: GeneralPag
       <TextField label={t('properties.serviceName')} value={row.name} isReadOnly labelPlacement="side" />
       <TextField
         label={t('properties.displayName')}
-        value={t(`service.${row.id}.name`)}
+        value={formatDisplayName(t, row)}
         isReadOnly
         labelPlacement="side"
       />
       <TextField
         label={t('properties.description')}
-        value={t(`service.${row.id}.description`)}
+        value={formatDescription(t, row)}
         rows={3}
         isReadOnly
         labelPlacement="side"

@@ -11,6 +11,15 @@ export function formatUnavailableReason(t: ServicesTranslator, control: ServiceA
   return 'verdict' in control ? getRejectionMessage(control.verdict) : t(control.key);
 }
 
+/** Returns a service's display name. An application's service is listed under its service name. */
+export function formatDisplayName(t: ServicesTranslator, { catalogId, name }: ServiceRow): string {
+  return catalogId === null ? name : t(`service.${catalogId}.name`);
+}
+
+export function formatDescription(t: ServicesTranslator, { catalogId }: ServiceRow): string {
+  return catalogId === null ? '' : t(`service.${catalogId}.description`);
+}
+
 /** Formats the Log On As column. */
 export function formatLogOnAccount(t: ServicesTranslator, row: ServiceRow): string {
   return typeof row.logOn === 'string' ? t(`logOn.${row.logOn}`) : row.logOn.account;

@@ -16,6 +16,8 @@ import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { ServiceProperties } from './service-properties.tsx';
 import {
+  formatDescription,
+  formatDisplayName,
   formatLogOnAccount,
   formatUnavailableReason,
   type ServicesTranslator,
@@ -66,7 +68,6 @@ export function ServicesConsole({ session, node, world }: ConsoleProps): ReactNo
       {shown === undefined ? null : (
         <ServiceProperties
           row={shown}
-          rows={rows}
           node={node}
           restartMs={world.timing.serviceRestartMs}
           commands={commands}
@@ -146,11 +147,11 @@ function toToolbarItems(menu: readonly MenuEntry[]): readonly ToolBarItem[] {
 
 function columnsOf(t: ServicesTranslator): readonly ListColumn<ServiceRow>[] {
   return [
-    { id: 'name', label: t('column.name'), text: (row) => t(`service.${row.id}.name`), width: 230 },
+    { id: 'name', label: t('column.name'), text: (row) => formatDisplayName(t, row), width: 230 },
     {
       id: 'description',
       label: t('column.description'),
-      text: (row) => t(`service.${row.id}.description`),
+      text: (row) => formatDescription(t, row),
       width: 240,
     },
     { id: 'status', label: t('column.status'), text: (row) => statusText(t, row), width: 100 },

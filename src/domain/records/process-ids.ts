@@ -12,6 +12,7 @@ const PID_OFFSET = 60;
 /** The process ID slot of the Cluster service. Lower slots are reserved for Windows programs. */
 const CLUSTER_SERVICE_SLOT = 29;
 const MONITOR_SLOT = 30;
+const APPLICATION_SLOT = 300;
 
 /** Returns a deterministic process ID that varies by computer and by start count [SIM]. */
 export function processIdForSlot({ id }: ComputerNode, slot: number, start = 0): number {
@@ -32,6 +33,11 @@ export function sharedMonitorPid(node: ComputerNode, starts: number, deaths: num
 /** Returns the process ID of the separate Resource Monitor for the resource at this index (R-44). */
 export function separateMonitorPid(node: ComputerNode, resourceIndex: number): number {
   return processIdForSlot(node, MONITOR_SLOT + 1 + resourceIndex);
+}
+
+/** Returns the process ID of the program that the generic resource at this index starts. */
+export function applicationPid(node: ComputerNode, resourceIndex: number): number {
+  return processIdForSlot(node, APPLICATION_SLOT + resourceIndex);
 }
 
 /** A computer's count of Cluster service starts (`starts`) and Resource Monitor crashes (`deaths`). */

@@ -3,7 +3,7 @@ import { isRunningAsClusterMember, resourceChartId } from '../cluster/states.ts'
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
 import { chartStatePath } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
-import { rows } from '../core/tables.ts';
+import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
 import { serverLoadParameters } from '../exchange/load-model.ts';
@@ -12,12 +12,14 @@ import { runningJobs } from '../windows/computers.ts';
 import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode, Job } from '../windows/world.ts';
 import {
+  applicationPid,
   clusterServicePid,
   countServiceStartsAndMonitorCrashes,
   processIdForSlot,
   separateMonitorPid,
   sharedMonitorPid,
 } from './process-ids.ts';
+import { listInstalledServices } from './service-catalog.ts';
 
 /** The account that a process runs as. `cluster` is the Cluster service account (N-26). */
 export type ProcessUser = 'system' | 'networkService' | 'localService' | 'administrator' | 'cluster';
@@ -181,6 +183,7 @@ const programs: readonly Program[] = [
     runs: ({ jobs }) => jobs.some(({ jobKind }) => backupKinds.includes(jobKind)),
     cpu: (facts) => jobCpu(facts, backupKinds),
   }),
+  windowsProgram('spoolsv.exe', 5_100),
 ];
 
 /**
@@ -201,6 +204,7 @@ export function runningProcesses(world: World, node: ComputerNode): readonly Pro
         : [],
     ),
     ...resourceMonitors(facts),
+    ...applicationProcesses(facts),
   ];
   const cpuDemand = drafts.reduce((sum, { cpu }) => sum + cpu, 0);
   const scale = cpuDemand > 100 ? 100 / cpuDemand : 1;
@@ -228,7 +232,7 @@ function hostedResources(world: World, node: NodeId): readonly Resource[] {
 }
 
 /** Whether a resource has a process: from when it starts until it has fully stopped, unless it crashed. */
-function hasProcess(world: World, resource: Resource): boolean {
+export function hasProcess(world: World, resource: Resource): boolean {
   const path = chartStatePath(world, resourceChartId(resource.id));
   const hasStarted = path.startsWith('online')
     ? path !== 'onlinePending.waiting'
@@ -297,6 +301,29 @@ function resourceMonitors(facts: ProcessFacts): readonly Draft[] {
       cpu: cpuOf(resource.id),
     })),
   ];
+}
+
+/** Returns the processes that the Generic Service and Generic Application resources have started. */
+function applicationProcesses(facts: ProcessFacts): readonly Draft[] {
+  return rows(facts.world, 'resource').flatMap((resource, index) => {
+    const image = facts.live.includes(resource)
+      ? findExecutable(facts, resource)?.split('\\').at(-1)
+      : undefined;
+    if (image === undefined || image === 'svchost.exe') return [];
+    const user = resource.resourceType === 'Generic Application' ? 'cluster' : 'system';
+    const program = windowsProgram(image, 8_400, { user, owner: 'clustered' });
+    return [draftOf(program, facts, applicationPid(facts.node, index), `application:${resource.id}`)];
+  });
+}
+
+function findExecutable({ world, node }: ProcessFacts, { resourceType, parameters }: Resource) {
+  const { commandLine = '', serviceName = '' } = parameters;
+  if (resourceType === 'Generic Application')
+    return /^[^"]*?\.exe\b/i.exec(commandLine.replace(/^"/, ''))?.[0];
+  if (resourceType !== 'Generic Service') return undefined;
+  return listInstalledServices(world, node).find(
+    ({ name, rule }) => rule.kind === 'idle' && sameName(name, serviceName),
+  )?.path;
 }
 
 function draftOf(program: Program, facts: ProcessFacts, pid: number, id: string): Draft {

@@ -1,3 +1,5 @@
+import { sameName } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
 import { isIisInstalled } from '../windows/components.ts';
 import { supportsClustering } from '../windows/editions.ts';
 import type { ComputerNode, WindowsComponent } from '../windows/world.ts';
@@ -17,8 +19,8 @@ export type ServiceCategory =
    * nonclustered computer.
    */
   | { readonly kind: 'resource'; readonly resourceType: string; readonly outside: StartType }
-  /** Installed but never started. */
-  | { readonly kind: 'idle'; readonly startType: StartType };
+  /** Runs only on the node where a Generic Service resource that names it is online. */
+  | { readonly kind: 'idle' };
 
 export type StartType = 'automatic' | 'manual' | 'disabled';
 
@@ -52,14 +54,17 @@ const network = { needs: 'nothing', logOn: 'networkService' } as const;
 const web = { logOn: 'localSystem', dependsOn: ['iisAdmin'] } as const;
 const mail = { needs: 'exchange', logOn: 'localSystem' } as const;
 const windows = { kind: 'windows' } as const;
+const idle = { kind: 'idle' } as const;
 const svchost = 'System32\\svchost.exe';
 const inetinfo = 'System32\\inetsrv\\inetinfo.exe';
 const resource = (resourceType: string, outside: StartType = 'manual') =>
   ({ kind: 'resource', resourceType, outside }) as const;
+const standard = (name: string, rule: ServiceCategory, program = svchost) =>
+  ({ ...system, name, rule, program, dependsOn: [] }) as const;
 
 /**
- * All services that the Services console and `sc` can list. On a cluster node, the Exchange services are set to Manual and run
- * where their resources are online (E-6). POP3 and IMAP4 are disabled (E-23). Undocumented startup types and
+ * The Windows and Exchange services. On a cluster node, the Exchange services are set to Manual and run where
+ * their resources are online (E-6). POP3 and IMAP4 are disabled (E-23). Undocumented startup types and
  * accounts are simulator assumptions [SIM].
  */
 export const serviceCatalog = {
@@ -121,10 +126,24 @@ export const serviceCatalog = {
     rule: resource('Microsoft Exchange HTTP Server Instance', 'automatic'),
     program: svchost,
   },
+  alerter: standard('Alerter', idle),
+  bits: standard('BITS', idle),
+  browser: standard('Browser', windows),
+  clipBook: standard('ClipSrv', idle, 'System32\\clipsrv.exe'),
+  dfs: standard('Dfs', idle, 'System32\\dfssvc.exe'),
+  messenger: standard('Messenger', idle),
+  remoteRegistry: { ...standard('RemoteRegistry', windows), logOn: 'localService' },
+  scheduler: standard('Schedule', windows),
+  spooler: { ...standard('Spooler', windows, 'System32\\spoolsv.exe'), dependsOn: ['rpc'] },
+  terminalServices: standard('TermService', windows),
+  telnet: standard('TlntSvr', idle, 'System32\\tlntsvr.exe'),
+  shadowCopy: standard('VSS', idle, 'System32\\vssvc.exe'),
+  wmi: standard('winmgmt', windows),
+  updates: standard('wuauserv', windows),
   exchangeEvent: {
     ...mail,
     name: 'MSExchangeES',
-    rule: { kind: 'idle', startType: 'manual' },
+    rule: idle,
     program: 'events.exe',
     dependsOn: ['exchangeStore'],
   },
@@ -202,7 +221,7 @@ const prerequisiteChecks: Readonly<Record<ServiceInstallCondition, (node: Comput
   exchange: (node) => node.exchange?.components.includes('messaging') ?? false,
 };
 
-/** The services that are installed on a computer. */
+/** The catalog services that are installed on a computer. */
 export function installedServices(node: ComputerNode): readonly ServiceId[] {
   return (Object.keys(serviceCatalog) as ServiceId[]).filter((id) =>
     prerequisiteChecks[getServiceEntry(id).needs](node),
@@ -212,4 +231,32 @@ export function installedServices(node: ComputerNode): readonly ServiceId[] {
 /** Returns a catalog entry, widened from its literal type to `ServiceEntry`. */
 export function getServiceEntry(id: ServiceId): ServiceEntry {
   return serviceCatalog[id];
+}
+
+/** An installed service. `catalogId` is null for an application's service, which has only a name. */
+export interface InstalledService extends ServiceEntry {
+  readonly catalogId: ServiceId | null;
+  /** The full path of the executable. */
+  readonly path: string;
+}
+
+/** Lists a computer's Windows and Exchange services, followed by the services of its applications. */
+export function listInstalledServices(world: World, node: ComputerNode): readonly InstalledService[] {
+  const builtIn = installedServices(node).map((catalogId) => {
+    const entry = getServiceEntry(catalogId);
+    const isExchange = entry.needs === 'exchange' && !entry.program.includes('\\');
+    const folder = isExchange ? `${node.exchange?.path ?? ''}\\bin` : 'C:\\WINDOWS';
+    return { ...entry, catalogId, path: `${folder}\\${entry.program}` };
+  });
+  const applications = (world.applicationServices ?? []).map((name) => {
+    const program = `${name.toLowerCase()}.exe`; // [SIM]
+    return {
+      ...standard(name, idle, program),
+      catalogId: null,
+      path: `C:\\Program Files\\${name}\\${program}`,
+    };
+  });
+  return [...builtIn, ...applications].filter(
+    ({ name }, index, all) => all.findIndex((other) => sameName(other.name, name)) === index,
+  );
 }

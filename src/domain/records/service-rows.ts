@@ -1,18 +1,19 @@
 import { isRunningAsClusterMember, type ResourceState, resourceState } from '../cluster/states.ts';
+import type { Resource } from '../cluster/world.ts';
 import { chartStatePath } from '../core/charts.ts';
-import { rows } from '../core/tables.ts';
+import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { pop3AndImap4Services, startTypeOf } from '../exchange/protocol-services.ts';
 import type { ComputerNode, ProtocolService } from '../windows/world.ts';
+import { hasProcess } from './processes.ts';
 import {
-  getServiceEntry,
-  installedServices,
+  type InstalledService,
+  listInstalledServices,
   type ServiceCategory,
   type ServiceEntry,
   type ServiceId,
   type ServiceLogonAccount,
   type StartType,
-  serviceCatalog,
 } from './service-catalog.ts';
 
 /** A value in the Status column. As in Windows, `stopped` is displayed as an empty cell. */
@@ -22,7 +23,9 @@ export type ServiceStatus = 'started' | 'starting' | 'stopping' | 'stopped';
 export type ServiceReadOnlyReason = 'vital' | 'clustered' | 'disabled' | 'notSimulated';
 
 export interface ServiceRow {
-  readonly id: ServiceId;
+  readonly id: ServiceId | `application:${string}`;
+  /** Selects the display name and description. Null for an application's service, which has neither. */
+  readonly catalogId: ServiceId | null;
   readonly name: string;
   readonly status: ServiceStatus;
   readonly startType: StartType;
@@ -41,9 +44,14 @@ type RuleKind = ServiceCategory['kind'];
 type RuleOf<K extends RuleKind> = Extract<ServiceCategory, { kind: K }>;
 
 interface Behavior<K extends RuleKind> {
-  readonly status: (rule: RuleOf<K>, world: World, node: ComputerNode) => ServiceStatus;
+  readonly status: (rule: RuleOf<K>, world: World, node: ComputerNode, name: string) => ServiceStatus;
   readonly startType: (rule: RuleOf<K>, node: ComputerNode, name: string) => StartType;
-  readonly untouchable: (rule: RuleOf<K>, node: ComputerNode, name: string) => ServiceReadOnlyReason | null;
+  readonly untouchable: (
+    rule: RuleOf<K>,
+    world: World,
+    node: ComputerNode,
+    name: string,
+  ) => ServiceReadOnlyReason | null;
 }
 
 const clusterStates: Readonly<Record<string, ServiceStatus>> = {
@@ -86,7 +94,7 @@ const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
   resource: {
     status: (rule, world, node) =>
       isClustered(rule, node)
-        ? resourceStatusOn(world, node, rule.resourceType)
+        ? resourceStatusOn(world, node, listResourcesOfType(world, rule.resourceType))
         : rule.outside === 'automatic'
           ? 'started'
           : 'stopped',
@@ -96,7 +104,7 @@ const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
         : isClustered(rule, node) && rule.outside === 'automatic'
           ? 'manual'
           : rule.outside,
-    untouchable: (rule, node, name) =>
+    untouchable: (rule, _world, node, name) =>
       isProtocolService(name)
         ? startTypeOf(node, name) === 'disabled'
           ? 'disabled'
@@ -106,37 +114,32 @@ const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
           : 'notSimulated',
   },
   idle: {
-    status: () => 'stopped',
-    startType: (rule) => rule.startType,
-    untouchable: (rule) => (rule.startType === 'disabled' ? 'disabled' : 'notSimulated'),
+    status: (_rule, world, node, name) =>
+      resourceStatusOn(world, node, listGenericServiceResources(world, name)),
+    startType: () => 'manual',
+    untouchable: (_rule, world, node, name) =>
+      node.clusterMember && listGenericServiceResources(world, name).length > 0
+        ? 'clustered'
+        : 'notSimulated',
   },
 };
 
 /** Lists a computer's services and their current states in catalog order. The console sorts them by name. */
 export function serviceRows(world: World, node: ComputerNode): readonly ServiceRow[] {
-  const installed = installedServices(node);
-  return installed.map((id) => serviceRow(world, node, id, installed));
-}
-
-function serviceRow(
-  world: World,
-  node: ComputerNode,
-  id: ServiceId,
-  installed: readonly ServiceId[],
-): ServiceRow {
-  const entry = getServiceEntry(id);
-  return {
-    id,
-    name: entry.name,
-    ...evaluateRule(entry, world, node),
-    settable: isProtocolService(entry.name) ? entry.name : null,
-    logOn: logOnOf(world, node, entry),
-    program: getExecutablePath(node, entry),
-    dependsOn: installed.filter((other) => entry.dependsOn.includes(other)),
-    neededBy: installed.filter((other) =>
-      (serviceCatalog[other].dependsOn as readonly string[]).includes(id),
-    ),
-  };
+  const installed = listInstalledServices(world, node);
+  const findIds = (test: (other: InstalledService) => boolean) =>
+    installed.filter(test).flatMap(({ catalogId }) => catalogId ?? []);
+  return installed.map((service) => ({
+    id: service.catalogId ?? `application:${service.name}`,
+    catalogId: service.catalogId,
+    name: service.name,
+    ...evaluateRule(service, world, node),
+    settable: isProtocolService(service.name) ? service.name : null,
+    logOn: logOnOf(world, node, service),
+    program: service.path,
+    dependsOn: findIds(({ catalogId }) => service.dependsOn.some((id) => id === catalogId)),
+    neededBy: findIds(({ dependsOn }) => dependsOn.some((id) => id === service.catalogId)),
+  }));
 }
 
 /** Whether the service is POP3 or IMAP4, whose startup type the administrator must change (E-23). */
@@ -151,9 +154,9 @@ function evaluateRule<K extends RuleKind>(
 ): Pick<ServiceRow, 'status' | 'startType' | 'untouchable'> {
   const behavior = behaviors[rule.kind] as Behavior<K>;
   return {
-    status: behavior.status(rule, world, node),
+    status: behavior.status(rule, world, node, name),
     startType: behavior.startType(rule, node, name),
-    untouchable: behavior.untouchable(rule, node, name),
+    untouchable: behavior.untouchable(rule, world, node, name),
   };
 }
 
@@ -165,12 +168,19 @@ function isClustered(rule: RuleOf<'resource'>, node: ComputerNode): boolean {
   return node.clusterMember;
 }
 
-/** Returns the most active status among this node's resources of the given type. */
-function resourceStatusOn(world: World, node: ComputerNode, resourceType: string): ServiceStatus {
+const listResourcesOfType = (world: World, type: string): readonly Resource[] =>
+  rows(world, 'resource').filter(({ resourceType }) => resourceType === type);
+
+const listGenericServiceResources = (world: World, name: string): readonly Resource[] =>
+  listResourcesOfType(world, 'Generic Service').filter(({ parameters }) =>
+    sameName(parameters.serviceName ?? '', name),
+  );
+
+/** Returns the most active status among the resources that have a process on this node. */
+function resourceStatusOn(world: World, node: ComputerNode, resources: readonly Resource[]): ServiceStatus {
   if (!isRunningAsClusterMember(world, node.id)) return 'stopped';
-  const found = rows(world, 'resource')
-    .filter((row) => row.resourceType === resourceType)
-    .filter((row) => world.entities.group[row.group]?.owner === node.id)
+  const found = resources
+    .filter((row) => world.entities.group[row.group]?.owner === node.id && hasProcess(world, row))
     .map((row) => resourceStatus[resourceState(world, row.id)]);
   const order: readonly ServiceStatus[] = ['started', 'starting', 'stopping'];
   return order.find((status) => found.includes(status)) ?? 'stopped';
@@ -186,9 +196,4 @@ function logOnOf(world: World, node: ComputerNode, entry: ServiceEntry): Service
   if (entry.logOn !== 'cluster') return entry.logOn;
   if (!node.clusterMember || world.cluster === null) return 'localSystem';
   return { account: `${world.directory.netbiosName}\\${world.cluster.serviceAccount}` };
-}
-
-function getExecutablePath(node: ComputerNode, entry: ServiceEntry): string {
-  const isExchange = entry.needs === 'exchange' && !entry.program.includes('\\');
-  return isExchange ? `${node.exchange?.path ?? ''}\\bin\\${entry.program}` : `C:\\WINDOWS\\${entry.program}`;
 }

@@ -64,6 +64,7 @@ const catalog = {
     { eventId: 6008, ...eventLog, ...error, ...onNode, when: (data) => data.unexpectedShutdown }, // V-58
   ],
   'computer.shutDown': [{ eventId: 6006, ...eventLog, ...information, ...onNode }],
+  'computer.webHung': [{ eventId: 1010, source: 'W3SVC', log: 'System', ...warning, ...onNode }], // TechNet cc786887
   'account.loggedOn': [{ eventId: 528, ...security, ...onNode }], // [GK]
   'account.loggedOff': [{ eventId: 538, ...security, ...onNode }], // [GK]
   'clock.skewed': [{ eventId: 36, source: 'W32Time', log: 'System', ...warning, ...onNode }], // V-61

@@ -4,7 +4,7 @@ import { isIisInstalled } from './components.ts';
 import type { ComputerNode } from './world.ts';
 
 /** Services that are part of every Windows Server 2003 installation. */
-const windowsServices =
+export const windowsServices =
   'Alerter BITS Browser ClipSrv ClusSvc Dfs Dhcp Dnscache Eventlog lanmanserver lanmanworkstation Messenger ' +
   'MSDTC Netlogon RemoteRegistry RpcSs Schedule Spooler TermService TlntSvr VSS W32Time winmgmt wuauserv';
 

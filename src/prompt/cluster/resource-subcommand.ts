@@ -48,7 +48,7 @@ export const resourceSubcommand: SubcommandSpec = {
     moveTo: { spelling: 'move[to]', value: 'required' },
     ...propertyOptions,
     fail: { spelling: 'fail', value: 'none' },
-    online: { spelling: 'on[line]', value: 'none' },
+    online: { spelling: 'on[line]', value: 'none', joins: ['create'] },
     offline: { spelling: 'off[line]', value: 'none' },
     listDep: { spelling: 'listdep[endencies]', value: 'none' },
     addDep: { spelling: 'adddep[endency]', value: 'required', many: true },
@@ -60,7 +60,7 @@ export const resourceSubcommand: SubcommandSpec = {
     removeCrypto: { spelling: 'removecryptocheck[points]', value: 'required', many: true },
     crypto: { spelling: 'cryptocheck[points]', value: 'none' },
     maint: { spelling: 'maint[enancemode]', value: 'optional' },
-    wait: { spelling: 'wait', value: 'seconds', addsTo: ['online', 'offline', 'maint'] },
+    wait: { spelling: 'wait', value: 'seconds', addsTo: ['online', 'offline', 'maint', 'create'] },
   },
   fallback: 'status',
   together: ['create', 'prop', 'priv', 'addOwner', 'removeOwner', 'addDep', 'removeDep'],
@@ -68,9 +68,7 @@ export const resourceSubcommand: SubcommandSpec = {
   actions: {
     status: (call) => status(call),
     create: (call) =>
-      call.name === null
-        ? usageErrorResponse('resource', 'usage.missingName')
-        : handleCreateResource(withCanonicalGroupName(call), call.name, builtInResourceTypeNames),
+      call.name === null ? usageErrorResponse('resource', 'usage.missingName') : create(call, call.name),
     delete: (call) =>
       withResourceName(call, (resource) => issueCommand({ type: 'deleteResource', resource }, 'deleting')),
     rename: (call) =>
@@ -128,6 +126,22 @@ function withResource(call: SubcommandCall, handler: (row: Resource) => ProgramR
     const row = findResourceByName(call.world, name);
     return row === undefined ? systemErrorResponse(5007) : handler(row);
   });
+}
+
+/** Creates a resource and, with `/online`, starts it. The resource remains if it cannot be started. */
+function create(call: SubcommandCall, name: string): ProgramResponse {
+  const startsResource = hasOption(call, 'online');
+  if (!startsResource && hasOption(call, 'wait'))
+    return usageErrorResponse('resource', 'usage.notAlone', { option: '/wait' });
+  const creation = handleCreateResource(withCanonicalGroupName(call), name, builtInResourceTypeNames);
+  if (!startsResource || creation.commands === undefined) return creation;
+  const online = issueAndWait(call, name, 'onlineResource');
+  return {
+    ...online,
+    commands: [...creation.commands, ...(online.commands ?? [])],
+    opening: creation.opening ?? [],
+    isSequence: true,
+  };
 }
 
 function withCanonicalGroupName(call: SubcommandCall): SubcommandCall {
@@ -220,10 +234,12 @@ function issueAndWait(
 ): ProgramResponse {
   const row = findResourceByName(call.world, resource);
   const stateIn = (world: World): string => {
-    const now = row === undefined ? undefined : world.entities.resource[row.id];
+    const now = row === undefined ? findResourceByName(world, resource) : world.entities.resource[row.id];
     return now === undefined ? '' : resourceState(world, now.id);
   };
   const { wait, waitWasAsked } = parseWaitOption(call, (world) => !pending.includes(stateIn(world)));
+  // If the failure makes the group fail over, the wait ends with the resource offline.
+  const failedStates = waitWasAsked ? ['Failed', 'Offline'] : ['Failed'];
   return commandResponse({
     commands: [{ type, resource }],
     opening: [
@@ -234,7 +250,8 @@ function issueAndWait(
     wait,
     waitWasAsked,
     getOutput: (world) => resourceStatusOutput(world, resource),
-    getFailureCode: (world) => (type === 'onlineResource' && stateIn(world) === 'Failed' ? 5018 : null),
+    getFailureCode: (world) =>
+      type === 'onlineResource' && failedStates.includes(stateIn(world)) ? 5018 : null,
   });
 }
 

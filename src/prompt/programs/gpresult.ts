@@ -17,6 +17,7 @@ import {
   simulatedUserRights,
   type UserRight,
 } from '#domain';
+import { domainControllerName } from '../network/hosts.ts';
 import type { Program, ProgramCall, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemLine } from '../responses.ts';
 import { findServer } from './remote-server.ts';
@@ -62,8 +63,9 @@ function policySource({ world, node }: Report): PromptOutputItem {
   if (node.domain === null) return systemLine('gpresult.localOnly');
   if (!canReachDomainController(world, node.id)) return systemLine('gpresult.notApplied', { code: 1355 });
   if (exceedsKerberosSkew(node)) return systemLine('gpresult.notApplied', { code: 1398 });
-  const controller = world.entities.device[world.directory.controller]?.name ?? '';
-  return systemLine('gpresult.appliedFrom', { server: `${controller}.${world.directory.domain}` });
+  return systemLine('gpresult.appliedFrom', {
+    server: `${domainControllerName(world)}.${world.directory.domain}`,
+  });
 }
 
 function computerSettings(report: Report): readonly PromptOutputItem[] {

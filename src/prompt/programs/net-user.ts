@@ -14,6 +14,7 @@ import {
 } from '#domain';
 import { formatTimestamp } from '../calendar.ts';
 import { INSTALLED_AT } from '../files/volume-contents.ts';
+import { domainControllerName } from '../network/hosts.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
   blankLine,
@@ -70,10 +71,9 @@ function handleDomainRequest(
   adds: boolean,
 ): ProgramResponse {
   const { world } = call;
-  const controller = world.entities.device[world.directory.controller]?.name ?? '';
   if (name === undefined)
     return listAccounts(
-      controller,
+      domainControllerName(world),
       listDomainAccounts(world).map((each) => each.name),
     );
   const account = findAccountByName(world, name);

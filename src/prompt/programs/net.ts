@@ -1,7 +1,6 @@
-import { findNodeByName, listDomainAccounts, serviceCatalog, serviceRows, type World } from '#domain';
+import { findNodeByName, listDomainAccounts, sameName, serviceRows, type World } from '#domain';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
-import { resolveHostName } from '../network/names.ts';
-import { sendEchoRequest, serverSender } from '../network/reachability.ts';
+import { listShares } from '../files/shares.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -9,8 +8,8 @@ import { netLocalGroup } from './net-local-group.ts';
 import { handleNetStart, handleNetStop, netErrorResponse } from './net-service.ts';
 import { netShare } from './net-share.ts';
 import { netUser } from './net-user.ts';
-import { listServerNames } from './remote-server.ts';
-import { displayNameOf } from './services.ts';
+import { findServer, listServerNames, reachesDomainController } from './remote-server.ts';
+import { displayNameOf, listServiceNames } from './services.ts';
 import { netTime } from './time.ts';
 
 /** The supported net.exe subcommands. */
@@ -44,7 +43,7 @@ export const netProgram: Program = (call) => {
 
 export function completeNet(world: World, [subcommand]: readonly string[]): readonly string[] {
   if (subcommand === undefined) return Object.keys(subcommands);
-  if (/^(start|stop)$/i.test(subcommand)) return Object.values(serviceCatalog).map(({ name }) => name);
+  if (/^(start|stop)$/i.test(subcommand)) return listServiceNames(world);
   if (/^user$/i.test(subcommand))
     return [...listDomainAccounts(world).map(({ name }) => name), '/domain', '/add'];
   return listServerNames(world);
@@ -67,7 +66,7 @@ function listStartedServices(call: ProgramCall): ProgramResponse {
 }
 
 /** Simulates `net use`. It only checks that the share is reachable and does not store a mapping. */
-function netUse({ world, at }: ProgramCall, words: readonly string[]): ProgramResponse {
+function netUse(call: ProgramCall, words: readonly string[]): ProgramResponse {
   const plain = words.map(stripQuotes);
   if (plain.length === 0) return outputResponse([messageLine('net.noEntries')]);
   if (plain.some((word) => /^\/d(elete)?$/i.test(word))) return netErrorResponse(2250);
@@ -75,18 +74,19 @@ function netUse({ world, at }: ProgramCall, words: readonly string[]): ProgramRe
   const parsed = /^\\\\([^\\]+)\\([^\\]+)$/.exec(share ?? '');
   if (parsed === null)
     return share === undefined ? outputResponse([messageLine('help.net')], 1) : netErrorResponse(67);
-  const node = findNodeByName(world, at.node);
   const [, host = '', name = ''] = parsed;
-  const address = node === undefined ? null : resolveHostName(world, serverSender(node), host);
-  if (
-    node === undefined ||
-    address === null ||
-    sendEchoRequest(world, serverSender(node), address) !== 'replies'
-  )
-    return netErrorResponse(53);
-  return /^(ipc\$|admin\$|[a-z]\$|netlogon|sysvol)$/i.test(name)
+  const names = listShareNames(call, host);
+  if (names === undefined) return netErrorResponse(53);
+  return names.some((each) => sameName(each, name))
     ? outputResponse([messageLine('net.done')])
     : netErrorResponse(67);
+}
+
+/** Lists the shares that a host offers, or returns undefined if it cannot be reached. */
+function listShareNames(call: ProgramCall, host: string): readonly string[] | undefined {
+  if (reachesDomainController(call, host)) return ['ADMIN$', 'C$', 'IPC$', 'NETLOGON', 'SYSVOL'];
+  const server = findServer(call, host);
+  return server && listShares(call.world, server).map(({ name }) => name);
 }
 
 function helpMessage(words: readonly string[]): ProgramResponse {

@@ -2,7 +2,7 @@ import { type ComputerNode, findNodeByName, nicsOf, rows, type World } from '#do
 import { clusterAddressesOn } from '../network/addresses.ts';
 import { canReachServer } from '../network/hosts.ts';
 import { resolveHostName } from '../network/names.ts';
-import { sendEchoRequest, serverSender } from '../network/reachability.ts';
+import { findRespondingHost, findSender, sendEchoRequest, serverSender } from '../network/reachability.ts';
 import type { ProgramContext } from '../prompt-types.ts';
 
 /**
@@ -21,6 +21,14 @@ export function findServer({ world, at }: ProgramContext, typed?: string): Compu
       [...nicsOf(world, node), ...clusterAddressesOn(world, node)].some((each) => each.address === address) &&
       canReachServer(world, from, node),
   );
+}
+
+/** Whether the domain controller answers to a name or address. */
+export function reachesDomainController({ world, at }: ProgramContext, host: string): boolean {
+  const from = findSender(world, at);
+  const address = from && resolveHostName(world, from, host);
+  if (from === undefined || address == null) return false;
+  return findRespondingHost(world, from, address)?.kind === 'controller';
 }
 
 export const listServerNames = (world: World): readonly string[] =>

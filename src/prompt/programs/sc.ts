@@ -2,11 +2,9 @@ import {
   type ComputerNode,
   type DomainEvent,
   getServiceEntry,
-  isServiceInstalled,
   missingRightsStatus,
   type ServiceRow,
   type ServiceStartType,
-  serviceCatalog,
   serviceRows,
   type World,
 } from '#domain';
@@ -22,7 +20,13 @@ import {
 } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { findServer, listServerNames } from './remote-server.ts';
-import { displayNameOf, findService, findServiceProcess, listProcesses } from './services.ts';
+import {
+  displayNameOf,
+  findService,
+  findServiceProcess,
+  listProcesses,
+  listServiceNames,
+} from './services.ts';
 import { asksForHelp } from './switches.ts';
 
 interface ScCall extends ProgramCall {
@@ -63,7 +67,7 @@ export const scProgram: Program = (call) => {
 export function completeSc(world: World, words: readonly string[]): readonly string[] {
   const [verb, service] = words.filter((word) => !word.startsWith('\\\\'));
   if (verb === undefined) return [...verbs.keys(), ...(words.length === 0 ? listServerNames(world) : [])];
-  if (service === undefined) return [...Object.values(serviceCatalog).map(({ name }) => name), 'state='];
+  if (service === undefined) return [...listServiceNames(world), 'state='];
   return service === 'state=' ? [...stateFilters.keys()] : ['start=', ...startTypes.keys()];
 }
 
@@ -71,11 +75,7 @@ function withService(call: ScCall, respond: (row: ServiceRow) => ProgramResponse
   const [name] = call.args;
   if (name === undefined) return usage(87);
   const row = findService(call.world, call.node, name);
-  if (row !== undefined) return respond(row);
-  // A Generic Service resource can name a service that the catalog does not describe.
-  return isServiceInstalled(call.world, call.node, name)
-    ? outputResponse([systemLine('sc.noDetails', { name })], 50)
-    : outputResponse(errorLines('OpenService', 1060), 1060);
+  return row === undefined ? outputResponse(errorLines('OpenService', 1060), 1060) : respond(row);
 }
 
 const stateFilters = new Map<string, (row: ServiceRow) => boolean>([
@@ -110,8 +110,8 @@ const states = {
   started: '4  RUNNING',
 } as const;
 
-const typeOf = ({ id }: ServiceRow): string =>
-  /(svchost|inetinfo|lsass|services)\.exe$/.test(getServiceEntry(id).program)
+const typeOf = ({ program }: ServiceRow): string =>
+  /(svchost|inetinfo|lsass|services)\.exe$/.test(program)
     ? '20  WIN32_SHARE_PROCESS'
     : '10  WIN32_OWN_PROCESS';
 

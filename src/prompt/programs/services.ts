@@ -1,7 +1,7 @@
 import {
   type ComputerNode,
-  getServiceEntry,
   type Process,
+  rows,
   runningProcesses,
   type ServiceRow,
   sameName,
@@ -10,8 +10,13 @@ import {
 } from '#domain';
 import type { ProgramContext } from '../prompt-types.ts';
 
-export const displayNameOf = ({ reader }: ProgramContext, { id }: ServiceRow): string =>
-  reader.text(`consoles-services:service.${id}.name`, {});
+export const displayNameOf = ({ reader }: ProgramContext, { catalogId, name }: ServiceRow): string =>
+  catalogId === null ? name : reader.text(`consoles-services:service.${catalogId}.name`, {});
+
+/** Lists the service names that tab completion offers, which are those of any server. */
+export const listServiceNames = (world: World): readonly string[] => [
+  ...new Set(rows(world, 'node').flatMap((node) => serviceRows(world, node).map(({ name }) => name))),
+];
 
 /** Finds an installed service by its service name. Display names are not accepted. */
 export function findService(world: World, node: ComputerNode, name: string): ServiceRow | undefined {
@@ -21,8 +26,8 @@ export function findService(world: World, node: ComputerNode, name: string): Ser
 /** Returns the process that hosts a service, or undefined if the service is stopped. */
 export function findServiceProcess(processes: readonly Process[], row: ServiceRow): Process | undefined {
   if (row.status === 'stopped') return undefined;
-  const { program, logOn } = getServiceEntry(row.id);
-  const hosts = processes.filter(({ image }) => `\\${program}`.endsWith(`\\${image}`));
+  const { program, logOn } = row;
+  const hosts = processes.filter(({ image }) => program.endsWith(`\\${image}`));
   return hosts.find(({ user }) => user === logOn) ?? hosts[0];
 }
 

@@ -1,14 +1,19 @@
 import {
+  canReachDomainController,
   clockOffset,
   findNodeByName,
   parseTimeOfDaySeconds,
+  sameName,
   timeOfDayToClockOffsetSeconds,
   type World,
 } from '#domain';
+import { domainControllerName } from '../network/hosts.ts';
+import { qualifyName } from '../network/names.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { netErrorResponse } from './net-service.ts';
+import { findServer, reachesDomainController } from './remote-server.ts';
 
 const daySeconds = 86_400;
 
@@ -40,28 +45,42 @@ export const timeProgram: Program = ({ world, at, words }) => {
 };
 
 /**
- * Simulates `net time [\\computer | /domain] [/set] [/y]`, which displays the domain controller's time or
- * synchronizes with it.
+ * Simulates `net time [\\\\computer | /domain] [/set] [/y]`, which displays another computer's time. Only the
+ * domain controller can be the source for `/set`.
  */
-export function netTime({ world, at }: ProgramCall, words: readonly string[]): ProgramResponse {
+export function netTime(call: ProgramCall, words: readonly string[]): ProgramResponse {
+  const { world, at } = call;
   const node = findNodeByName(world, at.node);
-  const controller = world.entities.device[world.directory.controller]?.name ?? '';
+  const controller = domainControllerName(world);
   const args = words.map((word) => stripQuotes(word).toLowerCase());
   const host = args.find((word) => word.startsWith('\\\\'))?.slice(2);
   const sets = args.includes('/set');
   const invalidArg = args.find((word) => !/^(\\\\.+|\/set|\/y|\/yes|\/domain(:.+)?)$/.test(word));
   if (node === undefined || invalidArg !== undefined) return outputResponse([messageLine('help.netTime')], 1);
-  if (host !== undefined && host !== controller.toLowerCase() && host !== world.directory.controllerAddress)
-    return netErrorResponse(53);
-  const current = messageLine('netTime.current', { host: controller, time: timeOfDay(domainTime(world)) });
-  if (!sets) return outputResponse([current, blankLine, messageLine('net.done')]);
-  return commandResponse({
-    commands: [
-      { type: 'synchronizeClock', node: node.name, source: host === undefined ? 'domain' : 'controller' },
-    ],
-    opening: [current],
-    getOutput: () => [blankLine, messageLine('net.done')],
-  });
+  const timeAt = (name: string, offsetMs = 0) =>
+    messageLine('netTime.current', { host: name, time: timeOfDay(domainTime(world) + offsetMs) });
+  const done = [blankLine, messageLine('net.done')];
+  const controllerNames = [controller, qualifyName(world, controller), world.directory.controllerAddress];
+  if (host !== undefined && !controllerNames.some((name) => sameName(name, host))) {
+    const server = findServer(call, host);
+    if (server === undefined) return netErrorResponse(53);
+    return sets
+      ? outputResponse([messageLine('netTime.onlyController', { controller })], 50)
+      : outputResponse([timeAt(host.toUpperCase(), clockOffset(server)), ...done]);
+  }
+  const isReachable = canReachDomainController(world, node.id);
+  if (sets)
+    return commandResponse({
+      commands: [
+        { type: 'synchronizeClock', node: node.name, source: host === undefined ? 'domain' : 'controller' },
+      ],
+      opening: isReachable ? [timeAt(controller)] : [],
+      getOutput: () => done,
+    });
+  const answers = host === undefined ? isReachable : reachesDomainController(call, host);
+  return answers
+    ? outputResponse([timeAt(controller), ...done])
+    : netErrorResponse(host === undefined ? 1355 : 53);
 }
 
 /** Simulates `w32tm /resync`, which immediately synchronizes the clock with the domain. */

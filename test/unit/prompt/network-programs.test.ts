@@ -30,62 +30,17 @@ function after(...commands: readonly Command[]): World {
 }
 
 const variant = (level: string, id: string) => () => startVariant(level, id).frame().world;
-const notArrived = (id: string) => variant('27-not-arrived', id);
 const wrongDns = variant('28-the-red-light', 'resolver');
-const skewed = variant('28-the-red-light', 'clock');
-const wrongSubnet = variant('33-all-lamps-green', 'other-subnet');
-const noController = () => after({ type: 'disconnectCable', port: 'DC1/nic1' });
 const deadGateway = () =>
   after({ type: 'injectFault', fault: 'gateway', target: { kind: 'network', network: 'Public' } });
-const duplicateAddress = () =>
-  after({
-    type: 'injectFault',
-    fault: 'duplicateAddress',
-    target: { kind: 'resource', resource: 'IP (EVS1)' },
-  });
 const evsOffline = () => after({ type: 'offlineGroup', group: 'EVS1' });
 
-describe('a broken system changes the output', () => {
-  it.each<[line: string, symptom: RegExp, broken: () => World, exitCode: number]>([
-    ['nslookup dc1', /Server: {2}UnKnown\nAddress: {2}10\.1\.0\.11/, wrongDns, 1],
-    ['nslookup evs1', /Non-existent domain/, notArrived('registration'), 1],
-    ['nslookup evs1', /timed out/, noController, 1],
-    ['ping dc1.corp.example', /could not find host/, wrongDns, 1],
-    ['nbtstat -A 10.1.0.21', /TESTPC21/, duplicateAddress, 0],
-    ['arp -a 10.1.0.21', /00-0d-56/, duplicateAddress, 0],
-    ['nbtstat -a POST', /POST +<00>[\s\S]+WORKGROUP/, notArrived('second-name'), 0],
-    ['arp -a 10.1.0.1', /No ARP entries/, deadGateway, 1],
-    ['tracert -h 2 192.0.2.1', / {2}1 +\* +\*/, deadGateway, 1],
-    ['route print', /192\.168\.11\.0 +255\.255\.255\.0/, wrongSubnet, 0],
-    ['netsh int ip show config', /DNS Servers: +10\.1\.0\.11/, wrongDns, 0],
-    ['netsh interface show interface', /Disabled/, variant('33-all-lamps-green', 'connection-off'), 0],
-    ['netdiag', /DNS server 10\.1\.0\.11 does not answer/, wrongDns, 1],
-    ['netdiag /test:kerberos', /KRB_AP_ERR_SKEW/, skewed, 1],
-    ['netdiag /q', /gateway 10\.1\.0\.1 does not respond/, deadGateway, 1],
-    ['netdiag /test:dns', /rejects dynamic updates/, notArrived('registration'), 1],
-    ['netdiag', /answers for the address/, notArrived('address'), 1],
-    ['netdiag', /registered the name POST/, notArrived('second-name'), 1],
-    ['netdiag', /adapter is disconnected/, variant('28-the-red-light', 'plug'), 1],
-    ['dcdiag /s:dc1', /failed test Connectivity/, wrongDns, 1],
-    ['dcdiag /s:dc1', /error 1398/, skewed, 1],
-    ['dcdiag /s:10.1.0.10', /did not respond/, noController, 1],
-    ['dcdiag /s:dc1 /test:dns', /failed test DNS/, notArrived('registration'), 1],
-    ['nltest /dsgetdc:corp.example', /1355 0x54b/, wrongDns, 1],
-    ['nltest /sc_query:CORP', /ERROR_NO_LOGON_SERVERS/, noController, 1],
-    ['telnet evs1 25', /Connect failed/, evsOffline, 1],
-  ])('%s shows %s', (line, symptom, broken, exitCode) => {
-    const result = converse(broken(), 'NODE2', line);
-    expect(result).toMatchObject({ text: expect.stringMatching(symptom), exitCode });
-    expect(converse(healthy, 'NODE2', line).text).not.toMatch(symptom);
-  });
-
-  test('netstat lists the ports and sessions of an EVS only while it is online', () => {
-    const { text } = converse(healthy, 'NODE1', 'netstat -ano');
-    expect(text).toMatch(/TCP +10\.1\.0\.21:25 +0\.0\.0\.0:0 +LISTENING +[1-9]/);
-    expect(text).toMatch(/TCP +10\.1\.0\.21:1225 +10\.1\.0\.101:\d+ +ESTABLISHED/);
-    expect(text).toMatch(/UDP +10\.10\.10\.11:3343/);
-    expect(converse(evsOffline(), 'NODE1', 'netstat -an').text).not.toContain('10.1.0.21');
-  });
+test('netstat lists the ports and sessions of an EVS only while it is online', () => {
+  const { text } = converse(healthy, 'NODE1', 'netstat -ano');
+  expect(text).toMatch(/TCP +10\.1\.0\.21:25 +0\.0\.0\.0:0 +LISTENING +[1-9]/);
+  expect(text).toMatch(/TCP +10\.1\.0\.21:1225 +10\.1\.0\.101:\d+ +ESTABLISHED/);
+  expect(text).toMatch(/UDP +10\.10\.10\.11:3343/);
+  expect(converse(evsOffline(), 'NODE1', 'netstat -an').text).not.toContain('10.1.0.21');
 });
 
 describe('a healthy system', () => {

@@ -1,18 +1,6 @@
-import { assert, describe, expect, it, test } from 'vitest';
+import { describe, expect, it, test } from 'vitest';
 import { initialShellState } from '#prompt';
-import { buildInitialLab } from '../../../src/scenarios/build-initial-state.ts';
-import { EngineHarness } from '../../support/engine-harness.ts';
-import { typeLine } from './support.ts';
-
-const lab = buildInitialLab({ given: { nodes: [], nlb: { hosts: ['H1', 'H2'] } }, steps: [] });
-
-/** Returns a run in which H1 and H2 have converged on 10.1.0.210. */
-function twoHosts(): EngineHarness {
-  assert(lab.ok);
-  const run = new EngineHarness(lab.value.setup, 1);
-  run.world = lab.value.stage.world();
-  return run;
-}
+import { twoHosts, typeLine } from './support.ts';
 
 const onH1 = initialShellState('H1');
 

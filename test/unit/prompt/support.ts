@@ -1,3 +1,4 @@
+import { assert } from 'vitest';
 import type { Command, Verdict, World } from '#domain';
 import { hours } from '#kernel';
 import {
@@ -17,8 +18,9 @@ import network from '../../../src/i18n/locales/en/prompt-network.json' with { ty
 import system from '../../../src/i18n/locales/en/prompt-system.json' with { type: 'json' };
 import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'json' };
 import values from '../../../src/i18n/locales/en/values.json' with { type: 'json' };
+import { buildInitialLab } from '../../../src/scenarios/build-initial-state.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
-import type { EngineHarness } from '../../support/engine-harness.ts';
+import { EngineHarness } from '../../support/engine-harness.ts';
 
 /** The result of executing a command line. */
 export interface CommandLineResult {
@@ -70,8 +72,9 @@ export function typeLine(
   run: EngineHarness,
   line: string,
   place: ShellState = initialShellState('NODE1'),
+  formatter: PipedTextFormatter = reader,
 ): CommandLineResult {
-  let read: CommandLinePlan | null = planCommandLine(run.world, place, line, reader);
+  let read: CommandLinePlan | null = planCommandLine(run.world, place, line, formatter);
   const results: CommandLineResult[] = [];
   let at = place;
   for (; read !== null; read = read.next(run.world, at)) {
@@ -107,3 +110,12 @@ function runPlan(run: EngineHarness, read: CommandLinePlan): CommandLineResult {
 
 /** Returns a run in which NODE1 and NODE2 are up and NODE1 hosts EVS1. */
 export const clusterRun = createClusterRun;
+
+/** Returns a run in which H1 and H2 have converged on 10.1.0.210. */
+export function twoHosts(): EngineHarness {
+  const lab = buildInitialLab({ given: { nodes: [], nlb: { hosts: ['H1', 'H2'] } }, steps: [] });
+  assert(lab.ok);
+  const run = new EngineHarness(lab.value.setup, 1);
+  run.world = lab.value.stage.world();
+  return run;
+}

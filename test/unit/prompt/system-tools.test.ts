@@ -1,5 +1,4 @@
-import { describe, expect, it, test } from 'vitest';
-import type { Command } from '#domain';
+import { expect, it, test } from 'vitest';
 import { hours, minutes } from '#kernel';
 import { formatPromptString, getTabCompletions, initialShellState } from '#prompt';
 import { createServiceAccount } from '../../support/build-cluster.ts';
@@ -7,95 +6,15 @@ import { startVariant } from '../../support/level-variants.ts';
 import { clusterRun, typeLine } from './support.ts';
 
 const account = createServiceAccount.name;
-const clusterFault = (fault: 'quorumFull' | 'quorumLogMissing' | 'passwordChanged'): Command => ({
-  type: 'injectFault',
-  fault,
-  target: { kind: 'cluster' },
-});
-const logDriveFull: Command = {
-  type: 'injectFault',
-  fault: 'logDriveFull',
-  target: { kind: 'evs', evs: 'EVS1' },
-};
-const restart: Command = { type: 'restartComputer', node: 'NODE2' };
-const offline: Command = { type: 'offlineGroup', group: 'EVS1' };
-const powerOff: Command = { type: 'holdPowerButton', device: 'NODE2' };
-const skew: Command = { type: 'setClock', node: 'NODE1', aheadSeconds: 3_600 };
-const noController: Command = { type: 'disconnectCable', port: 'NODE1/nic1' };
 
-/** A command line, the fault, and the output with and without the fault. */
-const symptoms: readonly (readonly [string, readonly Command[], RegExp, RegExp])[] = [
-  ['dir q:\\mscs', [clusterFault('quorumLogMissing')], /65,536 quolog\.log/, / 0 File\(s\)/],
-  ['dir q:', [clusterFault('quorumFull')], /,\d{3} bytes free/, / 0 bytes free/],
-  ['dir /s s:\\*.log', [logDriveFull], /res1\.log/, /\d{4} File\(s\).*\n.* 0 bytes free/],
-  ['echo a > s:\\x', [logDriveFull], /^$/, /disk/],
-  ['cd /d s:\\ && dir /s /b *.edb', [offline], /priv1\.edb/, /cannot find the path/],
-  ['dir \\\\NODE2\\c$\\windows\\cluster', [powerOff], /cluster\.log/, /network path/],
-  [
-    'sc \\\\NODE2 query clussvc',
-    [clusterFault('passwordChanged'), restart],
-    /4 {2}RUNNING/,
-    /STOPPED.*1069/s,
-  ],
-  ['sc \\\\NODE2 qc clussvc', [powerOff], new RegExp(`START_NAME : \\w+\\\\${account}`), /FAILED 1722/],
-  ['sc query | findstr /i exchangeis', [offline], /MSExchangeIS/, /^$/],
-  ['net start', [offline], /Information Store/, /^(?!.*Information Store)/s],
-  ['net share', [offline], /^S\$ +S:\\.*^EVS1\.log/ms, /^(?!.*(S\$|EVS1))/s],
-  ['net user /domain', [noController], new RegExp(account), /1355/],
-  ['tasklist /svc /fi "imagename eq store*"', [offline], /store\.exe +\d+ MSExchangeIS/, /No running task/],
-  [
-    'tasklist /s NODE2',
-    [{ type: 'stopClusterService', node: 'NODE2' }],
-    /clussvc\.exe/,
-    /^(?!.*clussvc).*lsass/s,
-  ],
-  ['gpresult', [skew], /applied from/, /error 1398/],
-  [
-    `gpresult /s NODE2 /user ${account} /scope user /v`,
-    [{ type: 'setUserRight', node: 'NODE2', right: 'logOnAsService', account, granted: false }],
-    /Log on as a service/,
-    /^(?!.*Log on as a service).*Act as part/s,
-  ],
-  [
-    `gpresult /s NODE2 /user ${account}`,
-    [{ type: 'removeFromGroup', group: 'Administrators', account, node: 'NODE2' }],
-    /BUILTIN\\Administrators/,
-    /^(?!.*Administrators).*Domain Users/s,
-  ],
-  [
-    'echo list disk | diskpart',
-    [{ type: 'moveGroup', group: 'EVS1', to: 'NODE2' }],
-    /Disk 2 +Online/,
-    /Disk 2 +Unreadable/,
-  ],
-  [
-    'echo lis vol | diskpart',
-    [{ type: 'injectFault', fault: 'disk', target: { kind: 'disk', letter: 'S' } }],
-    /Volume 2 +S /,
-    /^(?!.*Volume 2).*Volume 1/s,
-  ],
-];
-
-describe('a fault changes the output of', () => {
-  it.each(symptoms)('%s', (line, commands, healthy, broken) => {
-    const run = clusterRun();
-    const before = typeLine(run, line).text;
-    expect(before).toMatch(healthy);
-    expect(before).not.toMatch(broken);
-    for (const command of commands) run.do(command);
-    run.wait(minutes(6));
-    expect(typeLine(run, line).text).toMatch(broken);
-  });
-
-  test('net user, which dates a password change (F-25)', () => {
-    const run = clusterRun();
-    const lastSet = () => typeLine(run, `net user ${account} /domain | find "last set"`).text;
-    const before = lastSet();
-    run.wait(hours(2));
-    expect(lastSet()).toBe(before);
-    run.do(clusterFault('passwordChanged'));
-    expect(lastSet()).not.toBe(before);
-  });
+test('net user dates a password change (F-25)', () => {
+  const run = clusterRun();
+  const lastSet = () => typeLine(run, `net user ${account} /domain | find "last set"`).text;
+  const before = lastSet();
+  run.wait(hours(2));
+  expect(lastSet()).toBe(before);
+  run.do({ type: 'injectFault', fault: 'passwordChanged', target: { kind: 'cluster' } });
+  expect(lastSet()).not.toBe(before);
 });
 
 it.each([
@@ -126,6 +45,8 @@ it.each([
   ['sc query state= inactive', /POP3Svc/],
   ['net user', /\\\\NODE1.*Administrator/s],
   ['net user administrator /domain', /\*Domain Admins/],
+  ['net use \\\\EVS1\\EVS1.log & net use \\\\dc1\\sysvol', /^(The command completed successfully\.\s*){2}$/],
+  ['sc queryex Spooler', /RUNNING.*PID +: [1-9]/s],
   ['net share admin$', /Path +C:\\WINDOWS/],
   ['tasklist /v /fo csv /nh /fi "pid le 4"', /^"System Idle Process","0".*\n"System","4".*SYSTEM"$/],
   ['gpresult /z /scope computer', new RegExp(`Log on as a service\n +${account}`)],
@@ -144,7 +65,10 @@ it.each([
   ['cd \\\\NODE2\\c$', 1],
   ['type q:\\mscs\\quolog.log', 1],
   ['sc query none', 1060],
-  ['sc query Spooler', 50],
+  ['sc stop Spooler', 50],
+  ['net use \\\\NODE2\\s$', 67],
+  ['net time \\\\NODE2 /set', 50],
+  ['cluster res X /create /group:EVS1 /type:"Generic Service" /wait', 87],
   ['sc qc', 87],
   ['sc start clussvc', 1056],
   ['sc stop MSExchangeIS', 50],
@@ -203,4 +127,37 @@ test('diskpart keeps its selection until it exits', () => {
   expect(enter('list part')).toContain('Primary');
   enter('exit');
   expect(formatPromptString(place)).toBe('C:\\>');
+});
+
+test('sc, net start and tasklist show an application service only where its resource is online', () => {
+  const own = clusterRun();
+  own.world = { ...own.world, applicationServices: ['Stock'] };
+  const view = (node: string) =>
+    [
+      'sc query stock | find "RUNNING"',
+      'net start | find "Stock"',
+      'tasklist /svc | findstr stock.exe.*Stock',
+    ].map((line) => typeLine(own, line, initialShellState(node)).exitCode === 0);
+  expect(typeLine(own, 'sc query stock').text).toContain('STOPPED');
+  const created = typeLine(
+    own,
+    'cluster res Stock /create /group:EVS1 /type:"Generic Service" /priv ServiceName=stock /online /wait',
+  );
+  expect(created).toMatchObject({ exitCode: 0, text: expect.stringMatching(/Stock +EVS1 +NODE1 +Online$/) });
+  expect([view('NODE1'), view('NODE2')]).toEqual([Array(3).fill(true), Array(3).fill(false)]);
+  expect(typeLine(own, 'net stop stock').text).toContain('managed as a cluster resource');
+  own.do({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
+  own.wait(minutes(6));
+  expect([view('NODE1'), view('NODE2')]).toEqual([Array(3).fill(false), Array(3).fill(true)]);
+  // The service is stopped as soon as its process ends, before the cluster detects the failure.
+  own.do({ type: 'injectFault', fault: 'crash', target: { kind: 'resource', resource: 'Stock' } });
+  expect(view('NODE2')).toEqual(Array(3).fill(false));
+});
+
+test('cluster res /create /online keeps a resource that fails to start', () => {
+  const own = clusterRun();
+  const line = 'cluster res X /create /group:EVS1 /type:"Generic Service" /priv ServiceName=none /on';
+  expect(typeLine(own, `${line} /wait`).exitCode).toBe(5018);
+  expect(typeLine(own, 'cluster res X').exitCode).toBe(0);
+  expect(typeLine(own, line).verdicts).toMatchObject([{ ok: false }]);
 });

@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { buildClusterLog, type Command } from '#domain';
 import { seconds } from '#kernel';
+import { findLastCommand } from '../../../../src/consoles/command-prompt/last-command.ts';
 import {
   createLineState,
   cycleCompletion,
@@ -166,4 +167,17 @@ describe('line editor', () => {
     ]);
     expect(cycleCompletion(createLineState('xyz q'), world).text).toBe('xyz q');
   });
+});
+
+test('the evidence from an interactive program is the whole conversation', () => {
+  const { session } = createPromptFixture();
+  const pinned = (...lines: readonly string[]) =>
+    findLastCommand(runTerminalLines(session, createTerminal('NODE1'), lines).terminal);
+  const command = pinned('hostname', 'telnet evs1 80', 'GET /exchange');
+  expect(command?.id).toMatch(/^telnet\.\d+$/);
+  expect(command?.entries.flatMap((entry) => (entry.kind === 'typed' ? entry.line : []))).toEqual([
+    'telnet evs1 80',
+    'GET /exchange',
+  ]);
+  expect([pinned(), pinned('nonsense'), pinned('hostname', 'rem')]).toEqual([null, null, null]);
 });

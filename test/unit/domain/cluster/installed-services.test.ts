@@ -1,14 +1,15 @@
 import { expect, test } from 'vitest';
 import { migrateWorld, rows } from '#domain';
 import { installedServices, serviceCatalog } from '../../../../src/domain/records/service-catalog.ts';
-import { isServiceInstalled } from '../../../../src/domain/windows/installed-services.ts';
+import { isServiceInstalled, windowsServices } from '../../../../src/domain/windows/installed-services.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 
-test('a Generic Service resource can use every service that the Services console lists', () => {
+test('Generic Service resources and the Services console know the same services', () => {
   const { world } = createClusterRun();
   for (const node of rows(world, 'node')) {
     const names = installedServices(node).map((id) => serviceCatalog[id].name);
     expect(names.filter((name) => !isServiceInstalled(world, node, name))).toEqual([]);
+    expect(names).toEqual(expect.arrayContaining(windowsServices.split(' ')));
     expect(isServiceInstalled(world, node, 'Stock')).toBe(false);
   }
 });

@@ -1,0 +1,32 @@
+import { EXIT_COMMAND_NOT_FOUND, renderOutput } from '#prompt';
+import { promptTranslator } from './prompt-reader.ts';
+import type { ScrollbackEntry, TerminalState } from './terminal.ts';
+
+interface LastCommand {
+  /** The program name and the ID of the last typed line, such as `telnet.7`. */
+  readonly id: string;
+  readonly at: number;
+  /** The command line and everything after it, including the input to an interactive program. */
+  readonly entries: readonly ScrollbackEntry[];
+}
+
+/** Returns the last command, or null if it was canceled, was not recognized or printed nothing. */
+export function findLastCommand({ entries: all, place }: TerminalState): LastCommand | null {
+  const start = all.findLastIndex((entry) => entry.kind === 'typed' && entry.isProgramInput !== true);
+  const entries = start < 0 ? [] : all.slice(start);
+  const typed = entries.filter((entry) => entry.kind === 'typed');
+  const [first, last] = [typed[0], typed.at(-1)];
+  if (first === undefined || last?.at === undefined || typed.length === entries.length) return null;
+  if (place.errorLevel === EXIT_COMMAND_NOT_FOUND) return null;
+  const program = /^\s*(\w{1,16})/.exec(first.line)?.[1]?.toLowerCase() ?? 'cmd';
+  return { id: `${program}.${last.id}`, at: last.at, entries };
+}
+
+export function formatTranscript(entries: readonly ScrollbackEntry[]): string {
+  return entries
+    .flatMap((entry) => {
+      if (entry.kind === 'typed') return entry.prompt + entry.line;
+      return entry.kind === 'output' ? renderOutput(entry.output, promptTranslator) : [];
+    })
+    .join('\n');
+}

@@ -1,0 +1,119 @@
+import { readFileSync } from 'node:fs';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { initI18n, loadTranslations, setLanguage } from '#i18n';
+import { initialShellState } from '#prompt';
+import { handbookPages } from '../../../src/app/handbook/pages.ts';
+import { createPipedTextFormatter } from '../../../src/consoles/command-prompt/prompt-reader.ts';
+import { findProgramEntry } from '../../../src/prompt/programs/registry.ts';
+import { createServiceAccount } from '../../support/build-cluster.ts';
+import { readLocaleFile } from '../../support/locale-files.ts';
+import { clusterRun, twoHosts, typeLine } from './support.ts';
+
+const listCodeSpans = (text: string): readonly string[] => [
+  ...new Set([...text.matchAll(/`([^`\n]+)`/g)].map(([, span = '']) => span)),
+];
+
+/** In a troubleshooting guide, every code span except `/?` is something to type. */
+function listGuideLines(language: string): readonly string[] {
+  const pages: Readonly<Record<string, { readonly body: string }>> = readLocaleFile(
+    language,
+    'handbook',
+  ).page;
+  const guides = handbookPages.filter(({ section }) => section === 'troubleshooting');
+  return listCodeSpans(guides.map(({ id }) => pages[id]?.body).join('\n')).filter((span) => span !== '/?');
+}
+
+/** In a document, a command line starts with a program name. Brackets mark a syntax diagram. */
+function listDocumentLines(path: string): readonly string[] {
+  return listCodeSpans(readFileSync(path, 'utf8')).filter(
+    (span) => findProgramEntry(span.split(' ')[0] ?? '') !== undefined && !span.includes('['),
+  );
+}
+
+/** The values for the English and German placeholders. The first pattern that matches applies. */
+const placeholders: readonly (readonly [RegExp, string])[] = [
+  [/(?<=^net user )name/i, createServiceAccount.name],
+  [/(?<=^cluster res )name/i, '"IP (EVS1)"'],
+  [/(?<=^cluster network )name/i, 'Public'],
+  [/(?<= )name\b/i, 'EVS1'],
+  [/(?<=^telnet )(address|Adresse)/, '10.1.0.21'],
+  [/(?<=:)(domain|Domäne)$/, 'corp.example'],
+  [/(?<=:)server$/i, 'DC1'],
+  [/(?<= )(service|Dienst)$/, 'MSExchangeIS'],
+];
+
+const LOG = 'C:\\Windows\\Cluster\\cluster.log';
+
+/** Sample arguments for the commands that the text names without them. */
+const sampleArguments: Readonly<Record<string, string>> = {
+  dcdiag: '/s:DC1',
+  find: `"INFO" ${LOG}`,
+  findstr: `INFO ${LOG}`,
+  more: LOG,
+  'nbtstat -a': 'EVS1',
+  nbtstat: '-a EVS1',
+  'net helpmsg': '5',
+  'netsh interface ip set': 'dns Public static 10.1.0.10',
+  'netsh interface ip show': 'config',
+  nlb: 'query',
+  nltest: '/query',
+  ping: 'EVS1',
+  'sc \\\\NODE2': 'query',
+  'sc qc': 'clussvc',
+  tracert: 'EVS1',
+  type: LOG,
+  wlbs: 'query',
+};
+
+const POP3_TYPE = 'Microsoft Exchange POP3 Server Instance';
+
+/** The lines that create the situation that a command is meant for. */
+const prerequisites: readonly (readonly [RegExp, readonly string[]])[] = [
+  [/^net start clussvc/, ['net stop clussvc']],
+  [/^findstr (ERR|Status)/, ['cluster res "IP (EVS1)" /fail']],
+  [/^list /, ['diskpart']],
+  [/^GET /, ['telnet EVS1 80']],
+  [/usedefault/, ['cluster group EVS1 /priv Contacts=Amy']],
+  [/^cluster res Data/, ['cluster res Data /create /group:EVS1 /type:"File Share"']],
+  [
+    /^telnet \w+ 110/,
+    [
+      'sc config POP3Svc start= demand',
+      `cluster res POP3 /create /group:EVS1 /type:"${POP3_TYPE}" /adddep:"SA (EVS1)" /online /wait`,
+    ],
+  ],
+];
+
+function expectToSucceed(documented: string): void {
+  const [placeholder = /$/, value = ''] = placeholders.find(([pattern]) => pattern.test(documented)) ?? [];
+  const line = `${documented.replace(placeholder, value)} ${sampleArguments[documented] ?? ''}`.trim();
+  const isNlb = /^(nlb|wlbs)\b/.test(line);
+  const run = isNlb ? twoHosts() : clusterRun();
+  const formatter = createPipedTextFormatter(run.world.startsAtMs);
+  let place = initialShellState(isNlb ? 'H1' : 'NODE1');
+  for (const typed of [...(prerequisites.find(([pattern]) => pattern.test(line))?.[1] ?? []), line]) {
+    const result = typeLine(run, typed, place, formatter);
+    expect(result.exitCode, `${typed}\n${result.text}`).toBe(0);
+    expect(result.text).not.toMatch(/400 Bad Request|404 Not Found/);
+    place = result.place;
+  }
+}
+
+beforeAll(() => initI18n('en'));
+afterAll(() => setLanguage('en'));
+
+describe.each(['en', 'de'] as const)('the troubleshooting guides in %s', (language) => {
+  beforeAll(async () => {
+    await setLanguage(language);
+    await loadTranslations('consoles');
+  });
+  it.each(listGuideLines(language))('%s', expectToSucceed);
+});
+
+describe('the documentation', () => {
+  beforeAll(() => setLanguage('en'));
+  it.each(['docs/command-prompt.md', 'docs/troubleshooting.md'].flatMap(listDocumentLines))(
+    '%s',
+    expectToSucceed,
+  );
+});
