@@ -52,10 +52,13 @@ export interface PromptColumn {
 }
 
 /** Output text, either a translatable message or a literal string. */
-export type PromptOutputText =
+export type PromptOutputText = (
   | { readonly kind: 'text'; readonly key: PromptMessageKey; readonly params: PromptMessageParams }
-  /** Text with `isColumnar` is aligned in columns and must not wrap. */
-  | { readonly kind: 'raw'; readonly text: string; readonly isColumnar?: true };
+  | { readonly kind: 'raw'; readonly text: string }
+) & {
+  /** Whether the text is aligned in columns and must not wrap. */
+  readonly isColumnar?: true;
+};
 
 /** An output item: text, a labeled field, a table, or the engine's explanation of a rejection or warning. */
 export type PromptOutputItem =

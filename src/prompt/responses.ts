@@ -33,6 +33,11 @@ export function preformatted(lines: readonly string[]): PromptOutputText {
   return { kind: 'raw', text: lines.join('\n'), isColumnar: true };
 }
 
+/** Marks the lines of a hand-formatted table, so that a narrow window does not wrap them. */
+export function columnar(...lines: readonly PromptOutputText[]): readonly PromptOutputText[] {
+  return lines.map((line) => ({ ...line, isColumnar: true }));
+}
+
 /** Formats an integer with the language's thousands separator. */
 export function formatNumber(texts: PromptTranslator, value: number): string {
   return String(Math.round(value)).replaceAll(

@@ -183,6 +183,8 @@ cases:
     steps:
       - fault: { kind: webHang, node: H1 }
       - always: { for: 10m, expect: { nlbHost: H1, state: Converged, share: { atLeast: 0.5 } } }
+      - expect: { event: 1010, source: W3SVC, on: H1, since: start, count: 1 }
+      - expect: { event: 1010, on: H2, since: start, count: 0 }
       # Half of the browser users get no response until an administrator stops the host.
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 500 }
       - run: { line: nlb stop, on: H1 }

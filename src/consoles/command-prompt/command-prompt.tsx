@@ -123,7 +123,7 @@ function toTextBlocks(output: readonly PromptOutputItem[]) {
   return output.map((line, id) => ({
     id,
     text: renderOutput([line], promptTranslator).join('\n'),
-    isTable: line.kind === 'table' || (line.kind === 'raw' && line.isColumnar === true),
+    isTable: line.kind === 'table' || 'isColumnar' in line,
   }));
 }
 

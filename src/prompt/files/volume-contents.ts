@@ -150,10 +150,13 @@ function exchangeFolders(world: World, evs: ExchangeVirtualServer): readonly Fol
 
 /** Returns when the group's files were last written, which is the server's latest Exchange or store event. */
 function stoppedAt(world: World, evs: ExchangeVirtualServer, group: StorageGroup): number {
-  const last = world.events.findLast(
-    ({ type, data }) =>
-      'evs' in data && data.evs === evs.name && (group.halted !== true || type === 'exchange.logDriveFull'),
-  );
+  const last = world.events.findLast(({ type, data }) => {
+    if (type === 'store.dismounted')
+      return group.halted !== true && data.server === evs.name && data.storageGroup === group.name;
+    return (
+      'evs' in data && data.evs === evs.name && (group.halted !== true || type === 'exchange.logDriveFull')
+    );
+  });
   return last?.at ?? INSTALLED_AT;
 }
 

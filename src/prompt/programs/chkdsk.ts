@@ -5,14 +5,13 @@ import {
   findVolumeLock,
   listJobsByKind,
   listNodesWithDiskMounted,
+  systemDiskSize,
   type World,
 } from '#domain';
 import type { Program, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 
-/** The size that chkdsk reports for the system drive, C:. */
-const SYSTEM_DRIVE_MB = 34_700;
 /** The exit code for a volume that could not be checked (H-9). */
 const NOT_CHECKED = 3;
 
@@ -29,8 +28,8 @@ export const chkdsk: Program = ({ world, at, words }) => {
   const repairs = /[frx]/.test(switches);
   const volume = args.find(isVolume) ?? at.cwd.slice(0, 2).toLowerCase();
   if (/^c:\\?$/.test(volume)) {
-    const heading = describeVolume('NTFS', 'System');
-    return repairs ? cannotLock(heading) : readOnlyCheck(heading, SYSTEM_DRIVE_MB);
+    const heading = describeVolume('NTFS', '');
+    return repairs ? cannotLock(heading) : readOnlyCheck(heading, systemDiskSize.sizeMb);
   }
   const node = findNodeByName(world, at.node);
   const disk = findDiskByLetterOrMountPath(world, volume);
@@ -58,7 +57,8 @@ export const chkdsk: Program = ({ world, at, words }) => {
 };
 
 function describeVolume(fileSystem: string, label: string): readonly PromptOutputItem[] {
-  return [messageLine('chkdsk.type', { fileSystem }), messageLine('chkdsk.label', { label })];
+  const type = messageLine('chkdsk.type', { fileSystem });
+  return label === '' ? [type] : [type, messageLine('chkdsk.label', { label })];
 }
 
 function cannotLock(heading: readonly PromptOutputItem[]): ProgramResponse {

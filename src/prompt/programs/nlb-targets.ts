@@ -1,4 +1,5 @@
 import { type ComputerNode, type NlbCluster, type NlbHost, sameName, type World } from '#domain';
+import { isDottedQuad } from '../network/addresses.ts';
 
 /** What follows a command name: nothing, one port or `all` ports. */
 export type NlbPortArgument = 'none' | 'port' | 'portOrAll';
@@ -16,17 +17,13 @@ export interface NlbArguments {
   readonly vip: string | null;
 }
 
-export function isAddress(word: string): boolean {
-  return /^(\d{1,3}\.){3}\d{1,3}$/.test(word) && word.split('.').every((part) => Number(part) <= 255);
-}
-
 const isPort = (word: string): boolean => /^\d{1,5}$/.test(word) && Number(word) <= 65_535;
 
 /** Parses `port`, `all`, `vip`, `vip:port` or `vip:all`, where `vip` can be `all`. */
 function parsePortSpec(word: string): Pick<NlbArguments, 'port' | 'vip'> | null {
   const parts = word.split(':');
-  const [vip = '', port = ''] = parts.length > 1 ? parts : isAddress(word) ? [word, 'all'] : ['all', word];
-  if (parts.length > 2 || !(vip === 'all' || isAddress(vip)) || !(port === 'all' || isPort(port)))
+  const [vip = '', port = ''] = parts.length > 1 ? parts : isDottedQuad(word) ? [word, 'all'] : ['all', word];
+  if (parts.length > 2 || !(vip === 'all' || isDottedQuad(vip)) || !(port === 'all' || isPort(port)))
     return null;
   return { vip: vip === 'all' ? null : vip, port: port === 'all' ? port : Number(port) };
 }

@@ -15,6 +15,8 @@ import {
   validateCommand,
   type World,
 } from '#domain';
+import { isDottedQuad } from '../network/addresses.ts';
+import { nlbMacAddress } from '../network/hosts.ts';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
   blankLine,
@@ -27,7 +29,6 @@ import {
 import { stripQuotes } from '../tokens.ts';
 import {
   findDefaultHost,
-  isAddress,
   type NlbArguments,
   type NlbPortArgument,
   namesNlbCluster,
@@ -111,16 +112,9 @@ function parametersOutput(call: NlbCall, host: NlbHost): readonly PromptOutputIt
   ];
 }
 
-/** The cluster MAC address prefix for each operation mode (B-18). */
-const macPrefix = { unicast: '02-bf', multicast: '03-bf', igmp: '01-00-5e-7f' } as const;
-
 /** Lists the MAC addresses derived from a cluster IP address (B-18, B-27). */
 function macAddressOutput(address: string): readonly PromptOutputItem[] {
-  const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
-  const row = (mode: NlbMode): readonly string[] => {
-    const own = mode === 'igmp' ? bytes.slice(2) : bytes;
-    return [mode, [macPrefix[mode], ...own].join('-')];
-  };
+  const row = (mode: NlbMode) => [mode, nlbMacAddress({ address, mode })];
   return [
     tableOutput(
       [
@@ -232,8 +226,10 @@ export const nlb: Program = ({ world, at, words }) => {
   if (name === 'ip2mac') {
     const typed = parsed?.cluster ?? '';
     const address =
-      !isAddress(typed) && cluster !== undefined && namesNlbCluster(cluster, typed) ? cluster.address : typed;
-    return isAddress(address) ? outputResponse(macAddressOutput(address)) : outputResponse(usage, 87);
+      !isDottedQuad(typed) && cluster !== undefined && namesNlbCluster(cluster, typed)
+        ? cluster.address
+        : typed;
+    return isDottedQuad(address) ? outputResponse(macAddressOutput(address)) : outputResponse(usage, 87);
   }
   if (verb === undefined || parsed === null) return outputResponse(usage, 87);
   const args = { ...parsed, isLocal: parsed.isLocal || verb.isLocal === true };

@@ -127,5 +127,12 @@ function formatTasks(
       })
       .join(' ')
       .trimEnd();
-  return ['', ...[...(withHeader ? [headers, rules] : []), ...rows].map(lineOf)];
+  const body = columns.includes('services') ? rows.flatMap(wrapServices) : rows;
+  return ['', ...[...(withHeader ? [headers, rules] : []), ...body].map(lineOf)];
+}
+
+/** Continues a long list of services, which is the last cell, on additional rows. */
+function wrapServices(row: readonly string[]): readonly (readonly string[])[] {
+  const parts = row.at(-1)?.match(new RegExp(`\\S.{0,${columnWidths.services - 1}}(?= |$)|\\S+`, 'g')) ?? [];
+  return parts.map((part, index) => [...row.slice(0, -1).map((cell) => (index === 0 ? cell : '')), part]);
 }

@@ -74,6 +74,14 @@ describe('a healthy system', () => {
     expect(getTabCompletions(healthy, `${name} `).choices).not.toEqual([]);
   });
 
+  it.each(['arp -a', 'netsh int show int', 'netstat -an', 'route print'])(
+    '%s does not wrap its table',
+    (line) => {
+      const { output } = planCommandLine(healthy, initialShellState('NODE1'), line).outcome([], healthy);
+      expect(output.at(-1)).toMatchObject({ isColumnar: true });
+    },
+  );
+
   test('resolves a short name by NetBIOS broadcast if DNS fails', () => {
     expect(converse(wrongDns(), 'NODE2', 'ping dc1').exitCode).toBe(0);
   });

@@ -46,6 +46,7 @@ it.each([
   ['net user', /\\\\NODE1.*Administrator/s],
   ['net user administrator /domain', /\*Domain Admins/],
   ['net use \\\\EVS1\\EVS1.log & net use \\\\dc1\\sysvol', /^(The command completed successfully\.\s*){2}$/],
+  ['tasklist /svc /fi "services eq winmgmt"', /^svchost\.exe +\d+ .{1,44},\n {35}\w/m],
   ['sc queryex Spooler', /RUNNING.*PID +: [1-9]/s],
   ['net share admin$', /Path +C:\\WINDOWS/],
   ['tasklist /v /fo csv /nh /fi "pid le 4"', /^"System Idle Process","0".*\n"System","4".*SYSTEM"$/],
@@ -160,4 +161,15 @@ test('cluster res /create /online keeps a resource that fails to start', () => {
   expect(typeLine(own, `${line} /wait`).exitCode).toBe(5018);
   expect(typeLine(own, 'cluster res X').exitCode).toBe(0);
   expect(typeLine(own, line).verdicts).toMatchObject([{ ok: false }]);
+});
+
+test('dir dates a dismounted database to the time of the dismount', () => {
+  const own = clusterRun();
+  own.wait(hours(2));
+  const listing = () => typeLine(own, 'dir /s s:\\priv1.edb | find "priv1"').text;
+  const mounted = listing();
+  const store = { storageGroup: 'First Storage Group', store: 'Mailbox Store (EVS1)' };
+  own.do({ type: 'dismountStore', node: 'NODE1', server: 'EVS1', ...store });
+  own.wait(hours(2));
+  expect([mounted, listing()]).toEqual([expect.stringContaining('priv1.edb'), mounted]);
 });

@@ -1,5 +1,5 @@
 import type { ComputerNode, Nic, World } from '#domain';
-import { blankLine, outputResponse } from '../../responses.ts';
+import { blankLine, columnar, outputResponse } from '../../responses.ts';
 import { compareAddresses, isDottedQuad } from '../addresses.ts';
 import { listNetworkHosts, type NetworkHost } from '../hosts.ts';
 import { failWith, line, rejectArgument, serverProgram } from '../output.ts';
@@ -33,8 +33,10 @@ export const arp = serverProgram('help.arp', ({ world, args }, node) => {
       if (hosts.length === 0) return [];
       return [
         blankLine,
-        line('arp.heading', { address: nic.address, index: interfaceIndex(world, node, nic) }),
-        ...hosts.map(({ address, mac }) => line('arp.entry', { address: address.padEnd(21), mac })),
+        ...columnar(
+          line('arp.heading', { address: nic.address, index: interfaceIndex(world, node, nic) }),
+          ...hosts.map(({ address, mac }) => line('arp.entry', { address: address.padEnd(21), mac })),
+        ),
       ];
     });
   if (tables.length === 0) return failWith('arp.noEntries');

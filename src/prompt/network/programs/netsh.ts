@@ -9,7 +9,7 @@ import {
   type World,
 } from '#domain';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
-import { blankLine, commandResponse, outputResponse } from '../../responses.ts';
+import { blankLine, columnar, commandResponse, outputResponse } from '../../responses.ts';
 import { failWith, line, rejectArgument, serverProgram } from '../output.ts';
 import { type ConnectionSettings, connectionChanges } from './netsh-changes.ts';
 
@@ -101,9 +101,11 @@ function showInterfaces(world: World, nics: readonly Nic[]): ProgramResponse {
   const stateOf = (nic: Nic) => (nicHasLink(world, nic) ? 'connected' : 'disconnected');
   return outputResponse([
     blankLine,
-    line('netsh.interfaces'),
-    ...nics.map((nic) =>
-      line(`netsh.${nic.disabled === true ? 'disabled' : stateOf(nic)}`, { name: nic.name }),
+    ...columnar(
+      line('netsh.interfaces'),
+      ...nics.map((nic) =>
+        line(`netsh.${nic.disabled === true ? 'disabled' : stateOf(nic)}`, { name: nic.name }),
+      ),
     ),
   ]);
 }

@@ -6,7 +6,7 @@ import {
   runningProcesses,
   type World,
 } from '#domain';
-import { blankLine, outputResponse, rawLine } from '../../responses.ts';
+import { blankLine, columnar, outputResponse, rawLine } from '../../responses.ts';
 import { ANY_ADDRESS, compareAddresses } from '../addresses.ts';
 import { findMailSymptom, listClientKindsInUse, listMailboxes, SAMPLE_MAILBOXES } from '../mailboxes.ts';
 import { findNameOfAddress, hasWorkingDns } from '../names.ts';
@@ -124,7 +124,9 @@ export const netstat = serverProgram('help.netstat', (call, node) => {
     blankLine,
     line('netstat.heading'),
     blankLine,
-    line(/[ob]/.test(flags) ? 'netstat.columnsWithPid' : 'netstat.columns'),
-    ...formatSockets(world, node, sockets, flags),
+    ...columnar(
+      line(/[ob]/.test(flags) ? 'netstat.columnsWithPid' : 'netstat.columns'),
+      ...formatSockets(world, node, sockets, flags),
+    ),
   ]);
 });

@@ -1,5 +1,6 @@
 import { type ComputerNode, type Nic, networkAddress, nicsOf, type World } from '#domain';
-import { outputResponse, rawLine } from '../../responses.ts';
+import { createWildcardTest } from '../../files/paths.ts';
+import { columnar, outputResponse, rawLine } from '../../responses.ts';
 import { ANY_ADDRESS, clusterAddressesOn, compareAddresses, LOOPBACK_ADDRESS } from '../addresses.ts';
 import { macAddressOf } from '../hosts.ts';
 import { failWith, line, rejectArgument, serverProgram } from '../output.ts';
@@ -34,12 +35,6 @@ function routesOf(world: World, node: ComputerNode, nic: Nic): readonly Route[] 
 const formatRoute = ([destination, mask, gateway, via, metric]: Route): string =>
   `${destination.padStart(17)}${mask.padStart(17)}${gateway.padStart(17)}${via.padStart(17)}${String(metric).padStart(7)}`;
 
-/** Whether an address matches a pattern in which `*` and `?` are wildcards. */
-function matchesPattern(address: string, pattern: string): boolean {
-  const source = pattern.replaceAll('.', '\\.').replaceAll(/\*+/g, '.*').replaceAll('?', '.');
-  return new RegExp(`^${source}$`).test(address);
-}
-
 /** Simulates `route print [destination]`. The table follows from the connections, so it cannot be edited. */
 export const route = serverProgram('help.route', ({ world, args }, node) => {
   const [verb, pattern = '*', extra] = args.filter((arg) => !/^-p$/i.test(arg));
@@ -51,10 +46,10 @@ export const route = serverProgram('help.route', ({ world, args }, node) => {
   const nics = listWorkingNics(world, node);
   const loopback: Route = ['127.0.0.0', '255.0.0.0', LOOPBACK_ADDRESS, LOOPBACK_ADDRESS, 1];
   const routes = [loopback, ...nics.flatMap((nic) => routesOf(world, node, nic))]
-    .filter(([destination]) => matchesPattern(destination, pattern))
+    .filter(([destination]) => createWildcardTest(pattern)(destination))
     .toSorted(([one], [other]) => compareAddresses(one, other));
   const gateway = nics.find((nic) => nic.gateway !== '')?.gateway;
-  return outputResponse([
+  const table = columnar(
     line('route.heading'),
     rule,
     line('route.interfaces'),
@@ -70,5 +65,6 @@ export const route = serverProgram('help.route', ({ world, args }, node) => {
     ...(gateway === undefined ? [] : [line('route.defaultGateway', { address: gateway.padStart(17) })]),
     rule,
     line('route.persistent'),
-  ]);
+  );
+  return outputResponse(table);
 });
