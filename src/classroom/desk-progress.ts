@@ -3,6 +3,7 @@ import {
   countScoredUsers,
   type GradedDiagnosis,
   gradeDiagnosis,
+  isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
 import { fullLog, type Session } from '#session';
@@ -22,6 +23,8 @@ export interface DeskProgress {
   readonly objectives: number;
   /** The number of commands that the instructor issued in this run, not counting injected faults. */
   readonly helped: number;
+  /** Present while the objectives of a case are met but its incident is still open. */
+  readonly isWrappingUp?: true;
   /** Present once a case is completed. Null if the incident was closed without a diagnosis. */
   readonly diagnosis?: GradedDiagnosis | null;
 }
@@ -46,6 +49,7 @@ export function getDeskProgress(session: Session): DeskProgress {
     helped: fullLog(session).filter(
       ({ actor, command }) => actor === 'instructor' && command.type !== 'injectFault',
     ).length,
+    ...(isWrappingUp(world) ? { isWrappingUp: true } : {}),
     ...(incident !== undefined && outcome === 'won' ? { diagnosis: gradeDiagnosis(world) } : {}),
   };
 }

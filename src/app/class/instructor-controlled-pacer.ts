@@ -1,4 +1,5 @@
 import type { Desk } from '#classroom';
+import { isWrappingUp } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createPacer, type Pace, type Pacer, type PacerHost } from '#session';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
@@ -11,7 +12,10 @@ const POLL_MS = 200;
  */
 const CATCH_UP_MS = 20 * 60_000;
 
-/** A pacer that lets the instructor pause all trainees or run them on a shared clock. */
+/**
+ * A pacer that lets the instructor pause all trainees or run them on a shared clock. A trainee who is wrapping
+ * up a case leaves the shared clock, which could otherwise close the incident within a minute.
+ */
 export class InstructorControlledPacer implements Pacer {
   readonly isLed: ReadableStore<boolean>;
   private readonly controlled = createStore(false);
@@ -21,6 +25,7 @@ export class InstructorControlledPacer implements Pacer {
   private readonly listeners = new Set<(pace: Pace) => void>();
   private readonly timer: ReturnType<typeof setInterval>;
   private isHidden = false;
+  private isLocalPacerSuspended = false;
   private shown: Pace = 'paused';
 
   constructor(desk: Desk, host: PacerHost, hasSharedClock: boolean) {
@@ -28,6 +33,7 @@ export class InstructorControlledPacer implements Pacer {
     this.desk = desk;
     this.hasSharedClock = hasSharedClock;
     this.localPacer = createPacer(desk.timed, host);
+    if (hasSharedClock) this.localPacer.setPace(1);
     this.localPacer.subscribe(() => this.notify());
     this.timer = setInterval(() => this.sync(), POLL_MS);
     this.sync();
@@ -68,14 +74,30 @@ export class InstructorControlledPacer implements Pacer {
   /** Applies the instructor's pause and catches up with a shared clock, even while the page is hidden. */
   private sync(): void {
     const { pace, at } = this.desk.classTime();
-    const isPaused = pace === 'paused';
-    this.controlled.set(this.hasSharedClock || isPaused);
-    this.localPacer.setHidden(this.isHidden || this.hasSharedClock || isPaused);
-    if (this.hasSharedClock) {
-      const { now } = this.desk.session.frame().world;
-      if (at > now) this.desk.timed.advanceTo(ms(Math.floor(Math.min(at, now + CATCH_UP_MS))));
-    }
+    if (this.followsSharedClock()) this.catchUp(at);
+    const isControlled = this.followsSharedClock() || pace === 'paused';
+    this.controlled.set(isControlled);
+    const isSuspended = this.isHidden || isControlled;
+    // `setHidden` discards the real time since the last frame, so calling it on every poll slows the clock.
+    if (isSuspended !== this.isLocalPacerSuspended) this.localPacer.setHidden(isSuspended);
+    this.isLocalPacerSuspended = isSuspended;
     this.notify();
+  }
+
+  private followsSharedClock(): boolean {
+    return this.hasSharedClock && !isWrappingUp(this.desk.session.frame().world);
+  }
+
+  /** Advances to the class time. A case advances one event at a time, so that it stops at the wrap-up. */
+  private catchUp(classTimeMs: number): void {
+    const { timed } = this.desk;
+    let { world } = timed.frame();
+    const target = Math.floor(Math.min(classTimeMs, world.now + CATCH_UP_MS));
+    while (world.now < target && world.goal.outcome === 'running' && !isWrappingUp(world)) {
+      const next = world.goal.incident === undefined ? null : timed.nextEventAt();
+      timed.advanceTo(ms(Math.min(Math.max(next ?? target, world.now + 1), target)));
+      world = timed.frame().world;
+    }
   }
 
   private notify(): void {

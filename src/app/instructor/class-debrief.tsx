@@ -193,7 +193,7 @@ function Bar({
   );
 }
 
-/** Lists the verified diagnosis of each trainee who has completed the case. */
+/** Lists the verified diagnosis of each trainee who has met the objectives of the case. */
 function Diagnoses(props: {
   readonly desks: readonly DeskOverview[];
   readonly runs: readonly SeatRunSummary[];

@@ -108,7 +108,6 @@ function Objective({ desk: { row, doubt }, titles }: Pick<DeskTableRowProps, 'de
     return (
       <>
         {t('desk.allMet', { all })}
-        {row.outcome === 'running' && <small>{t('desk.wrappingUp')}</small>}
         {result !== '' && <small>{t('desk.diagnosis', { result })}</small>}
       </>
     );

@@ -4,10 +4,11 @@ import { formatComponentName } from '../play/incident/component-name.ts';
 
 type VerifiedResult = Pick<DeskOverview, 'row' | 'doubt'>;
 
-/** Returns the grade of a verified run's diagnosis, or an empty string if the run is not a completed case. */
+/** Returns the grade of a verified run's diagnosis. Empty unless the run is a case whose objectives are met. */
 export function formatDiagnosisGrade({ row, doubt }: VerifiedResult): string {
-  if (doubt !== null || row?.diagnosis === undefined) return '';
-  return t(`incident:grade.${row.diagnosis?.grade ?? 'none'}`);
+  if (doubt !== null || row === null) return '';
+  if (row.isWrappingUp) return t('class:desk.wrappingUp');
+  return row.diagnosis === undefined ? '' : t(`incident:grade.${row.diagnosis?.grade ?? 'none'}`);
 }
 
 /** Returns the grade, followed by the component and the root cause that the trainee named. */

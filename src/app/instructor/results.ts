@@ -14,7 +14,10 @@ export function formatCsvCell(value: string | number): string {
 }
 
 /** Formats a class's results as CSV: one row per trainee, with the current attempt and earlier ones. */
-export function formatClassResultsCsv({ desks, clock }: ClassSnapshot, t: TFunction<'class'>): string {
+export function formatClassResultsCsv(
+  { desks, clock }: Pick<ClassSnapshot, 'desks' | 'clock'>,
+  t: TFunction<'class'>,
+): string {
   const columns = [
     'name',
     'needs',

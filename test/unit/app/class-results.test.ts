@@ -1,12 +1,15 @@
 import { expect, it } from 'vitest';
 import { parseYaml } from '#authoring';
 import type { DeskOverview } from '#classroom';
-import { sortDesksByUrgency } from '#classroom';
+import { getDeskProgress, sortDesksByUrgency } from '#classroom';
+import type { Command } from '#domain';
+import { i18n, initI18n, loadTranslations } from '#i18n';
 import { formatLessonFile } from '../../../src/app/instructor/lesson-file.ts';
 import { addLessonFaults } from '../../../src/app/instructor/level-from-lesson.ts';
 import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
-import { formatCsvCell } from '../../../src/app/instructor/results.ts';
+import { formatClassResultsCsv, formatCsvCell } from '../../../src/app/instructor/results.ts';
 import { getFirstLevel } from '../../levels/support.ts';
+import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 
 it.each([
   ['=1+1', `"'=1+1"`],
@@ -60,6 +63,44 @@ it('sorts desks by how urgently they need help', () => {
     'outage',
     'fine',
     'new',
+  ]);
+});
+
+it('exports the grade of each verified diagnosis', async () => {
+  await initI18n('en');
+  await Promise.all([loadTranslations('class'), loadTranslations('game')]);
+  const open = wrappingUpSession('31-half-the-house', 1);
+  const rowAfter = (command: Command) => {
+    const session = open.fork(open.frame().world.now);
+    session.submit(command);
+    return getDeskProgress(session);
+  };
+  const correct = correctReportFor(open);
+  const desks = [
+    desk('correct', { row: rowAfter(correct) }),
+    desk('wrong component', { row: rowAfter({ ...correct, component: 'router' }) }),
+    desk('wrong', { row: rowAfter({ ...correct, component: 'router', cause: 'clockSkew' }) }),
+    desk('no report', { row: rowAfter({ type: 'closeIncident' }) }),
+    desk('wrapping up', { row: getDeskProgress(open) }),
+    desk('playing', {}),
+    desk('new', { row: null }),
+    desk('unverified', { row: rowAfter(correct), doubt: { seq: 1, why: 'notGiven' } }),
+  ];
+  const csv = formatClassResultsCsv({ desks, clock: 2000 }, i18n.getFixedT('en', 'class'));
+  const rows = csv
+    .trim()
+    .split('\r\n')
+    .map((line) => line.replaceAll('"', '').split(';'));
+  expect(rows.map((cells) => [cells[0], cells.at(-1)])).toEqual([
+    ['Name', 'Diagnosis'],
+    ['correct', 'Correct'],
+    ['wrong component', 'Partly correct'],
+    ['wrong', 'Incorrect'],
+    ['no report', 'No diagnosis'],
+    ['wrapping up', 'Incident not yet closed'],
+    ['playing', ''],
+    ['new', ''],
+    ['unverified', ''],
   ]);
 });
 

@@ -1,0 +1,40 @@
+import { expect, it, vi } from 'vitest';
+import { isWrappingUp } from '#domain/selectors';
+import { createSession } from '#session';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { sessionBeforeWrapUp } from '../../support/cases.ts';
+import { createPacedDesk } from '../../support/class/paced-desk.ts';
+
+const CASE = '31-half-the-house';
+
+it('runs a self-paced desk at the selected speed', () => {
+  const session = createSession({ level: getBuiltInLevel(CASE), seed: 1 });
+  createPacedDesk(session, false).pacer.setPace(1);
+  vi.advanceTimersByTime(10_000);
+  expect(session.frame().world.now).toBeGreaterThanOrEqual(9900);
+});
+
+it('leaves the shared clock for the wrap-up, but still obeys a pause', () => {
+  const session = sessionBeforeWrapUp(CASE, 1);
+  const now = () => session.frame().world.now;
+  const { pacer, setClassSpeed } = createPacedDesk(session, true);
+  setClassSpeed(60);
+  vi.advanceTimersByTime(120_000);
+  expect([isWrappingUp(session.frame().world), pacer.isLed.get(), pacer.pace()]).toEqual([true, false, 1]);
+
+  setClassSpeed('paused');
+  vi.advanceTimersByTime(1000);
+  const pausedAt = now();
+  vi.advanceTimersByTime(10_000);
+  expect([now(), pacer.isLed.get()]).toEqual([pausedAt, true]);
+});
+
+it('returns to the shared clock if the trainee undoes the repair', () => {
+  const session = sessionBeforeWrapUp(CASE, 1);
+  const { pacer, setClassSpeed } = createPacedDesk(session, true);
+  setClassSpeed(60);
+  vi.advanceTimersByTime(10_000);
+  session.takeBack(1);
+  vi.advanceTimersByTime(2000);
+  expect([session.frame().world.now, pacer.isLed.get()]).toEqual([12_000 * 60, true]);
+});
