@@ -6,7 +6,13 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { correctReportFor, sessionBeforeWrapUp } from '../support/cases.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { blockRackScene, exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import {
+  blockRackScene,
+  exportRun,
+  importRun,
+  openGamePage,
+  reloadAtRoute,
+} from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const CASE = '06-somebody-elses-cluster';
@@ -74,6 +80,9 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   expect(JSON.stringify(save.log)).not.toContain('cluster node');
   await page.goto(`${inject('baseUrl')}#/skills`);
   await page.getByText('Correct diagnoses: 1 of 1').first().waitFor();
+  await reloadAtRoute(page, inject('baseUrl'), `#/debrief/${CASE}`);
+  await page.getByText('Output of cluster').click();
+  await page.getByText(/>cluster node/).waitFor();
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

@@ -7,8 +7,9 @@ import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
 import { currentRoute } from '../routes/use-route.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore } from '../store/external-store.ts';
-import { archiveRun, getRunSeed, type RunRecord, readCurrentRun } from '../store/runs.ts';
+import { archiveRun, getRunSeed, type RunExtras, readCurrentRun } from '../store/runs.ts';
 import { type Game, type GameModeContext, startGame } from './game.ts';
+import { getPinnedOutputStore } from './pinned-output.ts';
 import { createRandomSeed } from './random-seed.ts';
 import {
   acquireRunLock,
@@ -129,7 +130,7 @@ export async function activateSession(services: AppServices, session: Session): 
 export async function activateSessionWithContext(
   services: AppServices,
   session: Session,
-  saved: Pick<RunRecord, 'hints' | 'joined'>,
+  saved: RunExtras,
   context: GameModeContext,
 ): Promise<Game> {
   await closeActiveGame();
@@ -159,9 +160,9 @@ export async function loadLatestRun(
   const run = await readCurrentRun(services.storage, levelId);
   if (run === null) return { kind: 'none' };
   const restored = await openAnySave(run.save, (id) => (id === level.id ? level : null));
-  return restored.ok
-    ? { kind: 'session', session: restored.value }
-    : { kind: 'saveProblem', error: restored.error, save: run.save };
+  if (!restored.ok) return { kind: 'saveProblem', error: restored.error, save: run.save };
+  getPinnedOutputStore(restored.value).set(run.pinnedOutput ?? {});
+  return { kind: 'session', session: restored.value };
 }
 
 /** Saves and closes the active game, if any. */
@@ -171,11 +172,7 @@ export async function closeActiveGame(): Promise<void> {
   await previous?.close();
 }
 
-function adopt(
-  services: AppServices,
-  session: Session,
-  saved: Pick<RunRecord, 'hints' | 'joined'> = { hints: {}, joined: [] },
-): Game {
+function adopt(services: AppServices, session: Session, saved: RunExtras = { hints: {}, joined: [] }): Game {
   current = startGame(services, session, saved);
   return current;
 }

@@ -2,6 +2,7 @@ import type { ObjectiveTracker, Session } from '#session';
 import type { RunRecord } from '../store/runs.ts';
 import { requestPersistentStorage } from '../store/storage-persistence.ts';
 import { beforeReloadHooks } from '../updates/new-build.ts';
+import { getPinnedOutputStore } from './pinned-output.ts';
 import type { UndoHistory } from './undo-history.ts';
 
 /** The maximum time by which the save lags behind the run. */
@@ -19,6 +20,7 @@ export function startAutosave(
   session: Session,
   { director, undoHistory }: { readonly director: ObjectiveTracker; readonly undoHistory: UndoHistory },
 ): Autosaver {
+  const pinnedOutput = getPinnedOutputStore(session);
   let savedWorld: unknown = null;
   let savedLogLength = session.log().length;
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -40,6 +42,7 @@ export function startAutosave(
       outcome: world.goal.outcome,
       hints: director.shown(),
       joined: undoHistory.groupedCommandSeqs(),
+      pinnedOutput: pinnedOutput.get(),
       updatedAt: Date.now(),
     });
     if (savedLogLength > 0) void requestPersistentStorage();
@@ -54,10 +57,12 @@ export function startAutosave(
     // A finished run's save includes its report, which is slow to compute, so defer it past this frame.
     else timer ??= setTimeout(() => void flush(), hasEnded ? 0 : AUTOSAVE_INTERVAL_MS);
   });
-  const unsubscribeHints = director.subscribe(() => {
+  const saveAgain = () => {
     savedWorld = null;
     void flush();
-  });
+  };
+  const unsubscribeHints = director.subscribe(saveAgain);
+  const unsubscribeOutput = pinnedOutput.subscribe(saveAgain);
   beforeReloadHooks.add(flush);
   return {
     flush,
@@ -65,6 +70,7 @@ export function startAutosave(
       beforeReloadHooks.delete(flush);
       unsubscribe();
       unsubscribeHints();
+      unsubscribeOutput();
       await flush();
     },
   };

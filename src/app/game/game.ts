@@ -6,8 +6,9 @@ import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
 import type { AppServices } from '../services/services.ts';
 import { parseEditorPlayMode } from '../store/custom-level-index.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
-import { type RunRecord, writeCurrentRun } from '../store/runs.ts';
+import { type RunExtras, type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { type Autosaver, startAutosave } from './autosave.ts';
+import { getPinnedOutputStore } from './pinned-output.ts';
 import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
 
 /** A session with its pacer, hints and undo history. It lives outside React, so it survives a view crash. */
@@ -64,7 +65,7 @@ function createSoloContext({ storage }: AppServices, { level }: Session): GameMo
 export function startGame(
   services: AppServices,
   session: Session,
-  { hints, joined }: Pick<RunRecord, 'hints' | 'joined'>,
+  { hints, joined, pinnedOutput = {} }: RunExtras,
   context = createSoloContext(services, session),
 ): Game {
   const director = createObjectiveTracker(session, hints);
@@ -88,6 +89,7 @@ export function startGame(
   const applySpeedSettings = () => pacer.setSlowsDown(settings.get().slowsDown);
   applySpeedSettings();
   const unsubscribeSettings = settings.subscribe(applySpeedSettings);
+  getPinnedOutputStore(session).set(pinnedOutput);
   const autosaver = startAutosave(context.saveRun, session, { director, undoHistory });
   const stopRecording =
     context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, autosaver) : () => {};

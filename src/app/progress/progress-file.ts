@@ -1,5 +1,5 @@
 import { isRecord } from '../store/parse.ts';
-import { parseGroupedCommandSeqs, parseHintCounts, type RunRecord } from '../store/runs.ts';
+import { parseRun, type RunRecord } from '../store/runs.ts';
 import { parseSettings, type Settings } from '../store/settings.ts';
 import { type Progress, parseProgress } from './progress.ts';
 
@@ -36,7 +36,7 @@ export function parseProgressFile(value: unknown): ProgressFile | null {
   return createProgressFile(
     parseSettings(value['settings']),
     parseProgress(value['progress']),
-    runs.flatMap(parseRun),
+    runs.flatMap(parseExportedRun),
     levels.filter(isRecord).map(parseFileContents),
   );
 }
@@ -47,18 +47,8 @@ function parseFileContents(level: Readonly<Record<string, unknown>>): Readonly<R
   );
 }
 
-function parseRun(value: unknown): readonly RunRecord[] {
-  if (!isRecord(value) || typeof value['levelId'] !== 'string') return [];
-  const outcome = value['outcome'];
-  return [
-    {
-      version: 1,
-      levelId: value['levelId'],
-      save: value['save'],
-      outcome: outcome === 'won' || outcome === 'lost' ? outcome : 'running',
-      hints: parseHintCounts(value['hints']),
-      joined: parseGroupedCommandSeqs(value['joined']),
-      updatedAt: typeof value['updatedAt'] === 'number' ? value['updatedAt'] : 0,
-    },
-  ];
+function parseExportedRun(value: unknown): readonly RunRecord[] {
+  const run =
+    isRecord(value) && typeof value['levelId'] === 'string' ? parseRun(value, value['levelId']) : null;
+  return run === null ? [] : [run];
 }

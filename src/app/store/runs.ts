@@ -1,6 +1,9 @@
 import type { KeyValueStore } from './key-value-store.ts';
 import { isRecord } from './parse.ts';
 
+/** The text of pinned command output, by evidence key. The run's log contains only IDs. */
+export type PinnedOutput = Readonly<Record<string, string>>;
+
 /** A stored run. `save` is untrusted and is validated when it is opened. */
 export interface RunRecord {
   readonly version: 1;
@@ -11,9 +14,13 @@ export interface RunRecord {
   readonly hints: Readonly<Record<string, number>>;
   /** Sequence numbers of commands that are undone together with the preceding command. */
   readonly joined: readonly number[];
+  readonly pinnedOutput?: PinnedOutput;
   /** The last write time in epoch milliseconds. Continue opens the most recently updated run. */
   readonly updatedAt: number;
 }
+
+/** The parts of a stored run that are not in its save file. */
+export type RunExtras = Pick<RunRecord, 'hints' | 'joined' | 'pinnedOutput'>;
 
 const RUN_PREFIX = 'run:';
 const ARCHIVE_PREFIX = 'set-aside:';
@@ -85,18 +92,24 @@ export function getRunSeed(run: RunRecord): number | null {
 }
 
 /** Parses a stored run's hint counts, dropping invalid entries. */
-export function parseHintCounts(value: unknown): Readonly<Record<string, number>> {
+function parseHintCounts(value: unknown): Readonly<Record<string, number>> {
   if (!isRecord(value)) return {};
   const stages = Object.entries(value).filter(([, stage]) => Number.isInteger(stage));
   return Object.fromEntries(stages) as Record<string, number>;
 }
 
 /** Parses `RunRecord.joined`, which is absent in runs from earlier releases. */
-export function parseGroupedCommandSeqs(value: unknown): readonly number[] {
+function parseGroupedCommandSeqs(value: unknown): readonly number[] {
   return Array.isArray(value) ? value.filter(Number.isSafeInteger) : [];
 }
 
-function parseRun(value: unknown, levelId: string): RunRecord | null {
+function parsePinnedOutput(value: unknown): Pick<RunRecord, 'pinnedOutput'> {
+  const texts = Object.entries(isRecord(value) ? value : {}).filter(([, text]) => typeof text === 'string');
+  return texts.length === 0 ? {} : { pinnedOutput: Object.fromEntries(texts) as PinnedOutput };
+}
+
+/** Parses an untrusted run record. Returns null if `value` is undefined. */
+export function parseRun(value: unknown, levelId: string): RunRecord | null {
   if (value === undefined) return null;
   const record = isRecord(value) ? value : {};
   const outcome = record['outcome'];
@@ -109,6 +122,7 @@ function parseRun(value: unknown, levelId: string): RunRecord | null {
     outcome: outcome === 'won' || outcome === 'lost' ? outcome : 'running',
     hints: parseHintCounts(record['hints']),
     joined: parseGroupedCommandSeqs(record['joined']),
+    ...parsePinnedOutput(record['pinnedOutput']),
     updatedAt: typeof updatedAt === 'number' ? updatedAt : 0,
   };
 }

@@ -7,12 +7,15 @@ import type { Translate } from '#i18n';
 import { minutes, ms } from '#kernel';
 import {
   closeOpenIncident,
+  createObjectiveTracker,
   createPacer,
   createSession,
   isRealTime,
   type Session,
   withoutRealTime,
 } from '#session';
+import { startAutosave } from '../../../src/app/game/autosave.ts';
+import { getPinnedOutputStore } from '../../../src/app/game/pinned-output.ts';
 import { createUndoHistory } from '../../../src/app/game/undo-history.ts';
 import { listPagerMessages } from '../../../src/app/pager/pager-messages.ts';
 import {
@@ -25,6 +28,7 @@ import { parseReviewSchedule } from '../../../src/app/progress/review-schedule.t
 import { listSkillProgress } from '../../../src/app/progress/skills.ts';
 import { hrefOf, parseRoute } from '../../../src/app/routes/route.ts';
 import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
+import { readCurrentRun, writeCurrentRun } from '../../../src/app/store/runs.ts';
 import { replayExamLab } from '../../../src/server/verifier/replay-exam-lab.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { correctReportFor, sessionBeforeWrapUp, wrappingUpSession } from '../../support/cases.ts';
@@ -200,6 +204,22 @@ describe('a diagnosis', () => {
   it('is left out of a recorded solution', () => {
     expect(recordSolutionSteps(correct)).toEqual(recordSolutionSteps(wrappingUpSession(CASE, SEED)));
   });
+});
+
+it('the text of pinned output is saved beside the run, and not in its save file', async () => {
+  const session = start();
+  const store = createInMemoryStore();
+  const autosaver = startAutosave((run) => writeCurrentRun(store, run), session, {
+    director: createObjectiveTracker(session, {}),
+    undoHistory: createUndoHistory(session, []),
+  });
+  session.submit(PIN);
+  await autosaver.flush();
+  getPinnedOutputStore(session).set({ key: 'Request timed out.' });
+  await autosaver.stop();
+  const run = await readCurrentRun(store, CASE);
+  expect(run?.pinnedOutput).toEqual({ key: 'Request timed out.' });
+  expect(JSON.stringify(run?.save)).not.toContain('Request timed out.');
 });
 
 it('undo skips pinned evidence', () => {

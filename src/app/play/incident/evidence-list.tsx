@@ -1,9 +1,10 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Evidence, World } from '#domain';
 import { formatClock } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../../game/game.ts';
+import { getPinnedOutputStore } from '../../game/pinned-output.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { loadConsoles } from '../load-consoles.ts';
@@ -24,6 +25,8 @@ export function EvidencePanel({ game, world }: { readonly game: Game; readonly w
   );
 }
 
+const keyOf = ({ source, node, at, id }: Evidence): string => `${source} ${node} ${at} ${id}`;
+
 interface EvidenceListProps {
   readonly session: Session;
   readonly world: World;
@@ -38,10 +41,31 @@ export function EvidenceList(props: EvidenceListProps) {
   return (
     <ul className="evidence">
       {pinned.map((evidence) => (
-        <EvidenceItem key={Object.values(evidence).join()} {...props} evidence={evidence} />
+        <EvidenceItem key={keyOf(evidence)} {...props} evidence={evidence} />
       ))}
     </ul>
   );
+}
+
+/**
+ * Returns an entry's title and text, or undefined until the consoles have loaded. Command output cannot be
+ * rebuilt from the run's log, so its text is saved with the run.
+ */
+function useEvidenceDescription(session: Session, evidence: Evidence) {
+  const { language } = useTranslation().i18n;
+  const consoles = useResolvedValue(loadConsoles, 'consoles');
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the text depends on the language
+  const described = useMemo(
+    () => consoles?.describeEvidence(session, evidence),
+    [consoles, session, evidence, language],
+  );
+  const saved = getPinnedOutputStore(session);
+  const key = keyOf(evidence);
+  const output = evidence.source === 'command' ? described?.text : undefined;
+  useEffect(() => {
+    if (output !== undefined && saved.get()[key] !== output) saved.set({ ...saved.get(), [key]: output });
+  }, [saved, key, output]);
+  return described && { title: described.title, text: described.text ?? saved.get()[key] };
 }
 
 function EvidenceItem({
@@ -50,13 +74,8 @@ function EvidenceItem({
   canRemove,
   evidence,
 }: EvidenceListProps & { readonly evidence: Evidence }) {
-  const { t, i18n } = useTranslation('incident');
-  const consoles = useResolvedValue(loadConsoles, 'consoles');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the text depends on the language
-  const described = useMemo(
-    () => consoles?.describeEvidence(session, evidence),
-    [consoles, session, evidence, i18n.language],
-  );
+  const { t } = useTranslation('incident');
+  const described = useEvidenceDescription(session, evidence);
   if (described === undefined) return null;
   const origin = `${evidence.node} · ${formatClock(world.startsAtMs + evidence.at)}`;
   return (
