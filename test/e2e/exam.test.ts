@@ -72,6 +72,9 @@ it('passing an exam by keyboard earns a certificate', async () => {
   await page.context().close();
 });
 
+const readClock = async (page: Page): Promise<number> =>
+  Date.parse(`2003-01-01T${await page.locator('.top-clock dd').textContent()}Z`);
+
 it('an exam resumes after a tab crash during a lab, and tampering with its evidence file is detected', async () => {
   const killed = await newPage(await workerBrowser());
   await killed.goto(`${inject('baseUrl')}#/practice/availability`);
@@ -83,11 +86,13 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   // The lab briefing opens automatically.
   await killed.getByText('The exam timer keeps running').waitFor();
   await killed.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
-  const clock = async () => Date.parse(`2003-01-01T${await killed.locator('.top-clock dd').textContent()}Z`);
-  const began = await clock();
-  await killed.getByRole('radio', { name: '60×' }).click();
+  const began = await readClock(killed);
+  // The lab is drawn at random. In some labs, an early failure resets the speed.
+  const speedUp = () => killed.getByRole('radio', { name: '60×' }).press('Space');
   // Four simulated minutes take four seconds, which is long enough for an autosave.
-  await expect.poll(clock, { timeout: 120_000 }).toBeGreaterThan(began + 4 * 60_000);
+  await expect
+    .poll(() => speedUp().then(() => readClock(killed)), { timeout: 120_000 })
+    .toBeGreaterThan(began + 4 * 60_000);
   const crashed = killed.waitForEvent('crash');
   killed.goto('chrome://crash').catch(() => {});
   await crashed;
@@ -96,6 +101,7 @@ it('an exam resumes after a tab crash during a lab, and tampering with its evide
   await page.goto(`${inject('baseUrl')}#/practice/availability`);
   await page.getByRole('button', { name: 'Task 1, complete' }).waitFor();
   await page.getByRole('button', { name: 'Resume lab' }).click();
+  expect(await readClock(page)).toBeGreaterThan(began);
   await page.getByRole('button', { name: '☰ Menu' }).click();
   await page.getByRole('button', { name: 'Help and shortcuts' }).waitFor();
   expect(await page.getByRole('button', { name: 'Handbook' }).count()).toBe(0);
