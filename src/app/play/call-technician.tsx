@@ -7,6 +7,7 @@ import type { Session } from '#session';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { DialogFormActions } from './dialog-form-actions.tsx';
 
 /** Opens the Call a technician dialog. Hidden until a cluster exists. */
 export function CallTechnicianButton({
@@ -83,14 +84,7 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
             );
           })}
         </select>
-        <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={onClose}>
-            {t('shell.cancel')}
-          </button>
-          <button type="submit" className="app-button" data-kind="primary">
-            {t('room:call.go')}
-          </button>
-        </div>
+        <DialogFormActions submitLabel={t('room:call.go')} onCancel={onClose} />
       </form>
     </ModalDialog>
   );

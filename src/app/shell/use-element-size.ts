@@ -1,4 +1,5 @@
-import { type RefObject, useLayoutEffect, useState } from 'react';
+import { type RefObject, useCallback, useState } from 'react';
+import { useResizeObserver } from './use-resize-observer.ts';
 
 /** Tracks an element's inner size in CSS pixels. Both values are 0 until the first measurement. */
 export function useElementSize(element: RefObject<HTMLElement | null>): {
@@ -6,17 +7,9 @@ export function useElementSize(element: RefObject<HTMLElement | null>): {
   readonly height: number;
 } {
   const [size, setSize] = useState({ width: 0, height: 0 });
-  useLayoutEffect(() => {
-    const measured = element.current;
-    if (measured === null) return;
-    const measure = () => {
-      const { clientWidth: width, clientHeight: height } = measured;
-      setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
-    };
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(measured);
-    return () => observer.disconnect();
-  }, [element]);
+  const measure = useCallback(({ clientWidth: width, clientHeight: height }: HTMLElement) => {
+    setSize((old) => (old.width === width && old.height === height ? old : { width, height }));
+  }, []);
+  useResizeObserver(element, measure);
   return size;
 }

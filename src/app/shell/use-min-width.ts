@@ -1,4 +1,5 @@
-import { type RefObject, useLayoutEffect, useState } from 'react';
+import { type RefObject, useCallback, useState } from 'react';
+import { useResizeObserver } from './use-resize-observer.ts';
 
 /**
  * Tracks whether an element is at least `minWidth` CSS pixels wide. The first render assumes the window's
@@ -6,14 +7,7 @@ import { type RefObject, useLayoutEffect, useState } from 'react';
  */
 export function useMinWidth(element: RefObject<HTMLElement | null>, minWidth: number): boolean {
   const [fits, setFits] = useState(() => window.innerWidth >= minWidth);
-  useLayoutEffect(() => {
-    const measured = element.current;
-    if (measured === null) return;
-    const measure = () => setFits(measured.clientWidth >= minWidth);
-    measure();
-    const observer = new ResizeObserver(measure);
-    observer.observe(measured);
-    return () => observer.disconnect();
-  }, [element, minWidth]);
+  const measure = useCallback(({ clientWidth }: HTMLElement) => setFits(clientWidth >= minWidth), [minWidth]);
+  useResizeObserver(element, measure);
   return fits;
 }

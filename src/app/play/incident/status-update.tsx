@@ -1,12 +1,13 @@
 import { type FormEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { incidentStatuses, type StatusUpdate } from '#domain';
-import { countAllAffectedUsers } from '#domain/selectors';
 import { formatClock } from '#i18n';
 import type { Session } from '#session';
 import { useThrottledWorld } from '../../game/use-frame.ts';
+import { isPrematureStatus } from '../../pager/status-updates.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { DialogFormActions } from '../dialog-form-actions.tsx';
 import './incident.css';
 
 interface ReplyProps {
@@ -49,38 +50,28 @@ export function PagerReply(props: ReplyProps & { readonly since: number; readonl
 }
 
 function StatusUpdateDialog({ session, to, name, onClose }: ReplyProps & { readonly onClose: () => void }) {
-  const { t } = useTranslation(['incident', 'app']);
+  const { t } = useTranslation('incident');
   const [status, setStatus] = useState<StatusUpdate['status']>('investigating');
-  const hasOutage = countAllAffectedUsers(useThrottledWorld(session)) > 0;
-  const isPremature = hasOutage && (status === 'monitoring' || status === 'resolved');
+  const isPremature = isPrematureStatus(useThrottledWorld(session), status);
   const submit = (event: FormEvent) => {
     event.preventDefault();
     onClose();
     submitWithFeedback(session, { type: 'postStatusUpdate', to, status });
   };
   return (
-    <ModalDialog title={t('incident:update.title', { name })} onClose={onClose}>
+    <ModalDialog title={t('update.title', { name })} onClose={onClose}>
       <form className="incident-form" onSubmit={submit}>
         <fieldset>
-          <legend>{t('incident:update.choose')}</legend>
+          <legend>{t('update.choose')}</legend>
           {incidentStatuses.map((one) => (
             <label key={one}>
               <input type="radio" name="status" checked={one === status} onChange={() => setStatus(one)} />
-              {t(`incident:update.status.${one}`)}
+              {t(`update.status.${one}`)}
             </label>
           ))}
         </fieldset>
-        <div role="status">
-          {isPremature && <p className="app-notice">{t('incident:update.stillAffected')}</p>}
-        </div>
-        <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={onClose}>
-            {t('app:shell.cancel')}
-          </button>
-          <button type="submit" className="app-button" data-kind="primary">
-            {t('incident:update.send')}
-          </button>
-        </div>
+        <div role="status">{isPremature && <p className="app-notice">{t('update.stillAffected')}</p>}</div>
+        <DialogFormActions submitLabel={t('update.send')} onCancel={onClose} />
       </form>
     </ModalDialog>
   );
