@@ -1,14 +1,16 @@
 import { minutes } from '#kernel';
-import { computeCounterfactuals, createSession } from '#session';
+import { computeCounterfactuals, createSession, findMistakes } from '#session';
 import { loadLevel } from '../../../src/cli/load-level.ts';
 import { costRow, measureCost } from '../baseline.ts';
 import type { BenchSection } from '../measure.ts';
 
 const LEVEL = '06-somebody-elses-cluster';
+/** More actions than the search for mistakes analyzes. */
+const NEEDLESS_ACTIONS = 20;
 
 /**
  * Times the debrief's background analysis. The level has six weaknesses, and the mailbox server loses power
- * 45 minutes into a 90-minute run.
+ * 45 minutes into a 90-minute run. In a second run, the trainee repeatedly takes the EVS offline.
  */
 export const debriefAnalysisBenchmark: BenchSection = {
   name: 'spared',
@@ -24,7 +26,17 @@ export const debriefAnalysisBenchmark: BenchSection = {
       const all = computeCounterfactuals(session).at(-1);
       found = all?.weakness === 'all' ? all.parts.length : 0;
     });
+    const careless = createSession({ level: level.value, seed: 1 });
+    for (let action = 1; action <= NEEDLESS_ACTIONS; action += 1) {
+      careless.advanceTo(minutes(4 * action));
+      careless.submit({ type: action % 2 === 1 ? 'offlineGroup' : 'onlineGroup', group: 'EVS1' });
+    }
+    careless.advanceTo(minutes(90));
+    const mistakeCost = measureCost(() => () => {
+      if (findMistakes(careless).length === 0) throw new Error('The search found no mistakes');
+    });
     return [
+      costRow(`Search for mistakes among ${NEEDLESS_ACTIONS} actions: cost`, mistakeCost, 10),
       costRow('Debrief analysis of a 90-minute run: cost', cost, 2),
       {
         name: 'Debrief analysis of a 90-minute run: CPU time',
