@@ -182,7 +182,7 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
-    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }, { kind: event, id: 11, computer: NODE2 }]
   - id: node1-path
     for: node1-path
     role: root
@@ -190,7 +190,7 @@ causes:
     components: [NODE1, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE1/hba2 }]
     required: true
-    clues: [{ kind: emptyPort, name: NODE1/hba2 }]
+    clues: [{ kind: emptyPort, name: NODE1/hba2 }, { kind: event, id: 11, computer: NODE1 }]
   - id: disk-owners
     for: disk-owners
     role: root

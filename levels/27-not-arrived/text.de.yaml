@@ -84,6 +84,7 @@ causes:
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
+      - Lassen Sie DNS von einem Techniker reparieren. Danach können Sie die Option wieder aktivieren.
     takeaway: >-
       Ist die DNS-Registrierung vorgeschrieben, geht der Netzwerkname bei einer DNS-Störung auf keinem Knoten
       online. Ohne diese Vorgabe läuft der Betrieb wieder, der DNS-Server muss aber trotzdem repariert werden.

@@ -66,6 +66,7 @@ causes:
       - In Cluster Administrator, right-click the EVS1 group and select “Take Offline”.
       - In the properties of the EVS1 Network Name resource, clear “DNS Registration must succeed”.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
+      - Call a technician to repair DNS. Afterward, you can require DNS registration again.
     takeaway: >-
       If DNS registration is required, a DNS problem keeps the Network Name resource offline on every node.
       Clearing the requirement restores service, but the DNS server still needs repair.

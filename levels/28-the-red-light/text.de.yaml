@@ -4,7 +4,7 @@ summary: >-
   den Fehler, bevor der andere Knoten ausfällt. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Situation: Es ist Montag, 9:10 Uhr. NODE2 hat am Sonntagabend die monatlichen Updates erhalten und wurde
+    Situation: Es ist Montag, 9:10 Uhr. NODE2 hat am Sonntagmorgen die monatlichen Updates erhalten und wurde
     neu gestartet. NODE1 stellt alle 400 Postfächer bereit. Die Updates für diesen Knoten sind für heute
     geplant. Ihr Chef kommt vorbei: „Die Statusanzeige am Empfang steht seit Sonntag auf Rot. Die E-Mails
     kommen an, also kann es nichts Ernstes sein. Vielleicht laufen die Server einfach nicht mehr synchron.

@@ -5,7 +5,7 @@ summary: >-
 briefing:
   - >-
     Situation: It is 9:10 AM on Monday. NODE2 received its monthly updates and was restarted on Sunday
-    evening. NODE1 hosts all 400 mailboxes. The updates for NODE1 are scheduled for today. Your manager stops
+    morning. NODE1 hosts all 400 mailboxes. The updates for NODE1 are scheduled for today. Your manager stops
     by: “The status display at reception has been showing a red light since Sunday. Email works, so it can't
     be serious. Maybe the servers are just out of sync. Restart the other one too, and they'll match again.”
   - "Task: Find the cause of the alert and restore redundancy."

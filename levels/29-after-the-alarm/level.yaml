@@ -187,7 +187,7 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
-    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }, { kind: event, id: 11, computer: NODE2 }]
   - id: node2-feed
     for: node2-feed
     role: contributing

@@ -4,7 +4,7 @@ summary: >-
   kann den Cluster bilden. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Situation: Am Mittwoch um 6:50 Uhr ruft der Nachtpförtner an: „Um sechs hatten wir einen Fehlalarm der
+    Situation: Am Mittwoch um 6:50 Uhr ruft der Nachtpförtner an: „Gegen halb sechs hatten wir einen Fehlalarm der
     Brandmeldeanlage. Dabei wird im Serverraum automatisch der Strom abgeschaltet. Ich glaube, ich habe
     alles wieder eingeschaltet. Soll ich die Geräte noch einmal aus- und einschalten?“ Sie können sich an
     beiden Knoten anmelden, aber der Cluster läuft nicht.

@@ -4,7 +4,7 @@ summary: >-
   cluster. The cause varies from run to run.
 briefing:
   - >-
-    Situation: At 6:50 AM on Wednesday, the night guard calls: “We had a false fire alarm at six, and it
+    Situation: At 6:50 AM on Wednesday, the night guard calls: “We had a false fire alarm around 5:30, and it
     automatically cut the power to the server room. I think I've turned everything back on. Do you want me to
     turn it all off and on again?” You can log on to both nodes, but the cluster is not running.
   - >-

@@ -185,7 +185,7 @@ causes:
     components: [NODE1, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE1/hba2 }]
     required: true
-    clues: [{ kind: emptyPort, name: NODE1/hba2 }]
+    clues: [{ kind: emptyPort, name: NODE1/hba2 }, { kind: event, id: 11, computer: NODE1 }]
   - id: array-feed
     for: array-feed
     role: contributing

@@ -165,7 +165,7 @@ causes:
     components: [WEB1]
     fixed: [{ kind: webResponds, node: WEB1 }]
     required: true
-    clues: [{ kind: command, computer: NODE1, line: telnet WEB1 80, input: GET / }]
+    clues: [{ kind: command, computer: NODE1, line: telnet WEB1 80, input: GET / }, { kind: event, id: 1010, computer: WEB1 }]
   - id: web2-hangs
     for: web2-hangs
     role: root
@@ -173,7 +173,7 @@ causes:
     components: [WEB2]
     fixed: [{ kind: webResponds, node: WEB2 }]
     required: true
-    clues: [{ kind: command, computer: NODE1, line: telnet WEB2 80, input: GET / }]
+    clues: [{ kind: command, computer: NODE1, line: telnet WEB2 80, input: GET / }, { kind: event, id: 1010, computer: WEB2 }]
   - id: both-stopped
     for: both-stopped
     role: root
@@ -239,4 +239,4 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
-    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }, { kind: event, id: 11, computer: NODE2 }]

@@ -162,7 +162,7 @@ causes:
   - id: partition
     role: trigger
     kind: networkPartition
-    components: [Public]
+    components: [Public, LAN-SW1]
     fixed: [{ kind: heartbeatPath, network: Public }]
     clues: [{ kind: event, id: 1129, computer: NODE1 }]
   - { id: power, for: power, role: test, kind: powerLoss, fault: failure, fixed: [{ kind: nodeReady }] }

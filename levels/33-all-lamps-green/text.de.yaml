@@ -4,9 +4,9 @@ summary: >-
   miteinander kommunizieren. Die Ursache variiert je nach Durchlauf.
 briefing:
   - >-
-    Situation: Am Mittwoch um 11:15 Uhr schreibt das Netzwerkteam: „Wir haben um elf die neue
+    Situation: Am Mittwoch um 11:15 Uhr schreibt das Netzwerkteam: „Wir haben um 10:30 Uhr die neue
     Switchkonfiguration eingespielt. Nichts ist ausgefallen, und alle Ports sind grün. Falls es Probleme
-    gibt, liegt es also nicht an uns.“ Die Statusanzeige am Empfang meldet NODE2 allerdings seit 11:00 Uhr
+    gibt, liegt es also nicht an uns.“ Die Statusanzeige am Empfang meldet NODE2 allerdings seitdem
     als ausgefallen. Ein Kollege schlägt vor: „Starten Sie einfach NODE1 neu, dann finden sich die beiden
     schon wieder.“
   - >-

@@ -5,8 +5,8 @@ summary: >-
 briefing:
   - >-
     Situation: At 11:15 AM on Wednesday, the network team writes: “We rolled out the new switch configuration
-    at 11:00. Nothing went down and all ports are green, so if you see any problems, it isn't us.” However,
-    the status display at reception has shown NODE2 as down since 11:00. A colleague suggests, “Just restart
+    at 10:30. Nothing went down and all ports are green, so if you see any problems, it isn't us.” However,
+    the status display at reception has shown NODE2 as down ever since. A colleague suggests, “Just restart
     NODE1, and they'll find each other again.”
   - >-
     Task: Find out why NODE2 left the cluster, and then return the node to service.

@@ -2,6 +2,7 @@ import {
   type DowntimeKind,
   type EvsDowntimeRow,
   listDowntimeRows,
+  listIncidentComponents,
   listInvariantViolations,
   type Medal,
   type World,
@@ -183,9 +184,14 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
     addFinding('stepRefused', { step, command: command.type, code: verdict.reason }, verdict);
   for (const { id, fixedAt } of getInitialWorld(level, seed).goal.incident?.causes ?? [])
     if (fixedAt !== null) addFinding('causeFixed', { cause: id });
+  const { world } = session.frame();
+  const known = listIncidentComponents(world).map(({ name }) => name);
+  for (const { id, components } of world.goal.incident?.causes ?? [])
+    for (const component of components.filter((name) => !known.includes(name)))
+      addFinding('causeComponent', { cause: id, component });
   const { length } = session.level.reference;
   if (run.given < length) addFinding('stepSpare', { given: run.given, length });
-  for (const text of listInvariantViolations(session.frame().world)) addFinding('invariant', { text });
+  for (const text of listInvariantViolations(world)) addFinding('invariant', { text });
 }
 
 function validateFaultyRun(

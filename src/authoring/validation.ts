@@ -16,6 +16,7 @@ export const validationCodes = [
   'nothingWins',
   'blindGold',
   'causeFixed',
+  'causeComponent',
   'outcome',
   'medal',
   'betterMedal',

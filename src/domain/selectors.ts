@@ -53,6 +53,7 @@ export * from './hardware/fibre-channel-loops.ts';
 export * from './hardware/parts.ts';
 export * from './records/cluster-log.ts';
 export * from './records/free-space.ts';
+export * from './records/pinned-entries.ts';
 export * from './records/processes.ts';
 export * from './records/service-catalog.ts';
 export * from './records/service-rows.ts';

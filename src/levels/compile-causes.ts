@@ -21,6 +21,9 @@ export function compileCauses(level: LevelFile, errors: LevelErrorCollector): Pi
     if (fault !== undefined) reportIfUnknownName(fault, faults, 'fault', [...path, 'fault'], errors);
     if (fault === undefined && components.length === 0)
       errors.add(path, 'key.missing', { key: 'components' });
+    for (const [position, condition] of fixed.entries())
+      if (fault === undefined && condition.kind === 'nodeReady' && condition.node === undefined)
+        errors.add([...path, 'fixed', position], 'key.missing', { key: 'node' });
     if (required && fixed.length === 0) errors.add(path, 'key.missing', { key: 'fixed' });
     return {
       id,

@@ -40,7 +40,8 @@ export function parseCommandOrReport(
   if (parsed.ok) return parsed.value;
   const { path, message, expected } = parsed.error;
   const steps = path === '' ? [] : path.split('.');
-  errors.add([...base, ...steps], 'value.command', { message, expected });
+  const withSuggestion = expected === '' ? message : `${message} (expected: ${expected})`;
+  errors.add([...base, ...steps], 'value.command', { message: withSuggestion, expected });
   return null;
 }
 

@@ -1,10 +1,11 @@
 import { causeRoles, type Evidence, type IncidentCause, type LocatedClue, type World } from '#domain';
 import {
-  buildClusterLog,
+  findPinnedEvent,
+  findPinnedLogLine,
   listCauseComponents,
   listUnfixedCauses,
-  listWindowsEvents,
   sameName,
+  withLocalTimestamps,
 } from '#domain/selectors';
 import { type CauseText, type CompiledLevel, getCauseText, type LevelText } from '#levels';
 import { locateClues } from '#session';
@@ -44,20 +45,22 @@ export function analyzeCase(
       clues: clues
         .filter((clue) => clue.cause === cause.id)
         .map((clue) => ({
-          clue,
+          clue: withDisplayedTime(world, clue),
           isPinned: incident.evidence.some((one) => showsClue(world, one, clue, cause)),
         })),
     }));
 }
 
+/** Gives a log entry the timestamp that its computer displays, which differs if the clock is wrong. */
+const withDisplayedTime = (world: World, clue: LocatedClue): LocatedClue =>
+  'at' in clue ? (withLocalTimestamps(world, clue.computer, [clue])[0] ?? clue) : clue;
+
 /** Whether pinned evidence shows a clue. A repeated log entry counts as well as the first one. */
 function showsClue(world: World, evidence: Evidence, clue: LocatedClue, cause: IncidentCause): boolean {
   const { source, node, id, at } = evidence;
   if (source !== clue.kind || !sameName(node, clue.computer)) return false;
-  const isEntry = (entry: { readonly id: string; readonly at: number }) => entry.id === id && entry.at === at;
-  if (clue.kind === 'event') return listWindowsEvents(world, node).find(isEntry)?.eventId === clue.id;
-  if (clue.kind === 'clusterLog')
-    return buildClusterLog(world, node).lines.find(isEntry)?.type === clue.entry;
+  if (clue.kind === 'event') return findPinnedEvent(world, evidence)?.eventId === clue.id;
+  if (clue.kind === 'clusterLog') return findPinnedLogLine(world, evidence)?.type === clue.entry;
   // Pinned output records only the program, so it must come from the time when the cause was present.
   const wasPresent = at >= (cause.occurredAt ?? 0) && at <= (cause.fixedAt ?? world.now);
   return wasPresent && sameName(id.replace(/\.\d+$/, ''), clue.line.split(' ')[0] ?? '');

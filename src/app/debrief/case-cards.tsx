@@ -5,11 +5,10 @@ import { translate } from '#i18n';
 import type { Session } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { formatComponentName } from '../play/incident/component-name.ts';
+import { formatEntryTime } from '../play/incident/entry-time.ts';
 import { EvidenceList } from '../play/incident/evidence-list.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import './case-cards.css';
-
-const DAY_MS = 86_400_000;
 
 interface CaseProps {
   readonly findings: readonly CauseFinding[];
@@ -79,7 +78,7 @@ const toneByGrade = { correct: 'good', partial: 'mixed', incorrect: 'bad' } as c
 function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagnosis'] }) {
   const { t } = useTranslation(['debrief', 'incident']);
   if (diagnosis === undefined) return <p className="case-diagnosis">{t('debrief:diagnosis.none')}</p>;
-  const { grade, cause, component, isCauseCorrect } = diagnosis;
+  const { grade, cause, component, isCauseCorrect, namedRole } = diagnosis;
   return (
     <div className="case-diagnosis">
       <p>
@@ -91,7 +90,8 @@ function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagn
           {t(`incident:grade.${grade}`)}
         </span>
       </p>
-      {grade === 'partial' && (
+      {namedRole !== undefined && <p>{t(`debrief:diagnosis.named.${namedRole}`)}</p>}
+      {namedRole === undefined && grade === 'partial' && (
         <p>{t(isCauseCorrect ? 'debrief:diagnosis.wrongComponent' : 'debrief:diagnosis.wrongCause')}</p>
       )}
     </div>
@@ -103,11 +103,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
   const { t } = useTranslation('debrief');
   const withClues = findings.filter(({ clues }) => clues.length > 0);
   const hasEvidence = (world.goal.incident?.evidence.length ?? 0) > 0;
-  const formatTime = (at: number) => {
-    const time = formatSimulatedClock(world, at);
-    const count = Math.floor(world.startsAtMs / DAY_MS) - Math.floor((world.startsAtMs + at) / DAY_MS);
-    return count > 0 ? t('clues.daysEarlier', { time, count }) : time;
-  };
+  const formatTime = (at: number) => formatEntryTime(world, at);
   if (withClues.length === 0 && !hasEvidence) return null;
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="clues">

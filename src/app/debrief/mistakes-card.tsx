@@ -5,6 +5,7 @@ import { formatNumber, translate } from '#i18n';
 import type { Mistake } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { listProcessNotes } from './process-notes.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
 
@@ -50,29 +51,34 @@ export function MistakesCard(props: Props) {
           ))}
         </ol>
       )}
+      {mistakes.length > 0 && <p className="debrief-when">{t('mistakes.aboutReplay')}</p>}
+      {search.kind === 'found' && <ProcessNotes {...props} />}
     </section>
   );
 }
 
+const minutesOf = ({ causes }: ScoreReport, ...kinds: readonly DowntimeKind[]): number =>
+  causes.reduce((sum, { kind, userMs }) => sum + (kinds.includes(kind) ? userMs : 0), 0) / USER_MS_PER_MINUTE;
+
+const isOverPar = ({ lostUserMs, floorUserMs }: ScoreReport): boolean =>
+  lostUserMs > (floorUserMs ?? 0) + USER_MS_PER_MINUTE;
+
 /** Accounts for the downtime of a run in which no action could simply have been left out. */
 function NoMistakes({ report }: Pick<Props, 'report'>) {
   const { t } = useTranslation('debrief');
-  const minutesOf = (...kinds: readonly DowntimeKind[]) =>
-    report.causes.reduce((sum, { kind, userMs }) => sum + (kinds.includes(kind) ? userMs : 0), 0) /
-    USER_MS_PER_MINUTE;
-  const [own, waiting] = [minutesOf('ownAction'), minutesOf('diagnosis', 'repair')];
-  const isOverPar = report.lostUserMs > (report.floorUserMs ?? 0) + USER_MS_PER_MINUTE;
+  const own = minutesOf(report, 'ownAction');
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
-  return (
-    <div className="spared-line">
-      <p>
-        {own === 0
-          ? t('mistakes.none')
-          : t(isOverPar ? 'mistakes.ownOverPar' : 'mistakes.ownWithinPar', { minutes: formatMinutes(own) })}
-      </p>
-      {isOverPar && waiting > 0 && <p>{t('mistakes.waiting', { minutes: formatMinutes(waiting) })}</p>}
-    </div>
-  );
+  if (own === 0) return <p>{t('mistakes.none')}</p>;
+  const key = isOverPar(report) ? 'mistakes.ownOverPar' : 'mistakes.ownWithinPar';
+  return <p>{t(key, { minutes: formatMinutes(own) })}</p>;
+}
+
+/** Reports slow diagnosis and other lapses that are not a single costly action. */
+function ProcessNotes({ report, world }: Pick<Props, 'report' | 'world'>) {
+  const { t } = useTranslation('debrief');
+  const waiting = isOverPar(report) ? minutesOf(report, 'diagnosis', 'repair') : 0;
+  const slow = waiting > 0 ? [t('mistakes.waiting', { minutes: formatMinutes(waiting) })] : [];
+  return [...slow, ...listProcessNotes(world)].map((note) => <p key={note}>{note}</p>);
 }
 
 function MistakeItem({ mistake, world, onSeek }: Props & { readonly mistake: Mistake }) {

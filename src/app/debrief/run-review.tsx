@@ -1,6 +1,7 @@
 import { useMemo } from 'react';
-import { useTranslation } from 'react-i18next';
 import type { ScoreReport, World } from '#domain';
+import { listCurrentRiskReasons } from '#domain/selectors';
+import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { listEncounteredVariants, type Session } from '#session';
 import { NextLevelCard } from '../shell/next-level-card.tsx';
@@ -80,13 +81,16 @@ function CaseReview(props: Props & { readonly findings: readonly CauseFinding[] 
   );
 }
 
-/** Describes the unfixed causes, and the unrepaired faults that no cause accounts for. */
+/** Describes the unfixed causes, the unrepaired faults that no cause accounts for, and a case's remaining risk. */
 function listUnresolved({ world, formatEvent }: Props, findings: readonly CauseFinding[]): readonly string[] {
   const unfixed = findings.filter(({ isUnfixed }) => isUnfixed);
   const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
+  const isClosedCase = findings.length > 0 && world.goal.outcome === 'won';
+  const risks = isClosedCase ? listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`)) : [];
   return [
     ...unfixed.map((finding) => finding.summary ?? formatCauseName(finding)),
     ...listUnrepairedFaultEvents(world, listed).map(formatEvent),
+    ...(risks.length === 0 ? [] : [t('debrief:broken.atRisk', { risks: risks.join(', ') })]),
   ];
 }
 
@@ -97,12 +101,11 @@ function TextListCard({
   readonly id: 'lessons' | 'broken';
   readonly lines: readonly string[];
 }) {
-  const { t } = useTranslation('debrief');
   if (lines.length === 0) return null;
   return (
     <section className="app-card debrief-card case-card" aria-labelledby={id}>
-      <h2 id={id}>{t(`${id}.title`)}</h2>
-      {id === 'broken' && <p className="app-text">{t('broken.body')}</p>}
+      <h2 id={id}>{t(`debrief:${id}.title`)}</h2>
+      {id === 'broken' && <p className="app-text">{t('debrief:broken.body')}</p>}
       <ul className="case-steps">
         {[...new Set(lines)].map((line) => (
           <li key={line}>{line}</li>

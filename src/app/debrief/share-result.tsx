@@ -16,10 +16,9 @@ export function ShareResultCard({ session }: { readonly session: Session }) {
   const report = session.report();
   // A link to a custom level would not work in another browser.
   if (!levelIndex.some(({ id }) => id === session.level.id)) return null;
-  const link = new URL(
-    hrefOf({ screen: 'play', levelId: session.level.id, seed: session.seed }),
-    location.href,
-  );
+  // A case cannot be understood without its briefing.
+  const screen = session.level.setup.causes === undefined ? 'play' : 'briefing';
+  const link = new URL(hrefOf({ screen, levelId: session.level.id, seed: session.seed }), location.href);
   const text = [
     `Cluster Room · ${title}`,
     t('debrief:share.result', {

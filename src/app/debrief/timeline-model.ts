@@ -48,6 +48,7 @@ const laneByPrefix: Readonly<Record<string, TimelineLaneId>> = {
   group: 'cluster',
   resource: 'cluster',
   command: 'action',
+  technician: 'action',
   users: 'users',
   mail: 'users',
   risk: 'users',

@@ -12,7 +12,13 @@ const stageNames = ['nudge', 'way', 'steps'] as const;
 const stateSymbols = { met: '✓', open: '○', later: '·' } as const;
 
 /** Lists the level's objectives, with hints in three levels of detail. */
-export function ObjectivesPanel({ game }: { readonly game: Game }) {
+export function ObjectivesPanel({
+  game,
+  onBriefing,
+}: {
+  readonly game: Game;
+  readonly onBriefing: () => void;
+}) {
   const { t, i18n } = useTranslation('room');
   const { director, session } = game;
   const world = useThrottledWorld(session);
@@ -50,6 +56,11 @@ export function ObjectivesPanel({ game }: { readonly game: Game }) {
           </li>
         ))}
       </ol>
+      {world.goal.incident !== undefined && (
+        <button type="button" className="app-button" data-size="small" onClick={onBriefing}>
+          {t('objectives.readBriefing')}
+        </button>
+      )}
     </section>
   );
 }

@@ -141,6 +141,7 @@ export function Sidebar(props: {
   readonly node: ScreenId | null;
   readonly onScreen: (node: string) => void;
   readonly onWiring: () => void;
+  readonly onBriefing: () => void;
   readonly aside: ReactNode;
   readonly afterInspector: ReactNode;
 }) {
@@ -162,7 +163,7 @@ export function Sidebar(props: {
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}
-          {!game.isTrial && <ObjectivesPanel game={game} />}
+          {!game.isTrial && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
           <EvidencePanel game={game} world={world} />
           <ClientAccessPanel world={world} />
           <ServerScreenButtons world={world} shown={props.node} onOpen={props.onScreen} />

@@ -75,15 +75,11 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
     room.current?.showPort(port);
   };
   const onHelp = () => setDialog('help');
+  const onBriefing = () => setDialog('briefing');
   usePlayScreenShortcuts({ game, room, view, show, onHelp, isOff: dialog !== 'none' });
   return (
     <div className="app-screen play" data-view={view}>
-      <TopBar
-        game={game}
-        onHelp={onHelp}
-        onBriefing={() => setDialog('briefing')}
-        onRestart={() => setDialog('restart')}
-      />
+      <TopBar game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={() => setDialog('restart')} />
       {view === 'room' && hasRoom && <CoachOffer game={game} />}
       {goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />)}
       <RoomStage
@@ -121,6 +117,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
           node={view === 'kvm' ? node : null}
           onScreen={openScreen}
           onWiring={() => setView('wiring')}
+          onBriefing={onBriefing}
           aside={aside}
           afterInspector={afterInspector}
         />

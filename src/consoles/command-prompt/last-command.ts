@@ -2,8 +2,11 @@ import { EXIT_COMMAND_NOT_FOUND, renderOutput } from '#prompt';
 import { promptTranslator } from './prompt-reader.ts';
 import type { ScrollbackEntry, TerminalState } from './terminal.ts';
 
+/** A small prime, because evidence IDs must fit into SCORM suspend data. */
+const CHECKSUM_MODULUS = 9973;
+
 interface LastCommand {
-  /** The program name and the ID of the last typed line, such as `telnet.7`. */
+  /** The program name and a checksum of the typed lines, such as `telnet.2048`. It survives a reload. */
   readonly id: string;
   readonly at: number;
   /** The command line and everything after it, including the input to an interactive program. */
@@ -19,7 +22,9 @@ export function findLastCommand({ entries: all, place }: TerminalState): LastCom
   if (first === undefined || last?.at === undefined || typed.length === entries.length) return null;
   if (place.errorLevel === EXIT_COMMAND_NOT_FOUND) return null;
   const program = /^\s*(\w{1,16})/.exec(first.line)?.[1]?.toLowerCase() ?? 'cmd';
-  return { id: `${program}.${last.id}`, at: last.at, entries };
+  const text = typed.map(({ line }) => line).join('\n');
+  const checksum = [...text].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % CHECKSUM_MODULUS, 0);
+  return { id: `${program}.${checksum}`, at: last.at, entries };
 }
 
 export function formatTranscript(entries: readonly ScrollbackEntry[]): string {

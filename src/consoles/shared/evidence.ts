@@ -1,11 +1,11 @@
 import { describeWindowsEvent } from '#content';
 import type { Evidence } from '#domain';
-import { buildClusterLog, listWindowsEvents } from '#domain/selectors';
+import { findPinnedEvent, findPinnedLogLine } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { Session } from '#session';
 import { formatClusterLogLine } from './cluster-log-line.ts';
 
-/** Command output cannot be rebuilt from the run's log, so its text lasts only until the page is reloaded. */
+/** Command output cannot be rebuilt from the run's log, so its text is kept until the run saves it. */
 const transcripts = new WeakMap<Session, Map<string, string>>();
 
 const keyOf = ({ node, at, id }: Evidence): string => `${node} ${at} ${id}`;
@@ -24,20 +24,19 @@ export function describeEvidence(
   evidence: Evidence,
 ): { readonly title: string; readonly text: string | undefined } {
   const { world } = session.frame();
-  const { source, node, id } = evidence;
-  const isEntry = (entry: Pick<Evidence, 'id' | 'at'>) => entry.id === id && entry.at === evidence.at;
+  const { source, id } = evidence;
   if (source === 'command') {
     const title = t('incident:evidence.command', { program: id.replace(/\.\d+$/, '') });
     return { title, text: transcripts.get(session)?.get(keyOf(evidence)) };
   }
   if (source === 'clusterLog') {
-    const line = buildClusterLog(world, node).lines.find(isEntry);
+    const line = findPinnedLogLine(world, evidence);
     return {
       title: t('incident:evidence.clusterLog'),
       text: line && formatClusterLogLine(line, world.startsAtMs),
     };
   }
-  const event = listWindowsEvents(world, node).find(isEntry);
+  const event = findPinnedEvent(world, evidence);
   if (event === undefined) return { title: t('incident:evidence.unknownEvent'), text: undefined };
   return {
     title: t('incident:evidence.event', { id: event.eventId, source: event.source }),

@@ -60,7 +60,9 @@ function nextKind(tx: Tx, evs: EvsId, open: OngoingOutage): DowntimeKind {
   if (open.kind === 'ownAction' || open.kind === 'repair') return open.kind;
   if (isClusterRecovering(tx.world, evs)) return 'failover';
   if (open.kind === 'detection' && isUndetected(tx.world)) return 'detection';
-  if (isTechnicianBusy(tx.world)) return 'repair';
+  // Recovery can look idle for an instant between two steps, which does not make the rest of it a repair.
+  const isWaiting = tx.cause.kind === 'command' || (open.kind === 'diagnosis' && open.from < tx.world.now);
+  if (isWaiting && isTechnicianBusy(tx.world)) return 'repair';
   const acted = tx.cause.kind === 'command' && tx.cause.actor.startsWith('trainee');
   return open.kind === 'diagnosis' && acted ? 'repair' : 'diagnosis';
 }

@@ -42,6 +42,7 @@ const names = [
   'dcdiag.skipping',
   'ipconfig.physicalAddress',
   'ipconfig.flushed',
+  'ipconfig.registering',
   'nbtstat.macAddress',
   'netdiag.heading',
   'netdiag.perInterface',

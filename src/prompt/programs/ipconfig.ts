@@ -13,12 +13,14 @@ import type { Program, PromptOutputItem, PromptOutputText } from '../prompt-type
 import { blankLine, messageLine, outputResponse, rawLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
 
-/** Simulates `ipconfig [/all | /flushdns]`. The output includes the addresses of online cluster resources. */
+/** Simulates `ipconfig [/all | /flushdns | /registerdns]`. The output includes the addresses of online cluster resources. */
 export const ipconfig: Program = ({ world, at, words }) => {
   const [option = ''] = words.map((word) => word.toLowerCase().replace('-', '/'));
   const node = findNodeByName(world, at.node);
   // Name resolution is never cached in the simulation, so there is nothing to flush.
   if (option === '/flushdns') return outputResponse([line('ipconfig.flushed')]);
+  // Windows registers in the background, so the command succeeds even if DNS rejects the update.
+  if (option === '/registerdns') return outputResponse([line('ipconfig.registering')]);
   if (node === undefined || words.length > 1 || !['', '/all'].includes(option))
     return outputResponse([messageLine('help.ipconfig')], option === '/?' ? 0 : 1);
   const all = option === '/all';

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { listWindowsEvents } from '#domain';
+import { listWindowsEvents, withLocalTimestamps } from '#domain/selectors';
+import { initI18n, loadTranslations } from '#i18n';
 import { createSession, locateClues, runScript, type Session } from '#session';
 import { analyzeCase } from '../../../src/app/debrief/case-analysis.ts';
+import { listProcessNotes } from '../../../src/app/debrief/process-notes.ts';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playNeedlessRestart } from '../../support/timed-run.ts';
@@ -45,14 +47,32 @@ describe('the analysis of a case', () => {
     expect(later?.summary).toContain('NODE2');
   });
 
-  it('marks only the clues that were pinned', () => {
+  it('marks only the clues that were pinned, at the time that a skewed clock displays', () => {
     const session = start('28-the-red-light', 90_210);
     const { world } = session.frame();
     const clue = locateClues(session.level, world).find((one) => one.kind === 'event');
     const node = clue?.computer ?? '';
-    const event = listWindowsEvents(world, node).findLast(({ eventId }) => eventId === clue?.id);
+    const displayed = withLocalTimestamps(world, node, listWindowsEvents(world, node));
+    const event = displayed.findLast(({ eventId }) => eventId === clue?.id);
     session.submit({ type: 'pinEvidence', source: 'event', node, at: event?.at ?? 0, id: event?.id ?? '' });
     const clues = finish(session).flatMap((finding) => finding.clues);
-    expect(clues.filter(({ isPinned }) => isPinned).map((one) => one.clue)).toEqual([clue]);
+    expect(clues.filter(({ isPinned }) => isPinned).map((one) => one.clue)).toEqual([
+      { ...clue, at: event?.at },
+    ]);
+    expect(event?.at).toBe((clue?.at ?? 0) + 3_600_000);
+  });
+
+  it('notes a premature status update and a needless technician visit', async () => {
+    await initI18n('en');
+    await loadTranslations('game');
+    const session = start('29-after-the-alarm', 31);
+    expect(listProcessNotes(session.frame().world)).toEqual([]);
+    session.submit({ type: 'postStatusUpdate', to: 'manager', status: 'resolved' });
+    session.submit({ type: 'callTechnician', fault: 'nic', target: { kind: 'port', port: 'NODE2/nic1' } });
+    finish(session, []);
+    expect(listProcessNotes(session.frame().world)).toEqual([
+      expect.stringContaining('at 06:50:00, 300 users were still affected'),
+      expect.stringContaining('no fault on 1 visit'),
+    ]);
   });
 });

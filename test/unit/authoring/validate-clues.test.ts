@@ -5,6 +5,7 @@ import { minutes, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, instantiateLevel, locateClues } from '#session';
 import { findClueProblems } from '../../../src/authoring/validate-clues.ts';
+import { validateLevel } from '../../../src/authoring/validate-level.ts';
 import { translateEnglish } from '../../../src/i18n/english.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { caseIds, findSeedWithCause } from '../../support/cases.ts';
@@ -88,4 +89,19 @@ describe('locating clues', () => {
     expect(instantiateLevel({ ...level, clues: {} }, 1).hash).toBe(instantiateLevel(level, 1).hash);
     expect(JSON.stringify(level.setup)).not.toContain('clues');
   });
+});
+
+it('rejects a cause whose component the incident report does not offer', () => {
+  const level = getBuiltInLevel(LEVEL);
+  const causes = level.setup.causes?.map((cause) => ({ ...cause, components: ['NODE3'] })) ?? [];
+  const { faults } = validateLevel(
+    { ...level, setup: { ...level.setup, causes } },
+    { seeds: 1, deepSeeds: 0 },
+  );
+  expect(faults).toContainEqual(
+    expect.objectContaining({
+      code: 'causeComponent',
+      params: expect.objectContaining({ component: 'NODE3' }),
+    }),
+  );
 });

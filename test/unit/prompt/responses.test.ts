@@ -74,6 +74,7 @@ describe('queries', () => {
     ['ping 127.0.0.1', 'Reply from 127.0.0.1'],
     ['ipconfig', '10.1.0.21'],
     ['ipconfig /all', 'node1'],
+    ['ipconfig /registerdns', 'DNS registration has started'],
     ['nbtstat -n', 'EVS1           <20>'],
     ['nbtstat -a NODE2', 'NODE2          <00>'],
     ['chkdsk S:', 'no problems'],

@@ -1,13 +1,13 @@
 import { useEffect, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Evidence, World } from '#domain';
-import { formatClock } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../../game/game.ts';
 import { getPinnedOutputStore } from '../../game/pinned-output.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { loadConsoles } from '../load-consoles.ts';
+import { formatEntryTime } from './entry-time.ts';
 import './incident.css';
 
 /** The sidebar section with the pinned evidence. Shown only in a case. */
@@ -77,7 +77,7 @@ function EvidenceItem({
   const { t } = useTranslation('incident');
   const described = useEvidenceDescription(session, evidence);
   if (described === undefined) return null;
-  const origin = `${evidence.node} · ${formatClock(world.startsAtMs + evidence.at)}`;
+  const origin = `${evidence.node} · ${formatEntryTime(world, evidence.at)}`;
   return (
     <li className="app-card">
       <details>

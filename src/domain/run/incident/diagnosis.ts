@@ -1,5 +1,5 @@
 import type { World } from '../../core/world.ts';
-import type { Diagnosis, IncidentCause } from './incident.ts';
+import { type CauseRole, causeRoles, type Diagnosis, type IncidentCause } from './incident.ts';
 
 /** The components that are neither devices nor cluster objects. */
 export const serviceComponents = ['service-account', 'dns-service', 'router'] as const;
@@ -12,10 +12,12 @@ export interface IncidentComponent {
 }
 
 export interface GradedDiagnosis extends Diagnosis {
-  /** `partial` means that only the component or only the cause is correct. */
+  /** `partial` means that only the component or only the cause is correct, or that the trigger was named. */
   readonly grade: 'correct' | 'partial' | 'incorrect';
   readonly isComponentCorrect: boolean;
   readonly isCauseCorrect: boolean;
+  /** Present if the report describes a cause that occurred but is not a root cause. */
+  readonly namedRole?: Exclude<CauseRole, 'root'>;
 }
 
 /** Lists every component in the room, regardless of its state. */
@@ -34,19 +36,31 @@ export function listCauseComponents({ components, hit }: IncidentCause): readonl
   return components.length > 0 || hit === null ? components : [hit.replace(/\/.*/, '')];
 }
 
-/** Grades the incident report against the root cause that it matches best. Null if there is no report. */
+/**
+ * Grades the incident report against the root cause that it matches best. A report that names the trigger
+ * instead is partly correct. Null if there is no report.
+ */
 export function gradeDiagnosis({ goal: { incident } }: World): GradedDiagnosis | null {
   if (incident?.diagnosis == null) return null;
   const { diagnosis } = incident;
   const matches = incident.causes
-    .filter(({ role, occurredAt }) => role === 'root' && occurredAt !== null)
+    .filter(({ occurredAt }) => occurredAt !== null)
     .map((cause) => ({
+      role: cause.role,
       isComponentCorrect: listCauseComponents(cause).includes(diagnosis.component),
       isCauseCorrect: cause.kind === diagnosis.cause,
     }));
-  const full = matches.find((one) => one.isComponentCorrect && one.isCauseCorrect);
-  if (full !== undefined) return { ...diagnosis, ...full, grade: 'correct' };
-  const partial = matches.find((one) => one.isCauseCorrect) ?? matches.find((one) => one.isComponentCorrect);
-  if (partial !== undefined) return { ...diagnosis, ...partial, grade: 'partial' };
-  return { ...diagnosis, isComponentCorrect: false, isCauseCorrect: false, grade: 'incorrect' };
+  const exact = matches.filter((one) => one.isComponentCorrect && one.isCauseCorrect).map(({ role }) => role);
+  const namedRole = causeRoles.find((role) => exact.includes(role));
+  if (namedRole === 'root')
+    return { ...diagnosis, isComponentCorrect: true, isCauseCorrect: true, grade: 'correct' };
+  const roots = matches.filter(({ role }) => role === 'root');
+  const partial = roots.find((one) => one.isCauseCorrect) ?? roots.find((one) => one.isComponentCorrect);
+  return {
+    ...diagnosis,
+    isComponentCorrect: partial?.isComponentCorrect ?? false,
+    isCauseCorrect: partial?.isCauseCorrect ?? false,
+    grade: partial !== undefined || namedRole === 'trigger' ? 'partial' : 'incorrect',
+    ...(namedRole === undefined ? {} : { namedRole }),
+  };
 }

@@ -97,7 +97,9 @@ describe('the wrap-up', () => {
     ['NODE1', 'adapterSettings', 'partial'],
     ['Private', 'clockSkew', 'partial'],
     // The partition only exposed the root cause.
-    ['Public', 'networkPartition', 'incorrect'],
+    ['Public', 'networkPartition', 'partial'],
+    ['LAN-SW1', 'networkPartition', 'partial'],
+    ['DC1', 'networkPartition', 'incorrect'],
   ] as const)('grades %s with %s as %s', (component, cause, grade) => {
     const session = reachWrapUp('33-all-lamps-green', 2024, [workaround]);
     session.submit({ type: 'closeIncident', component, cause });

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
-import type { Session } from '#session';
+import { minutes } from '#kernel';
+import { createSession, type Session } from '#session';
 import { getBuiltInLevel } from '../../../levels/support.ts';
 import { playTimed } from '../../../support/timed-run.ts';
 
@@ -25,6 +26,13 @@ function listRows(session: Session): readonly string[] {
 }
 
 describe('downtime by cause', () => {
+  it('does not count an automatic failover as a repair while a technician is on site', () => {
+    const session = createSession({ level: getBuiltInLevel('36-fifteen-minutes'), seed: 555 });
+    session.submit({ type: 'callTechnician', fault: 'nic', target: { kind: 'port', port: 'NODE2/nic2' } });
+    session.advanceTo(minutes(8));
+    expect(listRows(session)).toEqual(['detection fault:first', 'failover fault:first']);
+  });
+
   it('gives a second failure its own minutes, and the rest to the first cause', () => {
     const session = playTimed(
       healthy,
