@@ -91,7 +91,7 @@ function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagn
         </span>
       </p>
       {namedRole !== undefined && <p>{t(`debrief:diagnosis.named.${namedRole}`)}</p>}
-      {namedRole === undefined && grade === 'partial' && (
+      {namedRole !== 'trigger' && grade === 'partial' && (
         <p>{t(isCauseCorrect ? 'debrief:diagnosis.wrongComponent' : 'debrief:diagnosis.wrongCause')}</p>
       )}
     </div>

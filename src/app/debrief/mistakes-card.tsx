@@ -8,6 +8,7 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { listProcessNotes } from './process-notes.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
+import './case-cards.css';
 
 interface Props {
   readonly search: CounterfactualSearchState;
@@ -28,7 +29,7 @@ export function MistakesCard(props: Props) {
   const { search } = props;
   const mistakes = search.kind === 'found' ? search.mistakes.slice(0, MAX_LISTED) : [];
   return (
-    <section className="app-card debrief-card" aria-labelledby="mistakes-title">
+    <section className="app-card debrief-card case-card" aria-labelledby="mistakes-title">
       <h2 id="mistakes-title">
         {mistakes.length === 0 ? t('mistakes.neutralTitle') : t('mistakes.title', { count: mistakes.length })}
       </h2>
