@@ -132,5 +132,5 @@ causes:
     components: [NODE2, ARRAY1]
     fixed: [{ kind: portConnected, port: NODE2/hba2 }]
     required: true
-    clues: [{ kind: emptyPort, name: NODE2/hba2 }, { kind: event, id: 11, computer: NODE2 }]
+    clues: [{ kind: emptyPort, name: NODE2/hba2 }]
   - { id: node-lost, role: test, kind: powerLoss, fault: node-lost, fixed: [{ kind: nodeReady }] }

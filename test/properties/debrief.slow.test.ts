@@ -13,6 +13,7 @@ import {
   rows,
   type World,
   WRAP_UP_MS,
+  withLocalTimestamps,
 } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { ms, type SimTime } from '#kernel';
@@ -131,9 +132,9 @@ function checkFinding(world: World, { cause, summary, fix, clues }: CauseFinding
   for (const { clue } of clues) {
     expect(describeClue(clue, translateEnglish, String)).not.toMatch(/[{}]|debrief:/);
     if (clue.kind === 'event')
-      expect(listWindowsEvents(world, clue.computer)).toContainEqual(
-        expect.objectContaining({ eventId: clue.id, at: clue.at }),
-      );
+      expect(
+        withLocalTimestamps(world, clue.computer, listWindowsEvents(world, clue.computer)),
+      ).toContainEqual(expect.objectContaining({ eventId: clue.id, at: clue.at }));
   }
 }
 
