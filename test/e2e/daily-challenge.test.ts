@@ -38,7 +38,7 @@ it('gives everyone the same daily challenge and includes its link in a shared re
   await third.getByRole('button', { name: 'Copy', exact: true }).click();
   await third.getByText('Copied.').waitFor();
   expect(await third.getByRole('textbox', { name: 'Share your result' }).inputValue()).toMatch(
-    /Gold.*\n.*#\/play\/26-another-colleague\?seed=7$/,
+    /Gold.*\n.*#\/brief\/26-another-colleague\?seed=7$/,
   );
   for (const one of [page, other, third]) {
     expect(pageProblems(one)).toEqual([]);

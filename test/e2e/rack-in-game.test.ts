@@ -65,10 +65,13 @@ describe('the rack room in the game', () => {
     };
     const isPortHidden = (): Promise<boolean> =>
       page.locator('[data-port="NODE1/nic1"]').evaluate((label: HTMLElement) => label.hidden === true);
-    await page.getByRole('radio', { name: 'Side by side' }).press('ArrowRight');
-    await page.locator('.cluster-view').waitFor({ state: 'detached' });
     await press('Port names');
     await waitForLabels(page);
+    const { x } = await portAt(page, 'LAN-SW1/1');
+    await page.getByRole('radio', { name: 'Side by side' }).press('ArrowRight');
+    await page.locator('.cluster-view').waitFor({ state: 'detached' });
+    // Measure only after the camera has adapted to the wider canvas.
+    await expect.poll(async () => (await portAt(page, 'LAN-SW1/1')).x, SLOW_POLL).toBeGreaterThan(x + 100);
     const whole = await width();
     await press('Zoom in');
     await expect.poll(width, SLOW_POLL).toBeGreaterThan(whole * 1.2);

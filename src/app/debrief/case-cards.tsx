@@ -1,12 +1,13 @@
 import { useTranslation } from 'react-i18next';
 import { describeClue } from '#content';
-import type { ScoreReport, World } from '#domain';
+import type { LocatedClue, PortId, ScoreReport, World } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { formatComponentName } from '../play/incident/component-name.ts';
 import { formatEntryTime } from '../play/incident/entry-time.ts';
 import { EvidenceList } from '../play/incident/evidence-list.tsx';
+import { formatPortName } from '../rack-room/port-text.ts';
 import type { CauseFinding } from './case-analysis.ts';
 import './case-cards.css';
 
@@ -98,6 +99,12 @@ function DiagnosisResult({ diagnosis }: { readonly diagnosis: ScoreReport['diagn
   );
 }
 
+/** Replaces a port ID with the name that the rack room displays. */
+const withPortName = (world: World, clue: LocatedClue): LocatedClue =>
+  clue.kind === 'emptyPort' || clue.kind === 'linkLight'
+    ? { ...clue, name: formatPortName(world, clue.name as PortId) }
+    : clue;
+
 /** Shows where each cause could be seen, and the evidence that the trainee pinned. */
 export function CluesCard({ findings, world, session }: CaseProps & { readonly session: Session }) {
   const { t } = useTranslation('debrief');
@@ -114,7 +121,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
           <ul className="case-steps">
             {finding.clues.map(({ clue, isPinned }) => (
               <li key={JSON.stringify(clue)}>
-                {describeClue(clue, translate, formatTime)}{' '}
+                {describeClue(withPortName(world, clue), translate, formatTime)}{' '}
                 {isPinned && (
                   <span className="case-tag" data-tone="good">
                     {t('clues.pinned')}

@@ -2,14 +2,12 @@ import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { t } from '#i18n';
 import { formatSimulatedClock } from '../play/clock-text.ts';
-import { countAffectedUsersAt, listOutages } from './timeline-model.ts';
 
 /** Describes lapses in handling the incident that a replay cannot measure in user-minutes. */
 export function listProcessNotes(world: World): readonly string[] {
-  const outages = listOutages(world);
   const premature = (world.goal.incident?.updates ?? [])
     .filter(({ status }) => status === 'resolved')
-    .map(({ at }) => ({ time: formatSimulatedClock(world, at), count: countAffectedUsersAt(outages, at) }))
+    .map(({ at, affected }) => ({ time: formatSimulatedClock(world, at), count: affected }))
     .find(({ count }) => count > 0);
   const count = eventsSinceRunStart(world.events).filter(
     ({ type }) => type === 'technician.foundNothing',

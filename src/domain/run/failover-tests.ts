@@ -57,9 +57,17 @@ function downtimeCausedBy(
   return lost.reduce((sum, entry) => sum + getLossWeightedUserCount(entry) * (entry.to - entry.from), 0);
 }
 
+/** Whether users were suffering from an outage that the trainee had not caused. */
+function isDuringIncident({ ledger, now }: World, at: number): boolean {
+  const open = Object.values(ledger.open).map((outage) => ({ ...outage, to: now + 1 }));
+  return [...ledger.entries, ...open].some(
+    ({ cause, from, to }) => cause.kind !== 'command' && from <= at && at < to,
+  );
+}
+
 /**
  * Lists the failover tests performed before the first fault, in order. Tests that caused no downtime are
- * omitted.
+ * omitted, and so are moves during an existing outage.
  */
 export function listFailoverTests(world: World): readonly FailoverTest[] {
   const tests: FailoverTest[] = [];
@@ -68,6 +76,7 @@ export function listFailoverTests(world: World): readonly FailoverTest[] {
     if (cause.kind !== 'command') continue;
     const isMove = type === 'group.moving' || type === 'group.failingBack';
     if (!isMove && !(type === 'resource.failed' && data.reason === 'initiated')) continue;
+    if (isDuringIncident(world, at)) continue;
     const evs = rows(world, 'evs').find(({ group }) => world.entities.group[group]?.name === data.group);
     const userMs =
       evs === undefined ? 0 : downtimeCausedBy(world, evs.id, at, cause, isMove ? data.to : null);

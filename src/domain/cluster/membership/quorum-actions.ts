@@ -47,7 +47,8 @@ function challengerOf(world: World): NodeId | null {
  */
 function rejectChallenge(tx: Tx, _chartId: string, params: Readonly<Record<string, unknown>>): void {
   const challenger = params.challenger as NodeId;
-  const owner = quorumOwner(tx.world);
+  // A node that is still mounting the quorum disk holds the reservation but is not the owner yet.
+  const owner = quorumOwner(tx.world) ?? challengerOf(tx.world);
   tx.emit(
     'quorum.defended',
     challenger,

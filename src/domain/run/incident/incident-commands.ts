@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
+import { countAllAffectedUsers } from '../../exchange/availability.ts';
 import { endRun } from '../settle-goal.ts';
 import {
   type CauseKind,
@@ -32,7 +33,7 @@ export interface UnpinEvidence extends Evidence {
   readonly type: 'unpinEvidence';
 }
 
-export interface PostStatusUpdate extends Omit<StatusUpdate, 'at'> {
+export interface PostStatusUpdate extends Pick<StatusUpdate, 'to' | 'status'> {
   readonly type: 'postStatusUpdate';
 }
 
@@ -117,7 +118,9 @@ const postStatusUpdate: CommandSpec<PostStatusUpdate> = {
         ),
     ]),
   execute: (tx, { to, status }) =>
-    updateIncident(tx, ({ updates }) => ({ updates: [...updates, { to, status, at: tx.world.now }] })),
+    updateIncident(tx, ({ updates }) => ({
+      updates: [...updates, { to, status, at: tx.world.now, affected: countAllAffectedUsers(tx.world) }],
+    })),
 };
 
 const startRealTime: CommandSpec<StartRealTime> = {

@@ -111,6 +111,8 @@ export interface StatusUpdate {
   readonly to: string;
   readonly status: (typeof incidentStatuses)[number];
   readonly at: SimTime;
+  /** The number of users who were affected when the update was sent. */
+  readonly affected: number;
 }
 
 /** The trainee's conclusion in an incident report. */

@@ -77,6 +77,27 @@ describe('gold in a case', () => {
   });
 });
 
+describe('an incident in progress', () => {
+  it('does not raise par for moving a healthy EVS', () => {
+    const [careful, careless] = [start('31-half-the-house', 42), start('31-half-the-house', 42)];
+    careless.submit({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
+    careless.advanceTo(ms(300_000));
+    const [expected, actual] = [careful, careless].map((one) => play(one, one.level.reference));
+    expect(actual?.lostUserMs).toBeGreaterThan(expected?.lostUserMs ?? 0);
+    expect(actual?.floorUserMs).toBe(expected?.floorUserMs);
+  });
+
+  it('names the winner when two nodes try to form the cluster simultaneously', () => {
+    const session = start('34-the-night-shift', 21);
+    for (const node of ['NODE1', 'NODE2']) session.submit({ type: 'startClusterService', node });
+    session.advanceTo(ms(10_000));
+    expect(session.frame().world.events.findLast(({ type }) => type === 'quorum.defended')?.data).toEqual({
+      owner: 'NODE1',
+      challenger: 'NODE2',
+    });
+  });
+});
+
 describe('the wrap-up', () => {
   it('cannot be skipped by closing the incident early', () => {
     expect(start('33-all-lamps-green', 2024).submit({ type: 'closeIncident' })).toMatchObject({
