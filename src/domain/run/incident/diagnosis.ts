@@ -20,15 +20,25 @@ export interface GradedDiagnosis extends Diagnosis {
   readonly namedRole?: Exclude<CauseRole, 'root'>;
 }
 
-/** Lists every component in the room, regardless of its state. */
+/** Lists the groups and resources that were deleted during the run, because that can be the fix. */
+function listDeletedComponents({ events }: World): readonly IncidentComponent[] {
+  return events.flatMap<IncidentComponent>(({ type, data, at }) => {
+    if (at >= 0 && type === 'group.deleted') return { kind: 'group', name: data.group };
+    return at >= 0 && type === 'resource.deleted' ? { kind: 'resource', name: data.resource } : [];
+  });
+}
+
+/** Lists every component that has been in the room during the run, regardless of its state. */
 export function listIncidentComponents(world: World): readonly IncidentComponent[] {
   const tables = ['device', 'network', 'group', 'resource'] as const;
   const listNames = (table: (typeof tables)[number]) =>
     Object.values<{ readonly name: string }>(world.entities[table]).map(({ name }) => name);
-  return [
+  const all = [
     ...tables.flatMap((kind) => listNames(kind).map((name) => ({ kind, name }))),
+    ...listDeletedComponents(world),
     ...serviceComponents.map((name) => ({ kind: 'service' as const, name })),
   ];
+  return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];
 }
 
 /** Returns the components that a correct report can name for the cause. A port stands for its device. */

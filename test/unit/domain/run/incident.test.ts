@@ -87,6 +87,14 @@ describe('an incident in progress', () => {
     expect(actual?.floorUserMs).toBe(expected?.floorUserMs);
   });
 
+  it('still offers a resource in the report after the trainee has deleted it', () => {
+    const session = start('27-not-arrived', 20);
+    play(session, session.level.reference);
+    const { world } = session.frame();
+    expect(Object.values(world.entities.resource).map(({ name }) => name)).not.toContain('EVS1 Old Name');
+    expect(listIncidentComponents(world)).toContainEqual({ kind: 'resource', name: 'EVS1 Old Name' });
+  });
+
   it('names the winner when two nodes try to form the cluster simultaneously', () => {
     const session = start('34-the-night-shift', 21);
     for (const node of ['NODE1', 'NODE2']) session.submit({ type: 'startClusterService', node });
