@@ -43,7 +43,7 @@ export function sortDesksByUrgency(desks: readonly DeskOverview[], clock: number
   );
 }
 
-export function attemptStatus({ attempt, row, doubt }: AttemptResult, desk: DeskOverview) {
+export function attemptStatus({ attempt, row, doubt }: AttemptResult, desk: Pick<DeskOverview, 'attempt'>) {
   if (doubt !== null || row === null) return 'unverified';
   return row.outcome === 'running' && attempt < desk.attempt ? 'abandoned' : row.outcome;
 }

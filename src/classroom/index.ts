@@ -1,4 +1,5 @@
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
+export * from './course.ts';
 export { Desk, getAttemptNumber, type SavedDeskState } from './desk.ts';
 export { DeskConnection, type Socket, type SocketHost } from './desk-connection.ts';
 export { type DeskProgress, getDeskProgress } from './desk-progress.ts';

@@ -165,6 +165,18 @@ export interface LogAck {
   readonly seq: number;
 }
 
+/** The rules for selecting the attempt that is graded. */
+export const gradingRules = ['best', 'first', 'latest'] as const;
+export type GradingRule = (typeof gradingRules)[number];
+
+export interface CourseSettings {
+  /** The IDs of the labs' classes, in teaching order. */
+  readonly labs: readonly string[];
+  /** The lab to which the instructor last moved everyone. */
+  readonly current: string | null;
+  readonly rule: GradingRule;
+}
+
 export interface ClassSettings {
   readonly title: string;
   readonly levelId: string;
@@ -186,7 +198,19 @@ export interface ClassSettings {
    * Present if the class is an exam session. Results and certificates expire at `keptUntil` (wall-clock ms).
    */
   readonly exam?: { readonly keptUntil: number };
+  /** Present if the class is a course, which has no level of its own. */
+  readonly course?: CourseSettings;
+  /** Present if the class is a lab in a course. Trainees enter it through the course. */
+  readonly lab?: { readonly courseId: string; readonly coursePin: string };
+  /** When a course or lab is deleted, in wall-clock ms. */
+  readonly keptUntil?: number;
 }
+
+const DEFAULT_RETENTION_MS = 30 * 24 * 3_600_000;
+
+/** Returns the wall-clock time at which a class and all its data are deleted. */
+export const getExpiryTime = ({ created, settings }: ClassRecord): number =>
+  settings.exam?.keptUntil ?? settings.keptUntil ?? created + DEFAULT_RETENTION_MS;
 
 /** The key under which the server stores the class's level. */
 export const getLevelStorageKey = ({ levelDigest, levelHash }: ClassSettings): string =>
@@ -278,7 +302,7 @@ export type NewClassRequest = z.infer<typeof newClassSchema>;
 export const joinRequestSchema = z.strictObject({
   pin: z.string().check(z.regex(/^\d{6}$/)),
   name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
-  /** Required for a password-protected exam session. */
+  /** The password of a protected exam session, or the personal code of a trainee who returns to a course. */
   password: z.optional(z.string().check(z.maxLength(100))),
 });
 

@@ -5,6 +5,9 @@ import { WebSocketServer } from 'ws';
 import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
 import { addAccountRoutes, createInstructorAuthHook } from './account-routes.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
+import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.ts';
+import { CourseService } from './course/course-service.ts';
+import { GradebookService } from './course/gradebook-service.ts';
 import { DeskSocketServer } from './desk-socket-server.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
 import { addCertificateRoutes } from './exam/certificate-routes.ts';
@@ -17,7 +20,8 @@ import { loadSigningKey } from './exam/signing.ts';
 import { addHealthRoute } from './health.ts';
 import { createHttpApp, type HttpOptions } from './http-app.ts';
 import { InstructorAccount } from './instructor-account.ts';
-import { addClassRoutes, addSeatManagementRoutes, type LevelProvider } from './instructor-routes.ts';
+import { addClassRoutes, addSeatManagementRoutes } from './instructor-routes.ts';
+import type { LevelProvider } from './level-provider.ts';
 import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
 import { ClassOverviewService } from './overview.ts';
 import { addTraineeSeatRoutes } from './seat-routes.ts';
@@ -56,6 +60,8 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   const exams = new HostedExamService(new ExamStore(store.database), now);
   const key = await loadSigningKey(store);
   const grader = new ExamGrader(exams, verifier, key, app.log);
+  const courses = await CourseService.open(store);
+  const gradebooks = new GradebookService(store, courses, attempts);
   app.setNotFoundHandler((request, reply) => {
     reply.hijack();
     serveFile(request.raw, reply.raw);
@@ -63,7 +69,8 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   app.get('/class/about', async () => ({ classServer: 1 }));
   addHealthRoute(app, store.database);
   addAccountRoutes(app, account);
-  addTraineeSeatRoutes(app, store, exams);
+  addTraineeSeatRoutes(app, store, exams, courses);
+  addTraineeCourseRoutes(app, store, courses, gradebooks);
   addCandidateRoutes(app, store, exams, grader);
   addCertificateRoutes(app, store, { exams, marks: grader, key });
   await app.register(
@@ -71,6 +78,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
       instructor.addHook('onRequest', createInstructorAuthHook(account));
       addClassRoutes(instructor, store, overview, levels);
       addSeatManagementRoutes(instructor, store);
+      addCourseRoutes(instructor, courses, gradebooks, levels);
       addExamSessionRoutes(instructor, store, exams, grader, options.exams);
     },
     { prefix: '/class/trainer' },

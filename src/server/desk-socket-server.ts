@@ -122,7 +122,8 @@ export class DeskSocketServer {
     hello: { readonly token: string; readonly have: number; readonly simVersion: number },
   ) {
     const seat = await this.store.seatBy('token', hashToken(hello.token));
-    if (seat === null) return send(client, { t: 'over', why: 'unknown' });
+    if (seat === null || seat.settings.course !== undefined)
+      return send(client, { t: 'over', why: 'unknown' });
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
     client.sent = hello.have;

@@ -9,18 +9,13 @@ import {
 } from '#classroom';
 import { createWorld } from '#domain';
 import { type CompiledLevel, levelHashOf } from '#levels';
+import { labSeatId } from './course/course-service.ts';
+import { type LevelProvider, loadLevelOrThrow } from './level-provider.ts';
 import { getOrCreateClass } from './new-class.ts';
 import type { ClassOverviewService } from './overview.ts';
 import { HttpError, parseRequest } from './requests.ts';
 import { newId } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
-
-/** The levels that the server can load by id. */
-export interface LevelProvider {
-  /** Lists only the custom levels in the data folder. `load` also finds built-in levels. */
-  ids(): readonly string[];
-  load(id: string): CompiledLevel | null;
-}
 
 /** How long the live overview waits for verification, so that one slow run does not freeze the table. */
 const LIVE_WAIT_MS = 400;
@@ -64,21 +59,24 @@ export function addClassRoutes(
   overview: ClassOverviewService,
   levels: LevelProvider,
 ): void {
-  app.get('/classes', async () => ({ classes: await store.classes(), levels: levels.ids() }));
+  app.get('/classes', async () => ({
+    classes: (await store.classes()).filter(({ settings }) => settings.lab === undefined),
+    levels: levels.ids(),
+  }));
 
   app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
     const { level: uploaded, ...options } = parseRequest(newClassSchema, request.body);
-    const level = uploaded === undefined ? levels.load(options.levelId) : validateUploadedLevel(uploaded);
-    if (level === null) {
-      const exists = levels.ids().includes(options.levelId);
-      throw new HttpError(exists ? 400 : 404, exists ? 'brokenLevel' : 'noLevel', options.levelId);
-    }
+    const level =
+      uploaded === undefined ? loadLevelOrThrow(levels, options.levelId) : validateUploadedLevel(uploaded);
     return getOrCreateClass(store, newId(), level, options);
   });
 
   app.delete<ById>('/classes/:id', async ({ params }) => {
-    for (const { id } of await store.seatsOf(params.id)) await store.database.publish(`line ${id} removed`);
-    await store.removeClass(params.id);
+    const labs = (await store.classBy('id', params.id))?.settings.course?.labs ?? [];
+    for (const classId of [...labs, params.id]) {
+      for (const { id } of await store.seatsOf(classId)) await store.database.publish(`line ${id} removed`);
+      await store.removeClass(classId);
+    }
     return {};
   });
 
@@ -150,8 +148,11 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
   });
 
   app.delete<ById>('/seats/:id', async ({ params }) => {
-    await store.database.publish(`line ${params.id} removed`);
-    await store.removeSeat(params.id);
+    const labs = (await store.seatBy('id', params.id))?.settings.course?.labs ?? [];
+    for (const id of [...labs.map((lab) => labSeatId(lab, params.id)), params.id]) {
+      await store.database.publish(`line ${id} removed`);
+      await store.removeSeat(id);
+    }
     return {};
   });
 

@@ -15,19 +15,27 @@ export async function getOrCreateClass(
   store: ClassStore,
   id: string,
   level: CompiledLevel,
-  options: Pick<ClassSettings, 'title' | 'levelId' | 'seeds' | 'clock'>,
+  options: Pick<ClassSettings, 'title' | 'levelId' | 'seeds' | 'clock' | 'lab' | 'keptUntil'>,
 ): Promise<ClassRecord> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = JSON.stringify({ ...level, blunders: undefined });
   const levelDigest = createHash('sha256').update(body).digest('hex');
   await store.saveLevel(levelDigest, body);
-  const settings = {
+  return addClassWithNewPin(store, id, {
     ...options,
     levelHash: level.hash,
     levelDigest,
     simVersion,
     levelTitles: getTitlesByLanguage(level.texts),
-  };
+  });
+}
+
+/** Adds a class with an unused PIN, or returns the existing class with this ID. */
+export async function addClassWithNewPin(
+  store: ClassStore,
+  id: string,
+  settings: ClassSettings,
+): Promise<ClassRecord> {
   for (;;) {
     const record = { id, pin: newPin(), created: Date.now(), settings };
     if (await store.addClass(record)) return record;

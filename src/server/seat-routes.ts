@@ -2,6 +2,8 @@ import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { getLevelStorageKey, isPlaceholderName, joinRequestSchema, seatNameRequestSchema } from '#classroom';
 import { simVersion } from '#domain';
+import { createCourseAdmission } from './course/course-admission.ts';
+import type { CourseService } from './course/course-service.ts';
 import type { HostedExamService } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
@@ -11,9 +13,15 @@ import type { ClassStore } from './store/class-store.ts';
 /**
  * Adds the route for joining by PIN. A taken name only requests that seat, which the instructor can grant.
  */
-function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HostedExamService): void {
+function addJoinRoute(
+  app: FastifyInstance,
+  store: ClassStore,
+  exams: HostedExamService,
+  courses: CourseService,
+): void {
   const pins = new GuessRateLimiter();
   const examPasswords = new GuessRateLimiter();
+  const joinCourse = createCourseAdmission(courses);
 
   const checkExamPassword = async (request: FastifyRequest, classId: string, password = '') => {
     const expected = (await exams.settings(classId)).password;
@@ -32,11 +40,14 @@ function addJoinRoute(app: FastifyInstance, store: ClassStore, exams: HostedExam
       current?.name.toLowerCase() === name.toLowerCase() &&
       (await store.classBy('id', current.classId))?.pin === pin;
     if (isReturning) return { token: getBearerToken(request), isTaken: false };
-    const {
-      id: classId,
-      settings,
-      isLocked,
-    } = await pins.check(request, 'wrongPin', () => store.classBy('pin', pin));
+    const found = await pins.check(request, 'wrongPin', async () => {
+      const match = await store.classBy('pin', pin);
+      // Trainees enter a lab only through its course.
+      return match?.settings.lab === undefined && match;
+    });
+    const { id: classId, settings, isLocked } = found;
+    if (settings.course !== undefined)
+      return { token: await joinCourse(request, found, name, password), isTaken: false };
     if (settings.exam !== undefined) await checkExamPassword(request, classId, password);
     const token = newId();
     const seat = {
@@ -58,8 +69,9 @@ export function addTraineeSeatRoutes(
   app: FastifyInstance,
   store: ClassStore,
   exams: HostedExamService,
+  courses: CourseService,
 ): void {
-  addJoinRoute(app, store, exams);
+  addJoinRoute(app, store, exams, courses);
 
   app.delete('/class/seat/request', async (request) => {
     await store.clearSeatRequest('asks', hashToken(getBearerToken(request)));
@@ -82,7 +94,8 @@ export function addTraineeSeatRoutes(
       if ((await store.seatBy('asks', hash)) === null) throw new HttpError(404, 'noSeat');
       return { waits: true };
     }
-    // Exam seats are loaded through separate routes.
+    // Course and exam seats are loaded through separate routes.
+    if (seat.settings.course !== undefined) return { isCourse: true };
     if (seat.settings.exam !== undefined) return { isExam: true };
     const state = await store.state(seat.id);
     const run =

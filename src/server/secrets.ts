@@ -21,6 +21,13 @@ const randomText = (length: number): string =>
 /** Generates a password that is easy to type, with 40 bits of entropy. */
 export const newPassword = (): string => randomText(8);
 
+/** Derives a password like that of `newPassword` from a secret value. */
+export const derivePassword = (secret: string): string =>
+  Array.from(
+    createHash('sha256').update(secret).digest().subarray(0, 8),
+    (byte) => UNAMBIGUOUS_CHARS[byte % UNAMBIGUOUS_CHARS.length],
+  ).join('');
+
 /** Generates the code printed on a certificate, with 59 bits of entropy. */
 export const newVerificationCode = (): string => randomText(12);
 

@@ -6,6 +6,7 @@ import { largeClassBenchmark } from './sections/crowd.ts';
 import { idleEngineBenchmark } from './sections/engine-idle.ts';
 import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-load.ts';
 import { longRunBenchmark } from './sections/engine-long.ts';
+import { gradebookBenchmark } from './sections/gradebook.ts';
 import { roomRenderingBenchmark } from './sections/room-frames.ts';
 import { roomStartupBenchmark } from './sections/room-start.ts';
 import { debriefAnalysisBenchmark } from './sections/spared.ts';
@@ -21,6 +22,7 @@ const SECTIONS: readonly BenchSection[] = [
   classroomBenchmark,
   largeClassBenchmark,
   verificationBenchmark,
+  gradebookBenchmark,
   roomStartupBenchmark,
   roomRenderingBenchmark,
   clusterViewBenchmark,

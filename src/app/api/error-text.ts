@@ -25,6 +25,9 @@ const codes = [
   'admissionLocked',
   'notReplayable',
   'reviewHeld',
+  'needsCode',
+  'wrongCode',
+  'labClosed',
 ] as const;
 
 /** Returns the localized message for an API error. */

@@ -1,7 +1,10 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { hrefOf } from '../routes/route.ts';
+import { useServices } from '../services/services.ts';
 import { announce } from '../shell/announcements.ts';
 import { useStore } from '../store/external-store.ts';
+import { followCourse } from './course-access.ts';
 import type { ActiveSeat } from './open-seat.ts';
 import { TraineeName } from './trainee-name.tsx';
 
@@ -36,9 +39,27 @@ export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: A
       >
         {t(isRaised ? 'strip.handUp' : 'strip.hand')}
       </button>
+      <CourseLink activeSeat={open} />
       <ControlRequest activeSeat={open} />
       <InstructorMessage activeSeat={open} />
     </section>
+  );
+}
+
+/** In a lab, links to the course and follows the instructor to the next lab. */
+function CourseLink({ activeSeat: { seat, game } }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const { storage } = useServices();
+  const coursePin = seat.settings.lab?.coursePin;
+  const labPin = game.home?.screen === 'class' ? game.home.pin : null;
+  useEffect(() => {
+    if (coursePin !== undefined && labPin !== null) followCourse(storage, coursePin, labPin);
+  }, [storage, coursePin, labPin]);
+  if (coursePin === undefined) return null;
+  return (
+    <a className="app-button" data-size="small" href={hrefOf({ screen: 'class', pin: coursePin })}>
+      {t('course.overview')}
+    </a>
   );
 }
 

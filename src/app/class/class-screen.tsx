@@ -10,9 +10,10 @@ import { useHiddenNavigation } from '../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
+import { CoursePage } from './course-page.tsx';
 import { JoinForm } from './join-form.tsx';
 import { renderLtiLaunchPage } from './lti-launch.tsx';
-import { abandonSeat, type OpenSeatResult, openSeat } from './open-seat.ts';
+import { type ActiveSeat, abandonSeat, type OpenSeatResult, openSeat } from './open-seat.ts';
 import './class.css';
 
 /** The hosted exam screen, loaded on demand so that only candidates download the exam code and texts. */
@@ -35,7 +36,7 @@ interface TraineeClassScreenProps {
 
 /** The trainee's view of a class. LTI launches also redirect here, with a seat token or an error code. */
 export function TraineeClassScreen({ pin, path }: TraineeClassScreenProps) {
-  return renderLtiLaunchPage(pin) ?? <SeatView pin={pin} path={path} />;
+  return renderLtiLaunchPage(pin) ?? <SeatView key={pin} pin={pin} path={path} />;
 }
 
 /** Shows the join form, a waiting page or the trainee's seat. */
@@ -78,6 +79,7 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
           game={entry.open.game}
           onRestart={() => void entry.open.restart().then(enterAgain)}
           aside={<TraineeClassPanel activeSeat={entry.open} />}
+          showsBriefing={isNewLab(entry.open)}
         />
       );
     case 'exam':
@@ -90,6 +92,8 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
           onNoServer={() => setEntry({ kind: 'noServer' })}
         />
       );
+    case 'course':
+      return <CoursePage pin={pin ?? ''} token={entry.token} onSeatLost={enterAgain} />;
     case 'join':
       return <JoinForm pin={pin} onJoined={enterAgain} />;
     case 'waits':
@@ -105,6 +109,9 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
       return <DisconnectedPage why={entry.why} onHere={enterAgain} />;
   }
 }
+
+const isNewLab = ({ seat, game: { session } }: ActiveSeat): boolean =>
+  seat.settings.lab !== undefined && session.frame().world.now === 0 && session.log().length === 0;
 
 function Waiting({
   kind,

@@ -6,15 +6,20 @@ import { isFromClassServer } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { readLastCoursePin } from './course-access.ts';
 import { joinClass } from './join-class.ts';
 
-/** Prompts for a PIN and a name, and for a password if the exam session requires one. */
+/** The error codes with which the server asks for a secret. */
+type SecretKind = 'needsPassword' | 'needsCode';
+
+/** Prompts for a PIN and a name, and for an exam password or a personal code if the server requires one. */
 export function JoinForm({ pin, onJoined }: { readonly pin: string | null; readonly onJoined: () => void }) {
   const { t } = useTranslation('class');
   const services = useServices();
   const [problem, setProblem] = useState<ApiError | null>(null);
   const [isSubmitting, setSubmitting] = useState(false);
-  const [needsPassword, setNeedsPassword] = useState(false);
+  const [secret, setSecret] = useState<SecretKind | null>(null);
   const id = useId();
   const first = useRef<HTMLInputElement>(null);
   useEffect(() => first.current?.focus(), []);
@@ -32,7 +37,8 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
     );
     setSubmitting(false);
     if (!response.ok) {
-      if (response.error.code === 'needsPassword') setNeedsPassword(true);
+      const { code } = response.error;
+      if (code === 'needsPassword' || code === 'needsCode') setSecret(code);
       return setProblem(response.error);
     }
     if (enteredPin === pin) onJoined();
@@ -43,6 +49,7 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
       <main className="class-join app-card" id="main" tabIndex={-1}>
         <h1>{t('join.title')}</h1>
         <Introduction />
+        {pin === null && <LastCourseLink />}
         <form onSubmit={(event) => void submit(event)}>
           <label htmlFor={`${id}-pin`}>{t('join.pin')}</label>
           <input
@@ -58,7 +65,7 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
             maxLength={12}
           />
           <NameField field={pin === null ? undefined : first} />
-          {needsPassword && <PasswordField />}
+          {secret !== null && <SecretField kind={secret} />}
           {problem !== null && (
             <p className="app-notice" data-kind="error" role="alert">
               {problem.code === 'noServer' && !isFromClassServer()
@@ -86,6 +93,18 @@ function Introduction() {
       </p>
       <p>{t('join.notHosted')}</p>
     </div>
+  );
+}
+
+function LastCourseLink() {
+  const { t } = useTranslation('class');
+  const { storage } = useServices();
+  const pin = useResolvedValue(() => readLastCoursePin(storage), 'last-course');
+  if (pin == null) return null;
+  return (
+    <a className="app-button" href={hrefOf({ screen: 'class', pin })}>
+      {t('course.return')}
+    </a>
   );
 }
 
@@ -124,16 +143,23 @@ function NameField({ field }: { readonly field: RefObject<HTMLInputElement | nul
   );
 }
 
-/** The password field, shown when the server reports that the exam session requires one. */
-function PasswordField() {
+/** The field for an exam password or a personal code. A trainee who changes their name leaves the code empty. */
+function SecretField({ kind }: { readonly kind: SecretKind }) {
   const { t } = useTranslation('class');
   const id = useId();
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => field.current?.focus(), []);
   return (
     <>
-      <label htmlFor={id}>{t('join.password')}</label>
-      <input id={id} ref={field} name="password" autoComplete="off" required maxLength={100} />
+      <label htmlFor={id}>{t(kind === 'needsCode' ? 'course.code' : 'join.password')}</label>
+      <input
+        id={id}
+        ref={field}
+        name="password"
+        autoComplete="off"
+        required={kind === 'needsPassword'}
+        maxLength={100}
+      />
     </>
   );
 }

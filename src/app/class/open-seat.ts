@@ -55,6 +55,8 @@ export interface ActiveSeat {
 export type OpenSeatResult =
   /** The PIN belongs to an exam session. */
   | { readonly kind: 'exam'; readonly token: string }
+  /** The PIN belongs to a course. */
+  | { readonly kind: 'course'; readonly token: string }
   | { readonly kind: 'seat'; readonly open: ActiveSeat }
   /** This browser has not joined the class yet. */
   | { readonly kind: 'join' }
@@ -118,17 +120,16 @@ export async function openSeat(
   const stored = await readSeat(services.storage, pin);
   if (stored === null) return { kind: 'join' };
   const { token } = stored;
-  const response = await apiRequest<SeatResponse | { readonly waits: true } | { readonly isExam: true }>(
-    'GET',
-    'seat',
-    { token },
-  );
+  const response = await apiRequest<
+    SeatResponse | { readonly waits: true } | { readonly isExam: true } | { readonly isCourse: true }
+  >('GET', 'seat', { token });
   if (!response.ok && response.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
   const known = response.ok ? response.value : null;
   if (known !== null && 'waits' in known) return { kind: 'waits' };
   if (known === null && (await hasHostedExamRecord(services.storage, pin, token)))
     return { kind: 'exam', token };
   if (known !== null && 'isExam' in known) return { kind: 'exam', token };
+  if (known !== null && 'isCourse' in known) return { kind: 'course', token };
   const found = await restoreLatestRun(stored, known);
   const seat = known?.seat ?? stored.seat;
   if (found === null || seat === null) return { kind: 'noServer' };

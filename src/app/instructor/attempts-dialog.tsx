@@ -10,7 +10,7 @@ import { formatDiagnosis } from './diagnosis-text.ts';
 /** Every attempt by one trainee, each with a link to its debrief. */
 export function AttemptsDialog(props: {
   readonly classId: string;
-  readonly desk: DeskOverview;
+  readonly desk: Pick<DeskOverview, 'id' | 'name' | 'attempt' | 'attempts'>;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { AdmissionControls } from './admission.tsx';
 import { ClassHeader } from './class-header.tsx';
@@ -20,24 +20,35 @@ export function ClassDashboard({
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const seats = now.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
+  const { lab } = now.class.settings;
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <ClassHeader snapshot={now} />
-        {problem !== null && (
-          <p className="app-notice" data-kind="error" role="alert">
-            {formatApiError(problem, t)}
-          </p>
-        )}
+        <ApiErrorNotice problem={problem} />
         <ClassToolbar snapshot={now} seats={seats} />
-        <AdmissionControls classId={now.class.id} isLocked={now.class.isLocked === true} seats={now.desks} />
+        {lab === undefined && (
+          <AdmissionControls
+            classId={now.class.id}
+            isLocked={now.class.isLocked === true}
+            seats={now.desks}
+          />
+        )}
         {now.desks.length === 0 ? (
           <p className="app-card class-empty">{t('desk.empty')}</p>
         ) : (
           <DeskTable snapshot={now} chosen={chosen} onChoose={setChosen} />
         )}
         <p className="class-quiet">
-          <a href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>{t('desk.back')}</a>
+          <a
+            href={hrefOf({
+              screen: 'trainer',
+              classId: lab?.courseId ?? null,
+              view: lab ? 'course' : 'desks',
+            })}
+          >
+            {t(lab ? 'course.overview' : 'desk.back')}
+          </a>
         </p>
       </main>
     </div>

@@ -3,12 +3,14 @@ import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { ClassDashboard } from './class-dashboard.tsx';
 import { ClassDebrief } from './class-debrief.tsx';
 import { ClassUnavailablePage } from './class-unavailable-page.tsx';
+import { CourseDashboard } from './course/course-dashboard.tsx';
+import { NEW_COURSE_ID, NewCoursePage } from './course/new-course-page.tsx';
 import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
 import { ProjectorView } from './projector.tsx';
 import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 
-/** Shows the class or exam dashboard, a single desk, a debrief or the projector view, depending on `view`. */
+/** Shows the class, course or exam dashboard, a single desk, a debrief or the projector view, depending on `view`. */
 export function ClassViewRouter({
   classId,
   view,
@@ -17,6 +19,8 @@ export function ClassViewRouter({
   readonly view: InstructorSubroute;
 }) {
   if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
+  if (view === 'course')
+    return classId === NEW_COURSE_ID ? <NewCoursePage /> : <CourseDashboard courseId={classId} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };
   return view.isPast ? (
@@ -28,7 +32,7 @@ export function ClassViewRouter({
 
 function WholeClass(props: {
   readonly classId: string;
-  readonly view: Exclude<Extract<InstructorSubroute, string>, 'exam'>;
+  readonly view: Exclude<Extract<InstructorSubroute, string>, 'exam' | 'course'>;
 }) {
   const { classId, view } = props;
   const { now, problem } = useClassSnapshot(classId, view !== 'debrief');

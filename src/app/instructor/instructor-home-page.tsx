@@ -1,10 +1,10 @@
 import { levelIndex } from 'virtual:levels';
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClassRecord } from '#classroom';
+import { type ClassRecord, getExpiryTime } from '#classroom';
 import { selectTranslation } from '#i18n';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -13,11 +13,9 @@ import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { formatLevelNumber, useLevelTitleLookup } from '../shell/level-title.ts';
 import { useStore } from '../store/external-store.ts';
 import { AccountButtons } from './account-buttons.tsx';
+import { NEW_COURSE_ID } from './course/new-course-page.tsx';
 import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
 import { useInstructorApi } from './instructor-api.ts';
-
-/** How long the server retains a class. */
-const RETENTION_MS = 30 * 24 * 3_600_000;
 
 /** Lists the server's classes and exam sessions, with forms for creating new ones. */
 export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {
@@ -58,11 +56,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
           </h1>
           <AccountButtons onToken={onToken} />
         </header>
-        {problem !== null && (
-          <p className="app-notice" data-kind="error" role="alert">
-            {formatApiError(problem, t)}
-          </p>
-        )}
+        <ApiErrorNotice problem={problem} />
         <section aria-labelledby="classes">
           <h2 id="classes">{t('trainer.classes')}</h2>
           {classes?.length === 0 && <p className="class-quiet">{t('trainer.none')}</p>}
@@ -71,6 +65,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
               <ClassItem key={one.id} record={one} onDelete={() => setDeleting(one)} />
             ))}
           </ul>
+          <NewCourseLink />
         </section>
         {levels !== null && <NewForms levels={levels} onProblem={setProblem} />}
         {deleting !== null && (
@@ -87,6 +82,18 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
   );
 }
 
+function NewCourseLink() {
+  const { t } = useTranslation('class');
+  return (
+    <div className="class-tools course-offer">
+      <a className="app-button" href={hrefOf({ screen: 'trainer', classId: NEW_COURSE_ID, view: 'course' })}>
+        {t('course.new')}
+      </a>
+      <span className="class-quiet">{t('course.about')}</span>
+    </div>
+  );
+}
+
 function ClassItem({
   record: one,
   onDelete,
@@ -96,7 +103,8 @@ function ClassItem({
 }) {
   const { t, i18n } = useTranslation('class');
   const date = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' });
-  const { title, levelId, levelTitles, exam } = one.settings;
+  const { title, levelId, levelTitles, exam, course } = one.settings;
+  const view = (course && 'course') ?? (exam && 'exam') ?? 'desks';
   return (
     <li className="app-card">
       <div>
@@ -104,15 +112,17 @@ function ClassItem({
         <span className="class-list-pin">{one.pin}</span>
         <p className="class-quiet">
           {exam !== undefined && `${t('exam.kind')}: `}
-          {selectTranslation(levelTitles, i18n.language) ?? levelId} ·{' '}
-          {t('trainer.kept', { date: date.format(exam?.keptUntil ?? one.created + RETENTION_MS) })}
+          {course === undefined
+            ? (selectTranslation(levelTitles, i18n.language) ?? levelId)
+            : t('course.summary', { count: course.labs.length })}{' '}
+          · {t('trainer.kept', { date: date.format(getExpiryTime(one)) })}
         </p>
       </div>
       <div className="app-row">
         <a
           className="app-button"
           data-kind="primary"
-          href={hrefOf({ screen: 'trainer', classId: one.id, view: exam === undefined ? 'desks' : 'exam' })}
+          href={hrefOf({ screen: 'trainer', classId: one.id, view })}
           aria-label={`${t('trainer.open')}: ${title}`}
         >
           {t('trainer.open')}

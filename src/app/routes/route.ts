@@ -46,6 +46,7 @@ export type InstructorSubroute =
   | 'debrief'
   | 'projector'
   | 'exam'
+  | 'course'
   | { readonly seat: string; readonly isPast?: true; readonly attempt?: number };
 
 /** Seeds are unsigned 32-bit integers. */
@@ -152,7 +153,7 @@ function parseInstructorRoute(parts: readonly string[]): Route | null {
     !ID.test(view)
   )
     return null;
-  const known = (['desks', 'debrief', 'projector', 'exam'] as const).find((one) => one === view);
+  const known = (['desks', 'debrief', 'projector', 'exam', 'course'] as const).find((one) => one === view);
   return {
     screen: 'trainer',
     classId,

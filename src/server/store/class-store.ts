@@ -1,5 +1,6 @@
 import {
   type ClassRecord,
+  getExpiryTime,
   getLevelStorageKey,
   type InstructorCommand,
   type InstructorCommandBody,
@@ -31,11 +32,6 @@ export interface LogChunk extends ReportedDeskState {
   /** Whether this chunk starts a new attempt. */
   readonly isNewAttempt?: boolean;
 }
-
-/** A class and all its data are deleted after this time. Exam sessions have their own retention setting. */
-const RETENTION_MS = 30 * 24 * 3_600_000;
-const expiresAt = ({ created, settings }: ClassRecord): number =>
-  settings.exam?.keptUntil ?? created + RETENTION_MS;
 
 const text = (row: SqlRow | undefined, column: string): string => String(row?.[column] ?? '');
 const parsed = <T>(row: SqlRow, column = 'body'): T => JSON.parse(text(row, column)) as T;
@@ -130,7 +126,7 @@ export class ClassStore {
 
   /** Deletes expired classes, and any levels that are no longer used. */
   async removeOldClasses(now: number): Promise<void> {
-    const old = (await this.classes()).filter((one) => expiresAt(one) < now);
+    const old = (await this.classes()).filter((one) => getExpiryTime(one) < now);
     if (old.length === 0) return;
     for (const { id } of old) await this.removeClass(id);
     const played = new Set((await this.classes()).map(({ settings }) => getLevelStorageKey(settings)));

@@ -1,0 +1,97 @@
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { pollUntil } from '../../support/class/crash-test.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
+import { InProcessVerifier, startTestServer, type TestServer } from '../../support/class/test-server.ts';
+import { type BenchSection, median } from '../measure.ts';
+
+const LABS = 20;
+const ROUNDS = 15;
+const LEVEL = '00-first-five-minutes';
+
+class CountingVerifier extends InProcessVerifier {
+  requests = 0;
+
+  override request<T>(...question: Parameters<InProcessVerifier['request']>): Promise<T> {
+    this.requests += 1;
+    return super.request(...question);
+  }
+}
+
+/** Creates a course in which everyone has finished every lab. One run is played, and its result is copied. */
+async function createFinishedCourse(
+  { trainer, url, store }: TestServer,
+  size: number,
+): Promise<CourseClient> {
+  const course = await CourseClient.create(trainer, Array(LABS).fill(LEVEL));
+  for (let lab = 0; lab < LABS; lab += 1) await course.setLab(lab, 'open');
+  let played: DeskClient | undefined;
+  for (let number = 1; number <= size; number += 1) {
+    const trainee = await CourseTrainee.join(url, course.record.pin, `Trainee ${number}`);
+    for (const lab of course.labs) {
+      const { token } = await trainee.enter(lab);
+      if (played !== undefined) continue;
+      played = await DeskClient.open(url, token);
+      played.playSolution();
+    }
+  }
+  const source = played?.seat.id ?? '';
+  await pollUntil(async () => (await store.results.ofSeat(source)).length > 0, 'a verified run');
+  played?.close();
+  for (const lab of course.labs)
+    for (const [table, columns] of Object.entries({
+      states: 'seats.class, body',
+      attempt_results: 'attempt, seats.class, body',
+    }))
+      await store.database.all(
+        `insert into ${table} select seats.id, ${columns} from seats, ${table} as source
+          where seats.class = $1 and source.seat = $2 and seats.id <> $2`,
+        lab,
+        source,
+      );
+  return course;
+}
+
+async function timeGradebook(course: CourseClient): Promise<number> {
+  const start = performance.now();
+  const { rows } = await course.gradebook();
+  const elapsed = performance.now() - start;
+  if (rows.some(({ cells }) => cells.some((cell) => cell?.counted == null)))
+    throw new Error('The gradebook has an empty cell');
+  return elapsed;
+}
+
+/** Compares the time to fetch a full gradebook of 300 trainees with that for 30 trainees. */
+export const gradebookBenchmark: BenchSection = {
+  name: 'gradebook',
+  run: async () => {
+    const verifier = new CountingVerifier();
+    const server = await startTestServer({ verifier });
+    try {
+      const courses = [await createFinishedCourse(server, 30), await createFinishedCourse(server, 300)];
+      const requestsBefore = verifier.requests;
+      const times: number[][] = [[], []];
+      for (let round = 0; round < ROUNDS; round += 1)
+        for (const [index, course] of courses.entries()) times[index]?.push(await timeGradebook(course));
+      const [small = 0, large = 0] = times.map(median);
+      return [
+        {
+          name: `Gradebook with ${LABS} labs: 300 vs. 30 trainees`,
+          value: large / small,
+          unit: 'x',
+          limit: 12,
+          sense: 'at most',
+          detail: `${large.toFixed(0)} ms vs. ${small.toFixed(0)} ms`,
+        },
+        {
+          name: 'Runs replayed',
+          value: verifier.requests - requestsBefore,
+          unit: '',
+          limit: 0,
+          sense: 'at most',
+        },
+      ];
+    } finally {
+      await server.close();
+    }
+  },
+};
