@@ -10,6 +10,8 @@ import {
 
 export const MAX_COURSE_LABS = 50;
 export const MAX_COURSE_DAYS = 3650;
+/** The maximum number of names in one roster import. */
+export const MAX_ROSTER_SIZE = 1000;
 
 /** Validates a request to create a course. `levelIds` lists the labs in teaching order. */
 export const newCourseSchema = z.strictObject({
@@ -20,6 +22,10 @@ export const newCourseSchema = z.strictObject({
   keptDays: z.int().check(z.minimum(1), z.maximum(MAX_COURSE_DAYS)),
 });
 export type NewCourseRequest = z.infer<typeof newCourseSchema>;
+
+export const rosterRequestSchema = z.strictObject({
+  names: z.array(createTextLineSchema(MAX_DISPLAY_NAME_LENGTH)).check(z.maxLength(MAX_ROSTER_SIZE)),
+});
 
 export const gradingRuleRequestSchema = z.strictObject({ rule: z.enum(gradingRules) });
 

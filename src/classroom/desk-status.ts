@@ -43,6 +43,16 @@ export function sortDesksByUrgency(desks: readonly DeskOverview[], clock: number
   );
 }
 
+/** Ranks desks by the objectives that they have met, and then by downtime, so that idling does not rank first. */
+export function rankDesks<Ranked extends Pick<DeskOverview, 'row'>>(
+  desks: readonly Ranked[],
+): readonly Ranked[] {
+  return desks.toSorted(
+    ({ row: one }, { row: other }) =>
+      (other?.met ?? -1) - (one?.met ?? -1) || (one?.lostUserMs ?? 0) - (other?.lostUserMs ?? 0),
+  );
+}
+
 export function attemptStatus({ attempt, row, doubt }: AttemptResult, desk: Pick<DeskOverview, 'attempt'>) {
   if (doubt !== null || row === null) return 'unverified';
   return row.outcome === 'running' && attempt < desk.attempt ? 'abandoned' : row.outcome;

@@ -43,6 +43,14 @@ async function createCourse(): Promise<Page> {
   expect(await findScreenProblems(page, 'new course')).toEqual([]);
   await button(page, 'Create course').click();
   await page.getByText('No one has joined yet').waitFor();
+  await button(page, 'Import roster').click();
+  const buffer = Buffer.from(`Spring term;\r\nName;Room\r\n${NAME};1\r\n;\r\nJörg;2\r\n`, 'latin1');
+  await page.getByLabel('CSV file').setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
+  await page.getByRole('listitem').getByText('Jörg').waitFor();
+  expect(await findScreenProblems(page, 'roster', 'dialog')).toEqual([]);
+  await button(page, 'Add 2 trainees').click();
+  await page.getByRole('rowheader', { name: 'Jörg' }).waitFor();
+  await button(page, 'Lock admission').click();
   return page;
 }
 
@@ -105,7 +113,8 @@ it('a trainee joins a course once, follows its labs and continues on another com
     instructor.waitForEvent('download'),
     button(instructor, 'Export CSV').click(),
   ]);
-  const [, first, second] = readFileSync(await download.path(), 'utf8').split('\r\n');
+  const lines = readFileSync(await download.path(), 'utf8').split('\r\n');
+  const [first, second] = lines.filter((line) => line.includes(NAME));
   expect(first).toMatch(/^"'=Anna <b>";"Lab 1: [^"]+";"00-first-five-minutes";100;"Gold";\d+;"";0;1$/);
   expect(second).toMatch(/"28-the-red-light"(;""){6}$/);
   await button(instructor, /^100 points/).click();

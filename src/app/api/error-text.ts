@@ -28,6 +28,7 @@ const codes = [
   'needsCode',
   'wrongCode',
   'labClosed',
+  'notOnRoster',
 ] as const;
 
 /** Returns the localized message for an API error. */

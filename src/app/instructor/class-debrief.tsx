@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type DeskOverview, getCanceledCommandNumbers } from '#classroom';
+import { type DeskOverview, getCanceledCommandNumbers, rankDesks } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
 import { hrefOf } from '../routes/route.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
@@ -23,7 +23,7 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
   const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
   const runs = useSeatRuns(desks.map(({ id }) => id));
   const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
-  const shown = isRanked ? runs.toSorted((a, b) => a.lostUserMs - b.lostUserMs) : runs;
+  const shown = isRanked ? rankDesks(desks).flatMap(({ id }) => runs.filter((run) => run.id === id)) : runs;
   const nameOf = (run: SeatRunSummary) =>
     isNamed ? run.name : t('debrief.desk', { number: runs.indexOf(run) + 1 });
   return (

@@ -6,26 +6,30 @@ import { constantTimeEquals } from '../secrets.ts';
 import type { CourseService } from './course-service.ts';
 
 /**
- * Creates the function that admits a trainee to a course and returns their token. A name that is already in
- * use requires that trainee's personal code, and is admitted even if admission is locked.
+ * Creates the function that admits a trainee to a course and returns their token. The first person to enter a
+ * name from the roster gets it, and anyone after that needs its personal code. The admission lock applies only
+ * to new names.
  */
 export function createCourseAdmission(courses: CourseService) {
   const codes = new GuessRateLimiter();
-  return async (request: FastifyRequest, course: ClassRecord, name: string, code = ''): Promise<string> => {
-    // A code signals a returning trainee, so a mistyped name must not create a second one.
-    const token = course.isLocked || code !== '' ? null : await courses.enroll(course.id, name);
+
+  const admitWithoutCode = async (course: ClassRecord, name: string): Promise<string> => {
+    const token = course.isLocked ? null : await courses.enroll(course.id, name);
     if (token !== null) return token;
     const traineeId = await courses.findTraineeId(course.id, name);
-    if (code === '')
-      throw traineeId === null ? new HttpError(403, 'admissionLocked') : new HttpError(401, 'needsCode');
+    if (traineeId === null) throw new HttpError(403, 'notOnRoster');
+    if (!(await courses.claim(traineeId))) throw new HttpError(401, 'needsCode');
+    return courses.tokenOf(traineeId);
+  };
+
+  return async (request: FastifyRequest, course: ClassRecord, name: string, code = ''): Promise<string> => {
+    if (code === '') return admitWithoutCode(course, name);
     const entered = code.replace(/[\s-]/g, '').toLowerCase();
-    return codes.check(
-      request,
-      'wrongCode',
-      async () =>
-        traineeId !== null &&
-        constantTimeEquals(entered, courses.personalCodeOf(traineeId)) &&
-        courses.tokenOf(traineeId),
-    );
+    const traineeId = await codes.check(request, 'wrongCode', async () => {
+      const id = await courses.findTraineeId(course.id, name);
+      return id !== null && constantTimeEquals(entered, courses.personalCodeOf(id)) && id;
+    });
+    await courses.claim(traineeId);
+    return courses.tokenOf(traineeId);
   };
 }

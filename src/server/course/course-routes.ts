@@ -1,11 +1,19 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { gradingRuleRequestSchema, labStateRequestSchema, newCourseSchema, type Seat } from '#classroom';
+import {
+  gradingRuleRequestSchema,
+  labStateRequestSchema,
+  newCourseSchema,
+  rosterRequestSchema,
+  type Seat,
+} from '#classroom';
 import { type LevelProvider, loadLevelOrThrow } from '../level-provider.ts';
 import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { CourseService } from './course-service.ts';
 import type { GradebookService } from './gradebook-service.ts';
+
+const MAX_ROSTER_BYTES = 256_000;
 
 interface ById {
   readonly Params: { readonly id: string };
@@ -25,6 +33,11 @@ export function addCourseRoutes(
   });
 
   app.get<ById>('/courses/:id', async ({ params }) => gradebooks.ofCourse(await courses.get(params.id)));
+
+  app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
+    await courses.addToRoster(await courses.get(params.id), parseRequest(rosterRequestSchema, body).names);
+    return {};
+  });
 
   app.post<ById>('/courses/:id/rule', async ({ params, body }) => {
     await courses.update(await courses.get(params.id), parseRequest(gradingRuleRequestSchema, body));

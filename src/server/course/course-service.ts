@@ -5,8 +5,11 @@ import { addClassWithNewPin, getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { buildInserts } from '../store/sql.ts';
 
 const DAY_MS = 86_400_000;
+/** The join time of a trainee who is on the roster but has not joined yet. */
+const NOT_JOINED = 0;
 
 /** A class that represents a course. Its seats are the course's trainees. */
 export type Course = ClassRecord & { readonly settings: { readonly course: CourseSettings } };
@@ -99,6 +102,22 @@ export class CourseService {
   async enroll(courseId: string, name: string): Promise<string | null> {
     const id = newId();
     return (await this.addSeat({ id, classId: courseId, name })) ? this.tokenOf(id) : null;
+  }
+
+  /** Adds trainees who have not joined yet. Names that are already in the course are skipped. */
+  async addToRoster({ id: courseId }: Course, names: readonly string[]): Promise<void> {
+    const rows = names.map((name) => {
+      const id = newId();
+      return [id, courseId, name, name.toLowerCase(), hashToken(this.tokenOf(id)), 0, NOT_JOINED];
+    });
+    const columns = ['id', 'class', 'name', 'called', 'token', 'seed', 'joined'];
+    await this.store.database.transaction(buildInserts('seats', columns, rows, 'on conflict do nothing'));
+  }
+
+  /** Marks a trainee from the roster as joined. Returns false if someone has already joined as them. */
+  async claim(traineeId: string): Promise<boolean> {
+    const update = 'update seats set joined = $2 where id = $1 and joined = $3 returning id';
+    return (await this.store.database.all(update, traineeId, Date.now(), NOT_JOINED)).length === 1;
   }
 
   async findTraineeId(courseId: string, name: string): Promise<string | null> {

@@ -88,6 +88,7 @@ export const gradebookBenchmark: BenchSection = {
           unit: '',
           limit: 0,
           sense: 'at most',
+          detail: `${2 * ROUNDS} requests`,
         },
       ];
     } finally {

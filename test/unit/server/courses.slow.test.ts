@@ -54,11 +54,28 @@ describe('joining a course', () => {
       '401 needsCode',
       '403 wrongCode',
       '403 wrongCode',
-      '403 admissionLocked',
+      '403 notOnRoster',
     ]);
     const typed = ` ${code.slice(0, 4)}-${code.slice(4)}`.toUpperCase();
     expect((await join('ANNA', typed)).token).toBe(anna.token);
     expect((await course.gradebook()).rows).toMatchObject([{ name: 'Anna', code }]);
+  });
+
+  it('gives a name from the roster to the first person who enters it', async () => {
+    const anna = await join('Anna');
+    const path = `trainer/courses/${course.record.id}/roster`;
+    await server.trainer.request('POST', path, { names: ['ANNA', 'Bert', 'Cleo'] });
+    expect(await outcomeOf(server.trainer.request('POST', path, { names: ['Dana', ''] }))).toBe(
+      '400 malformed',
+    );
+    await server.trainer.request('POST', `trainer/classes/${course.record.id}/admission`, { isLocked: true });
+    const { rows } = await course.gradebook();
+    expect(rows.map(({ name }) => name).sort()).toEqual(['Anna', 'Bert', 'Cleo']);
+    const race = await Promise.all([join('bert'), join('Bert')].map(outcomeOf));
+    expect(race.sort()).toEqual(['401 needsCode', 'ok']);
+    await join('Cleo', rows.find(({ name }) => name === 'Cleo')?.code);
+    expect(await outcomeOf(join('Cleo'))).toBe('401 needsCode');
+    expect((await anna.progress()).trainee.name).toBe('Anna');
   });
 
   it('admits a trainee only to the open labs of their own course', async () => {
@@ -98,6 +115,7 @@ it('accepts each course route only from its own role', async () => {
   const routes = [
     ['instructor', 'POST', 'trainer/courses', { title: 'More', levelIds: LEVELS, keptDays: 1 }],
     ['instructor', 'GET', path, undefined],
+    ['instructor', 'POST', `${path}/roster`, { names: ['Bert'] }],
     ['instructor', 'POST', `${path}/rule`, { rule: 'first' }],
     ['instructor', 'POST', `${path}/labs/${course.labs[0]}`, { state: 'open' }],
     ['trainee', 'GET', 'course', undefined],

@@ -14,6 +14,7 @@ import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { useInstructorApi } from '../instructor-api.ts';
 import { formatGradebookCsv } from './gradebook-csv.ts';
 import { GradebookTable } from './gradebook-table.tsx';
+import { RosterDialog } from './roster-dialog.tsx';
 
 const POLL_MS = 2000;
 
@@ -111,8 +112,13 @@ function LabControls(props: {
 function GradebookTools(props: { readonly gradebook: Gradebook; readonly onRule: (rule: string) => void }) {
   const { t } = useTranslation('class');
   const { title, course } = props.gradebook.course.settings;
+  const [isImporting, setImporting] = useState(false);
   return (
     <div className="class-tools">
+      <button type="button" className="app-button" data-size="small" onClick={() => setImporting(true)}>
+        {t('roster.title')}
+      </button>
+      {isImporting && <RosterDialog gradebook={props.gradebook} onClose={() => setImporting(false)} />}
       <label className="app-row">
         {t('course.rule')}
         <select

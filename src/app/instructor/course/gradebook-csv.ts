@@ -1,5 +1,5 @@
 import type { Gradebook, GradebookCell } from '#classroom';
-import { t } from '#i18n';
+import { i18n, t } from '#i18n';
 import { formatLabName } from '../../class/lab-result.tsx';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
 import { formatDiagnosisGrade } from '../diagnosis-text.ts';
@@ -27,8 +27,10 @@ export function formatGradebookCsv({ labs, rows }: Pick<Gradebook, 'labs' | 'row
   const header = (['name', 'lab', 'level', ...COLUMNS] as const).map((column) =>
     t(`class:course.col.${column}`),
   );
-  const lines = rows.flatMap(({ name, cells }) =>
-    labs.map((lab, index) => [name, formatLabName(lab, index), lab.levelId, ...listFigures(cells[index])]),
-  );
+  const lines = rows
+    .toSorted((a, b) => a.name.localeCompare(b.name, i18n.language))
+    .flatMap(({ name, cells }) =>
+      labs.map((lab, index) => [name, formatLabName(lab, index), lab.levelId, ...listFigures(cells[index])]),
+    );
   return formatCsv([header, ...lines]);
 }
