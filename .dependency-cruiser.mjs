@@ -83,6 +83,8 @@ export const FOLDERS = {
       'xstate',
       'i18next',
       'idb',
+      'papaparse',
+      'swr',
       'yaml',
       'zod',
       'lean-qr',

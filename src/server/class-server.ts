@@ -101,14 +101,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
     else socket.destroy();
   });
 
-  const cleanUp = async () => {
-    attempts.evictIdle();
-    await store
-      .removeOldClasses(Date.now())
-      .catch((error: unknown) => app.log.error({ err: error }, 'Expired classes could not be deleted'));
-  };
-  await cleanUp();
-  const cleaning = setInterval(() => void cleanUp(), CLEANUP_INTERVAL_MS);
+  const cleaning = await startCleanup(app, store, attempts);
 
   return {
     app,
@@ -124,4 +117,16 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
       await store.database.close();
     },
   };
+}
+
+/** Deletes expired data now and then periodically. Returns the timer. */
+async function startCleanup({ log }: FastifyInstance, store: ClassStore, attempts: AttemptVerifier) {
+  const cleanUp = async () => {
+    attempts.evictIdle();
+    await store
+      .removeOldClasses(Date.now())
+      .catch((error: unknown) => log.error({ err: error }, 'Expired classes could not be deleted'));
+  };
+  await cleanUp();
+  return setInterval(() => void cleanUp(), CLEANUP_INTERVAL_MS);
 }

@@ -4,11 +4,13 @@ import { ApiPostButton } from './action-button.tsx';
 interface AdmissionProps {
   readonly classId: string;
   readonly isLocked: boolean;
+  /** Replaces the text that explains who can still join while admission is locked. */
+  readonly lockedText?: string;
   readonly seats: readonly { readonly id: string; readonly name: string; readonly isAskedFor: boolean }[];
 }
 
 /** Controls who can join a class or exam session: the admission lock, and requests to take over a seat. */
-export function AdmissionControls({ classId, isLocked, seats }: AdmissionProps) {
+export function AdmissionControls({ classId, isLocked, lockedText, seats }: AdmissionProps) {
   const { t } = useTranslation('class');
   return (
     <section aria-label={t('admission.title')} aria-live="polite">
@@ -18,7 +20,9 @@ export function AdmissionControls({ classId, isLocked, seats }: AdmissionProps) 
           path={`classes/${classId}/admission`}
           body={{ isLocked: !isLocked }}
         />
-        <span className="class-quiet">{t(isLocked ? 'admission.locked' : 'admission.open')}</span>
+        <span className="class-quiet">
+          {isLocked ? (lockedText ?? t('admission.locked')) : t('admission.open')}
+        </span>
       </div>
       {seats
         .filter(({ isAskedFor }) => isAskedFor)

@@ -36,6 +36,7 @@ it.each(Object.entries(tables))('reads %s with any delimiter, quoting and line e
 it.each([
   ['a plain list', "\nJo\u0308rg\u00a0Müller\n\nAnn O'Neil", NAMES],
   ['a single column with commas', 'Name\nMüller, Jörg', ['Müller, Jörg']],
+  ['trailing delimiters and a total', 'Name;\nAnna;\nTotal;1', ['Anna']],
   ['a separator line', 'sep=;\nName;Room\n=1+1;7', ['=1+1']],
 ])('reads %s', (_, text, value) => {
   expect(parseRoster(text)).toEqual({ ok: true, value });
@@ -47,6 +48,7 @@ it.each([
   ['Name;Room\n"Anna;7\nBert;8', { code: 'quotes', row: 2 }],
   ['Name;Room\nAnna;7\n;8', { code: 'badName', row: 3 }],
   [`Anna\n${'x'.repeat(41)}`, { code: 'badName', row: 2 }],
+  ['Anna\n---', { code: 'badName', row: 2 }],
   ['Anna\n\nANNA', { code: 'duplicate', row: 3, name: 'ANNA' }],
   [Array.from({ length: MAX_ROSTER_SIZE + 1 }, (_, index) => `T${index}`).join('\n'), { code: 'tooMany' }],
   ['\n'.repeat(MAX_ROSTER_LENGTH + 1), { code: 'tooLarge' }],

@@ -44,7 +44,12 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
           attendance={t('desk.seats', { count: rows.length })}
         />
         <ApiErrorNotice problem={problem ?? failure} />
-        <AdmissionControls classId={course.id} isLocked={course.isLocked === true} seats={[]} />
+        <AdmissionControls
+          classId={course.id}
+          isLocked={course.isLocked === true}
+          lockedText={t('course.locked')}
+          seats={[]}
+        />
         <h2>{t('course.labs')}</h2>
         <p className="class-quiet">{t('course.labsHint')}</p>
         <ol className="course-labs">

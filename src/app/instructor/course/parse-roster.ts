@@ -41,6 +41,9 @@ const FULL_NAME =
 const FIRST_NAME = /^(?:firstname|givenname|vorname)$/;
 const LAST_NAME = /^(?:lastname|surname|familyname|nachname|familienname)$/;
 
+/** The label of a summary row below the names. */
+const TOTAL = /^(?:total|sum|summe|gesamt):?$/i;
+
 const nameSchema = createTextLineSchema(MAX_DISPLAY_NAME_LENGTH);
 
 function findNameColumns(header: Row): readonly number[] {
@@ -59,16 +62,19 @@ function readTable(text: string, delimiter: string): Table {
   return { rows, start: header + 1, columns: findNameColumns(rows[header] ?? []), brokenRow: errors[0]?.row };
 }
 
-/** Finds the delimiter that yields a header. Text without a header must have only one column. */
+/** Finds the delimiter that yields the widest header. Text without a header must have only one column. */
 function findTable(text: string): Table | null {
   const tables = DELIMITERS.map((delimiter) => readTable(text, delimiter));
-  const withHeader = tables.find(({ columns }) => columns.length > 0);
+  const headerWidth = ({ rows, start }: Table) => rows[start - 1]?.length ?? 0;
+  const [withHeader] = tables
+    .filter(({ start }) => start > 0)
+    .sort((a, b) => headerWidth(b) - headerWidth(a));
   if (withHeader !== undefined) return withHeader;
   const hasOneColumn = tables.every(({ rows }) => rows.every(({ length }) => length === 1));
   return hasOneColumn && tables[0] !== undefined ? { ...tables[0], columns: [0] } : null;
 }
 
-/** Reads the names from pasted spreadsheet cells, a CSV file or a plain list. Blank rows are skipped. */
+/** Reads the names from pasted spreadsheet cells, a CSV file or a plain list. Skips blank and total rows. */
 export function parseRoster(text: string): Result<readonly string[], RosterError> {
   if (text.length > MAX_ROSTER_LENGTH) return err({ code: 'tooLarge' });
   const table = findTable(text.normalize().replace(/\r\n?/g, '\n'));
@@ -82,7 +88,9 @@ export function parseRoster(text: string): Result<readonly string[], RosterError
       .join(' ')
       .replace(/\s+/g, ' ')
       .trim();
-    if (!nameSchema.safeParse(name).success) return err({ code: 'badName', row: index + 1 });
+    if (TOTAL.test(name)) continue;
+    if (!nameSchema.safeParse(name).success || !/[\p{L}\p{N}]/u.test(name))
+      return err({ code: 'badName', row: index + 1 });
     if (names.has(name.toLowerCase())) return err({ code: 'duplicate', row: index + 1, name });
     names.set(name.toLowerCase(), name);
     if (names.size > MAX_ROSTER_SIZE) return err({ code: 'tooMany' });
