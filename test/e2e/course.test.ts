@@ -90,6 +90,8 @@ it('a trainee joins a course once, follows its labs and continues on another com
   await button(trainee, /^Enter lab: Lab 1/).click();
   await trainee.locator('.top-ended a').click();
   await trainee.getByRole('heading', { name: 'Level complete' }).waitFor();
+  await trainee.getByRole('link', { name: 'Return to the lab' }).waitFor();
+  expect(await findScreenProblems(trainee, 'debrief of a lab')).toEqual([]);
   await button(instructor, /^Start for everyone: Lab 2/).click();
   await trainee.getByRole('dialog', { name: 'A node is down after a restart' }).waitFor();
   await trainee.context().close();

@@ -51,7 +51,7 @@ function pollCurrentLab(storage: KeyValueStore, coursePin: string, pins: Readonl
   const poll = async () => {
     const token = (await readSeat(storage, coursePin))?.token ?? '';
     const response = await apiRequest<{ readonly lab: string | null }>('GET', 'course/current', { token });
-    if (!response.ok) return response.error.code === 'noSeat' ? stopFollowing() : undefined;
+    if (!response.ok) return response.error.code === 'noSeat' ? forgetCourse(storage) : undefined;
     const { lab } = response.value;
     const route = currentRoute();
     const isInCourse = route.screen === 'debrief' || (route.screen === 'class' && pins.has(route.pin ?? ''));
@@ -63,14 +63,14 @@ function pollCurrentLab(storage: KeyValueStore, coursePin: string, pins: Readonl
   return () => clearInterval(timer);
 }
 
-function stopFollowing(): void {
+async function forgetCourse(storage: KeyValueStore): Promise<void> {
   followed?.stop();
   followed = null;
+  await storage.remove(LAST_COURSE_KEY);
 }
 
 /** Removes the trainee's access to a course and its labs from this browser. */
 export async function signOutOfCourse(storage: KeyValueStore, coursePin: string, labPins: readonly string[]) {
-  stopFollowing();
+  await forgetCourse(storage);
   for (const pin of [coursePin, ...labPins]) await deleteStoredSeat(storage, pin);
-  await storage.remove(LAST_COURSE_KEY);
 }

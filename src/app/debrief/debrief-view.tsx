@@ -44,6 +44,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
         <DebriefHeader session={session} report={report} at={at} back={back} />
+        <ClassRunNotice session={session} />
         <RunReview
           session={session}
           world={world}
@@ -133,6 +134,21 @@ function useSelectedTime(world: World) {
 /** Returns the time of the first fault, or the end of the run if there was none. */
 const firstFaultAt = ({ events, now }: World): number =>
   eventsSinceRunStart(events).find(({ type }) => type === 'fault.struck')?.at ?? now;
+
+/** For a run from a class or course, explains that a retry from this page is not graded. */
+function ClassRunNotice({ session }: { readonly session: Session }) {
+  const { t } = useTranslation('debrief');
+  const home = getResumeRoute(session);
+  if (home.screen !== 'class') return null;
+  return (
+    <div className="app-notice app-row">
+      <p>{t('classRun.body')}</p>
+      <a className="app-button" data-size="small" href={hrefOf(home)}>
+        {t('classRun.back')}
+      </a>
+    </div>
+  );
+}
 
 /**
  * For a run that was migrated to newer rules, shows a notice with the earliest time that can be inspected.
