@@ -35,9 +35,10 @@ export async function addClassWithNewPin(
   store: ClassStore,
   id: string,
   settings: ClassSettings,
+  created = Date.now(),
 ): Promise<ClassRecord> {
   for (;;) {
-    const record = { id, pin: newPin(), created: Date.now(), settings };
+    const record = { id, pin: newPin(), created, settings };
     if (await store.addClass(record)) return record;
     const existing = await store.classBy('id', id);
     if (existing !== null) return existing;

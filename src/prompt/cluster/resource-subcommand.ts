@@ -238,7 +238,7 @@ function issueAndWait(
     return now === undefined ? '' : resourceState(world, now.id);
   };
   const { wait, waitWasAsked } = parseWaitOption(call, (world) => !pending.includes(stateIn(world)));
-  // If the failure makes the group fail over, the wait ends with the resource offline.
+  // If the failure triggers a group failover, the wait ends with the resource offline.
   const failedStates = waitWasAsked ? ['Failed', 'Offline'] : ['Failed'];
   return commandResponse({
     commands: [{ type, resource }],

@@ -6,9 +6,9 @@ import {
   type ExamSessionSettings,
   isTaskComplete,
 } from '#exam';
-import { getTitlesByLanguage } from '../new-class.ts';
+import { addClassWithNewPin, getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
-import { newId, newPin } from '../secrets.ts';
+import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
@@ -37,10 +37,7 @@ export async function createExamSession(
   };
   const id = newId();
   await exams.store.addExam(id, request, JSON.stringify(paper));
-  for (;;) {
-    const record = { id, pin: newPin(), created: exams.now(), settings };
-    if (await store.addClass(record)) return record;
-  }
+  return addClassWithNewPin(store, id, settings, exams.now());
 }
 
 /** Returns the status of every candidate in an exam session, and grades those who have finished. */

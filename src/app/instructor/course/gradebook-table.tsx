@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Gradebook, GradebookRow } from '#classroom';
 import { formatLabName, formatPersonalCode, LabResult } from '../../class/lab-result.tsx';
@@ -81,6 +81,15 @@ function TraineeRow(props: {
   // Codes are hidden at first, because the dashboard is often projected.
   const [showsCode, setShowsCode] = useState(false);
   const subject = <span className="u-hidden"> {row.name}</span>;
+  const code = <code className="desk-number">{formatPersonalCode(row.code)}</code>;
+  const buttonCell = (label: ReactNode, onClick: () => void) => (
+    <td>
+      <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={onClick}>
+        {label}
+        {subject}
+      </button>
+    </td>
+  );
   return (
     <tr>
       <th scope="row">{row.name}</th>
@@ -99,34 +108,8 @@ function TraineeRow(props: {
           </td>
         );
       })}
-      <td>
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          data-kind="quiet"
-          onClick={() => setShowsCode(!showsCode)}
-        >
-          {showsCode ? (
-            <code className="desk-number">{formatPersonalCode(row.code)}</code>
-          ) : (
-            t('course.showCode')
-          )}
-          {subject}
-        </button>
-      </td>
-      <td>
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          data-kind="quiet"
-          onClick={() => onOpen(null)}
-        >
-          {t('desk.remove')}
-          {subject}
-        </button>
-      </td>
+      {buttonCell(showsCode ? code : t('course.showCode'), () => setShowsCode(!showsCode))}
+      {buttonCell(t('desk.remove'), () => onOpen(null))}
     </tr>
   );
 }
