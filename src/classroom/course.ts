@@ -1,12 +1,7 @@
 import { z } from 'zod/mini';
-import {
-  type AttemptResult,
-  type ClassRecord,
-  createTextLineSchema,
-  type GradingRule,
-  gradingRules,
-  MAX_DISPLAY_NAME_LENGTH,
-} from './messages.ts';
+import type { AttemptResult } from './attempt-result.ts';
+import { type ClassRecord, type GradingRule, gradingRules } from './class-record.ts';
+import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH } from './fields.ts';
 
 export const MAX_COURSE_LABS = 50;
 export const MAX_COURSE_DAYS = 3650;

@@ -1,4 +1,5 @@
-import type { AttemptResult, DeskOverview } from './messages.ts';
+import type { AttemptResult } from './attempt-result.ts';
+import type { DeskOverview } from './messages.ts';
 
 /** Desk statuses, sorted by how urgently they need the instructor's attention. */
 export const DESK_STATUSES = [

@@ -1,4 +1,6 @@
+export type * from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
+export * from './class-record.ts';
 export * from './course.ts';
 export { Desk, getAttemptNumber, type SavedDeskState } from './desk.ts';
 export { DeskConnection, type Socket, type SocketHost } from './desk-connection.ts';
@@ -10,7 +12,9 @@ export {
   rankDesks,
   sortDesksByUrgency,
 } from './desk-status.ts';
+export { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH } from './fields.ts';
 export { LogReplayer } from './log-replayer.ts';
 export * from './messages.ts';
 export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
+export * from './requests.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';

@@ -1,7 +1,8 @@
 import { err, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, replaySegment, type Session } from '#session';
-import type { InstructorCommand, LogEntry, VerificationFailure } from './messages.ts';
+import type { VerificationFailure } from './attempt-result.ts';
+import type { InstructorCommand, LogEntry } from './messages.ts';
 import { listInstructorSimCommands, markCommandApplied } from './scheduled-commands.ts';
 
 /**

@@ -1,29 +1,12 @@
 import { z } from 'zod/mini';
-import type { Command, FaultKind, FaultTarget, Medal } from '#domain';
+import type { Command, FaultKind, FaultTarget } from '#domain';
 import type { CommandLogEntry } from '#kernel';
-import type { ReplayFailure } from '#session';
+import type { AttemptResult, VerificationFailure } from './attempt-result.ts';
 import type { DeskProgress } from './desk-progress.ts';
+import { count, createTextLineSchema, hash, id, MAX_TEXT_LENGTH } from './fields.ts';
 
 /** The default size limit for a client's WebSocket message or HTTP body. Longer logs are sent in chunks. */
 export const MAX_CLIENT_MESSAGE_LENGTH = 64_000;
-/** The maximum length of a trainee or class name. */
-export const MAX_DISPLAY_NAME_LENGTH = 40;
-export const MAX_TEXT_LENGTH = 500;
-
-const id = z.string().check(z.regex(/^[\w-]{1,64}$/));
-const count = z.int().check(z.nonnegative());
-const hash = z.string().check(z.regex(/^[0-9a-f]{16}$/));
-
-/** Creates a schema for a nonempty line of user input without control characters. */
-export const createTextLineSchema = (maxLength: number) =>
-  z
-    .string()
-    .check(
-      z.trim(),
-      z.minLength(1),
-      z.maxLength(maxLength),
-      z.regex(/^[^\p{Cc}\p{Co}\p{Cn}\u202a-\u202e\u2066-\u2069]+$/u),
-    );
 
 /** The simulation speed of a class. `own` lets each trainee choose. */
 export const classSpeedSchema = z.union([z.literal('own'), z.literal('paused'), z.literal([1, 10, 60])]);
@@ -165,100 +148,7 @@ export interface LogAck {
   readonly seq: number;
 }
 
-/** The rules for selecting the attempt that is graded. */
-export const gradingRules = ['best', 'first', 'latest'] as const;
-export type GradingRule = (typeof gradingRules)[number];
-
-export interface CourseSettings {
-  /** The IDs of the labs' classes, in teaching order. */
-  readonly labs: readonly string[];
-  /** The lab to which the instructor last moved everyone. */
-  readonly current: string | null;
-  readonly rule: GradingRule;
-}
-
-export interface ClassSettings {
-  readonly title: string;
-  readonly levelId: string;
-  readonly levelHash: string;
-  /**
-   * A digest of the whole level, including its id, texts and solution. Absent in classes from release
-   * 8a3d0fce.
-   */
-  readonly levelDigest?: string;
-  /** The rules version when the class was created. No run may claim an older one. */
-  readonly simVersion?: number;
-  /** The level's title, by language. */
-  readonly levelTitles: Readonly<Record<string, string>>;
-  /** Whether all trainees share one seed or each has a different one. */
-  readonly seeds: 'same' | 'own';
-  /** Whether each trainee controls their own speed or the instructor controls it for the class. */
-  readonly clock: 'own' | 'class';
-  /**
-   * Present if the class is an exam session. Results and certificates expire at `keptUntil` (wall-clock ms).
-   */
-  readonly exam?: { readonly keptUntil: number };
-  /** Present if the class is a course, which has no level of its own. */
-  readonly course?: CourseSettings;
-  /** Present if the class is a lab in a course. Trainees enter it through the course. */
-  readonly lab?: { readonly courseId: string; readonly coursePin: string };
-  /** When a course or lab is deleted, in wall-clock ms. */
-  readonly keptUntil?: number;
-}
-
-const DEFAULT_RETENTION_MS = 30 * 24 * 3_600_000;
-
-/** Returns the wall-clock time at which a class and all its data are deleted. */
-export const getExpiryTime = ({ created, settings }: ClassRecord): number =>
-  settings.exam?.keptUntil ?? settings.keptUntil ?? created + DEFAULT_RETENTION_MS;
-
-/** The key under which the server stores the class's level. */
-export const getLevelStorageKey = ({ levelDigest, levelHash }: ClassSettings): string =>
-  levelDigest ?? levelHash;
-
-/** A class as stored in the database. */
-export interface ClassRecord {
-  readonly id: string;
-  readonly pin: string;
-  /** The creation time, in wall-clock ms. */
-  readonly created: number;
-  /** Admission is closed to new trainees. */
-  readonly isLocked?: true;
-  readonly settings: ClassSettings;
-}
-
-/** A person's registration in a class or an exam session. */
-export interface Seat {
-  readonly id: string;
-  readonly classId: string;
-  readonly name: string;
-  readonly seed: number;
-  readonly settings: ClassSettings;
-}
-
 export type LogEntry = CommandLogEntry<Command>;
-
-/** Describes why a run failed verification. */
-export interface VerificationFailure {
-  /** The first invalid log entry, or null if no single entry is at fault, as with a final hash mismatch. */
-  readonly seq: number | null;
-  readonly why: ReplayFailure['why'] | 'notGiven';
-}
-
-/** The server's verification of one attempt. */
-export interface AttemptResult {
-  readonly attempt: number;
-  /** The rules under which the attempt was last played. */
-  readonly simVersion: number;
-  /** The progress that the replay reached, or null if it could not start. */
-  readonly row: DeskProgress | null;
-  readonly doubt: VerificationFailure | null;
-  /** The points (0 to 100) and the medal. Null, rather than 0, if verification failed. */
-  readonly score: { readonly points: number; readonly medal: Medal } | null;
-  /** The number of faults that the instructor injected. */
-  readonly faults: number;
-  readonly hints: number;
-}
 
 /** A desk as shown on the instructor dashboard. `row` is computed by replaying the log. */
 export interface DeskOverview {
@@ -286,38 +176,6 @@ export interface DeskOverview {
   /** Whether the latest update is still being verified, so results may be stale. Live overview only. */
   readonly isVerifying?: boolean;
 }
-
-/** Validates a request to create a class. */
-export const newClassSchema = z.strictObject({
-  title: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
-  levelId: z.string().check(z.minLength(1), z.maxLength(80)),
-  /** A compiled level uploaded by the instructor. If it is omitted, the server loads `levelId`. */
-  level: z.optional(z.looseObject({ id: z.string(), hash })),
-  seeds: z.enum(['same', 'own']),
-  clock: z.enum(['own', 'class']),
-});
-export type NewClassRequest = z.infer<typeof newClassSchema>;
-
-/** Validates a request to join a class or an exam session. */
-export const joinRequestSchema = z.strictObject({
-  pin: z.string().check(z.regex(/^\d{6}$/)),
-  name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
-  /** The password of a protected exam session, or the personal code of a trainee who returns to a course. */
-  password: z.optional(z.string().check(z.maxLength(100))),
-});
-
-/** Validates the name chosen by a trainee who joined without one. */
-export const seatNameRequestSchema = z.strictObject({ name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH) });
-
-export const instructorSignInSchema = z.strictObject({ password: z.string().check(z.maxLength(100)) });
-export const MIN_PASSWORD_LENGTH = 8;
-export const newPasswordSchema = z
-  .string()
-  .check(z.trim(), z.minLength(MIN_PASSWORD_LENGTH), z.maxLength(100));
-export const passwordChangeSchema = z.extend(instructorSignInSchema, { newPassword: newPasswordSchema });
-export const classLockRequestSchema = z.strictObject({ isLocked: z.boolean() });
-/** Validates a list of seat IDs. An empty list selects all seats. */
-export const seatSelectionSchema = z.strictObject({ seats: z.array(id).check(z.maxLength(2000)) });
 
 /** A fault that can be injected now, and the number of seats to which it applies. */
 export interface InjectableFault {

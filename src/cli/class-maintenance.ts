@@ -1,4 +1,11 @@
-import { ClassStore, createBackup, type Database, InstructorAccount, restoreBackup } from '#server';
+import {
+  ADMINISTRATOR,
+  ClassStore,
+  createBackup,
+  type Database,
+  InstructorAccounts,
+  restoreBackup,
+} from '#server';
 import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
 import { exitCodes, type Output } from './output.ts';
 
@@ -33,6 +40,6 @@ export const runRestoreCommand = (file: string, options: StorageOptions, output:
 export const runResetPasswordCommand = (options: StorageOptions, output: Output): Promise<number> =>
   runTask(options, 'shared', output, async (database) => {
     await ClassStore.open(database);
-    const password = await new InstructorAccount(database).setPassword();
+    const password = await new InstructorAccounts(database).setPassword(ADMINISTRATOR);
     return `New instructor password: ${password}\nAll instructors have been signed out.`;
   });

@@ -3,8 +3,11 @@ import type { Socket } from 'node:net';
 import type { FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
-import { addAccountRoutes, createInstructorAuthHook } from './account-routes.ts';
+import { INSTRUCTOR_PREFIX, restrictToInstructors } from './accounts/access-control.ts';
+import { addAccountRoutes, addSignInRoutes } from './accounts/account-routes.ts';
+import { InstructorAccounts } from './accounts/instructor-accounts.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
+import { addCommandRoutes } from './command-routes.ts';
 import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.ts';
 import { CourseService } from './course/course-service.ts';
 import { GradebookService } from './course/gradebook-service.ts';
@@ -17,11 +20,12 @@ import { addExamSessionRoutes } from './exam/exam-session-routes.ts';
 import { ExamStore } from './exam/exam-store.ts';
 import { HostedExamService } from './exam/hosted-exam-service.ts';
 import { loadSigningKey } from './exam/signing.ts';
+import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { addHealthRoute } from './health.ts';
 import { createHttpApp, type HttpOptions } from './http-app.ts';
-import { InstructorAccount } from './instructor-account.ts';
 import { addClassRoutes, addSeatManagementRoutes } from './instructor-routes.ts';
 import type { LevelProvider } from './level-provider.ts';
+import { addLevelRoutes } from './level-routes.ts';
 import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
 import { ClassOverviewService } from './overview.ts';
 import { addTraineeSeatRoutes } from './seat-routes.ts';
@@ -43,7 +47,7 @@ export interface ClassServerOptions extends HttpOptions {
 
 export interface ClassServer {
   readonly app: FastifyInstance;
-  /** The instructor password, if it was generated or first hashed at this startup. Otherwise empty. */
+  /** The administrator's password, if it was generated or first hashed at this startup. Otherwise empty. */
   readonly password: string;
   close(): Promise<void>;
 }
@@ -54,7 +58,8 @@ const CLEANUP_INTERVAL_MS = 10 * 60_000;
 export async function createClassServer(options: ClassServerOptions): Promise<ClassServer> {
   const { store, verifier, serveFile, levels, lti, now = Date.now } = options;
   const app = createHttpApp(options);
-  const account = new InstructorAccount(store.database);
+  const accounts = new InstructorAccounts(store.database);
+  const passwordGuesses = new GuessRateLimiter();
   const attempts = new AttemptVerifier(store, verifier, app.log);
   const overview = new ClassOverviewService(store, verifier, attempts);
   const exams = new HostedExamService(new ExamStore(store.database), now);
@@ -62,30 +67,44 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   const grader = new ExamGrader(exams, verifier, key, app.log);
   const courses = await CourseService.open(store);
   const gradebooks = new GradebookService(store, courses, attempts);
+  const services = {
+    store,
+    accounts,
+    attempts,
+    overview,
+    courses,
+    exams,
+    grader,
+    examSource: options.exams,
+    levels,
+  };
   app.setNotFoundHandler((request, reply) => {
     reply.hijack();
     serveFile(request.raw, reply.raw);
   });
   app.get('/class/about', async () => ({ classServer: 1 }));
   addHealthRoute(app, store.database);
-  addAccountRoutes(app, account);
+  addSignInRoutes(app, accounts, passwordGuesses);
   addTraineeSeatRoutes(app, store, exams, courses);
   addTraineeCourseRoutes(app, store, courses, gradebooks);
   addCandidateRoutes(app, store, exams, grader);
   addCertificateRoutes(app, store, { exams, marks: grader, key });
   await app.register(
     async (instructor) => {
-      instructor.addHook('onRequest', createInstructorAuthHook(account));
+      restrictToInstructors(instructor, accounts, store);
+      addAccountRoutes(instructor, accounts, passwordGuesses);
+      addCommandRoutes(instructor, store);
+      addLevelRoutes(instructor, services);
       addClassRoutes(instructor, store, overview, levels);
       addSeatManagementRoutes(instructor, store);
       addCourseRoutes(instructor, courses, gradebooks, levels);
       addExamSessionRoutes(instructor, store, exams, grader, options.exams);
     },
-    { prefix: '/class/trainer' },
+    { prefix: INSTRUCTOR_PREFIX },
   );
 
-  const password = (await account.initialize()) ?? '';
-  const stopLti = lti && (await addLtiRoutes(app, store, overview, lti));
+  const password = (await accounts.initialize()) ?? '';
+  const stopLti = lti && (await addLtiRoutes(app, services, lti));
 
   const desks = new DeskSocketServer(store, app.log, (seat, state) => {
     attempts

@@ -1,9 +1,9 @@
+export { ADMINISTRATOR, InstructorAccounts } from './accounts/instructor-accounts.ts';
 export { createBackup } from './backup/create-backup.ts';
 export { restoreBackup } from './backup/restore-backup.ts';
 export { type ClassServer, createClassServer } from './class-server.ts';
 export type { ExamSource } from './exam/exam-content.ts';
 export type { HttpOptions } from './http-app.ts';
-export { InstructorAccount } from './instructor-account.ts';
 export {
   getToolUrls,
   type LtiSettings,

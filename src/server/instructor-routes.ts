@@ -1,19 +1,13 @@
 import type { FastifyInstance } from 'fastify';
-import {
-  classLockRequestSchema,
-  getLevelStorageKey,
-  type InstructorCommandBody,
-  instructorCommandSchema,
-  newClassSchema,
-  seatSelectionSchema,
-} from '#classroom';
+import { classLockRequestSchema, newClassSchema, seatSelectionSchema } from '#classroom';
 import { createWorld } from '#domain';
 import { type CompiledLevel, levelHashOf } from '#levels';
+import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { labSeatId } from './course/course-service.ts';
 import { type LevelProvider, loadLevelOrThrow } from './level-provider.ts';
 import { getOrCreateClass } from './new-class.ts';
 import type { ClassOverviewService } from './overview.ts';
-import { HttpError, parseRequest } from './requests.ts';
+import { type ById, HttpError, parseRequest } from './requests.ts';
 import { newId } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
@@ -37,21 +31,6 @@ function validateUploadedLevel(uploaded: unknown): CompiledLevel {
   throw new HttpError(400, 'noLevel', String(level.id).slice(0, 80));
 }
 
-/**
- * Finds a level by its key. A level hash is also accepted, and selects the level of the newest class with
- * that hash.
- */
-async function storedLevel(store: ClassStore, key: string): Promise<string | null> {
-  const level = await store.level(key);
-  if (level !== null) return level;
-  const match = (await store.classes()).find(({ settings }) => settings.levelHash === key);
-  return match === undefined ? null : store.level(getLevelStorageKey(match.settings));
-}
-
-interface ById {
-  readonly Params: { readonly id: string };
-}
-
 /** Adds the instructor's routes for managing classes. */
 export function addClassRoutes(
   app: FastifyInstance,
@@ -59,8 +38,10 @@ export function addClassRoutes(
   overview: ClassOverviewService,
   levels: LevelProvider,
 ): void {
-  app.get('/classes', async () => ({
-    classes: (await store.classes()).filter(({ settings }) => settings.lab === undefined),
+  app.get('/classes', async ({ instructor }) => ({
+    classes: (await store.classes()).filter(
+      ({ settings }) => settings.lab === undefined && canAccess(instructor, settings),
+    ),
     levels: levels.ids(),
   }));
 
@@ -68,7 +49,7 @@ export function addClassRoutes(
     const { level: uploaded, ...options } = parseRequest(newClassSchema, request.body);
     const level =
       uploaded === undefined ? loadLevelOrThrow(levels, options.levelId) : validateUploadedLevel(uploaded);
-    return getOrCreateClass(store, newId(), level, options);
+    return getOrCreateClass(store, newId(), level, { ...options, ...ownedBy(request.instructor) });
   });
 
   app.delete<ById>('/classes/:id', async ({ params }) => {
@@ -99,40 +80,9 @@ export function addClassRoutes(
     },
   );
 
-  addCommandRoutes(app, store);
-
   app.post<ById>('/classes/:id/faults', async ({ params, body }) => ({
     faults: await overview.faults(params.id, parseRequest(seatSelectionSchema, body).seats),
   }));
-
-  app.get<{ Params: { readonly hash: string } }>('/levels/:hash', async ({ params }) =>
-    JSON.parse((await storedLevel(store, params.hash)) ?? 'null'),
-  );
-}
-
-function addCommandRoutes(app: FastifyInstance, store: ClassStore): void {
-  app.get<ById>('/classes/:id/orders', async ({ params }) => ({
-    orders: await store.commandsAfter(params.id, 0),
-  }));
-
-  app.post<ById>('/classes/:id/orders', async ({ params, body }) => {
-    const command = parseRequest(instructorCommandSchema, body) as unknown as InstructorCommandBody;
-    if ((await store.classBy('id', params.id)) === null) throw new HttpError(404, 'noClass');
-    const { withdraw } = command;
-    if (withdraw !== undefined) {
-      const [planned] = await store.commandsAfter(params.id, withdraw - 1);
-      if (planned?.n !== withdraw || planned.at === null) throw new HttpError(400, 'malformed', 'withdraw');
-    }
-    const n = await store.addCommand(params.id, command, Date.now());
-    // Only log a failed notification. The stored command will be delivered anyway, and an error would make
-    // the instructor repeat it.
-    await store.database
-      .publish(`orders ${params.id}`)
-      .catch((error: unknown) =>
-        app.log.warn({ err: error }, 'An instructor command will be delivered late'),
-      );
-    return { n };
-  });
 }
 
 /** Adds the instructor's routes for managing individual seats. */

@@ -15,7 +15,10 @@ export async function getOrCreateClass(
   store: ClassStore,
   id: string,
   level: CompiledLevel,
-  options: Pick<ClassSettings, 'title' | 'levelId' | 'seeds' | 'clock' | 'lab' | 'keptUntil'>,
+  options: Pick<
+    ClassSettings,
+    'title' | 'owner' | 'options' | 'levelId' | 'seeds' | 'clock' | 'lab' | 'keptUntil'
+  >,
 ): Promise<ClassRecord> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = JSON.stringify({ ...level, blunders: undefined });

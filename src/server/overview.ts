@@ -46,7 +46,8 @@ export class ClassOverviewService {
   /** The faults that could be injected on these seats, or on all seats if none are given. */
   async faults(classId: string, seats: readonly string[]): Promise<readonly InjectableFault[]> {
     const desks = await this.desks(classId);
-    const selected = seats.length === 0 ? desks.map(({ id }) => id) : seats;
+    const requested = new Set(seats);
+    const selected = desks.map(({ id }) => id).filter((id) => requested.size === 0 || requested.has(id));
     return this.verifier.request({ t: 'faults', seats: selected });
   }
 

@@ -15,6 +15,11 @@ export class HttpError extends Error {
   }
 }
 
+/** The type of a route that has an `:id` parameter. */
+export interface ById {
+  readonly Params: { readonly id: string };
+}
+
 /** Validates request data. Throws a 400 error that names the first invalid field. */
 export function parseRequest<T>(schema: z.ZodMiniType<T>, value: unknown): T {
   const parsed = schema.safeParse(value);

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { ClassStore, InstructorAccount, openPostgres } from '#server';
+import { ClassStore, InstructorAccounts, openPostgres } from '#server';
 import { pollUntil, runCrashTest } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -42,7 +42,7 @@ describe.runIf(hasPostgres())('a class server on PostgreSQL', () => {
     );
     await Promise.all(databases.map((database) => ClassStore.open(database)));
     const passwords = await Promise.all(
-      databases.map((database) => new InstructorAccount(database).initialize()),
+      databases.map((database) => new InstructorAccounts(database).initialize()),
     );
     expect(passwords.filter((password) => password !== null)).toHaveLength(1);
   });

@@ -29,6 +29,11 @@ const codes = [
   'wrongCode',
   'labClosed',
   'notOnRoster',
+  'notAdministrator',
+  'noInstructor',
+  'userNameTaken',
+  'badResponse',
+  'noQuestions',
 ] as const;
 
 /** Returns the localized message for an API error. */

@@ -1,6 +1,9 @@
 import useSWR from 'swr';
-import type { Result } from '#kernel';
+import type { z } from 'zod/mini';
+import { err, ok, type Result } from '#kernel';
 import type { ApiError } from './api-request.ts';
+
+export type ResponseSchema<T> = z.ZodMiniType<T>;
 
 export interface ApiQuery<T> {
   /** The last successful response. It is kept when a later request fails. */
@@ -9,23 +12,41 @@ export interface ApiQuery<T> {
   refresh(): Promise<unknown>;
 }
 
-/** Loads data and reloads it every `pollMs` while the page is visible. `key` identifies it in the cache. */
+const RETRY_MS = 2000;
+
+/** Turns a response that does not match the schema into an error. Fields that the schema omits are kept. */
+export function validateResponse<T>(
+  response: Result<unknown, ApiError>,
+  schema: ResponseSchema<T>,
+): Result<T, ApiError> {
+  if (!response.ok) return response;
+  return schema.safeParse(response.value).success
+    ? ok(response.value as T)
+    : err({ code: 'badResponse', detail: '' });
+}
+
+/**
+ * Loads and validates data, and retries after an error. Unless `pollMs` is 0, the data is reloaded at that
+ * interval while the page is visible. `key` identifies the data in the cache.
+ */
 export function useApiQuery<T>(
   key: readonly string[],
-  request: () => Promise<Result<T, ApiError>>,
-  pollMs: number,
+  request: () => Promise<Result<unknown, ApiError>>,
+  schema: ResponseSchema<T>,
+  pollMs = 0,
 ): ApiQuery<T> {
   const fetchOrThrow = async () => {
-    const response = await request();
+    const response = validateResponse(await request(), schema);
     if (!response.ok) throw response.error;
     return response.value;
   };
   const { data, error, mutate } = useSWR<T, ApiError>(key, fetchOrThrow, {
     refreshInterval: pollMs,
     dedupingInterval: 0,
+    revalidateOnFocus: pollMs > 0,
     // A class server on a local network can be reachable while the browser reports that it is offline.
     refreshWhenOffline: true,
-    onErrorRetry: (_error, _key, _config, retry, options) => void setTimeout(() => retry(options), pollMs),
+    onErrorRetry: (_error, _key, _config, retry, options) => void setTimeout(() => retry(options), RETRY_MS),
   });
   return { data, problem: error ?? null, refresh: () => mutate() };
 }

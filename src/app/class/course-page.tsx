@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
 import type { CourseLab, CourseProgress, GradebookCell } from '#classroom';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
@@ -26,6 +27,7 @@ export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
   const query = useApiQuery(
     ['course', token],
     () => apiRequest<CourseProgress>('GET', 'course', { token }),
+    z.custom<CourseProgress>(),
     POLL_MS,
   );
   const [problem, setProblem] = useState<ApiError | null>(null);

@@ -1,6 +1,7 @@
 import { createContext, useContext } from 'react';
 import type { Result } from '#kernel';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
+import { type ApiQuery, type ResponseSchema, useApiQuery } from '../api/use-api-query.ts';
 
 /** Sends an authenticated request to the class server's instructor API. */
 export type InstructorApi = <T>(
@@ -26,4 +27,10 @@ export function useInstructorApi(): InstructorApi {
   const api = useContext(ApiContext);
   if (api === null) throw new Error('useInstructorApi requires an InstructorApiProvider');
   return api;
+}
+
+/** Loads and validates a resource from the instructor API. See `useApiQuery`. */
+export function useInstructorQuery<T>(path: string, schema: ResponseSchema<T>, pollMs = 0): ApiQuery<T> {
+  const api = useInstructorApi();
+  return useApiQuery([path], () => api('GET', path), schema, pollMs);
 }

@@ -1,5 +1,6 @@
 import { type FormEvent, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { SWRConfig } from 'swr';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import type { InstructorSubroute } from '../routes/route.ts';
@@ -13,6 +14,8 @@ import '../class/class.css';
 import './instructor.css';
 
 const KEY = 'trainer';
+/** Discards cached responses at sign-out, so that the next instructor on this computer cannot see them. */
+const SESSION_CACHE = { provider: () => new Map() };
 
 /** The instructor dashboard. After sign-in, it shows the class list or the selected class. */
 export function InstructorScreen({
@@ -38,11 +41,13 @@ export function InstructorScreen({
   if (token === '') return <SignInForm onToken={setToken} />;
   return (
     <InstructorApiProvider value={api}>
-      {classId === null ? (
-        <InstructorHomePage onToken={setToken} />
-      ) : (
-        <ClassViewRouter key={classId} classId={classId} view={view} />
-      )}
+      <SWRConfig value={SESSION_CACHE}>
+        {classId === null ? (
+          <InstructorHomePage onToken={setToken} />
+        ) : (
+          <ClassViewRouter key={classId} classId={classId} view={view} />
+        )}
+      </SWRConfig>
     </InstructorApiProvider>
   );
 }

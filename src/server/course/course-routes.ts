@@ -7,17 +7,13 @@ import {
   type Seat,
 } from '#classroom';
 import { type LevelProvider, loadLevelOrThrow } from '../level-provider.ts';
-import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
+import { type ById, getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { CourseService } from './course-service.ts';
 import type { GradebookService } from './gradebook-service.ts';
 
 const MAX_ROSTER_BYTES = 256_000;
-
-interface ById {
-  readonly Params: { readonly id: string };
-}
 
 /** Adds the instructor's routes for managing courses. */
 export function addCourseRoutes(

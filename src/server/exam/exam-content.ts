@@ -27,7 +27,7 @@ export interface ExamSessionContent {
  * Collects an exam's questions and labs. Returns null if the exam does not exist or a level cannot be loaded.
  */
 export function collectExamSessionContent(
-  { getQuestionBank, level }: ExamSource,
+  { getQuestionBank, level }: Pick<ExamSource, 'getQuestionBank' | 'level'>,
   examId: string,
 ): ExamSessionContent | null {
   const stock = getQuestionBank(examId);

@@ -1,7 +1,8 @@
 import type { FastifyInstance } from 'fastify';
 import type { ClassRecord } from '#classroom';
 import type { HostableExam } from '#exam';
-import { HttpError, parseRequest } from '../requests.ts';
+import { ownedBy } from '../accounts/access-control.ts';
+import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getCandidateResult } from './candidate-routes.ts';
 import type { ExamSource } from './exam-content.ts';
@@ -15,10 +16,6 @@ import {
 } from './exam-messages.ts';
 import { createExamSession, getExamSessionOverview } from './exam-session.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
-
-interface ById {
-  readonly Params: { readonly id: string };
-}
 
 /** Adds the instructor's routes for managing exam sessions. */
 export function addExamSessionRoutes(
@@ -41,8 +38,8 @@ export function addExamSessionRoutes(
     }),
   );
 
-  app.post('/exams', async ({ body }) =>
-    createExamSession(store, exams, source, parseRequest(newExamSessionSchema, body)),
+  app.post('/exams', async ({ body, instructor }) =>
+    createExamSession(store, exams, source, parseRequest(newExamSessionSchema, body), ownedBy(instructor)),
   );
 
   app.get<ById>('/exams/:id', async (request) =>

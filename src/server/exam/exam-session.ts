@@ -1,4 +1,4 @@
-import type { ClassRecord } from '#classroom';
+import type { ClassRecord, ClassSettings } from '#classroom';
 import {
   applyExamActions,
   type CandidateRow,
@@ -16,26 +16,30 @@ import type { HostedExamService } from './hosted-exam-service.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
-/** Creates an exam session, which is stored as a class with exam settings. */
+/** Creates an exam session, which is stored as a class with exam settings and the given ID and owner. */
 export async function createExamSession(
   store: ClassStore,
   exams: HostedExamService,
-  source: ExamSource,
+  source: Pick<ExamSource, 'getQuestionBank' | 'level'>,
   request: ExamSessionSettings,
+  {
+    id = newId(),
+    ...membership
+  }: { readonly id?: string } & Pick<ClassSettings, 'owner' | 'lab' | 'keptUntil'>,
 ): Promise<ClassRecord> {
   if (request.until <= request.from || request.until <= exams.now()) throw new HttpError(400, 'wrongWindow');
   const paper = collectExamSessionContent(source, request.examId);
   if (paper === null) throw new HttpError(404, 'noExam', request.examId);
   const settings = {
+    ...membership,
     title: request.title,
     levelId: request.examId,
     levelHash: '',
     levelTitles: getTitlesByLanguage(paper.exam.text),
     seeds: request.draw,
     clock: 'own' as const,
-    exam: { keptUntil: request.until + request.keptDays * DAY_MS },
+    exam: { keptUntil: membership.keptUntil ?? request.until + request.keptDays * DAY_MS },
   };
-  const id = newId();
   await exams.store.addExam(id, request, JSON.stringify(paper));
   return addClassWithNewPin(store, id, settings, exams.now());
 }

@@ -1,8 +1,7 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import type { CompiledLevel } from '#levels';
-import type { ClassOverviewService } from '../overview.ts';
 import { newId } from '../secrets.ts';
-import type { ClassStore } from '../store/class-store.ts';
+import type { ServerServices } from '../services.ts';
 import { assignLtiSeat, deriveLtiSeatId, getOrCreateLtiClass } from './assign-seat.ts';
 import { BINDING_SCRIPT, BrowserBinding } from './browser-binding.ts';
 import { GradePassback } from './grade-passback.ts';
@@ -104,8 +103,7 @@ function sendProblem(reply: FastifyReply, { address }: LtiSettings, problem: Lau
 /** Adds the LTI endpoints and starts sending grades. Returns a function that stops sending. */
 export async function addLtiRoutes(
   app: FastifyInstance,
-  store: ClassStore,
-  overview: ClassOverviewService,
+  { store, overview }: Pick<ServerServices, 'store' | 'overview'>,
   { settings, loadLevel, onWarning = (text) => app.log.warn(text) }: LtiOptions,
 ): Promise<() => Promise<void>> {
   const lti = await LtiStore.open(store.database);

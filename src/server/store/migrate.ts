@@ -3,6 +3,7 @@ import { baselineMigration } from './migrations/001-baseline.ts';
 import { verifiedResultsMigration } from './migrations/002-verified-results.ts';
 import { accessControlMigration } from './migrations/003-access-control.ts';
 import { ltiGradesMigration } from './migrations/004-lti-grades.ts';
+import { coursesMigration } from './migrations/005-courses.ts';
 import type { Database } from './sql.ts';
 import { StorageError } from './storage-error.ts';
 
@@ -18,6 +19,7 @@ export const MIGRATIONS: Migrations = {
   '002-verified-results': verifiedResultsMigration,
   '003-access-control': accessControlMigration,
   '004-lti-grades': ltiGradesMigration,
+  '005-courses': coursesMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

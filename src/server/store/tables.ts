@@ -1,5 +1,6 @@
 /** Tables that have both a `seat` and a `class` column. */
 export const SEAT_TABLES = [
+  'activity_seats',
   'pieces',
   'states',
   'past_states',
@@ -21,6 +22,7 @@ export const DATA_TABLES = [
   'classes',
   'levels',
   'facts',
+  'instructors',
   'instructor_sessions',
   'lti_seats',
   'lti_nonces',

@@ -34,7 +34,7 @@ async function setUp(product: LmsProduct = 'moodle') {
     grade: async (_seat: unknown, state: unknown) => state,
   } as unknown as ClassOverviewService;
   const parts = { settings: platform.settings(), loadLevel: getBuiltInLevel, onWarning: log.push.bind(log) };
-  const stop = await addLtiRoutes(app, store, overview, parts);
+  const stop = await addLtiRoutes(app, { store, overview }, parts);
   await Promise.all([app.listen({ port, host: '127.0.0.1' }), platform.open()]);
   onTestFinished(async () => {
     await stop();

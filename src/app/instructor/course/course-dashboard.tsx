@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
 import { type CourseLab, type Gradebook, getExpiryTime, gradingRules, type LabState } from '#classroom';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
@@ -23,7 +24,12 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
   const { t, i18n } = useTranslation('class');
   const api = useInstructorApi();
   const path = `courses/${courseId}`;
-  const { data, problem, refresh } = useApiQuery([path], () => api<Gradebook>('GET', path), POLL_MS);
+  const { data, problem, refresh } = useApiQuery(
+    [path],
+    () => api<Gradebook>('GET', path),
+    z.custom<Gradebook>(),
+    POLL_MS,
+  );
   const [failure, setFailure] = useState<ApiError | null>(null);
   if (data === undefined && problem === null) return <LoadingScreen />;
   if (data === undefined || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;

@@ -1,6 +1,7 @@
 import { levelIndex } from 'virtual:levels';
 import { type FormEvent, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
 import { type ClassRecord, MAX_COURSE_DAYS, MAX_COURSE_LABS, MAX_DISPLAY_NAME_LENGTH } from '#classroom';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
@@ -96,6 +97,7 @@ function LabList(props: {
   const server = useApiQuery(
     ['levels'],
     () => api<{ levels: readonly string[] }>('GET', 'classes'),
+    z.object({ levels: z.array(z.string()) }),
     LEVEL_POLL_MS,
   );
   const all = new Set([...levelIndex.map((level) => level.id), ...(server.data?.levels ?? [])]);

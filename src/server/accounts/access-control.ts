@@ -1,0 +1,76 @@
+import type { FastifyInstance, FastifyRequest } from 'fastify';
+import type { ClassSettings } from '#classroom';
+import { getBearerToken, HttpError } from '../requests.ts';
+import type { ClassStore } from '../store/class-store.ts';
+import { ADMINISTRATOR, type InstructorAccounts } from './instructor-accounts.ts';
+
+declare module 'fastify' {
+  interface FastifyRequest {
+    /** The ID of the signed-in instructor. Set only on routes behind `restrictToInstructors`. */
+    instructor: string;
+  }
+}
+
+export const INSTRUCTOR_PREFIX = '/class/trainer';
+
+/** Whether an instructor can read and change a class. */
+export const canAccess = (instructor: string, { owner }: Pick<ClassSettings, 'owner'>): boolean =>
+  instructor === ADMINISTRATOR || instructor === owner;
+
+/** Returns the class settings that make an instructor the owner of a new class. */
+export const ownedBy = (instructor: string): Pick<ClassSettings, 'owner'> =>
+  instructor === ADMINISTRATOR ? {} : { owner: instructor };
+
+type Guard = (request: FastifyRequest) => Promise<void>;
+
+/** The access rule for each collection of routes, by the first segment of its path. */
+function createGuards(store: ClassStore): Readonly<Record<string, Guard>> {
+  const ownerOnly =
+    (code: string, find: (id: string) => Promise<{ readonly settings: ClassSettings } | null>): Guard =>
+    async ({ instructor, params }) => {
+      const { id } = params as { readonly id?: string };
+      const found = id === undefined ? null : await find(id);
+      if (found !== null && !canAccess(instructor, found.settings)) throw new HttpError(404, code);
+    };
+  const classOwner = ownerOnly('noClass', (id) => store.classBy('id', id));
+  const seatOwner = ownerOnly('noSeat', (id) => store.seatBy('id', id));
+  const anyInstructor: Guard = async () => {};
+  return {
+    classes: classOwner,
+    courses: classOwner,
+    exams: classOwner,
+    seats: seatOwner,
+    candidates: seatOwner,
+    async instructors({ instructor }) {
+      if (instructor !== ADMINISTRATOR) throw new HttpError(403, 'notAdministrator');
+    },
+    account: anyInstructor,
+    password: anyInstructor,
+    catalog: anyInstructor,
+    proofs: anyInstructor,
+    // Classes share levels, so this route searches only the instructor's own classes.
+    levels: anyInstructor,
+  };
+}
+
+/**
+ * Admits only signed-in instructors to the routes that are added to `app` afterward, and only the owner to a
+ * class or seat that a route names with `:id`. A route without an access rule fails at startup. There is no
+ * rate limit, because tokens cannot be guessed.
+ */
+export function restrictToInstructors(app: FastifyInstance, accounts: InstructorAccounts, store: ClassStore) {
+  const guards = createGuards(store);
+  const guardOf = (url = ''): Guard => {
+    const guard = guards[url.slice(INSTRUCTOR_PREFIX.length).split('/')[1] ?? ''];
+    if (guard === undefined) throw new Error(`The route ${url} has no access rule`);
+    return guard;
+  };
+  app.decorateRequest('instructor');
+  app.addHook('onRoute', ({ url }) => void guardOf(url));
+  app.addHook('onRequest', async (request) => {
+    const instructor = await accounts.findSession(getBearerToken(request));
+    if (instructor === null) throw new HttpError(403, 'notTrainer');
+    request.instructor = instructor;
+    await guardOf(request.routeOptions.url)(request);
+  });
+}

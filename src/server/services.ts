@@ -1,0 +1,22 @@
+import type { InstructorAccounts } from './accounts/instructor-accounts.ts';
+import type { AttemptVerifier } from './attempt-verifier.ts';
+import type { CourseService } from './course/course-service.ts';
+import type { ExamSource } from './exam/exam-content.ts';
+import type { ExamGrader } from './exam/exam-grader.ts';
+import type { HostedExamService } from './exam/hosted-exam-service.ts';
+import type { LevelProvider } from './level-provider.ts';
+import type { ClassOverviewService } from './overview.ts';
+import type { ClassStore } from './store/class-store.ts';
+
+/** The components that the server's routes share. */
+export interface ServerServices {
+  readonly store: ClassStore;
+  readonly accounts: InstructorAccounts;
+  readonly attempts: AttemptVerifier;
+  readonly overview: ClassOverviewService;
+  readonly courses: CourseService;
+  readonly exams: HostedExamService;
+  readonly grader: ExamGrader;
+  readonly examSource: ExamSource;
+  readonly levels: LevelProvider;
+}
