@@ -1,3 +1,4 @@
+import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../routes/route.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { ClassDashboard } from './class-dashboard.tsx';
@@ -10,7 +11,9 @@ import { ProjectorView } from './projector.tsx';
 import { useClassSnapshot } from './use-class.ts';
 import { SeatDebrief, WatchDeskScreen } from './watch-desk-screen.tsx';
 
-/** Shows the class, course or exam dashboard, a single desk, a debrief or the projector view, depending on `view`. */
+const HandoutPage = lazyView(async () => (await import('./handout/handout-page.tsx')).HandoutPage);
+
+/** Shows the page that `view` selects for a class, course or exam session. */
 export function ClassViewRouter({
   classId,
   view,
@@ -21,6 +24,7 @@ export function ClassViewRouter({
   if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
   if (view === 'course')
     return classId === NEW_COURSE_ID ? <NewCoursePage /> : <CourseDashboard courseId={classId} />;
+  if (view === 'handout' || view === 'notes') return <HandoutPage classId={classId} view={view} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };
   return view.isPast ? (
@@ -30,10 +34,7 @@ export function ClassViewRouter({
   );
 }
 
-function WholeClass(props: {
-  readonly classId: string;
-  readonly view: Exclude<Extract<InstructorSubroute, string>, 'exam' | 'course'>;
-}) {
+function WholeClass(props: { readonly classId: string; readonly view: 'desks' | 'debrief' | 'projector' }) {
   const { classId, view } = props;
   const { now, problem } = useClassSnapshot(classId, view !== 'debrief');
   if (now === null && problem === null) return <LoadingScreen />;

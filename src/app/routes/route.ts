@@ -40,13 +40,11 @@ export type Route =
   /** The instructor dashboard, with an optional selected class. */
   | { readonly screen: 'trainer'; readonly classId: string | null; readonly view: InstructorSubroute };
 
+const INSTRUCTOR_PAGES = ['desks', 'debrief', 'projector', 'exam', 'course', 'handout', 'notes'] as const;
+
 /** A page of the instructor dashboard. The object form selects a seat, and `isPast` opens its debrief. */
 export type InstructorSubroute =
-  | 'desks'
-  | 'debrief'
-  | 'projector'
-  | 'exam'
-  | 'course'
+  | (typeof INSTRUCTOR_PAGES)[number]
   | { readonly seat: string; readonly isPast?: true; readonly attempt?: number };
 
 /** Seeds are unsigned 32-bit integers. */
@@ -153,7 +151,7 @@ function parseInstructorRoute(parts: readonly string[]): Route | null {
     !ID.test(view)
   )
     return null;
-  const known = (['desks', 'debrief', 'projector', 'exam', 'course'] as const).find((one) => one === view);
+  const known = INSTRUCTOR_PAGES.find((one) => one === view);
   return {
     screen: 'trainer',
     classId,
