@@ -16,13 +16,74 @@ export interface CandidateTiming {
   readonly extraMinutes: number;
 }
 
-/** Returns when a candidate's time runs out. Extra time can extend past the end of the exam session. */
-export function getCandidateDeadline(
+/** The session settings that determine deadlines and that the instructor can change. */
+export interface ExamSchedule {
+  readonly until: number;
+  /** Extra time for every candidate, in addition to their individual extra time. */
+  readonly sharedExtraMinutes?: number;
+  /** When the instructor closed the session. Shared extra time does not run past this time. */
+  readonly closedAt?: number | undefined;
+}
+
+/** A schedule and the schedules that it replaced, oldest first. */
+export interface ExamScheduleHistory extends ExamSchedule {
+  readonly pastSchedules?: readonly (ExamSchedule & { readonly replacedAt: number })[];
+}
+
+const MINUTE_MS = 60_000;
+
+/**
+ * Returns a candidate's deadline and total extra time. A schedule change never resumes an exam that had
+ * ended, because the candidate may have seen the answer key. It also never moves a deadline into the past,
+ * which would make stored answers late.
+ */
+export function getCandidateTimeAllowance(
   { begunAt, extraMinutes }: CandidateTiming,
   exam: Pick<Exam, 'minutes'>,
-  { until }: Pick<ExamAvailabilityWindow, 'until'>,
-): number {
-  return Math.min(begunAt + getTimeLimitMs(exam), until) + extraMinutes * 60_000;
+  history: ExamScheduleHistory,
+): { readonly endsAt: number; readonly extraMinutes: number } {
+  const regularEnd = begunAt + getTimeLimitMs(exam);
+  const allowanceUnder = (schedule: ExamSchedule, earliest: number) => {
+    const { until, sharedExtraMinutes = 0, closedAt = Number.POSITIVE_INFINITY } = schedule;
+    const sharedEnd = Math.min(Math.min(regularEnd, until) + sharedExtraMinutes * MINUTE_MS, closedAt);
+    const endsAt = Math.max(earliest, sharedEnd + extraMinutes * MINUTE_MS);
+    const usable = Math.ceil((endsAt - regularEnd) / MINUTE_MS);
+    return { endsAt, extraMinutes: Math.max(usable, sharedExtraMinutes + extraMinutes) };
+  };
+  let earliest = 0;
+  for (const past of history.pastSchedules ?? []) {
+    if (past.replacedAt < begunAt) continue;
+    const allowance = allowanceUnder(past, earliest);
+    if (allowance.endsAt + GRACE_MS < past.replacedAt) return allowance;
+    earliest = Math.min(allowance.endsAt, past.replacedAt);
+  }
+  return allowanceUnder(history, earliest);
+}
+
+/** Returns when a candidate's time runs out. Extra time can extend past the end of the exam session. */
+export const getCandidateDeadline = (
+  timing: CandidateTiming,
+  exam: Pick<Exam, 'minutes'>,
+  history: ExamScheduleHistory,
+): number => getCandidateTimeAllowance(timing, exam, history).endsAt;
+
+/**
+ * Returns the settings with a new closing time or new shared extra time. A closing time that is not in the
+ * future closes the session at `now`.
+ */
+export function changeExamSchedule<Settings extends ExamScheduleHistory>(
+  settings: Settings,
+  change: { readonly until: number } | { readonly sharedExtraMinutes: number },
+  now: number,
+): Settings {
+  const { until, sharedExtraMinutes = 0, closedAt, pastSchedules = [] } = settings;
+  const before = { until, sharedExtraMinutes, closedAt };
+  const isClosing = 'until' in change && change.until <= now;
+  const after = isClosing
+    ? { ...before, until: Math.min(until, now), closedAt: closedAt ?? now }
+    : { ...before, ...change, closedAt: 'until' in change ? undefined : closedAt };
+  if (JSON.stringify(after) === JSON.stringify(before)) return settings;
+  return { ...settings, ...after, pastSchedules: [...pastSchedules, { ...before, replacedAt: now }] };
 }
 
 /** An action and the elapsed exam time that the candidate's browser reported for it. */

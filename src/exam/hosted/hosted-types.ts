@@ -3,7 +3,7 @@ import type { ExamEvidence } from '../evidence.ts';
 import type { ExamAttempt } from '../exam-attempt.ts';
 import type { Exam } from '../exam-schema.ts';
 import type { ExamObjective, ExamQuestion } from '../question-schema.ts';
-import type { ExamAvailabilityWindow, TimedExamAction } from './hosted-time.ts';
+import type { ExamAvailabilityWindow, ExamScheduleHistory, TimedExamAction } from './hosted-time.ts';
 
 /** The settings that an instructor chooses when creating an exam session. */
 export interface ExamSessionSettings extends ExamAvailabilityWindow {
@@ -18,6 +18,9 @@ export interface ExamSessionSettings extends ExamAvailabilityWindow {
   /** Whether to withhold the review and evidence until the session closes or the instructor releases them. */
   readonly holdReview?: boolean;
 }
+
+/** An exam session's settings, including those that the instructor changed after creating it. */
+export interface StoredExamSettings extends ExamSessionSettings, ExamScheduleHistory {}
 
 /** A lab run submitted by a candidate's browser. The server replays it to determine the result. */
 export interface LabRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlier'>> {

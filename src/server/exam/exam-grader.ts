@@ -7,7 +7,7 @@ import {
   type ExamEvidence,
   filterAcceptedSubmissions,
   finalizeExamAttempt,
-  getCandidateDeadline,
+  getCandidateTimeAllowance,
   gradeExam,
   type ReceivedExamAction,
   type UnverifiedLabDecision,
@@ -36,7 +36,7 @@ export interface GradingOutcome {
 interface Submission {
   readonly title: string;
   readonly candidate: CandidateRecord;
-  readonly time: { readonly begunAt: number; readonly endsAt: number };
+  readonly time: { readonly begunAt: number; readonly endsAt: number; readonly extraMinutes: number };
   readonly acts: readonly ReceivedExamAction[];
   readonly withdrawn: readonly string[];
   readonly decisions: ReadonlyMap<string, UnverifiedLabDecision>;
@@ -100,13 +100,13 @@ export class ExamGrader {
     ]);
     const { begunAt, extraMinutes, countsLate } = candidate;
     if (begunAt === null || !this.exams.getStatus(candidate, settings, exam, arrived).isOver) return null;
-    const endsAt = getCandidateDeadline({ begunAt, extraMinutes }, exam, settings);
-    const acts = filterAcceptedSubmissions(arrived.acts, endsAt, countsLate);
-    const arrivals = filterAcceptedSubmissions(arrived.arrivals, endsAt, countsLate);
+    const time = { begunAt, ...getCandidateTimeAllowance({ begunAt, extraMinutes }, exam, settings) };
+    const acts = filterAcceptedSubmissions(arrived.acts, time.endsAt, countsLate);
+    const arrivals = filterAcceptedSubmissions(arrived.arrivals, time.endsAt, countsLate);
     const withdrawn = (await store.withdrawn(seat.classId)).map(({ task }) => task);
     const decisions = await store.labDecisions(seat.id);
     const basis = hashOf([acts.length, arrivals, withdrawn, extraMinutes, countsLate, ...decisions]);
-    return { title: settings.title, candidate, time: { begunAt, endsAt }, acts, withdrawn, decisions, basis };
+    return { title: settings.title, candidate, time, acts, withdrawn, decisions, basis };
   }
 
   private async issueResult(
@@ -116,7 +116,8 @@ export class ExamGrader {
   ): Promise<GradingOutcome> {
     const { store } = this.exams;
     const { title, time, acts, decisions, basis } = submission;
-    const { extraMinutes, countsLate } = submission.candidate;
+    const { countsLate } = submission.candidate;
+    const { extraMinutes } = time;
     const paper = await this.exams.getContent(seat.classId);
     const sitting = finalAttempt(paper, submission);
     const runs = filterAcceptedSubmissions(await store.runs(seat.id), time.endsAt, countsLate);

@@ -48,7 +48,7 @@ export function addExamSessionRoutes(
 
   app.post<ById>('/exams/:id/release', async (request) => {
     const { id } = await examOf(request);
-    await exams.store.releaseReview(id, await exams.settings(id));
+    await exams.store.releaseReview(id);
     return {};
   });
 

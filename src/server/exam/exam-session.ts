@@ -12,9 +12,7 @@ import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
-import type { HostedExamService } from './hosted-exam-service.ts';
-
-const DAY_MS = 24 * 3_600_000;
+import { getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
 
 /** Creates an exam session, which is stored as a class with exam settings and the given ID and owner. */
 export async function createExamSession(
@@ -38,7 +36,7 @@ export async function createExamSession(
     levelTitles: getTitlesByLanguage(paper.exam.text),
     seeds: request.draw,
     clock: 'own' as const,
-    exam: { keptUntil: membership.keptUntil ?? request.until + request.keptDays * DAY_MS },
+    exam: { keptUntil: membership.keptUntil ?? getRetentionEnd(request.until, request.keptDays) },
   };
   await exams.store.addExam(id, request, JSON.stringify(paper));
   return addClassWithNewPin(store, id, settings, exams.now());

@@ -1,3 +1,4 @@
+import type { ClassSettings } from '#classroom';
 import type {
   Appeal,
   ExamEvidence,
@@ -5,6 +6,7 @@ import type {
   ExamSessionSettings,
   LabRun,
   ReceivedExamAction,
+  StoredExamSettings,
   TimedExamAction,
   UnverifiedLabDecision,
   WithdrawnTask,
@@ -98,9 +100,9 @@ export class ExamStore {
     );
   }
 
-  async settings(classId: string): Promise<ExamSessionSettings | null> {
+  async settings(classId: string): Promise<StoredExamSettings | null> {
     const [row] = await this.database.all('select settings from exams where class = $1', classId);
-    return row === undefined ? null : (JSON.parse(text(row, 'settings')) as ExamSessionSettings);
+    return row === undefined ? null : (JSON.parse(text(row, 'settings')) as StoredExamSettings);
   }
 
   async paper(classId: string): Promise<string> {
@@ -108,15 +110,44 @@ export class ExamStore {
     return text(row, 'paper');
   }
 
-  /** Releases the review and locks admission together, so that nobody can join after reading the answers. */
-  async releaseReview(classId: string, settings: ExamSessionSettings): Promise<void> {
-    await this.database.transaction([
-      {
-        text: 'update exams set settings = $2 where class = $1',
-        values: [classId, JSON.stringify({ ...settings, holdReview: false })],
-      },
-      { text: 'update classes set locked = 1 where id = $1', values: [classId] },
-    ]);
+  changeSettings(classId: string, change: (settings: StoredExamSettings) => StoredExamSettings) {
+    return this.changeSettingsColumn('exams', classId, change);
+  }
+
+  /** Keeps a session until at least the given time. A session in a course expires with the course. */
+  extendRetention(classId: string, keptUntil: number): Promise<void> {
+    return this.changeSettingsColumn<ClassSettings>('classes', classId, (settings) =>
+      settings.lab === undefined && keptUntil > (settings.exam?.keptUntil ?? 0)
+        ? { ...settings, exam: { ...settings.exam, keptUntil } }
+        : settings,
+    );
+  }
+
+  /** Updates a JSON column, and retries if another request changed it in the meantime. */
+  private async changeSettingsColumn<Settings>(
+    table: 'exams' | 'classes',
+    classId: string,
+    change: (settings: Settings) => Settings,
+  ): Promise<void> {
+    const key = table === 'exams' ? 'class' : 'id';
+    for (;;) {
+      const [row] = await this.database.all(`select settings from ${table} where ${key} = $1`, classId);
+      if (row === undefined) return;
+      const before = text(row, 'settings');
+      const updated = await this.database.all(
+        `update ${table} set settings = $3 where ${key} = $1 and settings = $2 returning ${key}`,
+        classId,
+        before,
+        JSON.stringify(change(JSON.parse(before) as Settings)),
+      );
+      if (updated.length === 1) return;
+    }
+  }
+
+  /** Locks admission before releasing the review, so that nobody can join after reading the answers. */
+  async releaseReview(classId: string): Promise<void> {
+    await this.database.all('update classes set locked = 1 where id = $1', classId);
+    await this.changeSettings(classId, (settings) => ({ ...settings, holdReview: false }));
   }
 
   async labDecisions(seat: string): Promise<ReadonlyMap<string, UnverifiedLabDecision>> {

@@ -3,6 +3,7 @@ import type { Seat } from '#classroom';
 import {
   applyExamActions,
   type CandidateExamStatus,
+  changeExamSchedule,
   createExamAttempt,
   type ExamPaper,
   type ExamProgressUpdate,
@@ -14,6 +15,7 @@ import {
   maskQuestion,
   type OpenExamResponse,
   type ReceivedExamAction,
+  type StoredExamSettings,
   type TimedExamAction,
 } from '#exam';
 import type { CompiledLevel } from '#levels';
@@ -31,6 +33,10 @@ import {
 const SEED_RANGE = 2 ** 32;
 /** The number of exam sessions whose content is cached. Others are reloaded from the database. */
 const CACHE_SIZE = 8;
+const DAY_MS = 24 * 3_600_000;
+
+/** Returns when the results of a session that closes at `until` expire. */
+export const getRetentionEnd = (until: number, keptDays: number): number => until + keptDays * DAY_MS;
 
 /** The actions and lab runs that have been received from a candidate. */
 interface Submissions {
@@ -63,10 +69,23 @@ export class HostedExamService {
     return read;
   }
 
-  async settings(classId: string): Promise<ExamSessionSettings> {
+  async settings(classId: string): Promise<StoredExamSettings> {
     const found = await this.store.settings(classId);
     if (found === null) throw new HttpError(404, 'noClass');
     return found;
+  }
+
+  /**
+   * Changes a session's closing time. A time that is not in the future closes the session now, which ends
+   * every exam in progress except for individual extra time. A later time reopens the session for candidates
+   * who have not started. Exams that have ended stay ended, and their signed results remain valid.
+   */
+  async setClosingTime(classId: string, until: number): Promise<void> {
+    const { keptDays } = await this.settings(classId);
+    if (until > this.now()) await this.store.extendRetention(classId, getRetentionEnd(until, keptDays));
+    await this.store.changeSettings(classId, (settings) =>
+      changeExamSchedule(settings, { until }, this.now()),
+    );
   }
 
   async candidate(seat: string): Promise<CandidateRecord> {
@@ -187,7 +206,7 @@ export class HostedExamService {
   /** Computes a candidate's deadline, whether their exam has ended, and how many submissions were late. */
   getStatus(
     { begunAt, extraMinutes, countsLate }: CandidateRecord,
-    settings: ExamSessionSettings,
+    settings: StoredExamSettings,
     exam: ExamSessionContent['exam'],
     { acts, arrivals }: Submissions,
   ): CandidateExamStatus {
