@@ -28,6 +28,11 @@ const ROOM =
 const PANELS =
   /src[\\/](?:kernel|domain|session|content|cluster-view|rack[\\/]model|app[\\/](?:game|pager|rack-room|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/].*json-schema)))[\\/]/;
 
+/** Modules in those folders that a running game never calls: file import and the analysis of a finished case. */
+const NOT_IN_GAME = /src[\\/](?:app[\\/]game[\\/](?:import-file|read-import)|session[\\/]locate-clues)\.ts/;
+
+const isPanelModule = (id: string): boolean => PANELS.test(id) && !RECORDS.test(id) && !NOT_IN_GAME.test(id);
+
 const root = fileURLToPath(new URL('.', import.meta.url));
 const licenses = licenseNotices();
 
@@ -81,7 +86,7 @@ export default defineConfig({
               priority: 20,
             },
             { name: 'room', test: ROOM, priority: 10 },
-            { name: 'panels', test: (id: string) => PANELS.test(id) && !RECORDS.test(id), priority: 5 },
+            { name: 'panels', test: isPanelModule, priority: 5 },
             { name: 'records', test: RECORDS },
             {
               name: 'phaser',

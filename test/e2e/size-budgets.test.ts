@@ -1,9 +1,72 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { formatResultsTable, meetsLimit } from '../perf/measure.ts';
-import { measureBundleSize } from '../perf/sections/bundle-size.ts';
-import { workerBrowser } from '../support/browser.ts';
+import { measureBundleSize, watchScripts } from '../perf/sections/bundle-size.ts';
+import { newPage, workerBrowser } from '../support/browser.ts';
+
+const INSTRUCTOR_FOLDER = join('app', 'instructor');
+const REACT_DOM = 'node_modules/react-dom/cjs/react-dom-client.production.js';
+const LEVEL = '06-somebody-elses-cluster';
 
 it('the course map and the room stay within their size budgets', async () => {
   const sizes = await measureBundleSize(await workerBrowser(), { url: inject('baseUrl'), folder: 'dist' });
   expect(sizes.map(meetsLimit), formatResultsTable(sizes)).toEqual([true, true]);
+});
+
+/**
+ * Returns the translation keys, CSS classes and API paths that only the instructor's source files contain.
+ * String literals survive minification, so they identify that code in whichever chunk it ends up.
+ */
+function listInstructorLiterals(): readonly string[] {
+  const files = readdirSync('src', { recursive: true, encoding: 'utf8' }).filter((one) =>
+    /\.tsx?$/.test(one),
+  );
+  const read = (isInstructor: boolean) =>
+    files
+      .filter((file) => file.startsWith(INSTRUCTOR_FOLDER) === isInstructor)
+      .map((file) => readFileSync(join('src', file), 'utf8'))
+      .join('\n');
+  // React contains HTML names, such as `datetime-local`, that instructor forms also use.
+  const otherCode = read(false) + readFileSync(REACT_DOM, 'utf8');
+  const code = read(true).replaceAll(/ from '.*';$/gm, '');
+  const literals = code.matchAll(/(?<=['"])[a-z]{4,}[.:/-][\w.:/-]{5,}(?=['"])/g);
+  return [...new Set(Array.from(literals, ([text]) => text))].filter((text) => !otherCode.includes(text));
+}
+
+function findLiterals(scripts: ReadonlySet<string>, literals: readonly string[]): readonly string[] {
+  const code = [...scripts].map((path) => readFileSync(join('dist', path), 'utf8')).join('\n');
+  return literals.filter((text) => ['`', '"'].some((quote) => code.includes(`${quote}${text}${quote}`)));
+}
+
+async function visit(page: Page, route: string, selector = 'main h1'): Promise<void> {
+  await page.goto(`${inject('baseUrl')}#/${route}`);
+  await page.locator(selector).first().waitFor();
+  await page.waitForLoadState('networkidle');
+}
+
+it('a solo player downloads no instructor code', async () => {
+  const page = await newPage(await workerBrowser());
+  const scripts = watchScripts(page, { url: inject('baseUrl'), folder: 'dist' });
+  await visit(page, '');
+  await visit(page, 'course', 'a[href*="#/brief/"]');
+  await visit(page, `brief/${LEVEL}`, '.briefing-start');
+  await visit(page, `play/${LEVEL}?seed=7`, '.cluster-display canvas');
+  await page.getByRole('button', { name: 'Next event' }).click();
+  await visit(page, `debrief/${LEVEL}`, '.moment-console *');
+  await visit(page, 'exams', 'a[href*="#/practice/"]');
+  await page.getByRole('link', { name: 'Open: Cluster fundamentals' }).click();
+  await page.getByRole('button', { name: 'Start exam' }).click();
+  await page.getByText('Task 1 of').waitFor();
+  await page.waitForLoadState('networkidle');
+  const literals = listInstructorLiterals();
+  expect(findLiterals(scripts, literals)).toEqual([]);
+  expect([...scripts].filter((path) => /-class-[\w-]+\.js$/.test(path))).toEqual([]);
+
+  // The same checks must detect the code and text when they are downloaded.
+  await visit(page, 'trainer', 'input[type=password]');
+  expect(findLiterals(scripts, literals).length).toBeGreaterThan(50);
+  expect([...scripts].filter((path) => /-class-[\w-]+\.js$/.test(path))).toHaveLength(1);
+  await page.context().close();
 });

@@ -52,7 +52,8 @@ interface ScriptSize {
   readonly files: number;
 }
 
-function watchScripts(page: Page, site: Build): Set<string> {
+/** Collects the paths of the scripts that the page requests from now on. */
+export function watchScripts(page: Page, site: Build): Set<string> {
   const scripts = new Set<string>();
   page.on('response', (response) => {
     const { pathname, origin } = new URL(response.url());
