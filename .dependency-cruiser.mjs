@@ -85,6 +85,8 @@ export const FOLDERS = {
       'idb',
       'papaparse',
       'swr',
+      'write-excel-file',
+      'fflate',
       'yaml',
       'zod',
       'lean-qr',

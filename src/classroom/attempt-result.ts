@@ -9,6 +9,12 @@ export interface VerificationFailure {
   readonly why: ReplayFailure['why'] | 'notGiven';
 }
 
+/** A shortcoming of a finished attempt. `id` names an objective or a cause in the level, and is otherwise empty. */
+export interface Mistake {
+  readonly kind: 'unmetObjective' | 'unfixedCause' | 'wrongDiagnosis' | 'ownOutage' | 'dataLoss';
+  readonly id: string;
+}
+
 /** The server's verification of one attempt. */
 export interface AttemptResult {
   readonly attempt: number;
@@ -22,4 +28,8 @@ export interface AttemptResult {
   /** The number of faults that the instructor injected. */
   readonly faults: number;
   readonly hints: number;
+  /** When the server received the end of the attempt or its latest change, in wall-clock ms. */
+  readonly endedAt?: number;
+  /** Present if the attempt was played to the end. */
+  readonly mistakes?: readonly Mistake[];
 }

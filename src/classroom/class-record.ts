@@ -3,11 +3,32 @@ export const gradingRules = ['best', 'first', 'latest'] as const;
 export type GradingRule = (typeof gradingRules)[number];
 
 export interface CourseSettings {
-  /** The IDs of the labs' classes, in teaching order. */
-  readonly labs: readonly string[];
-  /** The lab to which the instructor last moved everyone. */
-  readonly current: string | null;
+  /** The IDs of the classes that hold the labs, quizzes and exams, in teaching order. */
+  readonly activities: readonly string[];
+  /** The activity to which the instructor last moved everyone, and when, in wall-clock ms. */
+  readonly current: { readonly id: string; readonly since: number } | null;
   readonly rule: GradingRule;
+  /** Present if an LMS controls the course's activities and trainees. */
+  readonly isLms?: true;
+}
+
+/** Determines which attempts at an activity are graded. Times are in wall-clock ms. */
+export interface GradingPolicy {
+  /** Overrides the course's rule. */
+  readonly rule?: GradingRule | undefined;
+  readonly dueAt?: number | undefined;
+  /** When the instructor closed the activity. Absent while it is open, and before it is first opened. */
+  readonly closedAt?: number | undefined;
+  /** The number of finished attempts that can be graded. */
+  readonly attemptLimit?: number | undefined;
+}
+
+/** An activity's place in the timetable. It is only displayed. */
+export interface ActivitySchedule {
+  readonly day?: number | undefined;
+  /** The time of day, such as `09:30`. */
+  readonly start?: string | undefined;
+  readonly minutes?: number | undefined;
 }
 
 /** The aids and the pace that the instructor chose for a lab. */
@@ -51,19 +72,19 @@ export interface ClassSettings {
   readonly exam?: { readonly keptUntil: number };
   /** Present if the class is a course, which has no level of its own. */
   readonly course?: CourseSettings;
-  /** Present if the class is a lab in a course. Trainees enter it through the course. */
+  /** Present if the class is a lab, quiz or exam in a course. Trainees enter it through the course. */
   readonly lab?: { readonly courseId: string; readonly coursePin: string };
   /** Absent unless the class is a lab in a course. */
   readonly options?: LabOptions;
-  /** When a course or lab is deleted, in wall-clock ms. */
+  readonly grading?: GradingPolicy;
+  readonly schedule?: ActivitySchedule;
+  /** Present if the exam session is a quiz. `topics` are exam objective IDs. */
+  readonly quiz?: { readonly topics: readonly string[]; readonly questions: number };
+  /** When the class expires, in wall-clock ms, unless it is an exam session or has the default retention. */
   readonly keptUntil?: number;
+  /** When the owner was first warned that the class is about to be deleted, in wall-clock ms. */
+  readonly warnedAt?: number | undefined;
 }
-
-const DEFAULT_RETENTION_MS = 30 * 24 * 3_600_000;
-
-/** Returns the wall-clock time at which a class and all its data are deleted. */
-export const getExpiryTime = ({ created, settings }: ClassRecord): number =>
-  settings.exam?.keptUntil ?? settings.keptUntil ?? created + DEFAULT_RETENTION_MS;
 
 /** The key under which the server stores the class's level. */
 export const getLevelStorageKey = ({ levelDigest, levelHash }: ClassSettings): string =>

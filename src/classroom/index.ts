@@ -1,7 +1,7 @@
 export type * from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
 export * from './class-record.ts';
-export * from './course.ts';
+export * from './course-plan.ts';
 export { Desk, getAttemptNumber, type SavedDeskState } from './desk.ts';
 export { DeskConnection, type Socket, type SocketHost } from './desk-connection.ts';
 export { type DeskProgress, getDeskProgress } from './desk-progress.ts';
@@ -13,8 +13,11 @@ export {
   sortDesksByUrgency,
 } from './desk-status.ts';
 export { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH } from './fields.ts';
+export type * from './gradebook.ts';
+export * from './grading.ts';
 export { LogReplayer } from './log-replayer.ts';
 export * from './messages.ts';
 export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
 export * from './requests.ts';
+export * from './retention.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';

@@ -41,5 +41,5 @@ export const runResetPasswordCommand = (options: StorageOptions, output: Output)
   runTask(options, 'shared', output, async (database) => {
     await ClassStore.open(database);
     const password = await new InstructorAccounts(database).setPassword(ADMINISTRATOR);
-    return `New instructor password: ${password}\nAll instructors have been signed out.`;
+    return `New instructor password: ${password}\nSign in as admin. The administrator's other sessions have ended.`;
   });

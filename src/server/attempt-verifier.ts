@@ -127,7 +127,8 @@ export class AttemptVerifier {
     const continued = canContinue ? await this.replay(seat, state, previous.state.seq) : null;
     // Fall back to a full replay: a reloaded page resumes from its autosave, which can be an earlier state.
     const finding = continued?.doubt === null ? continued : await this.replay(seat, state, null);
-    const result = { ...finding, attempt: state.attempt, simVersion: state.simVersion, hints: state.hints };
+    const { attempt, hints, finished, heard } = state;
+    const result = { ...finding, attempt, simVersion: state.simVersion, hints, endedAt: finished ?? heard };
     cache.latest = { state, result };
     return result;
   }

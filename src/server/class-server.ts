@@ -10,7 +10,6 @@ import { AttemptVerifier } from './attempt-verifier.ts';
 import { addCommandRoutes } from './command-routes.ts';
 import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.ts';
 import { CourseService } from './course/course-service.ts';
-import { GradebookService } from './course/gradebook-service.ts';
 import { DeskSocketServer } from './desk-socket-server.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
 import { addCertificateRoutes } from './exam/certificate-routes.ts';
@@ -28,6 +27,7 @@ import type { LevelProvider } from './level-provider.ts';
 import { addLevelRoutes } from './level-routes.ts';
 import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
 import { ClassOverviewService } from './overview.ts';
+import { addRetentionRoutes } from './retention-routes.ts';
 import { addTraineeSeatRoutes } from './seat-routes.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
@@ -56,7 +56,7 @@ const CLEANUP_INTERVAL_MS = 10 * 60_000;
 
 /** Creates the class server, which serves the game, the HTTP API and the desks' WebSockets on one port. */
 export async function createClassServer(options: ClassServerOptions): Promise<ClassServer> {
-  const { store, verifier, serveFile, levels, lti, now = Date.now } = options;
+  const { store, verifier, serveFile, levels, exams: examSource, lti, now = Date.now } = options;
   const app = createHttpApp(options);
   const accounts = new InstructorAccounts(store.database);
   const passwordGuesses = new GuessRateLimiter();
@@ -65,8 +65,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   const exams = new HostedExamService(new ExamStore(store.database), now);
   const key = await loadSigningKey(store);
   const grader = new ExamGrader(exams, verifier, key, app.log);
-  const courses = await CourseService.open(store);
-  const gradebooks = new GradebookService(store, courses, attempts);
+  const courses = await CourseService.open({ store, exams, examSource, levels });
   const services = {
     store,
     accounts,
@@ -75,7 +74,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
     courses,
     exams,
     grader,
-    examSource: options.exams,
+    examSource,
     levels,
   };
   app.setNotFoundHandler((request, reply) => {
@@ -85,8 +84,8 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
   app.get('/class/about', async () => ({ classServer: 1 }));
   addHealthRoute(app, store.database);
   addSignInRoutes(app, accounts, passwordGuesses);
-  addTraineeSeatRoutes(app, store, exams, courses);
-  addTraineeCourseRoutes(app, store, courses, gradebooks);
+  addTraineeSeatRoutes(app, services);
+  addTraineeCourseRoutes(app, services);
   addCandidateRoutes(app, store, exams, grader);
   addCertificateRoutes(app, store, { exams, marks: grader, key });
   await app.register(
@@ -95,10 +94,11 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
       addAccountRoutes(instructor, accounts, passwordGuesses);
       addCommandRoutes(instructor, store);
       addLevelRoutes(instructor, services);
-      addClassRoutes(instructor, store, overview, levels);
+      addClassRoutes(instructor, services);
       addSeatManagementRoutes(instructor, store);
-      addCourseRoutes(instructor, courses, gradebooks, levels);
-      addExamSessionRoutes(instructor, store, exams, grader, options.exams);
+      addCourseRoutes(instructor, services);
+      addRetentionRoutes(instructor, services);
+      addExamSessionRoutes(instructor, store, exams, grader, examSource);
     },
     { prefix: INSTRUCTOR_PREFIX },
   );

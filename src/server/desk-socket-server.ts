@@ -28,6 +28,8 @@ interface Client {
   kept: LogAck;
   heard: number;
   acted: number;
+  /** When the end of the current attempt first arrived. It is the time of submission for homework. */
+  finished?: number | undefined;
 }
 
 /**
@@ -127,7 +129,9 @@ export class DeskSocketServer {
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
     client.sent = hello.have;
-    client.kept = await this.store.logPosition(seat.id);
+    const { attempt = 1, seq = 0, finished } = (await this.store.state(seat.id)) ?? {};
+    client.kept = { attempt, seq };
+    client.finished = finished;
     if (client.socket.readyState !== client.socket.OPEN) return;
     // The seat may have an older connection to this server or to another one.
     this.dropSuperseded(seat.id, client.id);
@@ -150,7 +154,9 @@ export class DeskSocketServer {
     const seq = before.seq + newer.length;
     client.kept = { attempt: state.attempt, seq };
     if (newer.some(({ actor }) => actor !== 'instructor')) client.acted = client.heard;
-    const { heard, acted } = client;
+    if (isNewAttempt || newer.length > 0 || !state.isFinished) client.finished = undefined;
+    if (state.isFinished) client.finished ??= client.heard;
+    const { heard, acted, finished } = client;
     const piece = {
       simVersion,
       ...state,
@@ -160,6 +166,7 @@ export class DeskSocketServer {
       seq,
       heard,
       acted,
+      finished,
       isNewAttempt,
     };
     this.waiting.push({ line: client, piece });

@@ -1,14 +1,13 @@
 import type { FastifyInstance } from 'fastify';
 import { classLockRequestSchema, newClassSchema, seatSelectionSchema } from '#classroom';
-import { createWorld } from '#domain';
-import { type CompiledLevel, levelHashOf } from '#levels';
 import { canAccess, ownedBy } from './accounts/access-control.ts';
-import { labSeatId } from './course/course-service.ts';
-import { type LevelProvider, loadLevelOrThrow } from './level-provider.ts';
+import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
+import { disconnectClass, listActivitySeats } from './course/activity-seats.ts';
+import { loadLevelOrThrow } from './level-provider.ts';
 import { getOrCreateClass } from './new-class.ts';
-import type { ClassOverviewService } from './overview.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
 import { newId } from './secrets.ts';
+import type { ServerServices } from './services.ts';
 import type { ClassStore } from './store/class-store.ts';
 
 /** How long the live overview waits for verification, so that one slow run does not freeze the table. */
@@ -17,47 +16,31 @@ const LIVE_WAIT_MS = 400;
 /** The maximum size of a request to create a class, which can include a level with all its texts. */
 const MAX_LEVEL_BYTES = 2_000_000;
 
-/** Validates an uploaded level by checking its hash and creating a world from it. */
-function validateUploadedLevel(uploaded: unknown): CompiledLevel {
-  const level = uploaded as CompiledLevel;
-  try {
-    if (levelHashOf(level) === level.hash && level.objectives.length > 0) {
-      createWorld(level.setup, 1);
-      return level;
-    }
-  } catch {
-    // A level that throws is rejected in the same way as any other invalid level.
-  }
-  throw new HttpError(400, 'noLevel', String(level.id).slice(0, 80));
-}
-
 /** Adds the instructor's routes for managing classes. */
 export function addClassRoutes(
   app: FastifyInstance,
-  store: ClassStore,
-  overview: ClassOverviewService,
-  levels: LevelProvider,
+  { store, overview, levels, accounts }: ServerServices,
 ): void {
   app.get('/classes', async ({ instructor }) => ({
     classes: (await store.classes()).filter(
       ({ settings }) => settings.lab === undefined && canAccess(instructor, settings),
     ),
     levels: levels.ids(),
+    owners: Object.fromEntries(
+      (instructor === ADMINISTRATOR ? await accounts.list() : []).map(({ id, name }) => [id, name]),
+    ),
   }));
 
   app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
     const { level: uploaded, ...options } = parseRequest(newClassSchema, request.body);
-    const level =
-      uploaded === undefined ? loadLevelOrThrow(levels, options.levelId) : validateUploadedLevel(uploaded);
+    const level = loadLevelOrThrow(levels, options.levelId, uploaded);
     return getOrCreateClass(store, newId(), level, { ...options, ...ownedBy(request.instructor) });
   });
 
   app.delete<ById>('/classes/:id', async ({ params }) => {
-    const labs = (await store.classBy('id', params.id))?.settings.course?.labs ?? [];
-    for (const classId of [...labs, params.id]) {
-      for (const { id } of await store.seatsOf(classId)) await store.database.publish(`line ${id} removed`);
-      await store.removeClass(classId);
-    }
+    const activities = (await store.classBy('id', params.id))?.settings.course?.activities ?? [];
+    for (const classId of [...activities, params.id]) await disconnectClass(store, classId);
+    await store.removeClass(params.id);
     return {};
   });
 
@@ -98,8 +81,8 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
   });
 
   app.delete<ById>('/seats/:id', async ({ params }) => {
-    const labs = (await store.seatBy('id', params.id))?.settings.course?.labs ?? [];
-    for (const id of [...labs.map((lab) => labSeatId(lab, params.id)), params.id]) {
+    const linked = await listActivitySeats(store.database, 'trainee', params.id);
+    for (const id of [...linked.map(({ seat }) => seat), params.id]) {
       await store.database.publish(`line ${id} removed`);
       await store.removeSeat(id);
     }

@@ -1,4 +1,5 @@
-import type { CompiledLevel } from '#levels';
+import { createWorld } from '#domain';
+import { type CompiledLevel, levelHashOf } from '#levels';
 import { HttpError } from './requests.ts';
 
 /** The levels that the server can load by id. */
@@ -8,8 +9,23 @@ export interface LevelProvider {
   load(id: string): CompiledLevel | null;
 }
 
-/** Loads the level that a request names, or rejects the request. */
-export function loadLevelOrThrow(levels: LevelProvider, id: string): CompiledLevel {
+/** Validates an uploaded level by checking its hash and creating a world from it. */
+function validateUploadedLevel(uploaded: unknown): CompiledLevel {
+  const level = uploaded as CompiledLevel;
+  try {
+    if (levelHashOf(level) === level.hash && level.objectives.length > 0) {
+      createWorld(level.setup, 1);
+      return level;
+    }
+  } catch {
+    // A level that throws is rejected in the same way as any other invalid level.
+  }
+  throw new HttpError(400, 'noLevel', String(level.id).slice(0, 80));
+}
+
+/** Returns the level that a request uploads or names, or rejects the request. */
+export function loadLevelOrThrow(levels: LevelProvider, id: string, uploaded?: unknown): CompiledLevel {
+  if (uploaded !== undefined) return validateUploadedLevel(uploaded);
   const level = levels.load(id);
   if (level !== null) return level;
   const exists = levels.ids().includes(id);

@@ -20,7 +20,7 @@ export function addLevelRoutes(app: FastifyInstance, services: ServerServices): 
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
     const { title, course } = found.settings;
-    const members = course && (await Promise.all(course.labs.map((id) => store.classBy('id', id))));
+    const members = course && (await Promise.all(course.activities.map((id) => store.classBy('id', id))));
     const labs = (members ?? [found]).flatMap((lab) => (lab && lab.settings.exam === undefined ? lab : []));
     return {
       title,

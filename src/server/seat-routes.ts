@@ -1,27 +1,26 @@
 import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import { getLevelStorageKey, isPlaceholderName, joinRequestSchema, seatNameRequestSchema } from '#classroom';
+import {
+  getGradingOutlook,
+  getLevelStorageKey,
+  isPlaceholderName,
+  joinRequestSchema,
+  seatNameRequestSchema,
+} from '#classroom';
 import { simVersion } from '#domain';
 import { createCourseAdmission } from './course/course-admission.ts';
-import type { CourseService } from './course/course-service.ts';
-import type { HostedExamService } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
-import type { ClassStore } from './store/class-store.ts';
+import type { ServerServices } from './services.ts';
 
 /**
  * Adds the route for joining by PIN. A taken name only requests that seat, which the instructor can grant.
  */
-function addJoinRoute(
-  app: FastifyInstance,
-  store: ClassStore,
-  exams: HostedExamService,
-  courses: CourseService,
-): void {
+function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerServices): void {
   const pins = new GuessRateLimiter();
   const examPasswords = new GuessRateLimiter();
-  const joinCourse = createCourseAdmission(courses);
+  const joinCourse = createCourseAdmission(courses.roster);
 
   const checkExamPassword = async (request: FastifyRequest, classId: string, password = '') => {
     const expected = (await exams.settings(classId)).password;
@@ -42,8 +41,8 @@ function addJoinRoute(
     if (isReturning) return { token: getBearerToken(request), isTaken: false };
     const found = await pins.check(request, 'wrongPin', async () => {
       const match = await store.classBy('pin', pin);
-      // Trainees enter a lab only through its course.
-      return match?.settings.lab === undefined && match;
+      // Trainees enter an activity only through its course, and an LMS course only through the LMS.
+      return match?.settings.lab === undefined && !match?.settings.course?.isLms && match;
     });
     const { id: classId, settings, isLocked } = found;
     if (settings.course !== undefined)
@@ -65,13 +64,9 @@ function addJoinRoute(
 }
 
 /** The routes that a trainee's browser uses to join a class and open its seat. */
-export function addTraineeSeatRoutes(
-  app: FastifyInstance,
-  store: ClassStore,
-  exams: HostedExamService,
-  courses: CourseService,
-): void {
-  addJoinRoute(app, store, exams, courses);
+export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store } = services;
+  addJoinRoute(app, services);
 
   app.delete('/class/seat/request', async (request) => {
     await store.clearSeatRequest('asks', hashToken(getBearerToken(request)));
@@ -101,6 +96,9 @@ export function addTraineeSeatRoutes(
     const run =
       state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
     const level = JSON.parse((await store.level(getLevelStorageKey(seat.settings))) ?? 'null') as unknown;
-    return { seat, level, kept: { attempt: state?.attempt ?? 1, seq: run.entries.length }, ...run };
+    const attempt = state?.attempt ?? 1;
+    const results = await store.results.ofSeat(seat.id);
+    const outlook = getGradingOutlook(results, seat.settings.grading ?? {}, Date.now());
+    return { seat, level, kept: { attempt, seq: run.entries.length }, ...run, ...outlook };
   });
 }

@@ -65,7 +65,7 @@ async function enterName(pin: string): Promise<Page> {
 /** Finishes the first lab through the API, as the trainee would on another computer. */
 async function finishFirstLab(pin: string, code: string): Promise<void> {
   const trainee = await CourseTrainee.join(server.url, pin, NAME, code);
-  const { token } = await trainee.enter((await trainee.progress()).labs[0]?.id);
+  const { token } = await trainee.enter((await trainee.progress()).activities[0]?.id);
   const desk = await DeskClient.open(server.url, token);
   desk.playSolution();
   const medal = async () => (await trainee.progress()).trainee.cells[0]?.counted?.score?.medal;

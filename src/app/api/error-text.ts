@@ -34,6 +34,9 @@ const codes = [
   'userNameTaken',
   'badResponse',
   'noQuestions',
+  'noTopic',
+  'tooManyActivities',
+  'managedByLms',
 ] as const;
 
 /** Returns the localized message for an API error. */

@@ -1,3 +1,4 @@
+import { useCallback } from 'react';
 import useSWR from 'swr';
 import type { z } from 'zod/mini';
 import { err, ok, type Result } from '#kernel';
@@ -48,5 +49,6 @@ export function useApiQuery<T>(
     refreshWhenOffline: true,
     onErrorRetry: (_error, _key, _config, retry, options) => void setTimeout(() => retry(options), RETRY_MS),
   });
-  return { data, problem: error ?? null, refresh: () => mutate() };
+  const refresh = useCallback(() => mutate(), [mutate]);
+  return { data, problem: error ?? null, refresh };
 }

@@ -1,15 +1,23 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
-import type { CourseLab, CourseProgress, GradebookCell } from '#classroom';
+import { type CourseProgress, type GradebookCell, getGradingOutlook } from '#classroom';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
 import { useServices } from '../services/services.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { enterLab, followCourse, signOutOfCourse } from './course-access.ts';
-import { formatLabName, formatPersonalCode, LabResult } from './lab-result.tsx';
+import { ActivityItem, RowButton } from './activity-item.tsx';
+import { ActivityResult } from './activity-result.tsx';
+import {
+  formatPercentage,
+  formatPersonalCode,
+  listSettingTexts,
+  type NamedActivity,
+  withNames,
+} from './activity-text.ts';
+import { enterActivity, followCourse, signOutOfCourse } from './course-access.ts';
+import { courseProgressSchema } from './course-schemas.ts';
 
 const POLL_MS = 3000;
 
@@ -20,79 +28,79 @@ interface CoursePageProps {
   readonly onSeatLost: () => void;
 }
 
-/** Shows a trainee which labs are open and how they did in each one. */
+/** Shows a trainee which activities are open and how they did in each one. */
 export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation('courses');
   const { storage } = useServices();
-  const query = useApiQuery(
-    ['course', token],
-    () => apiRequest<CourseProgress>('GET', 'course', { token }),
-    z.custom<CourseProgress>(),
-    POLL_MS,
-  );
-  const [problem, setProblem] = useState<ApiError | null>(null);
-  const isRemoved = query.problem?.code === 'noSeat';
+  const load = () => apiRequest('GET', 'course', { token });
+  const { data, problem } = useApiQuery(['course', token], load, courseProgressSchema, POLL_MS);
+  const [failure, setFailure] = useState<ApiError | null>(null);
+  const isRemoved = problem?.code === 'noSeat';
   useEffect(() => followCourse(storage, pin, pin), [storage, pin]);
   useEffect(() => {
     if (isRemoved) onSeatLost();
   }, [isRemoved, onSeatLost]);
-  if (query.data === undefined && query.problem === null) return <LoadingScreen />;
-  const { title = t('course.kind'), labs = [], trainee, rule } = query.data ?? {};
+  if (data === undefined && problem === null) return <LoadingScreen />;
   return (
     <div className="app-screen">
       <main className="app-page course-page" id="main" tabIndex={-1}>
-        <h1>{title}</h1>
-        <ApiErrorNotice problem={query.problem ?? problem} />
-        {rule !== undefined && <p className="class-quiet">{t(`course.ruleNote.${rule}`)}</p>}
-        <ol className="course-labs">
-          {labs.map((lab, index) => (
-            <LabItem
-              key={lab.id}
-              lab={lab}
-              index={index}
-              cell={trainee?.cells[index] ?? null}
-              onEnter={() => void enterLab(storage, token, lab.id).then(setProblem)}
-            />
-          ))}
-        </ol>
-        {query.data !== undefined && (
-          <PersonalCode progress={query.data} pin={pin} onSignedOut={onSeatLost} />
+        <h1>{data?.title ?? t('kind')}</h1>
+        <ApiErrorNotice problem={problem ?? failure} />
+        {data !== undefined && (
+          <>
+            <PersonalCode progress={data} pin={pin} onSignedOut={onSeatLost} />
+            <p className="class-quiet">
+              {t(`ruleNote.${data.rule}`)}{' '}
+              {data.trainee.total !== null && t('yourTotal', { total: formatPercentage(data.trainee.total) })}
+            </p>
+            <ol className="course-activities">
+              {withNames(data.activities).map((activity, index) => (
+                <TraineeActivity
+                  key={activity.id}
+                  activity={activity}
+                  cell={data.trainee.cells[index] ?? null}
+                  clock={data.clock}
+                  onEnter={() => void enterActivity(storage, token, activity.id).then(setFailure)}
+                />
+              ))}
+            </ol>
+          </>
         )}
       </main>
     </div>
   );
 }
 
-function LabItem(props: {
-  readonly lab: CourseLab;
-  readonly index: number;
+function TraineeActivity(props: {
+  readonly activity: NamedActivity;
   readonly cell: GradebookCell | null;
+  readonly clock: number;
   readonly onEnter: () => void;
 }) {
-  const { t } = useTranslation('class');
-  const { lab, index, cell } = props;
-  const name = formatLabName(lab, index);
+  const { t } = useTranslation('courses');
+  const { activity, cell, clock } = props;
+  const { name, kind, state, grading, settings } = activity;
+  const { notice, attemptsLeft } = getGradingOutlook(cell?.attempts ?? [], grading, clock);
+  const isOver =
+    state === 'closed' || typeof cell?.exam === 'object' || (kind !== 'lab' && notice !== undefined);
+  const facts = [
+    t(`state.${state}`),
+    ...listSettingTexts({ ...settings, attempts: undefined }),
+    ...(attemptsLeft === undefined ? [] : [t('facts.attemptsLeft', { count: attemptsLeft })]),
+    ...(notice === undefined || notice === 'closed' ? [] : [t(`facts.${notice}`)]),
+  ];
   return (
-    <li className="app-card" data-state={lab.state}>
-      <div>
-        <strong>{name}</strong>
-        <p className="class-quiet">{t(`course.state.${lab.state}`)}</p>
-      </div>
-      <div className="app-row">
-        <LabResult cell={cell} />
-        {lab.state !== 'closed' && (
-          <button
-            type="button"
-            className="app-button"
-            data-kind={lab.state === 'current' ? 'primary' : undefined}
-            aria-label={`${t('course.enter')}: ${name}`}
-            onClick={props.onEnter}
-          >
-            {t('course.enter')}
-          </button>
-        )}
-      </div>
-    </li>
+    <ActivityItem name={name} facts={facts} state={state}>
+      <ActivityResult activity={activity} cell={cell} />
+      {(!isOver || cell !== null) && (
+        <RowButton
+          label={t(isOver ? 'enter.review' : `enter.${kind}`)}
+          subject={name}
+          kind={state === 'current' && !isOver ? 'primary' : undefined}
+          onClick={props.onEnter}
+        />
+      )}
+    </ActivityItem>
   );
 }
 
@@ -101,26 +109,26 @@ function PersonalCode(props: {
   readonly pin: string;
   readonly onSignedOut: () => void;
 }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation('courses');
   const { storage } = useServices();
   const [isConfirming, setConfirming] = useState(false);
-  const { trainee, labs } = props.progress;
+  const { trainee, activities } = props.progress;
   const code = formatPersonalCode(trainee.code);
-  const labPins = labs.map(({ pin }) => pin);
+  const pins = activities.map(({ pin }) => pin);
   return (
     <section className="app-card class-form course-code" aria-labelledby="personal-code">
-      <h2 id="personal-code">{t('course.yourCode')}</h2>
+      <h2 id="personal-code">{t('code.yours')}</h2>
       <code>{code}</code>
-      <p>{t('course.codeHint', { name: trainee.name, pin: props.pin })}</p>
+      <p>{t('code.hint', { name: trainee.name, pin: props.pin })}</p>
       <button type="button" className="app-button" onClick={() => setConfirming(true)}>
-        {t('course.signOut')}
+        {t('code.signOut')}
       </button>
       {isConfirming && (
         <ConfirmDialog
-          title={t('course.signOutTitle')}
-          body={t('course.signOutBody', { code })}
-          confirm={t('course.signOut')}
-          onConfirm={() => void signOutOfCourse(storage, props.pin, labPins).then(props.onSignedOut)}
+          title={t('code.signOutTitle')}
+          body={t('code.signOutBody', { code })}
+          confirm={t('code.signOut')}
+          onConfirm={() => void signOutOfCourse(storage, props.pin, pins).then(props.onSignedOut)}
           onCancel={() => setConfirming(false)}
         />
       )}

@@ -8,10 +8,16 @@ import { useInstructorApi } from './instructor-api.ts';
 
 /**
  * Buttons for changing the instructor's password and signing out. `onToken` receives the new session token,
- * which is empty after signing out.
+ * which is empty after signing out. A teacher who signed in through an LMS has no `name` and no password.
  */
-export function AccountButtons({ onToken }: { readonly onToken: (token: string) => void }) {
-  const { t } = useTranslation('class');
+export function AccountButtons({
+  name,
+  onToken,
+}: {
+  readonly name: string;
+  readonly onToken: (token: string) => void;
+}) {
+  const { t } = useTranslation(['class', 'courses']);
   const api = useInstructorApi();
   const [state, setState] = useState<'idle' | 'editing' | 'changed'>('idle');
   const signOut = () => {
@@ -25,9 +31,14 @@ export function AccountButtons({ onToken }: { readonly onToken: (token: string) 
   return (
     <div className="app-row">
       <span role="status">{state === 'changed' && t('account.changed')}</span>
-      <button type="button" className="app-button" data-kind="quiet" onClick={() => setState('editing')}>
-        {t('account.change')}
-      </button>
+      {name !== '' && (
+        <>
+          <span className="class-quiet">{t('courses:accounts.signedIn', { name })}</span>
+          <button type="button" className="app-button" data-kind="quiet" onClick={() => setState('editing')}>
+            {t('account.change')}
+          </button>
+        </>
+      )}
       <button type="button" className="app-button" data-kind="quiet" onClick={signOut}>
         {t('trainer.leave')}
       </button>

@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
 import { attemptStatus } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
+import { formatDateTime } from '../class/activity-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
@@ -11,6 +12,8 @@ import { formatDiagnosis } from './diagnosis-text.ts';
 export function AttemptsDialog(props: {
   readonly classId: string;
   readonly desk: Pick<DeskOverview, 'id' | 'name' | 'attempt' | 'attempts'>;
+  /** Returns a remark on whether an attempt is graded. */
+  readonly noteOf?: (attempt: number) => string;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
@@ -19,7 +22,8 @@ export function AttemptsDialog(props: {
     <ModalDialog title={t('attempts.title', { name: desk.name })} onClose={onClose}>
       <ul className="class-list">
         {desk.attempts.map((result) => {
-          const { attempt, row, score, faults, hints } = result;
+          const { attempt, row, score, faults, hints, endedAt } = result;
+          const facts = [endedAt && formatDateTime(endedAt), props.noteOf?.(attempt)].filter(Boolean);
           const diagnosis = formatDiagnosis(result);
           return (
             <li key={attempt} className="app-card">
@@ -28,6 +32,7 @@ export function AttemptsDialog(props: {
                   {t('attempts.number', { attempt })}: {t(`attempts.status.${attemptStatus(result, desk)}`)}
                   {score !== null && score.medal !== 'none' && `, ${t(`appeal.medal.${score.medal}`)}`}
                 </strong>
+                <p className="class-quiet">{facts.join(' · ')}</p>
                 {score !== null && row !== null && (
                   <p className="class-quiet">
                     {t('attempts.details', {

@@ -1,4 +1,4 @@
-import { createContext, useContext } from 'react';
+import { createContext, useCallback, useContext, useState } from 'react';
 import type { Result } from '#kernel';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { type ApiQuery, type ResponseSchema, useApiQuery } from '../api/use-api-query.ts';
@@ -33,4 +33,23 @@ export function useInstructorApi(): InstructorApi {
 export function useInstructorQuery<T>(path: string, schema: ResponseSchema<T>, pollMs = 0): ApiQuery<T> {
   const api = useInstructorApi();
   return useApiQuery([path], () => api('GET', path), schema, pollMs);
+}
+
+/** Sends a request that changes data, and then reloads the page's data. */
+export type SendChange = InstructorApi;
+
+/** Returns a function that sends changes, and the error of the last change if it failed. */
+export function useChanges(refresh: () => Promise<unknown>): readonly [SendChange, ApiError | null] {
+  const api = useInstructorApi();
+  const [failure, setFailure] = useState<ApiError | null>(null);
+  const send = useCallback(
+    async <T>(...request: Parameters<InstructorApi>) => {
+      const response = await api<T>(...request);
+      setFailure(response.ok ? null : response.error);
+      await refresh();
+      return response;
+    },
+    [api, refresh],
+  );
+  return [send, failure];
 }

@@ -1,6 +1,7 @@
 import { type FormEvent, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SWRConfig } from 'swr';
+import { ADMINISTRATOR_NAME } from '#classroom';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import type { InstructorSubroute } from '../routes/route.ts';
@@ -8,6 +9,7 @@ import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { ClassViewRouter } from './class-pages.tsx';
+import { Field } from './form-controls.tsx';
 import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
 import { InstructorHomePage } from './instructor-home-page.tsx';
 import '../class/class.css';
@@ -53,15 +55,15 @@ export function InstructorScreen({
 }
 
 function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'courses']);
   const [problem, setProblem] = useState<ApiError | null>(null);
   const field = useRef<HTMLInputElement>(null);
   const id = useId();
   useEffect(() => field.current?.focus(), []);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const password = String(new FormData(event.currentTarget).get('password') ?? '');
-    const response = await apiRequest<{ readonly token: string }>('POST', 'trainer', { body: { password } });
+    const body = Object.fromEntries(new FormData(event.currentTarget));
+    const response = await apiRequest<{ readonly token: string }>('POST', 'trainer', { body });
     if (response.ok) onToken(response.value.token);
     else setProblem(response.error);
   };
@@ -70,6 +72,13 @@ function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) 
       <main className="class-join app-card" id="main" tabIndex={-1}>
         <h1>{t('trainer.title')}</h1>
         <form onSubmit={(event) => void submit(event)}>
+          <Field
+            label={t('courses:accounts.userName')}
+            name="name"
+            autoComplete="username"
+            required
+            defaultValue={ADMINISTRATOR_NAME}
+          />
           <label htmlFor={id}>{t('trainer.password')}</label>
           <input
             id={id}
@@ -81,11 +90,15 @@ function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) 
             aria-describedby={`${id}-hint`}
           />
           <p id={`${id}-hint`} className="class-quiet">
-            {t('trainer.passwordHint')}
+            {t('courses:accounts.signInHint')}
           </p>
           {problem !== null && (
             <p className="app-notice" data-kind="error" role="alert">
-              {problem.code === 'noServer' ? t('trainer.noServer') : formatApiError(problem, t)}
+              {problem.code === 'noServer'
+                ? t('trainer.noServer')
+                : problem.code === 'wrongPassword'
+                  ? t('courses:accounts.wrongSignIn')
+                  : formatApiError(problem, t)}
             </p>
           )}
           <button type="submit" className="app-button" data-kind="primary">

@@ -3,33 +3,33 @@ import type { ClassRecord } from '#classroom';
 import { GuessRateLimiter } from '../guess-rate-limiter.ts';
 import { HttpError } from '../requests.ts';
 import { constantTimeEquals } from '../secrets.ts';
-import type { CourseService } from './course-service.ts';
+import type { CourseRoster } from './course-roster.ts';
 
 /**
  * Creates the function that admits a trainee to a course and returns their token. The first person to enter a
  * name from the roster gets it, and anyone after that needs its personal code. The admission lock applies only
  * to new names.
  */
-export function createCourseAdmission(courses: CourseService) {
+export function createCourseAdmission(roster: CourseRoster) {
   const codes = new GuessRateLimiter();
 
   const admitWithoutCode = async (course: ClassRecord, name: string): Promise<string> => {
-    const token = course.isLocked ? null : await courses.enroll(course.id, name);
+    const token = course.isLocked ? null : await roster.enroll(course.id, name);
     if (token !== null) return token;
-    const traineeId = await courses.findTraineeId(course.id, name);
+    const traineeId = await roster.findTraineeId(course.id, name);
     if (traineeId === null) throw new HttpError(403, 'notOnRoster');
-    if (!(await courses.claim(traineeId))) throw new HttpError(401, 'needsCode');
-    return courses.tokenOf(traineeId);
+    if (!(await roster.claim(traineeId))) throw new HttpError(401, 'needsCode');
+    return roster.tokenOf(traineeId);
   };
 
   return async (request: FastifyRequest, course: ClassRecord, name: string, code = ''): Promise<string> => {
     if (code === '') return admitWithoutCode(course, name);
     const entered = code.replace(/[\s-]/g, '').toLowerCase();
     const traineeId = await codes.check(request, 'wrongCode', async () => {
-      const id = await courses.findTraineeId(course.id, name);
-      return id !== null && constantTimeEquals(entered, courses.personalCodeOf(id)) && id;
+      const id = await roster.findTraineeId(course.id, name);
+      return id !== null && constantTimeEquals(entered, roster.personalCodeOf(id)) && id;
     });
-    await courses.claim(traineeId);
-    return courses.tokenOf(traineeId);
+    await roster.claim(traineeId);
+    return roster.tokenOf(traineeId);
   };
 }

@@ -1,62 +1,106 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import {
-  gradingRuleRequestSchema,
-  labStateRequestSchema,
+  activityUpdateSchema,
+  type CourseCatalog,
+  courseUpdateSchema,
+  enterActivitySchema,
   newCourseSchema,
+  plannedActivitySchema,
   rosterRequestSchema,
   type Seat,
 } from '#classroom';
-import { type LevelProvider, loadLevelOrThrow } from '../level-provider.ts';
+import { ownedBy } from '../accounts/access-control.ts';
+import { getTitlesByLanguage } from '../new-class.ts';
 import { type ById, getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
-import type { ClassStore } from '../store/class-store.ts';
-import type { CourseService } from './course-service.ts';
-import type { GradebookService } from './gradebook-service.ts';
+import type { ServerServices } from '../services.ts';
+import { buildCourseReview } from './course-review.ts';
+import { exportPlan } from './export-plan.ts';
+import { buildCourseProgress, buildGradebook } from './gradebook.ts';
+import { listQuizQuestions } from './quiz.ts';
 
 const MAX_ROSTER_BYTES = 256_000;
+/** The maximum size of a plan, which can include custom levels. */
+const MAX_PLAN_BYTES = 8_000_000;
+
+interface ByActivity {
+  readonly Params: { readonly id: string; readonly activity: string };
+}
 
 /** Adds the instructor's routes for managing courses. */
-export function addCourseRoutes(
-  app: FastifyInstance,
-  courses: CourseService,
-  gradebooks: GradebookService,
-  levels: LevelProvider,
-): void {
-  app.post('/courses', async ({ body }) => {
-    const { levelIds, ...options } = parseRequest(newCourseSchema, body);
-    const labs = levelIds.map((id) => loadLevelOrThrow(levels, id));
-    return courses.create(options, labs);
+export function addCourseRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store, courses } = services;
+  // An LMS controls the activities and trainees of its courses.
+  const getEditable = async (id: string) => {
+    const course = await courses.get(id);
+    if (course.settings.course.isLms) throw new HttpError(409, 'managedByLms');
+    return course;
+  };
+
+  app.get('/catalog', async () => buildCatalog(services));
+
+  app.post('/courses', { bodyLimit: MAX_PLAN_BYTES }, async ({ body, instructor }) =>
+    courses.create(parseRequest(newCourseSchema, body), ownedBy(instructor)),
+  );
+
+  app.get<ById>('/classes/:id/gradebook', async ({ params }) => {
+    const found = await store.classBy('id', params.id);
+    if (found === null) throw new HttpError(404, 'noClass');
+    return buildGradebook(services, found);
   });
 
-  app.get<ById>('/courses/:id', async ({ params }) => gradebooks.ofCourse(await courses.get(params.id)));
+  app.get<ById>('/courses/:id/review', async ({ params }) =>
+    buildCourseReview(services, await courses.get(params.id)),
+  );
+
+  app.get<ById>('/courses/:id/plan', async ({ params }) => exportPlan(store, await courses.get(params.id)));
+
+  app.post<ById>('/courses/:id', async ({ params, body }) => {
+    await courses.update(await getEditable(params.id), parseRequest(courseUpdateSchema, body));
+    return {};
+  });
 
   app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
-    await courses.addToRoster(await courses.get(params.id), parseRequest(rosterRequestSchema, body).names);
+    const { id } = await getEditable(params.id);
+    await courses.roster.add(id, parseRequest(rosterRequestSchema, body).names);
     return {};
   });
 
-  app.post<ById>('/courses/:id/rule', async ({ params, body }) => {
-    await courses.update(await courses.get(params.id), parseRequest(gradingRuleRequestSchema, body));
+  app.post<ById>('/courses/:id/activities', { bodyLimit: MAX_PLAN_BYTES }, async ({ params, body }) => {
+    await courses.addActivity(await getEditable(params.id), parseRequest(plannedActivitySchema, body));
     return {};
   });
 
-  app.post<{ Params: { readonly id: string; readonly lab: string } }>(
-    '/courses/:id/labs/:lab',
-    async ({ params, body }) => {
-      const { state } = parseRequest(labStateRequestSchema, body);
-      await courses.setLabState(await courses.get(params.id), params.lab, state);
-      return {};
-    },
-  );
+  app.post<ByActivity>('/courses/:id/activities/:activity', async ({ params, body }) => {
+    const update = parseRequest(activityUpdateSchema, body);
+    await courses.updateActivity(await getEditable(params.id), params.activity, update);
+    return {};
+  });
+
+  app.delete<ByActivity>('/courses/:id/activities/:activity', async ({ params }) => {
+    await courses.removeActivity(await courses.get(params.id), params.activity);
+    return {};
+  });
+}
+
+function buildCatalog({ levels, examSource }: ServerServices): CourseCatalog {
+  const bank = examSource.getQuestionBank('');
+  return {
+    levels: levels.ids().map((id) => ({ id, titles: getTitlesByLanguage(levels.load(id)?.texts ?? {}) })),
+    exams: examSource
+      .exams()
+      .map(({ id, minutes, text }) => ({ id, minutes, titles: getTitlesByLanguage(text) })),
+    topics: bank.objectives.map(({ id, text }) => ({
+      id,
+      titles: text,
+      questions: listQuizQuestions(bank, id).length,
+    })),
+  };
 }
 
 /** Adds the routes that a trainee uses with the token of their seat in a course. */
-export function addTraineeCourseRoutes(
-  app: FastifyInstance,
-  store: ClassStore,
-  courses: CourseService,
-  gradebooks: GradebookService,
-): void {
+export function addTraineeCourseRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store, courses } = services;
   const traineeOf = async (request: FastifyRequest): Promise<Seat> => {
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
     if (seat?.settings.course === undefined) throw new HttpError(404, 'noSeat');
@@ -65,15 +109,19 @@ export function addTraineeCourseRoutes(
 
   app.get('/class/course', async (request) => {
     const trainee = await traineeOf(request);
-    return gradebooks.ofTrainee(await courses.get(trainee.classId), trainee);
+    return buildCourseProgress(services, await courses.get(trainee.classId), trainee);
   });
 
   // Browsers poll this route during a lab, so it reads only the trainee's seat.
   app.get('/class/course/current', async (request) => ({
-    lab: (await traineeOf(request)).settings.course?.current ?? null,
+    current: (await traineeOf(request)).settings.course?.current ?? null,
   }));
 
-  app.post<ById>('/class/course/labs/:id', async (request) =>
-    courses.enterLab(await traineeOf(request), request.params.id),
-  );
+  app.post<ById>('/class/course/activities/:id', async (request) => {
+    const trainee = await traineeOf(request);
+    const { isFollowing } = parseRequest(enterActivitySchema, request.body);
+    if (isFollowing && (await courses.roster.isTakingExam(trainee.id)))
+      throw new HttpError(409, 'examInProgress');
+    return courses.roster.enter(trainee, request.params.id);
+  });
 }

@@ -1,58 +1,65 @@
-import { randomInt } from 'node:crypto';
-import type { ClassRecord, CourseLab, CourseSettings, LabState, NewCourseRequest, Seat } from '#classroom';
-import type { CompiledLevel } from '#levels';
-import { addClassWithNewPin, getOrCreateClass } from '../new-class.ts';
+import {
+  type ActivityUpdate,
+  type ClassRecord,
+  type ClassSettings,
+  DAY_MS,
+  type GradingRule,
+  getExpiryTime,
+  MAX_COURSE_ACTIVITIES,
+  type NewCourseRequest,
+  type PlannedActivity,
+  type Seat,
+} from '#classroom';
+import { addClassWithNewPin } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
-import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
+import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { buildInserts } from '../store/sql.ts';
+import { updateClassSettings } from '../store/update-settings.ts';
+import { disconnectClass } from './activity-seats.ts';
+import { type Course, isCourse, updateCourseSettings } from './course-record.ts';
+import { CourseRoster } from './course-roster.ts';
+import { type ActivitySources, createActivity, toClassSettings } from './create-activity.ts';
 
-const DAY_MS = 86_400_000;
-/** The join time of a trainee who is on the roster but has not joined yet. */
-const NOT_JOINED = 0;
+export type { Course };
 
-/** A class that represents a course. Its seats are the course's trainees. */
-export type Course = ClassRecord & { readonly settings: { readonly course: CourseSettings } };
+const LMS_RETENTION_MS = 365 * DAY_MS;
+const NO_LEVEL = { levelId: '', levelHash: '', levelTitles: {}, seeds: 'own', clock: 'own' } as const;
 
-const isCourse = (record: ClassRecord | null): record is Course => record?.settings.course !== undefined;
-
-/** Returns the ID of a trainee's seat in a lab. The seat exists once the trainee has entered the lab. */
-export const labSeatId = (labId: string, traineeId: string): string => hashToken(`${labId} ${traineeId}`);
-
-/** Manages courses, their labs and their trainees' credentials. See ADR 0016. */
+/** Manages courses and their activities. */
 export class CourseService {
+  readonly roster: CourseRoster;
+  private readonly sources: ActivitySources;
   private readonly store: ClassStore;
-  private readonly secret: string;
 
-  private constructor(store: ClassStore, secret: string) {
-    this.store = store;
-    this.secret = secret;
+  private constructor(sources: ActivitySources, secret: string) {
+    this.sources = sources;
+    this.store = sources.store;
+    this.roster = new CourseRoster(sources.store, sources.exams, secret);
   }
 
-  static async open(store: ClassStore): Promise<CourseService> {
-    return new CourseService(store, await store.getOrCreateSetting('courseSecret', newId));
+  static async open(sources: ActivitySources): Promise<CourseService> {
+    return new CourseService(sources, await sources.store.getOrCreateSetting('courseSecret', newId));
   }
 
-  /** Creates a course with one closed lab per level. */
+  /** Creates a course in which all activities are closed. If an activity is invalid, nothing is created. */
   async create(
-    { title, keptDays }: Omit<NewCourseRequest, 'levelIds'>,
-    levels: readonly CompiledLevel[],
-  ): Promise<ClassRecord> {
-    const labs = levels.map((level) => ({ id: newId(), level }));
-    const common = { title, seeds: 'own', clock: 'own', keptUntil: Date.now() + keptDays * DAY_MS } as const;
-    const course = await addClassWithNewPin(this.store, newId(), {
-      ...common,
-      levelId: '',
-      levelHash: '',
-      levelTitles: {},
-      course: { labs: labs.map(({ id }) => id), current: null, rule: 'best' },
+    { title, rule, activities, keptDays }: NewCourseRequest,
+    owner: Pick<ClassSettings, 'owner'>,
+  ): Promise<Course> {
+    const { id } = await addClassWithNewPin(this.store, newId(), {
+      ...NO_LEVEL,
+      ...owner,
+      title,
+      keptUntil: Date.now() + keptDays * DAY_MS,
+      course: { activities: [], current: null, rule },
     });
-    const lab = { courseId: course.id, coursePin: course.pin };
-    for (const { id, level } of labs) {
-      await getOrCreateClass(this.store, id, level, { ...common, levelId: level.id, lab });
-      await this.store.setLocked(id, true);
+    try {
+      for (const planned of activities) await this.addActivity(await this.get(id), planned);
+    } catch (error) {
+      await this.store.removeClass(id);
+      throw error;
     }
-    return course;
+    return this.get(id);
   }
 
   /** Returns a course, or throws a 404 error. */
@@ -62,82 +69,105 @@ export class CourseService {
     return found;
   }
 
-  async listLabs({ settings: { course } }: Course): Promise<readonly CourseLab[]> {
-    const classes = await Promise.all(course.labs.map((id) => this.store.classBy('id', id)));
-    return classes
-      .filter((lab) => lab !== null)
-      .map(({ id, pin, isLocked, settings: { levelId, levelTitles } }) => {
-        const openState = id === course.current ? 'current' : 'open';
-        return { id, pin, levelId, levelTitles, state: isLocked ? 'closed' : openState };
-      });
+  async update(
+    { id, settings }: Course,
+    { title, rule }: { readonly title?: string | undefined; readonly rule?: GradingRule | undefined },
+  ) {
+    if (rule !== undefined) await updateCourseSettings(this.store, id, () => ({ rule }));
+    if (title === undefined) return;
+    const renamed = settings.course.isLms ? [id] : [id, ...settings.course.activities];
+    for (const one of renamed) await updateClassSettings(this.store.database, one, () => ({ title }));
   }
 
-  async setLabState(course: Course, labId: string, state: LabState): Promise<void> {
-    const { labs, current } = course.settings.course;
-    if (!labs.includes(labId)) throw new HttpError(404, 'noClass');
-    await this.store.setLocked(labId, state === 'closed');
-    if (state === 'current') await this.update(course, { current: labId });
-    else if (current === labId) await this.update(course, { current: null });
+  async addActivity(course: Course, planned: PlannedActivity): Promise<void> {
+    if (course.settings.course.activities.length >= MAX_COURSE_ACTIVITIES)
+      throw new HttpError(400, 'tooManyActivities', MAX_COURSE_ACTIVITIES);
+    await this.append(course.id, await createActivity(this.sources, course, planned));
   }
 
-  async update({ id, settings }: Course, change: Partial<CourseSettings>): Promise<void> {
-    const updated = { ...settings, course: { ...settings.course, ...change } };
-    await this.store.database.all(
-      'update classes set settings = $2 where id = $1',
-      id,
-      JSON.stringify(updated),
+  async updateActivity(
+    course: Course,
+    id: string,
+    { state, settings, position }: ActivityUpdate,
+  ): Promise<void> {
+    const { isLocked: wasClosed } = await this.getActivity(course, id);
+    const { store, sources } = this;
+    const now = sources.exams.now();
+    await updateClassSettings(store.database, id, (stored) => {
+      const updated = { ...stored, ...(settings && toClassSettings(stored, settings)) };
+      if (state === undefined || (state === 'closed' && wasClosed)) return updated;
+      return { ...updated, grading: { ...updated.grading, closedAt: state === 'closed' ? now : undefined } };
+    });
+    if (state !== undefined || settings !== undefined) await this.syncExamWindow(course, id);
+    if (state !== undefined) await store.setLocked(id, state === 'closed');
+    await updateCourseSettings(store, course.id, ({ activities, current }) => ({
+      ...(state !== undefined && current?.id === id ? { current: null } : {}),
+      ...(state === 'current' ? { current: { id, since: now } } : {}),
+      ...(position === undefined ? {} : { activities: without(activities, id).toSpliced(position, 0, id) }),
+    }));
+  }
+
+  async removeActivity(course: Course, id: string): Promise<void> {
+    await this.getActivity(course, id);
+    await disconnectClass(this.store, id);
+    await this.store.removeClass(id);
+    await updateCourseSettings(this.store, course.id, ({ activities, current }) => ({
+      activities: without(activities, id),
+      current: current?.id === id ? null : current,
+    }));
+  }
+
+  /** Returns the course that mirrors an LMS course. It is its own owner, which limits its teachers to it. */
+  async getOrCreateLmsCourse(id: string, title: string): Promise<Course> {
+    await addClassWithNewPin(this.store, id, {
+      ...NO_LEVEL,
+      title,
+      owner: id,
+      keptUntil: Date.now() + LMS_RETENTION_MS,
+      course: { activities: [], current: null, rule: 'latest', isLms: true },
+    });
+    return this.get(id);
+  }
+
+  /** Makes an existing class or exam session an activity of an LMS course. */
+  async attachActivity(course: Course, { id }: ClassRecord, rule?: GradingRule): Promise<void> {
+    const keptUntil = getExpiryTime(course);
+    await updateClassSettings(this.store.database, id, ({ grading, exam }) => ({
+      owner: course.id,
+      keptUntil,
+      grading: { ...grading, rule },
+      ...(exam && { exam: { ...exam, keptUntil } }),
+    }));
+    await this.append(course.id, id);
+  }
+
+  linkLmsSeat(course: Course, learner: string, seat: Pick<Seat, 'id' | 'name'>): Promise<void> {
+    return this.roster.linkLmsSeat(course, learner, seat);
+  }
+
+  private append(courseId: string, id: string): Promise<void> {
+    return updateCourseSettings(this.store, courseId, ({ activities }) =>
+      activities.includes(id) ? {} : { activities: [...activities, id] },
     );
   }
 
-  /** Returns a seat's token. It never changes, so all of a trainee's computers keep their access. */
-  tokenOf(seatId: string): string {
-    return hashToken(`token ${this.secret} ${seatId}`);
+  private async getActivity({ settings }: Course, id: string): Promise<ClassRecord> {
+    const found = settings.course.activities.includes(id) ? await this.store.classBy('id', id) : null;
+    if (found === null) throw new HttpError(404, 'noClass');
+    return found;
   }
 
-  personalCodeOf(traineeId: string): string {
-    return derivePassword(`code ${this.secret} ${traineeId}`);
-  }
-
-  /** Adds a trainee and returns their token. Returns null if the name is taken. */
-  async enroll(courseId: string, name: string): Promise<string | null> {
-    const id = newId();
-    return (await this.addSeat({ id, classId: courseId, name })) ? this.tokenOf(id) : null;
-  }
-
-  /** Adds trainees who have not joined yet. Names that are already in the course are skipped. */
-  async addToRoster({ id: courseId }: Course, names: readonly string[]): Promise<void> {
-    const rows = names.map((name) => {
-      const id = newId();
-      return [id, courseId, name, name.toLowerCase(), hashToken(this.tokenOf(id)), 0, NOT_JOINED];
-    });
-    const columns = ['id', 'class', 'name', 'called', 'token', 'seed', 'joined'];
-    await this.store.database.transaction(buildInserts('seats', columns, rows, 'on conflict do nothing'));
-  }
-
-  /** Marks a trainee from the roster as joined. Returns false if someone has already joined as them. */
-  async claim(traineeId: string): Promise<boolean> {
-    const update = 'update seats set joined = $2 where id = $1 and joined = $3 returning id';
-    return (await this.store.database.all(update, traineeId, Date.now(), NOT_JOINED)).length === 1;
-  }
-
-  async findTraineeId(courseId: string, name: string): Promise<string | null> {
-    const query = 'select id from seats where class = $1 and called = $2';
-    const [row] = await this.store.database.all(query, courseId, name.toLowerCase());
-    return row === undefined ? null : String(row['id']);
-  }
-
-  /** Returns the credentials for a trainee's seat in an open lab, and creates the seat if necessary. */
-  async enterLab(trainee: Seat, labId: string): Promise<{ readonly pin: string; readonly token: string }> {
-    const lab = await this.store.classBy('id', labId);
-    if (lab?.settings.lab?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
-    if (lab.isLocked) throw new HttpError(403, 'labClosed');
-    const id = labSeatId(labId, trainee.id);
-    await this.addSeat({ id, classId: labId, name: trainee.name });
-    return { pin: lab.pin, token: this.tokenOf(id) };
-  }
-
-  private addSeat(seat: Pick<Seat, 'id' | 'classId' | 'name'>): Promise<boolean> {
-    const tokenHash = hashToken(this.tokenOf(seat.id));
-    return this.store.addSeat({ ...seat, seed: randomInt(SEED_UPPER_BOUND) }, tokenHash, Date.now());
+  /** Makes a quiz or exam close when the instructor closes it or when it is due. */
+  private async syncExamWindow(course: Course, id: string): Promise<void> {
+    const { exam, grading = {} } = (await this.getActivity(course, id)).settings;
+    if (exam === undefined) return;
+    const ends = [grading.closedAt, grading.dueAt, getExpiryTime(course)].filter(
+      (time) => time !== undefined,
+    );
+    const until = Math.min(...ends);
+    if (until !== (await this.sources.exams.settings(id)).until)
+      await this.sources.exams.setClosingTime(id, until);
   }
 }
+
+const without = (ids: readonly string[], id: string): readonly string[] => ids.filter((one) => one !== id);

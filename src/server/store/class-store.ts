@@ -1,12 +1,13 @@
 import {
   type ClassRecord,
-  getExpiryTime,
+  getDeletionTime,
   getLevelStorageKey,
   type InstructorCommand,
   type InstructorCommandBody,
   type LogAck,
   type LogEntry,
   type LogUploadMessage,
+  omitActivities,
   type Seat,
 } from '#classroom';
 import type { RecordedRun } from '#session';
@@ -22,6 +23,8 @@ export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'>
   /** The wall-clock times of the last message (`heard`) and the trainee's last action (`acted`). */
   readonly heard: number;
   readonly acted: number;
+  /** The wall-clock time at which the end of the run first arrived. */
+  readonly finished?: number | undefined;
 };
 
 /** A chunk of a desk's log that is waiting to be stored. */
@@ -115,18 +118,22 @@ export class ClassStore {
     await this.database.all('update classes set locked = $2 where id = $1', id, Number(isLocked));
   }
 
+  /** Deletes a class and, if it is a course, its activities. */
   async removeClass(id: string): Promise<void> {
+    const activities = (await this.classBy('id', id))?.settings.course?.activities ?? [];
     await this.database.transaction(
-      [...CLASS_TABLES, 'classes'].map((table) => ({
-        text: `delete from ${table} where ${table === 'classes' ? 'id' : 'class'} = $1`,
-        values: [id],
-      })),
+      [...activities, id].flatMap((classId) =>
+        [...CLASS_TABLES, 'classes'].map((table) => ({
+          text: `delete from ${table} where ${table === 'classes' ? 'id' : 'class'} = $1`,
+          values: [classId],
+        })),
+      ),
     );
   }
 
-  /** Deletes expired classes, and any levels that are no longer used. */
+  /** Deletes the classes that are due for deletion, and any levels that are no longer used. */
   async removeOldClasses(now: number): Promise<void> {
-    const old = (await this.classes()).filter((one) => getExpiryTime(one) < now);
+    const old = omitActivities(await this.classes()).filter((one) => getDeletionTime(one) < now);
     if (old.length === 0) return;
     for (const { id } of old) await this.removeClass(id);
     const played = new Set((await this.classes()).map(({ settings }) => getLevelStorageKey(settings)));
@@ -293,12 +300,6 @@ export class ClassStore {
   async state(seat: string): Promise<ReportedDeskState | null> {
     const [row] = await this.database.all('select body from states where seat = $1', seat);
     return row === undefined ? null : parsed<ReportedDeskState>(row);
-  }
-
-  /** How much of a seat's log has been stored. */
-  async logPosition(seat: string): Promise<LogAck> {
-    const { attempt = 1, seq = 0 } = (await this.state(seat)) ?? {};
-    return { attempt, seq };
   }
 
   async entries(seat: string, { attempt, seq }: LogAck): Promise<readonly LogEntry[]> {

@@ -1,5 +1,11 @@
-import { type AttemptResult, getDeskProgress, type InjectableFault, type LogReplayer } from '#classroom';
-import { listInjectableFaults } from '#domain';
+import {
+  type AttemptResult,
+  getDeskProgress,
+  type InjectableFault,
+  type LogReplayer,
+  type Mistake,
+} from '#classroom';
+import { listInjectableFaults, type ScoreReport } from '#domain';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -19,7 +25,7 @@ export interface LogUpdate extends Omit<ExpectedRunParameters, 'level'> {
   readonly run: RecordedRun;
 }
 
-export type VerificationSummary = Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults'>;
+export type VerificationSummary = Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults' | 'mistakes'>;
 
 /** A run's grade, from 0 to 100. */
 export interface PercentageGrade {
@@ -83,5 +89,27 @@ function summarize({ follower, doubt }: VerificationOutcome): VerificationSummar
     faults: fullLog(session).filter(
       ({ actor, command }) => actor === 'instructor' && command.type === 'injectFault',
     ).length,
+    ...(doubt === null && report.outcome !== 'running' ? { mistakes: listMistakes(report) } : {}),
   };
+}
+
+function listMistakes({
+  objectives,
+  unfixedCauses = [],
+  diagnosis,
+  causes,
+  dataLoss,
+  medal,
+}: ScoreReport): readonly Mistake[] {
+  const when = (isMade: boolean, kind: Mistake['kind']) => (isMade ? [{ kind, id: '' }] : []);
+  // Later objectives often depend on the first one that was missed.
+  const unmet = objectives.filter(({ metAtMs }) => metAtMs === null).slice(0, 1);
+  return [
+    ...unmet.map(({ id }) => ({ kind: 'unmetObjective', id }) as const),
+    ...unfixedCauses.map((id) => ({ kind: 'unfixedCause', id }) as const),
+    ...when(diagnosis !== undefined && diagnosis.grade !== 'correct', 'wrongDiagnosis'),
+    // Some labs require an interruption, which does not prevent a gold medal.
+    ...when(medal !== 'gold' && causes.some(({ kind }) => kind === 'ownAction'), 'ownOutage'),
+    ...when(dataLoss, 'dataLoss'),
+  ];
 }

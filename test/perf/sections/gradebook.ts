@@ -23,11 +23,11 @@ async function createFinishedCourse(
   size: number,
 ): Promise<CourseClient> {
   const course = await CourseClient.create(trainer, Array(LABS).fill(LEVEL));
-  for (let lab = 0; lab < LABS; lab += 1) await course.setLab(lab, 'open');
+  for (let lab = 0; lab < LABS; lab += 1) await course.setState(lab, 'open');
   let played: DeskClient | undefined;
   for (let number = 1; number <= size; number += 1) {
     const trainee = await CourseTrainee.join(url, course.record.pin, `Trainee ${number}`);
-    for (const lab of course.labs) {
+    for (const lab of course.activities) {
       const { token } = await trainee.enter(lab);
       if (played !== undefined) continue;
       played = await DeskClient.open(url, token);
@@ -37,7 +37,7 @@ async function createFinishedCourse(
   const source = played?.seat.id ?? '';
   await pollUntil(async () => (await store.results.ofSeat(source)).length > 0, 'a verified run');
   played?.close();
-  for (const lab of course.labs)
+  for (const lab of course.activities)
     for (const [table, columns] of Object.entries({
       states: 'seats.class, body',
       attempt_results: 'attempt, seats.class, body',

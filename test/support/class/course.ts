@@ -1,35 +1,56 @@
-import type { ClassRecord, CourseProgress, Gradebook, LabState } from '#classroom';
+import type {
+  ActivityState,
+  ActivityUpdate,
+  ClassRecord,
+  CourseProgress,
+  CourseReview,
+  Gradebook,
+  PlannedActivity,
+} from '#classroom';
 import { InstructorClient } from './instructor-client.ts';
 
 /** Drives one course through the instructor's API. */
 export class CourseClient {
   readonly record: ClassRecord;
-  readonly labs: readonly string[];
+  readonly activities: readonly string[];
+  readonly path: string;
   private readonly instructor: InstructorClient;
 
   private constructor(instructor: InstructorClient, record: ClassRecord) {
     this.instructor = instructor;
     this.record = record;
-    this.labs = record.settings.course?.labs ?? [];
+    this.activities = record.settings.course?.activities ?? [];
+    this.path = `trainer/courses/${record.id}`;
   }
 
-  static async create(instructor: InstructorClient, levelIds: readonly string[]): Promise<CourseClient> {
-    const request = { title: 'Clustering', levelIds, keptDays: 90 };
+  /** A string in `planned` is a lab's level ID. */
+  static async create(
+    instructor: InstructorClient,
+    planned: readonly (string | PlannedActivity)[],
+  ): Promise<CourseClient> {
+    const activities = planned.map((one) => (typeof one === 'string' ? { lab: one } : one));
+    const request = { title: 'Clustering', activities, keptDays: 90 };
     return new CourseClient(instructor, await instructor.request('POST', 'trainer/courses', request));
   }
 
   gradebook(): Promise<Gradebook> {
-    return this.instructor.request('GET', `trainer/courses/${this.record.id}`);
+    return this.instructor.request('GET', `trainer/classes/${this.record.id}/gradebook`);
   }
 
-  setLab(index: number, state: LabState): Promise<unknown> {
-    return this.instructor.request('POST', `trainer/courses/${this.record.id}/labs/${this.labs[index]}`, {
-      state,
-    });
+  review(): Promise<CourseReview> {
+    return this.instructor.request('GET', `${this.path}/review`);
+  }
+
+  update(index: number, update: ActivityUpdate): Promise<unknown> {
+    return this.instructor.request('POST', `${this.path}/activities/${this.activities[index]}`, update);
+  }
+
+  setState(index: number, state: ActivityState): Promise<unknown> {
+    return this.update(index, { state });
   }
 
   setRule(rule: string): Promise<unknown> {
-    return this.instructor.request('POST', `trainer/courses/${this.record.id}/rule`, { rule });
+    return this.instructor.request('POST', this.path, { rule });
   }
 }
 
@@ -53,7 +74,10 @@ export class CourseTrainee {
     return this.client.request('GET', 'course');
   }
 
-  enter(labId: string | undefined): Promise<{ readonly pin: string; readonly token: string }> {
-    return this.client.request('POST', `course/labs/${labId}`, {});
+  enter(
+    activityId: string | undefined,
+    isFollowing = false,
+  ): Promise<{ readonly pin: string; readonly token: string }> {
+    return this.client.request('POST', `course/activities/${activityId}`, { isFollowing });
   }
 }

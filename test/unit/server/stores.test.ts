@@ -101,7 +101,7 @@ describe.each([
       seq: entries.at(-1)?.seq ?? 0,
     });
     await store.addChunks([chunk([entry(1), entry(2)]), chunk([entry(3)])]);
-    expect(await store.logPosition('s1')).toMatchObject({ attempt: 1, seq: 3 });
+    expect(await store.state('s1')).toMatchObject({ attempt: 1, seq: 3 });
     expect((await store.entries('s1', { attempt: 1, seq: 1 })).map(({ seq }) => seq)).toEqual([2, 3]);
     // After a lost acknowledgment, a desk resends entries together with new ones.
     await store.addChunks([chunk([entry(3), entry(4)])]);
@@ -191,12 +191,13 @@ describe.each([
   });
 
   it.runIf(isAvailable)(
-    'retains classes for 30 days and exam sessions until their certificates expire',
+    'retains classes for 30 days and exam sessions until their certificates expire, if the owner was warned',
     async () => {
       const day = 24 * 3_600_000;
       const exam = { keptUntil: classRecord.created + 100 * day };
-      await store.addClass(classRecord);
-      await store.addClass({ ...classRecord, id: 'c3', pin: '333333', settings: { ...settings, exam } });
+      const warned = { ...settings, warnedAt: classRecord.created + 20 * day };
+      await store.addClass({ ...classRecord, settings: warned });
+      await store.addClass({ ...classRecord, id: 'c3', pin: '333333', settings: { ...warned, exam } });
       await store.removeOldClasses(classRecord.created + 29 * day);
       expect(await store.classBy('id', 'c1')).not.toBeNull();
       await store.removeOldClasses(classRecord.created + 31 * day);

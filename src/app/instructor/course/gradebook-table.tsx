@@ -1,115 +1,156 @@
-import { type ReactNode, useState } from 'react';
+import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Gradebook, GradebookRow } from '#classroom';
-import { formatLabName, formatPersonalCode, LabResult } from '../../class/lab-result.tsx';
+import { findUngradedAttempts, type Gradebook, type GradebookCell, type GradebookRow } from '#classroom';
+import { RowButton } from '../../class/activity-item.tsx';
+import { ActivityResult } from '../../class/activity-result.tsx';
+import {
+  formatPercentage,
+  formatPersonalCode,
+  type NamedActivity,
+  withNames,
+} from '../../class/activity-text.ts';
+import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { AttemptsDialog } from '../attempts-dialog.tsx';
+import { sortByName } from './gradebook-export.ts';
 
-interface GradebookTableProps {
-  readonly gradebook: Gradebook;
+interface GradebookTableProps extends Pick<Gradebook, 'activities' | 'rows'> {
   readonly onRemove: (traineeId: string) => void;
 }
 
-/** Lists the trainees' results by lab. A cell opens its attempts, and each attempt opens its replay. */
-export function GradebookTable({ gradebook: { labs, rows }, onRemove }: GradebookTableProps) {
-  const { t, i18n } = useTranslation('class');
-  const [dialog, setDialog] = useState<{ readonly id: string; readonly lab: number | null } | null>(null);
-  if (rows.length === 0) return <p className="app-card class-empty">{t('desk.empty')}</p>;
-  const selected = rows.find(({ id }) => id === dialog?.id);
-  const [lab, cell] = [labs[dialog?.lab ?? -1], selected?.cells[dialog?.lab ?? -1]];
-  const close = () => setDialog(null);
-  const { compare } = new Intl.Collator(i18n.language, { numeric: true });
+/** Lists the trainees' results by activity. A cell opens its attempts, and each attempt opens its replay. */
+export const GradebookTable = memo(function GradebookTable({
+  activities,
+  rows,
+  onRemove,
+}: GradebookTableProps) {
+  const { t } = useTranslation(['courses', 'class']);
+  const [removing, setRemoving] = useState<GradebookRow | null>(null);
+  if (rows.length === 0) return <p className="app-card class-empty">{t('gradebook.empty')}</p>;
+  const named = withNames(activities);
+  const hasCodes = rows.some(({ code }) => code !== '');
   return (
     <section className="desk-scroll app-card" aria-labelledby="gradebook">
-      <table className="desk-table">
+      <table className="desk-table gradebook">
         <thead>
           <tr>
-            <th scope="col">{t('desk.col.name')}</th>
-            {labs.map((one, index) => (
-              <th key={one.id} scope="col">
-                {formatLabName(one, index)}
+            <th scope="col">{t('column.name')}</th>
+            <th scope="col">{t('gradebook.total')}</th>
+            {named.map(({ id, name }) => (
+              <th key={id} scope="col">
+                {name}
               </th>
             ))}
-            <th scope="col">{t('course.code')}</th>
-            <th scope="col">{t('desk.col.actions')}</th>
+            {hasCodes && <th scope="col">{t('class:course.code')}</th>}
+            <th scope="col">{t('class:desk.col.actions')}</th>
           </tr>
         </thead>
         <tbody>
-          {rows
-            .toSorted((a, b) => compare(a.name, b.name))
-            .map((row) => (
-              <TraineeRow
-                key={row.id}
-                row={row}
-                labs={labs}
-                onOpen={(index) => setDialog({ id: row.id, lab: index })}
-              />
-            ))}
+          {sortByName(rows).map((row) => (
+            <TraineeRow key={row.id} row={row} activities={named} onRemove={() => setRemoving(row)} />
+          ))}
         </tbody>
       </table>
-      {selected && lab && cell && (
-        <AttemptsDialog
-          classId={lab.id}
-          desk={{ ...cell, id: cell.seat, name: selected.name }}
-          onClose={close}
-        />
-      )}
-      {selected && dialog?.lab === null && (
+      {removing !== null && (
         <ConfirmDialog
-          title={t('desk.removeTitle', { name: selected.name })}
-          body={t('course.removeBody')}
-          confirm={t('desk.remove')}
+          title={t('class:desk.removeTitle', { name: removing.name })}
+          body={t('gradebook.removeBody')}
+          confirm={t('remove')}
           onConfirm={() => {
-            close();
-            onRemove(selected.id);
+            setRemoving(null);
+            onRemove(removing.id);
           }}
-          onCancel={close}
+          onCancel={() => setRemoving(null)}
         />
       )}
     </section>
   );
-}
+});
 
-/** `onOpen` receives the index of the selected lab, or null to remove the trainee. */
 function TraineeRow(props: {
   readonly row: GradebookRow;
-  readonly labs: Gradebook['labs'];
-  readonly onOpen: (lab: number | null) => void;
+  readonly activities: readonly NamedActivity[];
+  readonly onRemove: () => void;
 }) {
-  const { t } = useTranslation('class');
-  const { row, labs, onOpen } = props;
+  const { t } = useTranslation('courses');
+  const { name, code, cells, total, hasJoined } = props.row;
   // Codes are hidden at first, because the dashboard is often projected.
   const [showsCode, setShowsCode] = useState(false);
-  const subject = <span className="u-hidden"> {row.name}</span>;
-  const code = <code className="desk-number">{formatPersonalCode(row.code)}</code>;
-  const buttonCell = (label: ReactNode, onClick: () => void) => (
-    <td>
-      <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={onClick}>
-        {label}
-        {subject}
-      </button>
-    </td>
-  );
   return (
     <tr>
-      <th scope="row">{row.name}</th>
-      {labs.map(({ id }, index) => {
-        const cell = row.cells[index] ?? null;
-        return (
-          <td key={id}>
-            {cell === null || cell.attempts.length === 0 ? (
-              <LabResult cell={cell} />
-            ) : (
-              <button type="button" className="app-button" data-size="small" onClick={() => onOpen(index)}>
-                <LabResult cell={cell} />
-                {subject}
-              </button>
-            )}
-          </td>
-        );
-      })}
-      {buttonCell(showsCode ? code : t('course.showCode'), () => setShowsCode(!showsCode))}
-      {buttonCell(t('desk.remove'), () => onOpen(null))}
+      <th scope="row">
+        {name}
+        {!hasJoined && <small className="class-quiet"> {t('gradebook.notJoined')}</small>}
+      </th>
+      <td className="desk-number">{total === null ? '–' : formatPercentage(total)}</td>
+      {props.activities.map((activity, index) => (
+        <td key={activity.id}>
+          <Cell name={name} activity={activity} cell={cells[index] ?? null} />
+        </td>
+      ))}
+      {code !== '' && (
+        <td>
+          <RowButton
+            label={showsCode ? formatPersonalCode(code) : t('code.show')}
+            subject={name}
+            kind="quiet"
+            onClick={() => setShowsCode(!showsCode)}
+          />
+        </td>
+      )}
+      <td>
+        <RowButton label={t('remove')} subject={name} kind="quiet" onClick={props.onRemove} />
+      </td>
     </tr>
+  );
+}
+
+function Cell({
+  name,
+  activity,
+  cell,
+}: {
+  readonly name: string;
+  readonly activity: NamedActivity;
+  readonly cell: GradebookCell | null;
+}) {
+  const { t } = useTranslation('courses');
+  const [isOpen, setOpen] = useState(false);
+  const result = <ActivityResult activity={activity} cell={cell} />;
+  if (cell === null) return result;
+  const subject = <span className="u-hidden"> {name}</span>;
+  if (cell.attempts.length === 0) {
+    const view = activity.kind === 'lab' ? { seat: cell.seat } : 'exam';
+    return (
+      <a
+        className="app-button"
+        data-size="small"
+        href={hrefOf({ screen: 'trainer', classId: activity.id, view })}
+      >
+        {result}
+        {subject}
+      </a>
+    );
+  }
+  const noteOf = (attempt: number) => {
+    const reason = findUngradedAttempts(cell.attempts, activity.grading).get(attempt);
+    if (reason !== undefined) return t(`ungraded.${reason}`);
+    return attempt === cell.counted ? t('gradebook.graded') : '';
+  };
+  return (
+    <>
+      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
+        {result}
+        {subject}
+      </button>
+      {isOpen && (
+        <AttemptsDialog
+          classId={activity.id}
+          desk={{ ...cell, id: cell.seat, name }}
+          noteOf={noteOf}
+          onClose={() => setOpen(false)}
+        />
+      )}
+    </>
   );
 }

@@ -1,155 +1,185 @@
-import { levelIndex } from 'virtual:levels';
-import { type FormEvent, useId, useRef, useState } from 'react';
+import { type FormEvent, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { z } from 'zod/mini';
-import { type ClassRecord, MAX_COURSE_DAYS, MAX_COURSE_LABS, MAX_DISPLAY_NAME_LENGTH } from '#classroom';
+import {
+  type ClassRecord,
+  type CourseCatalog,
+  type CoursePlan,
+  MAX_DISPLAY_NAME_LENGTH,
+  MAX_RETENTION_DAYS,
+} from '#classroom';
+import type { LevelError } from '#levels';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
-import { useApiQuery } from '../../api/use-api-query.ts';
+import { loadAnyLevel } from '../../custom-levels/load-any-level.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { navigate } from '../../routes/use-route.ts';
-import { formatLevelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useServices } from '../../services/services.ts';
+import { downloadText } from '../../shell/download.ts';
+import { LoadingScreen } from '../../shell/loading-screen.tsx';
+import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
+import { FileProblemList } from '../file-problem-list.tsx';
+import { Field, SmallButton } from '../form-controls.tsx';
+import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { useLevelChoices } from '../level-choices.ts';
+import { importPlan } from './import-plan.ts';
+import { catalogSchema } from './instructor-schemas.ts';
+import { EMPTY_PLAN, storeDraft, usePlanDraft } from './plan-draft.ts';
+import { PlanEditor } from './plan-editor.tsx';
+import { formatPlanFile, listBuiltInPlans } from './plan-file.ts';
+import { withLocalLevel } from './upload-levels.ts';
 
-/** Takes the place of the course's ID in the route to this page. */
-export const NEW_COURSE_ID = 'new';
+export { NEW_COURSE_ID } from './plan-draft.ts';
+
 const DEFAULT_KEPT_DAYS = 180;
-const LEVEL_POLL_MS = 30_000;
 
-/** The form that creates a course from an ordered list of levels. */
+/** Creates a course from a built-in plan, a plan file, a copy of another course or an empty list. */
 export function NewCoursePage() {
-  const { t } = useTranslation('class');
-  const api = useInstructorApi();
-  const id = useId();
-  const [levelIds, setLevelIds] = useState<readonly string[]>([]);
-  const [problem, setProblem] = useState<ApiError | null>(null);
-  const [isSubmitting, setSubmitting] = useState(false);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const form = new FormData(event.currentTarget);
-    const request = { title: String(form.get('title')), levelIds, keptDays: Number(form.get('days')) };
-    setSubmitting(true);
-    const response = await api<ClassRecord>('POST', 'courses', request);
-    setSubmitting(false);
-    if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'course' });
-    else setProblem(response.error);
-  };
+  const { t } = useTranslation('courses');
+  const { data: catalog, problem } = useInstructorQuery('catalog', catalogSchema);
+  const { plan, change, undo } = usePlanDraft();
+  if (catalog === undefined)
+    return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
   return (
     <div className="app-screen">
       <main className="app-page trainer course-page" id="main" tabIndex={-1}>
-        <h1>{t('course.new')}</h1>
-        <form className="class-form" onSubmit={(event) => void submit(event)}>
-          <label htmlFor={`${id}-name`}>{t('trainer.name')}</label>
-          <input id={`${id}-name`} name="title" required maxLength={MAX_DISPLAY_NAME_LENGTH} />
-          <LabList levelIds={levelIds} onChange={setLevelIds} />
-          <label htmlFor={`${id}-days`}>{t('course.keptDays')}</label>
-          <input
-            id={`${id}-days`}
-            name="days"
-            type="number"
-            required
-            min={1}
-            max={MAX_COURSE_DAYS}
-            defaultValue={DEFAULT_KEPT_DAYS}
-          />
-          <ApiErrorNotice problem={problem} />
-          <div className="app-row">
-            <button
-              type="submit"
-              className="app-button"
-              data-kind="primary"
-              disabled={isSubmitting || levelIds.length === 0}
-            >
-              {t('course.create')}
-            </button>
-            <a className="app-button" href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>
-              {t('desk.back')}
-            </a>
-          </div>
-        </form>
+        <h1>{t('new')}</h1>
+        <PlanSources catalog={catalog} onPlan={change} />
+        <div className="class-tools">
+          <h2>{t('activities.title')}</h2>
+          {undo !== null && <SmallButton label={t('plan.undo')} onClick={undo} />}
+        </div>
+        <PlanEditor
+          catalog={catalog}
+          activities={plan.activities}
+          onChange={(activities) => change({ activities: [...activities] })}
+        />
+        <CreateForm plan={plan} onTitle={(title) => change({ title })} />
       </main>
     </div>
   );
 }
 
-/** Returns a function that describes a level by its number, title and duration. */
-function useLevelLabel(): (levelId: string) => string {
-  const { t } = useTranslation('class');
-  const textsOf = useLevelTitleLookup();
-  return (levelId) => {
-    const minutes = levelIndex.find(({ id }) => id === levelId)?.course?.minutes;
-    const name = `${formatLevelNumber(levelId)} · ${textsOf(levelId).title}`;
-    return minutes === undefined ? name : t('course.withMinutes', { name, minutes });
+function PlanSources({
+  catalog,
+  onPlan,
+}: {
+  readonly catalog: CourseCatalog;
+  readonly onPlan: (plan: CoursePlan) => void;
+}) {
+  const {
+    t,
+    i18n: { language },
+  } = useTranslation('courses');
+  const { storage } = useServices();
+  const id = useId();
+  const levelIds = useLevelChoices(catalog.levels).map((level) => level.id);
+  const builtIn = useMemo(() => listBuiltInPlans(language), [language]);
+  const [errors, setErrors] = useState<readonly LevelError[]>([]);
+  const read = async (input: HTMLInputElement) => {
+    const [file] = input.files ?? [];
+    if (file === undefined) return;
+    const loadLevel = async (level: string) =>
+      catalog.levels.some((one) => one.id === level) ? null : loadAnyLevel(storage, level);
+    const plan = await importPlan(file, { language, catalog, levelIds, loadLevel });
+    // Allow the same file to be selected again after it has been corrected.
+    input.value = '';
+    setErrors(plan.ok ? [] : plan.error);
+    if (plan.ok) onPlan(plan.value);
   };
+  return (
+    <section className="app-card class-form course-card" aria-labelledby={id}>
+      <h2 id={id}>{t('plan.title')}</h2>
+      <p className="class-quiet">{t('plan.hint')}</p>
+      <div className="app-row">
+        {builtIn.map((plan) => (
+          <button key={plan.title} type="button" className="app-button" onClick={() => onPlan(plan)}>
+            {plan.title}
+          </button>
+        ))}
+      </div>
+      <Field
+        label={t('plan.import')}
+        type="file"
+        accept=".yaml,.yml,.txt"
+        onChange={({ target }) => void read(target)}
+      />
+      {errors.length > 0 && (
+        <div className="app-notice lesson-problems" data-kind="error">
+          <FileProblemList title={t('plan.errors')} problems={errors} />
+        </div>
+      )}
+    </section>
+  );
 }
 
-/** Lets the instructor add, reorder and remove labs. A level can appear only once. */
-function LabList(props: {
-  readonly levelIds: readonly string[];
-  readonly onChange: (levelIds: readonly string[]) => void;
+function CreateForm({
+  plan,
+  onTitle,
+}: {
+  readonly plan: CoursePlan;
+  readonly onTitle: (title: string) => void;
 }) {
-  const { t } = useTranslation('class');
-  const { levelIds, onChange } = props;
+  const { t } = useTranslation(['courses', 'class']);
   const api = useInstructorApi();
-  const id = useId();
-  const picker = useRef<HTMLSelectElement>(null);
-  const labelOf = useLevelLabel();
-  const server = useApiQuery(
-    ['levels'],
-    () => api<{ levels: readonly string[] }>('GET', 'classes'),
-    z.object({ levels: z.array(z.string()) }),
-    LEVEL_POLL_MS,
-  );
-  const all = new Set([...levelIndex.map((level) => level.id), ...(server.data?.levels ?? [])]);
-  const available = [...all].filter((level) => !levelIds.includes(level));
-  const rowButton = (label: string, level: string, next: readonly string[]) => (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      aria-label={`${label}: ${labelOf(level)}`}
-      onClick={() => {
-        onChange(next);
-        // The button can disappear along with its position in the list.
-        if (next.indexOf(level) < 1) picker.current?.focus();
-      }}
-    >
-      {label}
-    </button>
-  );
+  const services = useServices();
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const [isSubmitting, setSubmitting] = useState(false);
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const keptDays = Number(new FormData(event.currentTarget).get('days'));
+    setSubmitting(true);
+    const activities = await Promise.all(plan.activities.map((one) => withLocalLevel(services, one)));
+    const response = await api<ClassRecord>('POST', 'courses', { ...plan, activities, keptDays });
+    setSubmitting(false);
+    if (!response.ok) return setProblem(response.error);
+    storeDraft(EMPTY_PLAN);
+    navigate({ screen: 'trainer', classId: response.value.id, view: 'course' });
+  };
+  const isEmpty = plan.activities.length === 0;
+  const title = plan.title.trim() || t('kind');
   return (
-    <>
-      <label htmlFor={id}>{t('trainer.level')}</label>
-      <select id={id} ref={picker}>
-        {available.map((level) => (
-          <option key={level} value={level}>
-            {labelOf(level)}
-          </option>
-        ))}
-      </select>
-      <button
-        type="button"
-        className="app-button"
-        disabled={available.length === 0 || levelIds.length >= MAX_COURSE_LABS}
-        onClick={() => onChange([...levelIds, picker.current?.value ?? ''])}
-      >
-        {t('course.addLab')}
-      </button>
-      {levelIds.length === 0 && <p className="class-quiet">{t('course.noLabs')}</p>}
-      <ol className="course-labs" aria-label={t('course.labs')}>
-        {levelIds.map((level, index) => {
-          const others = levelIds.toSpliced(index, 1);
-          return (
-            <li key={level} className="app-card">
-              <span>{t('course.lab', { number: index + 1, title: labelOf(level) })}</span>
-              <div className="app-row">
-                {index > 0 && rowButton(t('course.moveUp'), level, others.toSpliced(index - 1, 0, level))}
-                {rowButton(t('desk.remove'), level, others)}
-              </div>
-            </li>
-          );
-        })}
-      </ol>
-    </>
+    <form className="app-card class-form course-card" onSubmit={(event) => void submit(event)}>
+      <div className="form-columns">
+        <Field
+          label={t('plan.name')}
+          required
+          pattern=".*\S.*"
+          maxLength={MAX_DISPLAY_NAME_LENGTH}
+          value={plan.title}
+          onChange={({ target }) => onTitle(target.value)}
+        />
+        <Field
+          label={t('retention.days')}
+          name="days"
+          type="number"
+          required
+          min={1}
+          max={MAX_RETENTION_DAYS}
+          defaultValue={DEFAULT_KEPT_DAYS}
+        />
+      </div>
+      <ApiErrorNotice problem={problem} />
+      <div className="app-row">
+        <button type="submit" className="app-button" data-kind="primary" disabled={isSubmitting || isEmpty}>
+          {t('plan.create')}
+        </button>
+        <button
+          type="button"
+          className="app-button"
+          disabled={isEmpty}
+          onClick={() => downloadText(`${title}.yaml`, formatPlanFile({ ...plan, title }))}
+        >
+          {t('plan.export')}
+        </button>
+        <a
+          className="app-button"
+          data-kind="quiet"
+          href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}
+        >
+          {t('class:desk.back')}
+        </a>
+        <span role="status">{isSubmitting && t('plan.creating')}</span>
+      </div>
+    </form>
   );
 }

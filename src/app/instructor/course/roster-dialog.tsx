@@ -5,13 +5,16 @@ import { decodeText } from '#files';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { useInstructorApi } from '../instructor-api.ts';
+import type { SendChange } from '../instructor-api.ts';
 import { MAX_ROSTER_LENGTH, parseRoster, type RosterError } from './parse-roster.ts';
 
 /** Adds pasted or imported names to a course, after a preview. */
-export function RosterDialog(props: { readonly gradebook: Gradebook; readonly onClose: () => void }) {
+export function RosterDialog(props: {
+  readonly gradebook: Gradebook;
+  readonly send: SendChange;
+  readonly onClose: () => void;
+}) {
   const { t } = useTranslation(['class', 'app']);
-  const api = useInstructorApi();
   const id = useId();
   const [text, setText] = useState('');
   const [fileError, setFileError] = useState<RosterError | null>(null);
@@ -30,7 +33,7 @@ export function RosterDialog(props: { readonly gradebook: Gradebook; readonly on
   };
   const submit = async (event: FormEvent) => {
     event.preventDefault();
-    const response = await api('POST', `courses/${props.gradebook.course.id}/roster`, { names });
+    const response = await props.send('POST', `courses/${props.gradebook.course.id}/roster`, { names });
     if (response.ok) props.onClose();
     else setProblem(response.error);
   };

@@ -1,0 +1,27 @@
+import { useTranslation } from 'react-i18next';
+import { type CourseActivity, type GradebookCell, getCountedAttempt } from '#classroom';
+import { MedalBadge } from '../shell/medal-badge.tsx';
+import { formatMissingGrade } from './activity-text.ts';
+
+/** Shows a trainee's grade in an activity, or why there is none. */
+export function ActivityResult(props: {
+  readonly activity: CourseActivity;
+  readonly cell: GradebookCell | null;
+}) {
+  const { t } = useTranslation('courses');
+  const { activity, cell } = props;
+  if (typeof cell?.exam === 'object')
+    return (
+      <span className="course-result">
+        {t(cell.exam.isPassed ? 'result.passed' : 'result.failed', { points: cell.exam.points })}
+      </span>
+    );
+  const score = cell && getCountedAttempt(cell)?.score;
+  if (score == null) return <span className="class-quiet">{formatMissingGrade(activity, cell)}</span>;
+  return (
+    <span className="course-result">
+      {t('result.points', { count: score.points })}
+      {score.medal !== 'none' && <MedalBadge medal={score.medal} />}
+    </span>
+  );
+}

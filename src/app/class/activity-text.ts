@@ -1,0 +1,60 @@
+import {
+  type ActivitySettings,
+  type CourseActivity,
+  findUngradedAttempts,
+  type GradebookCell,
+} from '#classroom';
+import { i18n, selectTranslation, t } from '#i18n';
+
+type Nameable = Pick<CourseActivity, 'kind' | 'levelId' | 'titles'>;
+
+/** Returns each activity with a name that shows its kind. Labs are numbered. */
+export function withNames<T extends Nameable>(
+  activities: readonly T[],
+): readonly (T & { readonly name: string })[] {
+  let labs = 0;
+  return activities.map((activity) => {
+    const { kind, levelId, titles } = activity;
+    labs += Number(kind === 'lab');
+    const title = selectTranslation(titles, i18n.language) ?? levelId;
+    return { ...activity, name: t(`courses:name.${kind}`, { number: labs, title }) };
+  });
+}
+
+export type NamedActivity = CourseActivity & { readonly name: string };
+
+/** Splits a personal code into two groups, which makes it easier to copy. */
+export const formatPersonalCode = (code: string): string => `${code.slice(0, 4)}-${code.slice(4)}`;
+
+export const formatDateTime = (time: number): string =>
+  new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' }).format(time);
+
+export const formatPercentage = (percent: number): string =>
+  new Intl.NumberFormat(i18n.language, { style: 'percent', maximumFractionDigits: 1 }).format(percent / 100);
+
+/** Describes an activity's schedule, homework limits and any options that differ from the defaults. */
+export function listSettingTexts(settings: ActivitySettings): readonly string[] {
+  const { day, start, minutes, dueAt, attempts, hints, coach, clusterView, realTime } = settings;
+  return [
+    day !== undefined && t('courses:facts.day', { day }),
+    start,
+    minutes !== undefined && t('courses:facts.minutes', { minutes }),
+    dueAt !== undefined && t('courses:facts.due', { date: formatDateTime(dueAt) }),
+    attempts !== undefined && t('courses:facts.attempts', { count: attempts }),
+    hints === false && t('courses:facts.noHints'),
+    coach === false && t('courses:facts.noCoach'),
+    clusterView === false && t('courses:facts.noClusterView'),
+    realTime === true && t('courses:facts.realTime'),
+  ].filter((text) => typeof text === 'string');
+}
+
+/** Explains why a cell has no grade. */
+export function formatMissingGrade({ grading }: CourseActivity, cell: GradebookCell | null): string {
+  if (cell === null) return t('courses:status.notStarted');
+  const [reason] = findUngradedAttempts(cell.attempts, grading).values();
+  if (reason !== undefined) return t(`courses:ungraded.${reason}`);
+  const isUnverified =
+    cell.exam === 'unverified' ||
+    cell.attempts.some(({ attempt, doubt }) => attempt === cell.attempt && doubt !== null);
+  return t(`class:attempts.status.${isUnverified ? 'unverified' : 'running'}`);
+}

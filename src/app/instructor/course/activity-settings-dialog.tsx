@@ -1,0 +1,115 @@
+import { useTranslation } from 'react-i18next';
+import {
+  ACTIVITY_MINUTES,
+  type ActivityKind,
+  type ActivitySettings,
+  DEFAULT_LAB_OPTIONS,
+  MAX_ATTEMPT_LIMIT,
+  MAX_COURSE_DAY,
+} from '#classroom';
+import type { Result } from '#kernel';
+import type { ApiError } from '../../api/api-request.ts';
+import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
+import { toWallClock } from '../spreadsheet/table.ts';
+
+const LAB_OPTIONS = ['hints', 'coach', 'clusterView', 'realTime'] as const;
+
+function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
+  const due = readText(form, 'due');
+  return {
+    day: readNumber(form, 'day'),
+    start: readText(form, 'start'),
+    minutes: readNumber(form, 'minutes'),
+    ...(due === undefined ? {} : { dueAt: new Date(due).getTime() }),
+    ...(kind === 'lab'
+      ? {
+          attempts: readNumber(form, 'attempts'),
+          ...Object.fromEntries(LAB_OPTIONS.map((name) => [name, form.has(name)])),
+        }
+      : {}),
+  };
+}
+
+/** Edits an activity's place in the timetable, its homework limits and, for a lab, its options. */
+export function ActivitySettingsDialog(props: {
+  readonly activity: {
+    readonly name: string;
+    readonly kind: ActivityKind;
+    readonly settings: ActivitySettings;
+  };
+  /** Whether the course exists. A plan has no due dates, and only a plan can change a quiz's time limit. */
+  readonly isInCourse: boolean;
+  readonly onSave: (settings: ActivitySettings) => Promise<Result<unknown, ApiError>>;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('courses');
+  const { name, kind, settings } = props.activity;
+  const { day, start, minutes, dueAt, attempts } = settings;
+  const due = dueAt === undefined ? '' : toWallClock(new Date(dueAt)).toISOString().slice(0, 16);
+  const isQuiz = kind === 'quiz';
+  return (
+    <FormDialog
+      title={name}
+      submit={t('save')}
+      onSubmit={(form) => props.onSave(readSettings(form, kind))}
+      onClose={props.onClose}
+    >
+      <div className="form-columns">
+        <Field
+          label={t('settings.day')}
+          name="day"
+          type="number"
+          min={1}
+          max={MAX_COURSE_DAY}
+          defaultValue={day}
+        />
+        <Field label={t('settings.start')} name="start" type="time" defaultValue={start} />
+        {kind !== 'exam' && (
+          <Field
+            label={t(isQuiz ? 'settings.timeLimit' : 'settings.minutes')}
+            name="minutes"
+            type="number"
+            {...ACTIVITY_MINUTES}
+            defaultValue={minutes}
+            required={isQuiz}
+            readOnly={isQuiz && props.isInCourse}
+          />
+        )}
+      </div>
+      {props.isInCourse && (
+        <Field
+          label={t('settings.due')}
+          hint={t(kind === 'lab' ? 'settings.dueHint' : 'settings.examDueHint')}
+          name="due"
+          type="datetime-local"
+          defaultValue={due}
+        />
+      )}
+      {kind === 'lab' && (
+        <>
+          <Field
+            label={t('settings.attempts')}
+            hint={t('settings.attemptsHint')}
+            name="attempts"
+            type="number"
+            min={1}
+            max={MAX_ATTEMPT_LIMIT}
+            defaultValue={attempts}
+          />
+          <fieldset>
+            <legend>{t('settings.options')}</legend>
+            {LAB_OPTIONS.map((option) => (
+              <Choice
+                key={option}
+                name={option}
+                defaultChecked={settings[option] ?? DEFAULT_LAB_OPTIONS[option]}
+              >
+                {t(`settings.${option}`)}
+              </Choice>
+            ))}
+          </fieldset>
+        </>
+      )}
+    </FormDialog>
+  );
+}

@@ -1,0 +1,32 @@
+import { z } from 'zod/mini';
+import type { CourseCatalog, CourseReview, Gradebook } from '#classroom';
+import { classRecordSchema, titlesSchema as titles } from '../../api/response-schemas.ts';
+import type { ResponseSchema } from '../../api/use-api-query.ts';
+import { activitySchema, gradebookRowSchema } from '../../class/course-schemas.ts';
+
+const id = z.string();
+
+export const gradebookSchema: ResponseSchema<Gradebook> = z.object({
+  course: classRecordSchema,
+  activities: z.array(activitySchema),
+  rows: z.array(gradebookRowSchema),
+});
+
+export const catalogSchema: ResponseSchema<CourseCatalog> = z.object({
+  levels: z.array(z.object({ id, titles })),
+  exams: z.array(z.object({ id, titles, minutes: z.number() })),
+  topics: z.array(z.object({ id, titles, questions: z.number() })),
+});
+
+export const reviewSchema: ResponseSchema<CourseReview> = z.object({
+  mistakes: z.array(
+    z.object({
+      activity: id,
+      kind: z.enum(['unmetObjective', 'unfixedCause', 'wrongDiagnosis', 'ownOutage', 'dataLoss']),
+      titles,
+      trainees: z.number(),
+      finishers: z.number(),
+    }),
+  ),
+  topics: z.array(z.object({ id, titles, percent: z.number(), answers: z.number() })),
+});

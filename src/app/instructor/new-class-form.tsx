@@ -1,0 +1,92 @@
+import { levelIndex } from 'virtual:levels';
+import { type FormEvent, useId, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type ClassRecord, MAX_DISPLAY_NAME_LENGTH } from '#classroom';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
+import type { ApiError } from '../api/api-request.ts';
+import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { catalogSchema } from './course/instructor-schemas.ts';
+import { Choice, Field } from './form-controls.tsx';
+import { useInstructorApi, useInstructorQuery } from './instructor-api.ts';
+import { groupLevelChoices, useLevelChoices } from './level-choices.ts';
+
+/** Creates a class that plays one level. */
+export function NewClassForm() {
+  const { t, i18n } = useTranslation('class');
+  const api = useInstructorApi();
+  const id = useId();
+  const { storage } = useServices();
+  const catalog = useInstructorQuery('catalog', catalogSchema);
+  const levels = useLevelChoices(catalog.data?.levels ?? []);
+  const [levelId, setLevelId] = useState(levelIndex[1]?.id ?? '');
+  const [problem, setProblem] = useState<ApiError | null>(null);
+  const chosen = levels.find((level) => level.id === levelId);
+  const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    const { title, seeds, clock } = Object.fromEntries(new FormData(event.currentTarget));
+    const upload = chosen?.isLocal ? { level: await loadAnyLevel(storage, levelId) } : {};
+    const response = await api<ClassRecord>('POST', 'classes', { title, levelId, seeds, clock, ...upload });
+    if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'desks' });
+    else setProblem(response.error);
+  };
+  return (
+    <section aria-labelledby={`${id}-title`} className="app-card class-new">
+      <h2 id={`${id}-title`}>{t('trainer.newClass')}</h2>
+      <form onSubmit={(event) => void submit(event)}>
+        <Field
+          label={t('trainer.name')}
+          name="title"
+          required
+          maxLength={MAX_DISPLAY_NAME_LENGTH}
+          defaultValue={today}
+        />
+        <label htmlFor={id}>{t('trainer.level')}</label>
+        <select
+          id={id}
+          name="level"
+          value={levelId}
+          aria-describedby={`${id}-facts`}
+          onChange={({ target }) => setLevelId(target.value)}
+        >
+          {groupLevelChoices(levels).map(([heading, choices]) => (
+            <optgroup key={heading} label={heading}>
+              {choices.map((level) => (
+                <option key={level.id} value={level.id}>
+                  {level.label}
+                </option>
+              ))}
+            </optgroup>
+          ))}
+        </select>
+        <p id={`${id}-facts`} className="class-quiet">
+          {chosen?.facts.join(' · ')}
+        </p>
+        <fieldset>
+          <legend>{t('trainer.seeds')}</legend>
+          <Choice type="radio" name="seeds" value="same" defaultChecked>
+            {t('trainer.seedsSame')}
+          </Choice>
+          <Choice type="radio" name="seeds" value="own">
+            {t('trainer.seedsOwn')}
+          </Choice>
+        </fieldset>
+        <fieldset>
+          <legend>{t('trainer.clock')}</legend>
+          <Choice type="radio" name="clock" value="own" defaultChecked>
+            {t('trainer.clockOwn')}
+          </Choice>
+          <Choice type="radio" name="clock" value="class">
+            {t('trainer.clockClass')}
+          </Choice>
+        </fieldset>
+        <ApiErrorNotice problem={problem ?? catalog.problem} />
+        <button type="submit" className="app-button" data-kind="primary">
+          {t('trainer.make')}
+        </button>
+      </form>
+    </section>
+  );
+}

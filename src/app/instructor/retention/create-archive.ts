@@ -1,0 +1,100 @@
+import { strToU8, Zip, ZipDeflate } from 'fflate';
+import { z } from 'zod/mini';
+import { coursePlanSchema, type Gradebook } from '#classroom';
+import { ok, type Result } from '#kernel';
+import type { ApiError } from '../../api/api-request.ts';
+import { validateResponse } from '../../api/use-api-query.ts';
+import { withNames } from '../../class/activity-text.ts';
+import { createGradebookWorkbook } from '../course/gradebook-export.ts';
+import { gradebookSchema } from '../course/instructor-schemas.ts';
+import { formatPlanFile } from '../course/plan-file.ts';
+import type { InstructorApi } from '../instructor-api.ts';
+import { replaySeatAttempt } from '../seat-runs.ts';
+
+/** A JSON file in the archive. */
+interface Entry {
+  readonly path: string;
+  readonly load: () => Promise<Result<unknown, ApiError>>;
+}
+
+const resultSchema = z.object({ evidence: z.object({}) });
+
+/** Makes a name usable as a file name on any system. The number keeps similar names apart. */
+const toFileName = (index: number, name: string): string =>
+  `${String(index + 1).padStart(2, '0')} ${name.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()}`.trim();
+
+/** Lists a save file for each trainee's lab attempts and the signed evidence for each of their exams. */
+function listEntries(api: InstructorApi, { activities, rows }: Gradebook): readonly Entry[] {
+  return withNames(activities).flatMap(({ name: activity, kind }, column) =>
+    rows.flatMap(({ name, cells: { [column]: cell } }, row): readonly Entry[] => {
+      if (cell == null) return [];
+      const path = `${toFileName(column, activity)}/${toFileName(row, name)}`;
+      if (kind === 'lab') {
+        const numbers = new Set([...cell.attempts.map(({ attempt }) => attempt), cell.attempt]);
+        return [...numbers].map((attempt) => ({
+          path: `${path} (${attempt}).json`,
+          load: () => loadSave(api, cell.seat, attempt),
+        }));
+      }
+      return typeof cell.exam === 'object'
+        ? [{ path: `${path}.json`, load: () => loadEvidence(api, cell.seat) }]
+        : [];
+    }),
+  );
+}
+
+async function loadSave(
+  api: InstructorApi,
+  seat: string,
+  attempt: number,
+): Promise<Result<unknown, ApiError>> {
+  const replayed = await replaySeatAttempt(api, seat, attempt);
+  if (replayed.ok) return ok(replayed.value.session.save());
+  // A run that cannot be replayed has no save file, so its log is archived instead.
+  return replayed.error.code === 'notReplayable' ? api('GET', `seats/${seat}/attempts/${attempt}`) : replayed;
+}
+
+async function loadEvidence(api: InstructorApi, seat: string): Promise<Result<unknown, ApiError>> {
+  const response = validateResponse(await api('GET', `candidates/${seat}/result`), resultSchema);
+  return response.ok ? ok(response.value.evidence) : response;
+}
+
+/**
+ * Creates a ZIP file with the results of a class, course or exam session, its plan, and every run. Returns null
+ * if `signal` is aborted.
+ */
+export async function createArchive(
+  api: InstructorApi,
+  classId: string,
+  {
+    onProgress,
+    signal,
+  }: { readonly onProgress: (done: number, all: number) => void; readonly signal: AbortSignal },
+): Promise<Result<Blob | null, ApiError>> {
+  const gradebook = validateResponse(await api('GET', `classes/${classId}/gradebook`), gradebookSchema);
+  if (!gradebook.ok) return gradebook;
+  const chunks: BlobPart[] = [];
+  const zip = new Zip((_error, chunk) => chunks.push(chunk as Uint8Array<ArrayBuffer>));
+  const add = (path: string, content: Uint8Array) => {
+    const file = new ZipDeflate(path);
+    zip.add(file);
+    file.push(content, true);
+  };
+  add('results.xlsx', new Uint8Array(await (await createGradebookWorkbook(gradebook.value)).arrayBuffer()));
+  const { course } = gradebook.value.course.settings;
+  if (course !== undefined && !course.isLms && course.activities.length > 0) {
+    const plan = validateResponse(await api('GET', `courses/${classId}/plan`), coursePlanSchema);
+    if (!plan.ok) return plan;
+    add('plan.yaml', strToU8(formatPlanFile(plan.value)));
+  }
+  const entries = listEntries(api, gradebook.value);
+  for (const [index, { path, load }] of entries.entries()) {
+    onProgress(index, entries.length);
+    const content = await load();
+    if (signal.aborted) return ok(null);
+    if (!content.ok) return content;
+    add(path, strToU8(JSON.stringify(content.value)));
+  }
+  zip.end();
+  return ok(signal.aborted ? null : new Blob(chunks, { type: 'application/zip' }));
+}

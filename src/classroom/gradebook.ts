@@ -1,0 +1,100 @@
+import type { AttemptResult, Mistake } from './attempt-result.ts';
+import type { ClassRecord, GradingPolicy, GradingRule } from './class-record.ts';
+import type { ActivityKind, ActivitySettings, ActivityState } from './course-plan.ts';
+
+type Titles = Readonly<Record<string, string>>;
+
+/** A lab, quiz or exam in a course, which is also a gradebook column. */
+export interface CourseActivity {
+  /** The ID of the activity's class. */
+  readonly id: string;
+  readonly kind: ActivityKind;
+  /** The key under which a browser stores its seat in the activity. It cannot be used to join. */
+  readonly pin: string;
+  /** The ID of the level or the exam. */
+  readonly levelId: string;
+  /** The title, by language. */
+  readonly titles: Titles;
+  readonly state: ActivityState;
+  readonly grading: GradingPolicy & { readonly rule: GradingRule };
+  readonly settings: ActivitySettings;
+}
+
+export interface ExamOutcome {
+  /** From 0 to 1000. */
+  readonly points: number;
+  readonly isPassed: boolean;
+  readonly endedAt: number;
+}
+
+/** One trainee's work in one activity. */
+export interface GradebookCell {
+  /** The trainee's seat in the activity's class. */
+  readonly seat: string;
+  /** The attempts at a lab that have ended, oldest first. */
+  readonly attempts: readonly AttemptResult[];
+  /** The number of the latest attempt, which may be in progress. */
+  readonly attempt: number;
+  /** The number of the graded attempt at a lab. */
+  readonly counted: number | null;
+  /** The result of a quiz or exam. `unverified` means that a lab in it awaits the instructor's decision. */
+  readonly exam?: ExamOutcome | 'running' | 'unverified';
+  /** The grade from 0 to 100, or null if there is none yet. */
+  readonly percent: number | null;
+}
+
+/** A trainee and their results, in activity order. A cell is null if the trainee has not started. */
+export interface GradebookRow {
+  readonly id: string;
+  readonly name: string;
+  /** The personal code for continuing on another computer. Empty unless the course is joined by PIN. */
+  readonly code: string;
+  /** False for a name on the roster that nobody has joined with yet. */
+  readonly hasJoined: boolean;
+  readonly cells: readonly (GradebookCell | null)[];
+  /** See `computeTotal`. */
+  readonly total: number | null;
+}
+
+/** The instructor's view of a course. A single class or exam session has a gradebook with one activity. */
+export interface Gradebook {
+  readonly course: ClassRecord;
+  readonly activities: readonly CourseActivity[];
+  readonly rows: readonly GradebookRow[];
+}
+
+/** A trainee's view of a course. */
+export interface CourseProgress extends Pick<Gradebook, 'activities'> {
+  /** The server's wall-clock time in ms. */
+  readonly clock: number;
+  readonly title: string;
+  readonly rule: GradingRule;
+  readonly trainee: GradebookRow;
+}
+
+/** The mistakes and exam objectives that a course's results point to. */
+export interface CourseReview {
+  /** `trainees` made the mistake in a finished attempt, out of the `finishers` of that lab. */
+  readonly mistakes: readonly {
+    readonly activity: string;
+    readonly kind: Mistake['kind'];
+    readonly titles: Titles;
+    readonly trainees: number;
+    readonly finishers: number;
+  }[];
+  /** The percentage of correct answers to the quiz and exam questions on each objective. */
+  readonly topics: readonly {
+    readonly id: string;
+    readonly titles: Titles;
+    readonly percent: number;
+    readonly answers: number;
+  }[];
+}
+
+/** What an instructor can add to a course, other than the built-in levels. */
+export interface CourseCatalog {
+  /** The custom levels in the server's data folder. */
+  readonly levels: readonly { readonly id: string; readonly titles: Titles }[];
+  readonly exams: readonly { readonly id: string; readonly titles: Titles; readonly minutes: number }[];
+  readonly topics: readonly { readonly id: string; readonly titles: Titles; readonly questions: number }[];
+}

@@ -1,0 +1,92 @@
+import {
+  type ClassRecord,
+  type CourseReview,
+  getLevelStorageKey,
+  isFinishedAttempt,
+  type Mistake,
+} from '#classroom';
+import { isCorrectAnswer } from '#exam';
+import type { CompiledLevel, LevelText } from '#levels';
+import type { ServerServices } from '../services.ts';
+import { loadActivities } from './course-record.ts';
+import { readLabRecords } from './lab-records.ts';
+
+type Topic = { readonly titles: Readonly<Record<string, string>>; correct: number; answers: number };
+
+/** Summarizes a course's mistakes, most frequent first, and its exam objectives, weakest first. */
+export async function buildCourseReview(
+  services: ServerServices,
+  course: ClassRecord,
+): Promise<CourseReview> {
+  const mistakes: CourseReview['mistakes'][number][] = [];
+  const topics = new Map<string, Topic>();
+  for (const activity of await loadActivities(services.store, course))
+    if (activity.settings.exam === undefined) mistakes.push(...(await countMistakes(services, activity)));
+    else await countAnswers(services, activity.id, topics);
+  return {
+    mistakes: mistakes.sort((a, b) => b.trainees - a.trainees),
+    topics: [...topics]
+      .map(([id, { titles, correct, answers }]) => ({
+        id,
+        titles,
+        answers,
+        percent: Math.round((100 * correct) / answers),
+      }))
+      .sort((a, b) => a.percent - b.percent),
+  };
+}
+
+async function countMistakes(
+  services: ServerServices,
+  { id, settings }: ClassRecord,
+): Promise<CourseReview['mistakes']> {
+  const records = [...(await readLabRecords(services, 'class', id)).values()];
+  const finishers = records.filter(({ attempts }) => attempts.some(isFinishedAttempt));
+  const found = new Map<string, { readonly mistake: Mistake; readonly trainees: Set<unknown> }>();
+  for (const finisher of finishers)
+    for (const mistake of finisher.attempts.flatMap(({ mistakes = [] }) => mistakes)) {
+      const key = `${mistake.kind} ${mistake.id}`;
+      const entry = found.get(key) ?? { mistake, trainees: new Set() };
+      found.set(key, entry);
+      entry.trainees.add(finisher);
+    }
+  if (found.size === 0) return [];
+  const level = JSON.parse(
+    (await services.store.level(getLevelStorageKey(settings))) ?? 'null',
+  ) as CompiledLevel | null;
+  const texts = Object.entries(level?.texts ?? {});
+  return [...found.values()].map(({ mistake, trainees }) => ({
+    activity: id,
+    kind: mistake.kind,
+    titles: Object.fromEntries(texts.map(([language, text]) => [language, nameSubject(mistake, text)])),
+    trainees: trainees.size,
+    finishers: finishers.length,
+  }));
+}
+
+function nameSubject({ kind, id }: Mistake, { objectives, causes, twists }: LevelText): string {
+  return (kind === 'unmetObjective' ? objectives[id]?.title : (causes?.[id]?.summary ?? twists?.[id])) ?? id;
+}
+
+/** Adds the answers in a quiz or exam to `topics`. Withdrawn questions are skipped. */
+async function countAnswers(
+  { store, exams, grader }: ServerServices,
+  classId: string,
+  topics: Map<string, Topic>,
+) {
+  const { stock } = await exams.getContent(classId);
+  const withdrawn = new Set((await exams.store.withdrawn(classId)).map(({ task }) => task));
+  const questions = new Map(
+    stock.items.filter(({ id }) => !withdrawn.has(id)).map((item) => [item.id, item]),
+  );
+  for (const seat of await store.seatsOf(classId))
+    for (const task of (await grader.gradingOf(seat)).result?.evidence.sitting.tasks ?? []) {
+      const question = questions.get(task.id);
+      if (task.kind !== 'item' || question === undefined) continue;
+      const titles = stock.objectives.find(({ id }) => id === task.objective)?.text ?? {};
+      const topic = topics.get(task.objective) ?? { titles, correct: 0, answers: 0 };
+      topics.set(task.objective, topic);
+      topic.answers += 1;
+      topic.correct += Number(isCorrectAnswer(question, task.answer));
+    }
+}

@@ -1,0 +1,127 @@
+import {
+  type ClassRecord,
+  type CourseActivity,
+  type CourseProgress,
+  computeTotal,
+  type Gradebook,
+  type GradebookCell,
+  type GradebookRow,
+  type Seat,
+  selectCountedAttempt,
+} from '#classroom';
+import type { ServerServices } from '../services.ts';
+import { type ActivitySeat, listActivitySeats } from './activity-seats.ts';
+import { type Course, describeActivity, isCourse, loadActivities } from './course-record.ts';
+import type { Trainee } from './course-roster.ts';
+import { type LabRecord, readLabRecords } from './lab-records.ts';
+
+/** An activity's cells, by trainee ID. */
+type Column = ReadonlyMap<string, GradebookCell | null>;
+
+/** Builds the gradebook of a course, class or exam session from stored results. */
+export async function buildGradebook(services: ServerServices, record: ClassRecord): Promise<Gradebook> {
+  const { store, courses } = services;
+  const activities = await listActivities(services, record);
+  const trainees = await courses.roster.list(record.id);
+  const names = new Map(trainees.map(({ id, name }) => [id, name]));
+  const columns: Column[] = [];
+  for (const activity of activities) {
+    const seats = isCourse(record)
+      ? await listActivitySeats(store.database, 'class', activity.id)
+      : trainees.map(({ id }) => ({ seat: id, classId: record.id, trainee: id }));
+    columns.push(await readColumn(services, activity, seats, names));
+  }
+  const rows = trainees.map((trainee) => buildRow(services, record, trainee, activities, columns));
+  return { course: record, activities, rows };
+}
+
+/** Builds one trainee's view of their course. */
+export async function buildCourseProgress(
+  services: ServerServices,
+  course: Course,
+  { id, name }: Seat,
+): Promise<CourseProgress> {
+  const activities = await listActivities(services, course);
+  const seats = await listActivitySeats(services.store.database, 'trainee', id);
+  const names = new Map([[id, name]]);
+  const columns = await Promise.all(
+    activities.map((one) =>
+      readColumn(
+        services,
+        one,
+        seats.filter(({ classId }) => classId === one.id),
+        names,
+      ),
+    ),
+  );
+  const trainee = buildRow(services, course, { id, name, hasJoined: true }, activities, columns);
+  const {
+    title,
+    course: { rule },
+  } = course.settings;
+  return { title, rule, activities, trainee, clock: services.exams.now() };
+}
+
+const listActivities = async ({ store }: ServerServices, record: ClassRecord) =>
+  (await loadActivities(store, record)).map((one) => describeActivity(record.settings, one));
+
+function buildRow(
+  { courses }: ServerServices,
+  { settings: { course } }: ClassRecord,
+  trainee: Trainee,
+  activities: readonly CourseActivity[],
+  columns: readonly Column[],
+): GradebookRow {
+  const cells = columns.map((column) => column.get(trainee.id) ?? null);
+  const code = course === undefined || course.isLms ? '' : courses.roster.personalCodeOf(trainee.id);
+  return { ...trainee, code, cells, total: computeTotal(activities, cells) };
+}
+
+async function readColumn(
+  services: ServerServices,
+  activity: CourseActivity,
+  seats: readonly ActivitySeat[],
+  names: ReadonlyMap<string, string>,
+): Promise<Column> {
+  const column = new Map<string, GradebookCell | null>();
+  const [first, second] = seats;
+  if (first === undefined) return column;
+  if (activity.kind === 'lab') {
+    const records = await (second === undefined
+      ? readLabRecords(services, 'seat', first.seat)
+      : readLabRecords(services, 'class', activity.id));
+    for (const { seat, trainee } of seats) column.set(trainee, toLabCell(activity, seat, records.get(seat)));
+  } else
+    for (const { seat, classId, trainee } of seats)
+      column.set(
+        trainee,
+        await readExamCell(services, { id: seat, classId, name: names.get(trainee) ?? '' }),
+      );
+  return column;
+}
+
+function toLabCell(
+  { grading }: CourseActivity,
+  seat: string,
+  record: LabRecord | undefined,
+): GradebookCell | null {
+  if (record === undefined) return null;
+  const counted = selectCountedAttempt(record.attempts, grading.rule, grading);
+  return { seat, ...record, counted: counted?.attempt ?? null, percent: counted?.score?.points ?? null };
+}
+
+async function readExamCell(
+  { exams, grader }: ServerServices,
+  seat: Pick<Seat, 'id' | 'classId' | 'name'>,
+): Promise<GradebookCell | null> {
+  if ((await exams.store.candidate(seat.id))?.begunAt == null) return null;
+  const { result, unverified } = await grader.gradingOf(seat);
+  const cell = { seat: seat.id, attempts: [], attempt: 1, counted: null };
+  if (result === null)
+    return { ...cell, exam: unverified.length > 0 ? 'unverified' : 'running', percent: null };
+  const {
+    finishedAt: endedAt,
+    result: { points, isPassed },
+  } = result.evidence;
+  return { ...cell, exam: { points, isPassed, endedAt }, percent: points / 10 };
+}
