@@ -1,88 +1,89 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, inject, it } from 'vitest';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
-import { CourseTrainee } from '../support/class/course.ts';
-import { DeskClient } from '../support/class/desk-client.ts';
-import { readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
-import { ServerProcess } from '../support/class/server-process.ts';
+import { strFromU8, unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { openAnySave } from '#released';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { newPage, pageProblems } from '../support/browser.ts';
+import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { CourseClient, CourseTrainee } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { downloadWith, readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 const NAME = '=Anna <b>';
-const folder = mkdtempSync(join(tmpdir(), 'cluster-room-course-'));
-let server: ServerProcess;
-let browser: Browser;
-
-beforeAll(async () => {
-  // Global setup has already built the game files that the server hosts.
-  expect(inject('baseUrl')).not.toBe('');
-  server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  [browser] = await Promise.all([launchBrowser(), server.start()]);
-});
-
-afterAll(async () => {
-  await browser.close();
-  await server.kill();
-  rmSync(folder, { recursive: true, force: true });
-});
+const fixture = setUpServerAndBrowser();
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
+const press = (page: Page, name: string | RegExp) => tabAndPress(button(page, name));
+const pressInDialog = (page: Page, name: string) =>
+  tabAndPress(page.getByRole('dialog').getByRole('button', { name }));
+const expectClean = async (page: Page, screen: string, part?: string) =>
+  expect(await findScreenProblems(page, screen, part)).toEqual([]);
+
+async function type(page: Page, label: string, text: string): Promise<void> {
+  await tabAndPress(page.getByLabel(label, { exact: true }), 'Control+a');
+  await page.keyboard.type(text);
+}
 
 async function createCourse(): Promise<Page> {
-  const page = await signInAsInstructor(browser, server);
-  await page.getByRole('link', { name: 'New course' }).click();
-  await page.getByLabel('Name').fill('Clustering');
-  for (const level of ['28-the-red-light', '00-first-five-minutes']) {
-    await page.getByLabel('Level', { exact: true }).selectOption(level);
-    await button(page, 'Add lab').press('Enter');
-  }
-  await button(page, /^Move up: 00/).press('Enter');
-  expect(await findScreenProblems(page, 'new course')).toEqual([]);
-  await button(page, 'Create course').click();
-  await page.getByText('No one has joined yet').waitFor();
-  await button(page, 'Import roster').click();
+  const page = await signInAsInstructor(fixture.browser, fixture.server);
+  await tabAndPress(page.getByRole('link', { name: 'New course' }));
+  await press(page, 'Exchange clusters in one day');
+  await expectClean(page, 'new course');
+  await press(page, 'Undo');
+  await press(page, 'Add labs');
+  for (const name of [/^28 ·/, /^00 ·/]) await tabAndPress(page.getByRole('checkbox', { name }), 'Space');
+  await expectClean(page, 'level picker', 'dialog');
+  await press(page, 'Add 2 labs');
+  await press(page, /^Move up: Lab 2/);
+  await press(page, 'Add quiz');
+  await type(page, 'Title', 'Storage');
+  await tabAndPress(page.getByRole('dialog').getByRole('checkbox').first(), 'Space');
+  await expectClean(page, 'new quiz', 'dialog');
+  await pressInDialog(page, 'Add quiz');
+  await type(page, 'Course name', 'Clustering');
+  await page.reload();
+  await press(page, 'Create course');
+  await press(page, 'Import roster');
   const buffer = Buffer.from(`Spring term;\r\nName;Room\r\n${NAME};1\r\n;\r\nJörg;2\r\n`, 'latin1');
   await page.getByLabel('CSV file').setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
   await page.getByRole('listitem').getByText('Jörg').waitFor();
-  expect(await findScreenProblems(page, 'roster', 'dialog')).toEqual([]);
-  await button(page, 'Add 2 trainees').click();
+  await expectClean(page, 'roster', 'dialog');
+  await press(page, 'Add 2 trainees');
   await page.getByRole('rowheader', { name: 'Jörg' }).waitFor();
-  await button(page, 'Lock admission').click();
+  await press(page, 'Lock admission');
+  await press(page, /^Settings: Lab 2/);
+  await type(page, 'Attempt limit', '2');
+  await page.getByLabel('Due date').fill('2099-03-01T18:00');
+  await expectClean(page, 'lab settings', 'dialog');
+  await press(page, 'Save');
   return page;
 }
 
 async function enterName(pin: string): Promise<Page> {
-  const page = await newPage(browser, { reducedMotion: true });
-  await page.goto(`${server.url}/#/class/${pin}`);
+  const page = await newPage(fixture.browser, { reducedMotion: true });
+  await page.goto(`${fixture.server.url}/#/class/${pin}`);
   await page.getByLabel('Your name').fill(NAME);
   await page.keyboard.press('Enter');
   return page;
 }
 
-/** Finishes the first lab through the API, as the trainee would on another computer. */
-async function finishFirstLab(pin: string, code: string): Promise<void> {
-  const trainee = await CourseTrainee.join(server.url, pin, NAME, code);
-  const { token } = await trainee.enter((await trainee.progress()).activities[0]?.id);
-  const desk = await DeskClient.open(server.url, token);
-  desk.playSolution();
-  const medal = async () => (await trainee.progress()).trainee.cells[0]?.counted?.score?.medal;
-  await expect.poll(medal, { timeout: 60_000 }).toBe('gold');
-  desk.close();
-}
-
-it('a trainee joins a course once, follows its labs and continues on another computer', async () => {
+it('an instructor runs a course by keyboard, and a trainee follows it on two computers', {
+  timeout: 400_000,
+}, async () => {
+  const { server } = fixture;
   const instructor = await createCourse();
   const pin = await readDisplayedPin(instructor);
   const trainee = await enterName(pin);
   const code = (await trainee.locator('.course-code code').textContent()) ?? '';
 
-  await button(instructor, /^Start for everyone: Lab 1/).click();
+  await press(instructor, /^Start next: Lab 1/);
   await trainee.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await trainee.getByRole('link', { name: 'Course overview' }).click();
-  await finishFirstLab(pin, code);
+  // The trainee finishes the lab on another computer.
+  const elsewhere = await CourseTrainee.join(server.url, pin, NAME, code);
+  const [first, second] = (await elsewhere.progress()).activities;
+  await elsewhere.play(first?.id, 1, true);
   await server.kill();
   await server.start();
 
@@ -90,37 +91,84 @@ it('a trainee joins a course once, follows its labs and continues on another com
   await button(trainee, /^Enter lab: Lab 1/).click();
   await trainee.locator('.top-ended a').click();
   await trainee.getByRole('heading', { name: 'Level complete' }).waitFor();
-  await trainee.getByRole('link', { name: 'Return to the lab' }).waitFor();
-  expect(await findScreenProblems(trainee, 'debrief of a lab')).toEqual([]);
-  await button(instructor, /^Start for everyone: Lab 2/).click();
+  await expectClean(trainee, 'debrief of a lab');
+  await press(instructor, /^Start next: Lab 2/);
   await trainee.getByRole('dialog', { name: 'A node is down after a restart' }).waitFor();
+  await press(instructor, /^Start next: Quiz/);
+  await trainee.getByRole('heading', { name: 'Storage' }).waitFor();
   await trainee.context().close();
+  await elsewhere.play(second?.id, 1, false);
 
   const home = await enterName(pin);
   await home.getByLabel('Personal code').fill(code);
   await home.keyboard.press('Enter');
   await home.getByText('100 points').waitFor();
-  expect(await findScreenProblems(home, 'course of a trainee')).toEqual([]);
-  await button(home, 'Sign out').click();
-  await home
-    .getByRole('dialog')
-    .or(home.getByRole('alertdialog'))
-    .getByRole('button', { name: 'Sign out' })
-    .click();
+  await home.getByText(/Due Mar 1, 2099.*1 graded attempt left/).waitFor();
+  await expectClean(home, 'course of a trainee');
+  await press(home, 'Sign out');
+  await pressInDialog(home, 'Sign out');
   await home.getByLabel('Your name').waitFor();
 
-  await button(instructor, /^100 points/).waitFor();
-  expect(await findScreenProblems(instructor, 'gradebook')).toEqual([]);
-  const [download] = await Promise.all([
-    instructor.waitForEvent('download'),
-    button(instructor, 'Export CSV').click(),
+  await instructor.getByText(/^Objective not met/).waitFor();
+  await expectClean(instructor, 'gradebook');
+  const grades = String(await downloadWith(button(instructor, 'Export grades as CSV')));
+  expect(grades).toContain(`"'${NAME}",33.3,100,0,""\r\n"Jörg",0,"","",""`);
+  const attempts = String(await downloadWith(button(instructor, 'Export attempts as CSV')));
+  expect(attempts).toMatch(
+    /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,"Gold"/,
+  );
+  const archive = unzipSync(await downloadWith(button(instructor, /^Download archive/)));
+  expect(Object.keys(archive)).toEqual([
+    'results.xlsx',
+    'plan.yaml',
+    expect.stringMatching(/^01 Lab 1 Your first failover\/\d\d Anna b \(1\)\.json$/),
+    expect.stringMatching(/^02 Lab 2/),
   ]);
-  const lines = readFileSync(await download.path(), 'utf8').split('\r\n');
-  const [first, second] = lines.filter((line) => line.includes(NAME));
-  expect(first).toMatch(/^"'=Anna <b>";"Lab 1: [^"]+";"00-first-five-minutes";100;"Gold";\d+;"";0;1$/);
-  expect(second).toMatch(/"28-the-red-light"(;""){6}$/);
-  await button(instructor, /^100 points/).click();
-  await instructor.getByRole('link', { name: /Open debrief/ }).click();
+  const save = JSON.parse(strFromU8(Object.values(archive)[2] ?? new Uint8Array()));
+  const opened = await openAnySave(save, getBuiltInLevel);
+  expect(opened.ok && opened.value.report().medal).toBe('gold');
+  await press(instructor, /^100 points/);
+  await tabAndPress(instructor.getByRole('link', { name: /Open debrief/ }));
   await instructor.getByRole('heading', { name: 'Level complete' }).waitFor();
   expect(pageProblems(home).filter((problem) => !problem.includes('401'))).toEqual([]);
+});
+
+it('a new instructor sees only their own course, is warned before it expires, and exports a large workbook', {
+  timeout: 200_000,
+}, async () => {
+  const { browser, server } = fixture;
+  const page = await signInAsInstructor(browser, server);
+  await press(page, 'Add instructor');
+  await page.keyboard.type('Nina');
+  await page.keyboard.press('Enter');
+  const password = (await page.locator('.instructor-list code').textContent()) ?? '';
+  await expectClean(page, 'administrator home');
+  const api = new InstructorClient(server.url);
+  await api.signIn(password, 'Nina');
+  const course = await CourseClient.create(api, ['00-first-five-minutes']);
+  await api.request('POST', `trainer/classes/${course.record.id}/retention`, { keptDays: 3 });
+  await course.setState(0, 'open');
+  for (const group of ['A', 'B', 'C'])
+    await api.request('POST', `${course.path}/roster`, {
+      names: Array.from({ length: 1000 }, (_, index) => `${group} ${index}`),
+    });
+
+  await press(page, 'Sign out');
+  await type(page, 'User name', 'nina');
+  await type(page, 'Password', password);
+  await page.keyboard.press('Enter');
+  await page.getByText('“Clustering” and all its results will be deleted on').waitFor();
+  expect(await page.getByRole('link', { name: /^Open: / }).count()).toBe(1);
+  expect(await button(page, 'Add instructor').count()).toBe(0);
+  await expect.poll(async () => (await course.gradebook()).course.settings.warnedAt).toBeDefined();
+  await expectClean(page, 'expiry warning');
+  const archive = unzipSync(await downloadWith(button(page, /^Download archive/).first()));
+  // A sheet of this size would be compressed in a worker, which the Content Security Policy blocks.
+  expect(
+    unzipSync(archive['results.xlsx'] ?? new Uint8Array())['xl/worksheets/sheet1.xml']?.length,
+  ).toBeGreaterThan(160_000);
+  await tabAndPress(button(page, /^Change retention/).first());
+  await page.keyboard.press('Enter');
+  await page.getByText('will be deleted on').waitFor({ state: 'detached' });
+  expect(pageProblems(page)).toEqual([]);
 });

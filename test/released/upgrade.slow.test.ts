@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
+import type { ClassRecord, Gradebook } from '#classroom';
 import { type ScoreReport, simVersion } from '#domain';
 import type { ExamEvidence, HostedExamResult } from '#exam';
 import { hashOf } from '#kernel';
@@ -62,6 +63,21 @@ it('class runs keep their results', async () => {
     'running',
   ]);
   expect(await instructor.desks(serverFixture.class.id)).toMatchObject(serverFixture.desks);
+});
+
+it('the administrator owns every class and exam session, and each has a gradebook', async () => {
+  const list = async (api: InstructorClient) =>
+    (await api.request<{ classes: readonly ClassRecord[] }>('GET', 'trainer/classes')).classes;
+  expect(await list(instructor)).toEqual([serverFixture.sitting, serverFixture.class]);
+  const gradesOf = async ({ id }: ClassRecord) =>
+    (await instructor.request<Gradebook>('GET', `trainer/classes/${id}/gradebook`)).rows.map(
+      ({ cells }) => cells[0]?.percent,
+    );
+  expect(await gradesOf(serverFixture.class)).toEqual([100, null, null, null, null]);
+  expect(await gradesOf(serverFixture.sitting)).toEqual([87.7, 87.7, null]);
+  const colleague = new InstructorClient(server.url);
+  await colleague.signIn((await instructor.addInstructor('Nina')).password, 'Nina');
+  expect(await list(colleague)).toEqual([]);
 });
 
 it('unfinished class runs continue, and each part is verified under its own rules', async () => {

@@ -48,6 +48,12 @@ export class Candidate {
     this.client.setToken(token);
   }
 
+  /** Uses a seat that was obtained elsewhere, such as through a course. */
+  setToken(token: string): this {
+    this.client.setToken(token);
+    return this;
+  }
+
   async begin(): Promise<OpenExamResponse<CompiledLevel>> {
     const seat = await this.client.request<OpenExamResponse<CompiledLevel>>('POST', 'exam/begin', {});
     this.seat = seat;

@@ -7,7 +7,12 @@ import type {
   Gradebook,
   PlannedActivity,
 } from '#classroom';
+import { DAY_MS } from '#classroom';
+import type { ScoreReport } from '#domain';
+import { pollUntil } from './crash-test.ts';
+import { DeskClient } from './desk-client.ts';
 import { InstructorClient } from './instructor-client.ts';
+import { solutionOf } from './solution.ts';
 
 /** Drives one course through the instructor's API. */
 export class CourseClient {
@@ -58,9 +63,11 @@ export class CourseClient {
 export class CourseTrainee {
   readonly token: string;
   private readonly client: InstructorClient;
+  private readonly url: string;
 
   private constructor(url: string, token: string) {
     this.token = token;
+    this.url = url;
     this.client = new InstructorClient(url).setToken(token);
   }
 
@@ -68,6 +75,22 @@ export class CourseTrainee {
     const request = { pin, name, ...(code === undefined ? {} : { password: code }) };
     const { token } = await new InstructorClient(url).request<{ token: string }>('POST', 'join', request);
     return new CourseTrainee(url, token);
+  }
+
+  /** Solves a lab or idles until its deadline, and waits for the result. Returns the trainee's own report. */
+  async play(labId: string | undefined, attempt: number, isSolved: boolean): Promise<ScoreReport> {
+    const { token } = await this.enter(labId);
+    const client = await DeskClient.open(this.url, token, { orders: [], have: 0, restarts: attempt - 1 });
+    const { session } = client.desk;
+    if (isSolved) client.play(solutionOf(session.level, session.seed));
+    client.play({ entries: [], endMs: session.frame().world.now + DAY_MS });
+    const hasResult = async () =>
+      (await this.progress()).trainee.cells.some(
+        (cell) => cell?.seat === client.seat.id && cell.attempts.length === attempt,
+      );
+    await pollUntil(hasResult, 'the result of an attempt');
+    client.close();
+    return session.report();
   }
 
   progress(): Promise<CourseProgress> {

@@ -11,7 +11,7 @@ import {
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { createSession, fullLog, type RecordedRun, runScript, type Session } from '#session';
-import type { InstructorClient } from './instructor-client.ts';
+import { InstructorClient } from './instructor-client.ts';
 import { play, type Solution } from './solution.ts';
 
 export interface StoredSeat extends RecordedRun {
@@ -74,8 +74,7 @@ export class DeskClient {
     memory: SavedDeskState = { orders: [], have: 0, restarts: 0 },
     resume?: (stored: StoredSeat) => Promise<Session>,
   ): Promise<DeskClient> {
-    const response = await fetch(`${url}/class/seat`, { headers: { authorization: `Bearer ${token}` } });
-    const stored = (await response.json()) as StoredSeat;
+    const stored = await new InstructorClient(url).setToken(token).request<StoredSeat>('GET', 'seat');
     const session =
       (await resume?.(stored)) ?? createSession({ level: stored.level, seed: stored.seat.seed });
     return new DeskClient(url, token, stored.seat, session, memory);

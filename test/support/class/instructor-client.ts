@@ -47,8 +47,14 @@ export class InstructorClient {
     return this;
   }
 
-  async signIn(password: string): Promise<void> {
-    this.token = (await this.request<{ token: string }>('POST', 'trainer', { password })).token;
+  /** Signs in as the administrator unless `name` is given, and returns the session's token. */
+  async signIn(password: string, name?: string): Promise<string> {
+    this.token = (await this.request<{ token: string }>('POST', 'trainer', { name, password })).token;
+    return this.token;
+  }
+
+  addInstructor(name: string): Promise<{ readonly id: string; readonly password: string }> {
+    return this.request('POST', 'trainer/instructors', { name });
   }
 
   createClass(overrides: Partial<NewClassRequest> = {}): Promise<ClassRecord> {

@@ -1,6 +1,9 @@
-import type { Browser, Page } from 'playwright-core';
+import { readFileSync } from 'node:fs';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { newPage } from '../browser.ts';
 import type { ServerProcess } from './server-process.ts';
+
+const MAX_TAB_PRESSES = 200;
 
 export async function signInAsInstructor(browser: Browser, { url, password }: ServerProcess): Promise<Page> {
   const page = await newPage(browser);
@@ -25,4 +28,22 @@ export async function joinClass(
   await page.getByLabel('Your name').fill(name);
   await page.keyboard.press('Enter');
   return page;
+}
+
+/** Moves the focus to a control with Tab and presses a key, which proves that a keyboard user can reach it. */
+export async function tabAndPress(control: Locator, key = 'Enter'): Promise<void> {
+  const { keyboard } = control.page();
+  const element = await control.elementHandle();
+  for (let presses = 0; presses < MAX_TAB_PRESSES; presses++) {
+    if (await element?.evaluate((node) => node === node.ownerDocument.activeElement))
+      return keyboard.press(key);
+    await keyboard.press('Tab');
+  }
+  throw new Error(`The keyboard does not reach ${control}`);
+}
+
+/** Activates a control with the keyboard, and returns the contents of the file that it downloads. */
+export async function downloadWith(control: Locator): Promise<Buffer> {
+  const [download] = await Promise.all([control.page().waitForEvent('download'), tabAndPress(control)]);
+  return readFileSync(await download.path());
 }

@@ -1,5 +1,6 @@
 import type { QuestionBank } from '#exam';
 import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierProcess } from '#server';
+import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
 import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 import type { ClassServerOptions } from '../../../src/server/class-server.ts';
 import { RunVerifier } from '../../../src/server/verifier/run-verifier.ts';
@@ -46,7 +47,10 @@ export async function startTestServer(parts: Partial<ClassServerOptions> = {}): 
     store,
     verifier: new InProcessVerifier(),
     serveFile: (_, response) => response.end(),
-    levels: { ids: () => [], load: getBuiltInLevel },
+    levels: {
+      ids: () => [],
+      load: (id) => (listBuiltInLevelIds().includes(id) ? getBuiltInLevel(id) : null),
+    },
     exams: {
       exams: () => questionBank().exams,
       getQuestionBank: questionBank,

@@ -86,7 +86,7 @@ describe.each(readdirSync('courses'))('%s', (name) => {
         play(session, { entries, endMs: endMs + 3_600_000 }, desk.timed);
         const injected = session
           .frame()
-          .world.events.filter(({ type, at }) => type === 'fault.started' && at === orders[0]?.at);
+          .world.events.filter(({ type, at }) => type === 'fault.struck' && at === orders[0]?.at);
         expect([lab, seed, injected.length, session.report().medal]).toEqual([lab, seed, 1, 'gold']);
       }
   });

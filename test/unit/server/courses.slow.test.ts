@@ -1,20 +1,19 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { gradeRun } from '#exam';
-import { ms } from '#kernel';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
+import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
-import { DeskClient } from '../../support/class/desk-client.ts';
-import { solutionOf } from '../../support/class/solution.ts';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
 import {
   InProcessVerifier,
   outcomeOf,
+  questionBank,
   startTestServer,
   type TestServer,
 } from '../../support/class/test-server.ts';
 
 const LEVELS = ['00-first-five-minutes', '28-the-red-light'];
 const DAY_MS = 86_400_000;
-const POLL = { timeout: 30_000 };
 
 let verifier: InProcessVerifier;
 let server: TestServer;
@@ -29,19 +28,9 @@ afterEach(() => server.close());
 
 const join = (name: string, code?: string) => CourseTrainee.join(server.url, course.record.pin, name, code);
 
-/** Plays one attempt of the second lab to its end. Returns the points that the trainee's own session awards. */
-async function playAttempt(trainee: CourseTrainee, attempt: number, isSolved: boolean): Promise<number> {
-  const { token } = await trainee.enter(course.activities[1]);
-  const client = await DeskClient.open(server.url, token, { orders: [], have: 0, restarts: attempt - 1 });
-  const { session } = client.desk;
-  const idle = { entries: [], endMs: ms(session.level.setup.deadlineMs + 1) };
-  client.play(isSolved ? solutionOf(session.level, session.seed) : idle);
-  if (isSolved) client.play({ entries: [], endMs: session.frame().world.now + DAY_MS });
-  const countStored = async () => (await server.store.results.ofSeat(client.seat.id)).length;
-  await expect.poll(countStored, POLL).toBe(attempt);
-  client.close();
-  return gradeRun(session.report());
-}
+/** Plays one attempt of the second lab. Returns the points that the trainee's own session awards. */
+const playAttempt = async (trainee: CourseTrainee, attempt: number, isSolved: boolean) =>
+  gradeRun(await trainee.play(course.activities[1], attempt, isSolved));
 
 describe('joining a course', () => {
   it('requires the personal code for a name that is in use, even if admission is locked', async () => {
@@ -138,6 +127,154 @@ describe('the gradebook', () => {
   });
 });
 
+describe('homework', () => {
+  const gradeOf = async (trainee: CourseTrainee) => (await trainee.progress()).trainee.cells[1]?.percent;
+  const outlookOf = async (trainee: CourseTrainee) => {
+    const desk = new InstructorClient(server.url).setToken((await trainee.enter(course.activities[1])).token);
+    const { notice, attemptsLeft } = await desk.request<{ notice?: string; attemptsLeft?: number }>(
+      'GET',
+      'seat',
+    );
+    return notice ?? attemptsLeft;
+  };
+
+  it('does not grade an attempt over the limit until the limit is raised', async () => {
+    const anna = await join('Anna');
+    await course.update(1, { state: 'open', settings: { attempts: 1 } });
+    expect(await outlookOf(anna)).toBe(1);
+    const first = await playAttempt(anna, 1, false);
+    expect(await outlookOf(anna)).toBe('attemptLimit');
+    await playAttempt(anna, 2, true);
+    expect(await gradeOf(anna)).toBe(first);
+    await course.update(1, { settings: { attempts: 2 } });
+    expect(await gradeOf(anna)).toBe(100);
+  });
+
+  it.each([
+    ['overdue', () => ({ settings: { dueAt: Date.now() } }), { settings: {} }],
+    ['closed', () => ({ state: 'closed' }) as const, { state: 'open' }],
+  ] as const)('grades only the attempts that ended before the lab was %s', async (notice, end, extend) => {
+    const anna = await join('Anna');
+    await course.setState(1, 'open');
+    const first = await playAttempt(anna, 1, false);
+    await course.update(1, end());
+    expect(await outlookOf(anna)).toBe(notice);
+    await playAttempt(anna, 2, true);
+    expect(await gradeOf(anna)).toBe(first);
+    await course.update(1, extend);
+    expect(await gradeOf(anna)).toBe(100);
+  });
+
+  it('counts a missing grade as 0 in the total, but not a lab that was never opened', async () => {
+    const anna = await join('Anna');
+    const total = async () => (await anna.progress()).trainee.total;
+    await course.setState(0, 'closed');
+    expect(await total()).toBeNull();
+    await course.setState(1, 'open');
+    await playAttempt(anna, 1, true);
+    expect(await total()).toBe(100);
+    await course.setState(0, 'open');
+    await course.setState(0, 'closed');
+    expect(await total()).toBe(50);
+  });
+});
+
+describe('quizzes and exams', () => {
+  const QUIZ = { quiz: 'Check', topics: ['70-284.storage', '70-284.protocols'], questions: 6, minutes: 10 };
+  const begin = async (trainee: CourseTrainee, index: number) => {
+    const candidate = new Candidate(server.url, '').setToken(
+      (await trainee.enter(course.activities[index])).token,
+    );
+    await candidate.begin();
+    return candidate;
+  };
+  beforeEach(async () => {
+    course = await CourseClient.create(server.trainer, [
+      QUIZ,
+      '28-the-red-light',
+      { exam: 'clusters-in-brief' },
+    ]);
+  });
+
+  it('grades a quiz, and names the weak topic and the mistakes in a lab', async () => {
+    const [anna, bert] = [await join('Anna'), await join('Bert')];
+    await Promise.all([course.setState(0, 'current'), course.setState(1, 'open')]);
+    const { items } = questionBank();
+    const candidate = await begin(anna, 0);
+    await candidate.answerAll(
+      1000,
+      items,
+      (id) => items.find((item) => item.id === id)?.objective === '70-284.storage',
+    );
+    await candidate.act(2000, { act: 'finish' });
+    const { points } = (await candidate.result()).evidence.result;
+    await playAttempt(anna, 1, true);
+    await playAttempt(bert, 1, false);
+    const { rows } = await course.gradebook();
+    expect(rows.find(({ name }) => name === 'Anna')?.cells[0]).toMatchObject({
+      exam: { points, isPassed: false },
+      percent: points / 10,
+    });
+    const { topics, mistakes } = await course.review();
+    expect(topics).toMatchObject([
+      { id: '70-284.protocols', percent: 0, answers: 3 },
+      { id: '70-284.storage', percent: 100, answers: 3 },
+    ]);
+    expect(mistakes.map(({ kind, trainees, finishers }) => [kind, trainees, finishers])).toContainEqual([
+      'unmetObjective',
+      1,
+      2,
+    ]);
+    expect(mistakes.every(({ trainees, titles }) => trainees === 1 && titles['de'] !== titles['en'])).toBe(
+      true,
+    );
+  });
+
+  it('never moves a trainee out of an exam, and withholds its review until it is closed', async () => {
+    const [anna, bert] = [await join('Anna'), await join('Bert')];
+    await course.setState(2, 'current');
+    const candidate = await begin(anna, 2);
+    await course.setState(1, 'current');
+    const follow = (trainee: CourseTrainee) => outcomeOf(trainee.enter(course.activities[1], true));
+    expect([await follow(anna), await follow(bert)]).toEqual(['409 examInProgress', 'ok']);
+    await candidate.act(2000, { act: 'finish' });
+    expect([await follow(anna), await outcomeOf(candidate.result())]).toEqual(['ok', '409 reviewHeld']);
+    await course.setState(2, 'closed');
+    expect(await outcomeOf(candidate.result())).toBe('ok');
+    const entries = [anna, bert].map((trainee) => outcomeOf(trainee.enter(course.activities[2])));
+    expect(await Promise.all(entries)).toEqual(['ok', '403 labClosed']);
+  });
+
+  it.each([
+    [{ ...QUIZ, questions: 60 }, '400 noQuestions'],
+    [{ ...QUIZ, topics: ['quorum'] }, '404 noTopic'],
+    [{ exam: 'final' }, '404 noExam'],
+    [{ lab: '99-missing' }, '404 noLevel'],
+  ])('creates nothing if a plan contains %j', async (invalid, outcome) => {
+    const before = await server.store.classes();
+    expect(await outcomeOf(CourseClient.create(server.trainer, [QUIZ, invalid]))).toBe(outcome);
+    expect(await server.store.classes()).toEqual(before);
+  });
+});
+
+it('loses none of several simultaneous changes to the list of activities', async () => {
+  const add = (lab: string) => server.trainer.request('POST', `${course.path}/activities`, { lab });
+  await Promise.all([
+    add('02-two-of-everything'),
+    course.update(1, { position: 0 }),
+    add('16-pairs'),
+    course.setRule('first'),
+  ]);
+  await server.trainer.request('DELETE', `${course.path}/activities/${course.activities[0]}`);
+  const { activities } = await course.gradebook();
+  expect(activities[0]).toMatchObject({ levelId: LEVELS[1], grading: { rule: 'first' } });
+  expect(activities.map(({ levelId }) => levelId).sort()).toEqual([
+    '02-two-of-everything',
+    '16-pairs',
+    LEVELS[1],
+  ]);
+});
+
 describe('deletion', () => {
   const countRows = async () => {
     const tables = [...CLASS_TABLES, 'classes'].map((table) =>
@@ -162,5 +299,21 @@ describe('deletion', () => {
     expect((await course.gradebook()).activities).toHaveLength(LEVELS.length);
     await server.store.removeOldClasses(Date.now() + 181 * DAY_MS);
     expect(await countRows()).toBe(0);
+  });
+
+  it('deletes an expired course only seven days after its owner was warned', async () => {
+    const post = (action: string, body = {}) =>
+      server.trainer.request('POST', `trainer/classes/${course.record.id}/${action}`, body);
+    const existsOnDay = async (day: number) => {
+      await server.store.removeOldClasses(Date.now() + day * DAY_MS);
+      return (await countRows()) > 0;
+    };
+    // A warning that is reported before the warning period does not count.
+    await post('warned');
+    expect(await existsOnDay(91)).toBe(true);
+    await post('retention', { keptDays: 2 });
+    expect(await existsOnDay(60)).toBe(true);
+    await post('warned');
+    expect([await existsOnDay(6), await existsOnDay(8)]).toEqual([true, false]);
   });
 });

@@ -1,0 +1,26 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Browser } from 'playwright-core';
+import { afterAll, beforeAll, expect, inject } from 'vitest';
+import { launchBrowser } from '../browser.ts';
+import { findFreePort } from '../serve-built-app.ts';
+import { ServerProcess } from './server-process.ts';
+
+/** Runs a class server and a browser for the tests in a file. The fields are set before the first test. */
+export function setUpServerAndBrowser(): { readonly server: ServerProcess; readonly browser: Browser } {
+  const fixture = {} as { server: ServerProcess; browser: Browser };
+  const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
+  beforeAll(async () => {
+    // Global setup has already built the game files that the server hosts.
+    expect(inject('baseUrl')).not.toBe('');
+    fixture.server = new ServerProcess(await findFreePort(), ['--data', folder]);
+    [fixture.browser] = await Promise.all([launchBrowser(), fixture.server.start()]);
+  });
+  afterAll(async () => {
+    await fixture.browser.close();
+    await fixture.server.kill();
+    rmSync(folder, { recursive: true, force: true });
+  });
+  return fixture;
+}
