@@ -17,7 +17,7 @@ export const DESK_STATUSES = [
 export type DeskStatus = (typeof DESK_STATUSES)[number];
 
 /** A desk that has sent no message for this long is considered offline. */
-const OFFLINE_AFTER_MS = 25_000;
+export const OFFLINE_AFTER_MS = 25_000;
 /** A trainee who has done nothing for this long is shown as idle, because they may be stuck. */
 const IDLE_MS = 5 * 60_000;
 

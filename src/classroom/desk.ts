@@ -11,6 +11,7 @@ import { type ClassClockState, computeClassClockState } from './class-clock.ts';
 import { InstructorCommandRunner } from './instructor-command-runner.ts';
 import {
   type ClientMessage,
+  type DeskView,
   type InstructorCommand,
   type LogAck,
   type LogEntry,
@@ -64,6 +65,7 @@ export class Desk {
   isLent = false;
   isAsked = false;
   hints = 0;
+  view: DeskView | undefined;
   private saved: Required<Omit<SavedDeskState, 'ended'>>;
   private aheadMs = 0;
   private readonly onCommands: (orders: readonly InstructorCommand[]) => void;
@@ -168,6 +170,7 @@ export class Desk {
       isHandRaised: this.isHandRaised,
       isLent: this.isLent,
       isAsked: this.isAsked,
+      view: this.view,
     };
   }
 }

@@ -1,6 +1,7 @@
 export type * from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
 export * from './class-record.ts';
+export { type ClassTiming, getCommandSimulatedTime, getTypicalSimulatedTime } from './command-time.ts';
 export * from './course-plan.ts';
 export { Desk, getAttemptNumber, type SavedDeskState } from './desk.ts';
 export { DeskConnection, type Socket, type SocketHost } from './desk-connection.ts';

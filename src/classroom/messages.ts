@@ -8,6 +8,9 @@ import { count, createTextLineSchema, hash, id, MAX_TEXT_LENGTH } from './fields
 /** The default size limit for a client's WebSocket message or HTTP body. Longer logs are sent in chunks. */
 export const MAX_CLIENT_MESSAGE_LENGTH = 64_000;
 
+/** The server ends remote control of a desk if the instructor's page does not renew its lease in this time. */
+export const CONTROL_LEASE_MS = 8000;
+
 /** The simulation speed of a class. `own` lets each trainee choose. */
 export const classSpeedSchema = z.union([z.literal('own'), z.literal('paused'), z.literal([1, 10, 60])]);
 export type ClassSpeed = z.infer<typeof classSpeedSchema>;
@@ -51,6 +54,11 @@ export interface InstructorCommand extends InstructorCommandBody {
   readonly n: number;
   /** When the server received the command, in wall-clock ms. */
   readonly given: number;
+  /**
+   * The simulated time in ms that the recipients had reached when an immediate message or fault was sent.
+   * Present only in self-paced classes, and absent in commands from release 8a3d0fce.
+   */
+  readonly sentAt?: number;
 }
 
 export const logEntrySchema = z.strictObject({
@@ -72,6 +80,15 @@ export const rulesVersionFields = {
   ),
 };
 
+const shortText = z.string().check(z.maxLength(64));
+
+/** Validates the screen that a trainee has open. `tool` is the ID of the active console, if there is one. */
+export const deskViewSchema = z.discriminatedUnion('kind', [
+  z.strictObject({ kind: z.enum(['room', 'workstation', 'debrief']) }),
+  z.strictObject({ kind: z.literal('server'), node: shortText, tool: z.nullable(shortText) }),
+]);
+export type DeskView = z.infer<typeof deskViewSchema>;
+
 /** The status fields that a desk sends with its log. */
 const stateFields = {
   /** The desk's current simulated time. */
@@ -85,6 +102,8 @@ const stateFields = {
   isLent: z.boolean(),
   /** Whether the instructor's request for control is waiting for the trainee's response. */
   isAsked: z._default(z.boolean(), false),
+  /** The screen that the trainee has open. Older clients do not report it. */
+  view: z.optional(deskViewSchema),
 };
 
 /** Validates a message from a desk to the server. */

@@ -1,30 +1,64 @@
 import type { FastifyInstance } from 'fastify';
-import { type InstructorCommandBody, instructorCommandSchema } from '#classroom';
+import {
+  type ClassRecord,
+  getTypicalSimulatedTime,
+  type InstructorCommand,
+  type InstructorCommandBody,
+  instructorCommandSchema,
+} from '#classroom';
+import { ControlLeases } from './control-leases.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
 import type { ClassStore } from './store/class-store.ts';
 
-/** Adds the routes for sending and listing a class's instructor commands. */
+/** Records how far self-paced recipients have played, which cannot be reconstructed later. */
+async function withSentTime(
+  store: ClassStore,
+  { id, settings }: ClassRecord,
+  command: InstructorCommandBody,
+): Promise<Omit<InstructorCommand, 'n' | 'given'>> {
+  const { to, at, say, do: action } = command;
+  const isLessonStep = say !== undefined || action?.type === 'injectFault';
+  if (settings.clock !== 'own' || at !== null || !isLessonStep) return command;
+  const states = await store.states(id);
+  const desks = to === 'all' ? [...states.values()] : to.flatMap((seat) => states.get(seat) ?? []);
+  return { ...command, sentAt: getTypicalSimulatedTime(desks, Date.now()) };
+}
+
+/** Adds the routes for sending and listing a class's instructor commands, and for keeping control of a desk. */
 export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void {
+  const send = async (classId: string, command: InstructorCommandBody): Promise<number> => {
+    const n = await store.addCommand(classId, command, Date.now());
+    // Only log a failed notification. The stored command will be delivered anyway, and an error would make
+    // the instructor repeat it.
+    await store.database
+      .publish(`orders ${classId}`)
+      .catch((error: unknown) =>
+        app.log.warn({ err: error }, 'An instructor command will be delivered late'),
+      );
+    return n;
+  };
+  const leases = new ControlLeases(store, app.log, send);
+  app.addHook('onClose', async () => leases.close());
+
+  app.post<ById>('/seats/:id/control', async ({ params }) => {
+    if ((await store.seatBy('id', params.id)) === null) throw new HttpError(404, 'noSeat');
+    await leases.renew(params.id);
+    return {};
+  });
+
   app.get<ById>('/classes/:id/orders', async ({ params }) => ({
     orders: await store.commandsAfter(params.id, 0),
   }));
 
   app.post<ById>('/classes/:id/orders', async ({ params, body }) => {
     const command = parseRequest(instructorCommandSchema, body) as unknown as InstructorCommandBody;
-    if ((await store.classBy('id', params.id)) === null) throw new HttpError(404, 'noClass');
+    const found = await store.classBy('id', params.id);
+    if (found === null) throw new HttpError(404, 'noClass');
     const { withdraw } = command;
     if (withdraw !== undefined) {
       const [planned] = await store.commandsAfter(params.id, withdraw - 1);
       if (planned?.n !== withdraw || planned.at === null) throw new HttpError(400, 'malformed', 'withdraw');
     }
-    const n = await store.addCommand(params.id, command, Date.now());
-    // Only log a failed notification. The stored command will be delivered anyway, and an error would make
-    // the instructor repeat it.
-    await store.database
-      .publish(`orders ${params.id}`)
-      .catch((error: unknown) =>
-        app.log.warn({ err: error }, 'An instructor command will be delivered late'),
-      );
-    return { n };
+    return { n: await send(found.id, await withSentTime(store, found, command)) };
   });
 }

@@ -2,9 +2,9 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
-import { announce } from '../shell/announcements.ts';
 import { useStore } from '../store/external-store.ts';
 import { followCourse } from './course-access.ts';
+import { LabGradingStatus } from './lab-status.tsx';
 import type { ActiveSeat } from './open-seat.ts';
 import { TraineeName } from './trainee-name.tsx';
 
@@ -30,6 +30,8 @@ export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: A
       <p className="class-line" data-state={state} role="status">
         {t(`strip.${state}`)}
       </p>
+      {open.seat.settings.lab !== undefined && <LabGradingStatus activeSeat={open} />}
+      <DisabledAids activeSeat={open} />
       <button
         type="button"
         className="app-button"
@@ -40,8 +42,8 @@ export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: A
         {t(isRaised ? 'strip.handUp' : 'strip.hand')}
       </button>
       <CourseLink activeSeat={open} />
-      <ControlRequest activeSeat={open} />
-      <InstructorMessage activeSeat={open} />
+      <ControlNotice activeSeat={open} />
+      <MessageHistory activeSeat={open} />
     </section>
   );
 }
@@ -63,71 +65,49 @@ function CourseLink({ activeSeat: { seat, game } }: { readonly activeSeat: Activ
   );
 }
 
-/** Lets the trainee grant, deny or revoke the instructor's control of the desk. */
-function ControlRequest({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
+/** While the instructor has control of the desk, lets the trainee take it back. */
+function ControlNotice({ activeSeat: { instructorChannel } }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const isRequested = useStore(open.instructorChannel.isWanted);
-  const isGranted = useStore(open.instructorChannel.isLent);
-  const prompt = t('follow.question');
-  useEffect(() => {
-    if (isRequested) announce(prompt);
-  }, [isRequested, prompt]);
-  const answer = (text: string, isYes: boolean, kind?: 'primary') => (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      data-kind={kind}
-      onClick={() => open.instructorChannel.lend(isYes)}
-    >
-      {text}
-    </button>
-  );
-  if (isGranted)
-    return (
-      <div className="app-notice">
-        <p>{t('follow.lent')}</p>
-        {answer(t('follow.takeBack'), false)}
-      </div>
-    );
-  if (!isRequested) return null;
+  if (!useStore(instructorChannel.isLent)) return null;
   return (
-    <div className="app-notice class-said">
-      <p>{prompt}</p>
-      <div className="app-row">
-        {answer(t('follow.yes'), true, 'primary')}
-        {answer(t('follow.no'), false)}
-      </div>
-    </div>
-  );
-}
-
-/** Shows the instructor's latest message until it is dismissed, and announces it to screen readers. */
-function InstructorMessage({ activeSeat: open }: { readonly activeSeat: ActiveSeat }) {
-  const { t } = useTranslation('class');
-  const messages = useStore(open.instructorChannel.messages);
-  const [closed, setClosed] = useState(messages.length);
-  const newest = messages.at(-1);
-  const isNew = newest !== undefined && messages.length > closed;
-  const text = isNew ? newest.say : undefined;
-  useEffect(() => {
-    if (text !== undefined) announce(`${t('strip.said')}: ${text}`);
-  }, [text, t]);
-  if (newest === undefined || !isNew) return null;
-  return (
-    <div className="app-notice class-said">
-      <strong>{t('strip.said')}</strong>
-      <p>{newest.say}</p>
+    <div className="app-notice">
+      <p>{t('follow.lent')}</p>
       <button
         type="button"
         className="app-button"
         data-size="small"
-        onClick={() => setClosed(messages.length)}
+        onClick={() => instructorChannel.lend(false)}
       >
-        {t('strip.close')}
+        {t('follow.takeBack')}
       </button>
     </div>
   );
+}
+
+/** Lets the trainee reread the instructor's messages. */
+function MessageHistory({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const messages = useStore(activeSeat.instructorChannel.messages);
+  if (messages.length === 0) return null;
+  return (
+    <details className="class-said">
+      <summary>{t('strip.history', { total: messages.length })}</summary>
+      <ol>
+        {messages.map(({ n, say }) => (
+          <li key={n}>{say}</li>
+        ))}
+      </ol>
+    </details>
+  );
+}
+
+/** Names the aids that the instructor turned off, so that the trainee does not look for them. */
+function DisabledAids({ activeSeat: { game } }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation('class');
+  const aids = (['hints', 'coach', 'clusterView'] as const).filter((aid) => !game.aids[aid]);
+  if (aids.length === 0) return null;
+  const list = aids.map((aid) => t(`strip.aid.${aid}`)).join(', ');
+  return <p className="class-quiet">{t('strip.aidsOff', { list })}</p>;
 }
 
 function useIsLate(since: number | null): boolean {

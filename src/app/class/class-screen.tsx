@@ -3,17 +3,17 @@ import { useTranslation } from 'react-i18next';
 import type { DisconnectReason } from '#classroom';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
+import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { useHiddenNavigation } from '../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
-import { TraineeClassPanel } from './class-panel.tsx';
 import { CoursePage } from './course-page.tsx';
 import { JoinForm } from './join-form.tsx';
 import { renderLtiLaunchPage } from './lti-launch.tsx';
-import { type ActiveSeat, abandonSeat, type OpenSeatResult, openSeat } from './open-seat.ts';
+import { abandonSeat, DEBRIEF_PAGE, type OpenSeatResult, openSeat } from './open-seat.ts';
+import { SeatPages } from './seat-pages.tsx';
 import './class.css';
 
 /** The hosted exam screen, loaded on demand so that only candidates download the exam code and texts. */
@@ -30,7 +30,7 @@ const RETRY_MS = 2000;
 
 interface TraineeClassScreenProps {
   readonly pin: string | null;
-  /** The subroute within an exam session. */
+  /** The subroute within an exam session, or the debrief of a class. */
   readonly path: readonly string[];
 }
 
@@ -45,6 +45,11 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
   const [attempt, setAttempt] = useState(0);
   const [entry, setEntry] = useState<OpenSeatResult | null>(null);
   const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
+  const onRestarted = () => {
+    setEntry(null);
+    if (path.length > 0) navigate({ screen: 'class', pin }, 'replace');
+    enterAgain();
+  };
   // biome-ignore lint/correctness/useExhaustiveDependencies: changing `attempt` reopens the seat
   useEffect(() => {
     if (pin === null) return setEntry({ kind: 'join' });
@@ -67,21 +72,14 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
     const timer = setInterval(enterAgain, RETRY_MS);
     return () => clearInterval(timer);
   }, [isWaiting, enterAgain]);
-  useHiddenNavigation(entry === null ? pin !== null : entry.kind === 'seat');
+  const showsDebrief = path[0] === DEBRIEF_PAGE;
+  useHiddenNavigation(!showsDebrief && (entry === null ? pin !== null : entry.kind === 'seat'));
 
   switch (entry?.kind) {
     case undefined:
       return <LoadingScreen />;
     case 'seat':
-      return (
-        <GameLayout
-          key={attempt}
-          game={entry.open.game}
-          onRestart={() => void entry.open.restart().then(enterAgain)}
-          aside={<TraineeClassPanel activeSeat={entry.open} />}
-          showsBriefing={isNewLab(entry.open)}
-        />
-      );
+      return <SeatPages activeSeat={entry.open} showsDebrief={showsDebrief} onRestarted={onRestarted} />;
     case 'exam':
       return (
         <HostedExamScreen
@@ -109,9 +107,6 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
       return <DisconnectedPage why={entry.why} onHere={enterAgain} />;
   }
 }
-
-const isNewLab = ({ seat, game: { session } }: ActiveSeat): boolean =>
-  seat.settings.lab !== undefined && session.frame().world.now === 0 && session.log().length === 0;
 
 function Waiting({
   kind,

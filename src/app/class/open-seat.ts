@@ -1,5 +1,6 @@
 import { levelIndex } from 'virtual:levels';
 import {
+  DEFAULT_LAB_OPTIONS,
   Desk,
   DeskConnection,
   type DeskSyncState,
@@ -23,14 +24,22 @@ import { archiveRun, type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { createInstructorChannel, type InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
+import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
 import {
   deleteStoredSeat,
   INITIAL_DESK_STATE,
+  readMessageReceipts,
   readSeat,
   type StoredSeat,
   storeSeatToken,
+  writeMessageReceipts,
   writeSeat,
 } from './stored-seat.ts';
+
+const START_REAL_TIME = { type: 'startRealTime' } as const;
+
+/** The subroute of a class that shows the trainee's debrief. */
+export const DEBRIEF_PAGE = 'debrief';
 
 /** The server's copy of a seat and its run. */
 interface SeatResponse extends RecordedRun {
@@ -42,9 +51,13 @@ interface SeatResponse extends RecordedRun {
 /** The seat that a trainee is using, with its game and its connection to the class server. */
 export interface ActiveSeat {
   readonly seat: Seat;
+  readonly token: string;
   readonly game: Game;
+  /** Whether the trainee has yet to begin this attempt, and therefore sees the briefing first. */
+  readonly needsBriefing: boolean;
   readonly line: ReadableStore<DeskSyncState>;
   readonly instructorChannel: InstructorChannel;
+  readonly inbox: MessageInbox;
   /** Replaces a placeholder name with the trainee's chosen name. */
   rename(name: string): Promise<Result<unknown, ApiError>>;
   /** Restarts the level as a new attempt. */
@@ -133,7 +146,20 @@ export async function openSeat(
   const found = await restoreLatestRun(stored, known);
   const seat = known?.seat ?? stored.seat;
   if (found === null || seat === null) return { kind: 'noServer' };
-  return { kind: 'seat', open: await activateSeat(services, pin, { ...stored, seat }, found, onOver) };
+  // Store the current lab options, so that they also apply if the next visit is offline.
+  if (known !== null) await writeSeat(services.storage, pin, { ...stored, seat });
+  const needsBriefing = isUnstarted(found.session, stored.seat === null);
+  const open = await activateSeat(services, pin, { ...stored, seat }, found, onOver);
+  return { kind: 'seat', open: { ...open, needsBriefing } };
+}
+
+/** Whether the trainee has done nothing yet. On a shared clock, time can pass before their first visit. */
+function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
+  const { now, goal } = session.frame().world;
+  const hasActed = fullLog(session).some(
+    ({ actor, command }) => actor !== 'instructor' && command.type !== START_REAL_TIME.type,
+  );
+  return goal.outcome === 'running' && !hasActed && (now === 0 || isFirstVisit);
 }
 
 async function activateSeat(
@@ -142,7 +168,12 @@ async function activateSeat(
   { seat, token }: StoredSeat & { readonly seat: Seat },
   { session, memory, run }: RestoredRun,
   onOver: (why: DisconnectReason) => void,
-): Promise<ActiveSeat> {
+): Promise<Omit<ActiveSeat, 'needsBriefing'>> {
+  const { storage } = services;
+  const receipts = await readMessageReceipts(storage, pin);
+  const { realTime, ...aids } = seat.settings.options ?? DEFAULT_LAB_OPTIONS;
+  // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
+  if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
   const state = createStore<DeskSyncState>({ isUp: false, waitsSince: null });
   const desk = new Desk(
     session,
@@ -158,16 +189,23 @@ async function activateSeat(
     connection.sync();
   });
   const save = (stored: Partial<StoredSeat> & Pick<StoredSeat, 'run'>) =>
-    writeSeat(services.storage, pin, { version: 1, token, seat, ...desk.getSavedState(), ...stored });
+    writeSeat(storage, pin, { version: 1, token, seat, ...desk.getSavedState(), ...stored });
   const game = await activateSessionWithContext(services, session, run ?? { hints: {}, joined: [] }, {
     isOwn: true,
     home: { screen: 'class', pin },
+    debrief: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
+    aids,
     createPacer: (_session, host) =>
       new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
     saveRun: withPersonalCopy(services, (record) => save({ run: record })),
   });
   const connection = new DeskConnection(desk, token, browserSocketHost, {
-    onState: (next) => state.set(next),
+    onState: (next) => {
+      const isLost = state.get().isUp && !next.isUp;
+      state.set(next);
+      // The server might have restarted and forgotten the instructor's lease on the desk.
+      if (isLost) channel.lend(false);
+    },
     onEnded: (why) => {
       void closeActiveGame();
       onOver(why);
@@ -180,9 +218,16 @@ async function activateSeat(
   };
   return {
     seat,
+    token,
     game,
     line: state,
     instructorChannel: channel,
+    inbox: createMessageInbox(
+      channel.messages,
+      memory.restarts,
+      receipts,
+      (next) => void writeMessageReceipts(storage, pin, next),
+    ),
     rename: (name) => apiRequest('POST', 'seat/name', { token, body: { name } }),
     async restart() {
       close();
@@ -207,17 +252,22 @@ function withPersonalCopy({ storage, ownLevels }: AppServices, save: (run: RunRe
 }
 
 /**
- * Syncs immediately after each command and at the end of the run, and keeps the hint count current. Returns a
- * function that unsubscribes.
+ * Syncs immediately after each command and at the end of the run, and keeps the hint count and the open screen
+ * current. Returns a function that unsubscribes.
  */
-function syncOnChange({ session, director }: Game, desk: Desk, connection: DeskConnection): () => void {
+function syncOnChange({ session, director, view }: Game, desk: Desk, connection: DeskConnection): () => void {
   const countHints = () => {
     desk.hints = Object.values(director.shown()).reduce((sum, stages) => sum + stages, 0);
   };
+  const reportView = () => {
+    desk.view = view.get();
+  };
   countHints();
+  reportView();
   let logged = session.log().length;
   const stops = [
     director.subscribe(countHints),
+    view.subscribe(reportView),
     session.subscribe(() => {
       const { length } = session.log();
       if (length !== logged || session.frame().world.goal.outcome !== 'running') connection.sync();

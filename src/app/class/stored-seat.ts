@@ -17,6 +17,7 @@ export interface StoredSeat extends SavedDeskState {
 }
 
 const keyOf = (pin: string): string => `seat:${pin}`;
+const messagesKeyOf = (pin: string): string => `seat-messages:${pin}`;
 
 /** Returns this browser's seat in the class with the given PIN, or null if it has none. */
 export async function readSeat(store: KeyValueStore, pin: string): Promise<StoredSeat | null> {
@@ -30,12 +31,24 @@ export async function writeSeat(store: KeyValueStore, pin: string, seat: StoredS
 
 export async function deleteStoredSeat(store: KeyValueStore, pin: string): Promise<void> {
   await store.remove(keyOf(pin));
+  await store.remove(messagesKeyOf(pin));
+}
+
+/** Returns the receipts of the instructor messages that the trainee has acknowledged. */
+export async function readMessageReceipts(store: KeyValueStore, pin: string): Promise<readonly string[]> {
+  const found = await store.read(messagesKeyOf(pin));
+  return Array.isArray(found) ? found.map(String) : [];
+}
+
+export async function writeMessageReceipts(store: KeyValueStore, pin: string, receipts: readonly string[]) {
+  await store.write(messagesKeyOf(pin), receipts);
 }
 
 export const INITIAL_DESK_STATE: SavedDeskState = { orders: [], have: 0, restarts: 0 };
 
 /** Makes this token the browser's seat in a class. The stored run is kept only if the token is unchanged. */
 export async function storeSeatToken(store: KeyValueStore, pin: string, token: string): Promise<void> {
-  if ((await readSeat(store, pin))?.token !== token)
-    await writeSeat(store, pin, { version: 1, token, seat: null, ...INITIAL_DESK_STATE, run: null });
+  if ((await readSeat(store, pin))?.token === token) return;
+  await store.remove(messagesKeyOf(pin));
+  await writeSeat(store, pin, { version: 1, token, seat: null, ...INITIAL_DESK_STATE, run: null });
 }

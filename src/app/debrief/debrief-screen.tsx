@@ -1,5 +1,6 @@
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
-import { loadLatestRun } from '../game/active-game.ts';
+import { findClassDebriefRoute, loadLatestRun } from '../game/active-game.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
@@ -9,12 +10,16 @@ import { NoticePage } from '../shell/notice-page.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { DebriefView } from './debrief-view.tsx';
 
-/** Loads the level's latest run and shows its debrief. */
+/** Loads the level's latest run and shows its debrief. A class run's debrief is a page of the class. */
 export function DebriefScreen({ levelId }: { readonly levelId: string }) {
   const { t } = useTranslation('debrief');
   const services = useServices();
   const opened = useResolvedValue(() => loadLatestRun(services, levelId), levelId);
-  if (opened === null) return <LoadingScreen />;
+  const classDebrief = findClassDebriefRoute(levelId);
+  useEffect(() => {
+    if (classDebrief !== null) navigate(classDebrief, 'replace');
+  }, [classDebrief]);
+  if (opened === null || classDebrief !== null) return <LoadingScreen />;
   if (opened.kind === 'saveProblem') {
     return (
       <SaveErrorPage

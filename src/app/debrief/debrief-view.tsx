@@ -27,11 +27,23 @@ import { DebriefTimeline } from './timeline.tsx';
 import { useBackgroundReplays } from './use-replays.ts';
 import './debrief.css';
 
-/**
- * Shows a run's result, timeline, state at the selected time, and downtime causes. When showing another
- * person's run, pass a link to the previous page as `back`.
- */
-export function DebriefView({ session, back }: { readonly session: Session; readonly back?: ReactNode }) {
+interface DebriefViewProps {
+  readonly session: Session;
+  /** A link to the previous page, when showing another person's run. */
+  readonly back?: ReactNode;
+  /** Present for the trainee's own run in a class. */
+  readonly classRun?: {
+    /** The class status, shown below the heading. */
+    readonly panel: ReactNode;
+    /** The controls that replace the retry buttons. */
+    readonly retry: ReactNode;
+    readonly hasClusterView: boolean;
+  };
+}
+
+/** Shows a run's result, timeline, state at the selected time, and downtime causes. */
+export function DebriefView(props: DebriefViewProps) {
+  const { session, back, classRun } = props;
   const { t, i18n } = useTranslation('debrief');
   // The run may still be in progress, so take a snapshot when the debrief opens.
   const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
@@ -43,8 +55,8 @@ export function DebriefView({ session, back }: { readonly session: Session; read
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
-        <DebriefHeader session={session} report={report} at={at} back={back} />
-        <ClassRunNotice session={session} />
+        <DebriefHeader {...props} report={report} at={at} />
+        {classRun?.panel}
         <RunReview
           session={session}
           world={world}
@@ -54,6 +66,7 @@ export function DebriefView({ session, back }: { readonly session: Session; read
           reference={reference}
           formatEvent={formatEvent}
           onSeek={seekAndScroll}
+          isInClass={classRun !== undefined}
         />
         <MigrationNotice session={session} />
         <section ref={timeline} className="app-card debrief-card" aria-labelledby="timeline-title">
@@ -72,7 +85,12 @@ export function DebriefView({ session, back }: { readonly session: Session; read
         </section>
         {at >= (session.base?.world.now ?? 0) && (
           <ErrorBoundary name={t('moment.title')}>
-            <WorldSnapshotView session={session} at={at} onSeek={setAt} />
+            <WorldSnapshotView
+              hasClusterView={classRun?.hasClusterView ?? true}
+              session={session}
+              at={at}
+              onSeek={setAt}
+            />
           </ErrorBoundary>
         )}
         <div className="debrief-columns">
@@ -95,15 +113,12 @@ export function DebriefView({ session, back }: { readonly session: Session; read
   );
 }
 
-function DebriefHeader(props: {
-  readonly session: Session;
-  readonly report: ScoreReport;
-  readonly at: number;
-  readonly back: ReactNode;
-}) {
+function DebriefHeader({
+  report,
+  ...props
+}: DebriefViewProps & { readonly report: ScoreReport; readonly at: number }) {
   const { t } = useTranslation('debrief');
-  const { session, report, at, back } = props;
-  const title = useLevelTitle(session.level.id);
+  const title = useLevelTitle(props.session.level.id);
   return (
     <header className="app-page-header">
       <div>
@@ -115,7 +130,7 @@ function DebriefHeader(props: {
           )}
         </div>
       </div>
-      <Actions session={session} at={at} isRunning={report.outcome === 'running'} back={back} />
+      <Actions {...props} isRunning={report.outcome === 'running'} />
     </header>
   );
 }
@@ -134,21 +149,6 @@ function useSelectedTime(world: World) {
 /** Returns the time of the first fault, or the end of the run if there was none. */
 const firstFaultAt = ({ events, now }: World): number =>
   eventsSinceRunStart(events).find(({ type }) => type === 'fault.struck')?.at ?? now;
-
-/** For a run from a class or course, explains that a retry from this page is not graded. */
-function ClassRunNotice({ session }: { readonly session: Session }) {
-  const { t } = useTranslation('debrief');
-  const home = getResumeRoute(session);
-  if (home.screen !== 'class') return null;
-  return (
-    <div className="app-notice app-row">
-      <p>{t('classRun.body')}</p>
-      <a className="app-button" data-size="small" href={hrefOf(home)}>
-        {t('classRun.back')}
-      </a>
-    </div>
-  );
-}
 
 /**
  * For a run that was migrated to newer rules, shows a notice with the earliest time that can be inspected.
@@ -189,15 +189,10 @@ function ObjectiveResults(props: {
   );
 }
 
-function Actions(props: {
-  readonly session: Session;
-  readonly at: number;
-  readonly isRunning: boolean;
-  readonly back: ReactNode;
-}) {
+function Actions(props: DebriefViewProps & { readonly at: number; readonly isRunning: boolean }) {
   const { t } = useTranslation('debrief');
   const services = useServices();
-  const { session, at, back } = props;
+  const { session, at, back, classRun } = props;
   const levelId = session.level.id;
   const retry = async (seed: number) => {
     await closeAndArchiveRun(services, levelId);
@@ -215,12 +210,13 @@ function Actions(props: {
           {t('actions.goOn')}
         </a>
       )}
+      {classRun?.retry}
       {at >= (session.base?.world.now ?? 0) && (
         <button type="button" className="app-button" onClick={() => void fork()}>
-          {t('actions.fork')}
+          {t(classRun === undefined ? 'actions.fork' : 'actions.forkUngraded')}
         </button>
       )}
-      {back === undefined && (
+      {back === undefined && classRun === undefined && (
         <>
           <button type="button" className="app-button" onClick={() => void retry(session.seed)}>
             {t('actions.sameSeed')}

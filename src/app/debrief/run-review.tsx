@@ -23,6 +23,8 @@ interface Props extends ReplayResults {
   readonly formatEvent: EventFormatter;
   /** Moves the debrief's timeline to the given time. */
   readonly onSeek: (at: number) => void;
+  /** In a class, the instructor decides what comes next, so no level is recommended. */
+  readonly isInClass: boolean;
 }
 
 /** The cards above the timeline. A completed case starts with its causes, and any other run with its score. */
@@ -56,7 +58,9 @@ export function RunReview(props: Props) {
         {!isOpenCase && <TextListCard id="lessons" lines={takeaways} />}
         <TextListCard id="broken" lines={listUnresolved(props, findings ?? [])} />
       </div>
-      {report.outcome !== 'running' && <NextLevelCard after={{ levelId: level.id, report }} />}
+      {report.outcome !== 'running' && !props.isInClass && (
+        <NextLevelCard after={{ levelId: level.id, report }} />
+      )}
       <AvoidableDowntimeCard {...props} />
       {variants.length === 0 && summary}
     </>

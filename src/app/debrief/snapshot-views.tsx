@@ -1,10 +1,11 @@
 import { Suspense, useDeferredValue, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { fullDisclosure, getLevelDisclosure } from '#cluster-view';
+import { fullDisclosure } from '#cluster-view';
 import type { World } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
+import { getRunDisclosure } from '../game/run-disclosure.ts';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { loadConsoles } from '../play/load-consoles.ts';
@@ -21,6 +22,8 @@ const ReadOnlyClusterAdministrator = lazyView(
 export function WorldSnapshotView(props: {
   readonly session: Session;
   readonly at: number;
+  /** Whether the run itself has the cluster view. The debrief of a finished run always has it. */
+  readonly hasClusterView: boolean;
   readonly onSeek: (at: number) => void;
 }) {
   const { t } = useTranslation('debrief');
@@ -32,8 +35,8 @@ export function WorldSnapshotView(props: {
   // The debrief of an unfinished run must not reveal more than the run itself.
   const isRunning = session.frame().world.goal.outcome === 'running';
   const disclosure = useMemo(
-    () => (isRunning ? getLevelDisclosure(session.level, false) : fullDisclosure),
-    [session, isRunning],
+    () => (isRunning ? getRunDisclosure(session.level, false, props.hasClusterView) : fullDisclosure),
+    [session, isRunning, props.hasClusterView],
   );
   const time = formatSimulatedClock(world, deferredAt);
   return (
@@ -49,6 +52,7 @@ export function WorldSnapshotView(props: {
               <ReadOnlyRoom
                 session={snapshot.session}
                 disclosure={disclosure}
+                hasClusterView={props.hasClusterView || !isRunning}
                 initialLayout="both"
                 narrowLayout="cluster"
               />

@@ -61,6 +61,11 @@ export function getResumeRoute(session: Session): Route {
   return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed, ...mode };
 }
 
+/** Returns the debrief route of the level's active class run, or null if there is no such run. */
+export function findClassDebriefRoute(levelId: string): Route | null {
+  return current?.session.level.id === levelId && current.debrief.screen === 'class' ? current.debrief : null;
+}
+
 /** Resumes the level's run or starts a new one. Never overwrites a run in progress. */
 export function openGame(
   services: AppServices,

@@ -1,15 +1,22 @@
-import { type Disclosure, fullDisclosure, getLevelDisclosure, hasVisibleChange } from '#cluster-view';
+import type { DeskView, LabOptions } from '#classroom';
+import { type Disclosure, fullDisclosure, hasVisibleChange } from '#cluster-view';
 import { createObjectiveTracker, createPacer, type Pacer, type PacerHost, type Session } from '#session';
 import { addRunToProgress } from '../progress/progress.ts';
 import type { Route } from '../routes/route.ts';
 import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
 import type { AppServices } from '../services/services.ts';
 import { parseEditorPlayMode } from '../store/custom-level-index.ts';
-import { createStore, type ReadableStore } from '../store/external-store.ts';
+import { createStore, type ReadableStore, type Store } from '../store/external-store.ts';
 import { type RunExtras, type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { type Autosaver, startAutosave } from './autosave.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
+import { getRunDisclosure } from './run-disclosure.ts';
 import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
+
+/** The aids that an instructor can turn off. */
+type Aids = Omit<LabOptions, 'realTime'>;
+
+const ALL_AIDS: Aids = { hints: true, coach: true, clusterView: true };
 
 /** A session with its pacer, hints and undo history. It lives outside React, so it survives a view crash. */
 export interface Game {
@@ -29,6 +36,11 @@ export interface Game {
   readonly disclosure: Disclosure;
   /** The route to the exam's task list, or null outside an exam. */
   readonly tasks: Route | null;
+  /** The route to the run's debrief. */
+  readonly debrief: Route;
+  readonly aids: Aids;
+  /** The screen that the user has open. */
+  readonly view: Store<DeskView>;
   readonly director: ReturnType<typeof createObjectiveTracker>;
   readonly undoHistory: UndoHistory;
   /** Saves pending changes and resolves when they are stored. */
@@ -47,6 +59,10 @@ export interface GameModeContext {
   readonly home: Route | null;
   /** The route to the task list. Set only for exams. */
   readonly tasks?: Route;
+  /** The route to the debrief, if it is not the level's regular debrief screen. */
+  readonly debrief?: Route;
+  /** Defaults to all aids. */
+  readonly aids?: Aids;
 }
 
 const alwaysFalse = createStore(false);
@@ -72,7 +88,8 @@ export function startGame(
   const isSandbox = context.home?.screen === 'sandbox';
   const isExam = context.tasks !== undefined;
   const isTrial = isSandbox || context.home?.screen === 'try';
-  const disclosure = isTrial ? fullDisclosure : getLevelDisclosure(session.level, isExam);
+  const { aids = ALL_AIDS } = context;
+  const disclosure = isTrial ? fullDisclosure : getRunDisclosure(session.level, isExam, aids.clusterView);
   const undoHistory = createUndoHistory(session, joined, isSandbox ? listSandboxActions : undefined);
   const pacer = context.createPacer(session, {
     now: () => performance.now(),
@@ -109,6 +126,9 @@ export function startGame(
     isTrial,
     disclosure,
     tasks: context.tasks ?? null,
+    debrief: context.debrief ?? { screen: 'debrief', levelId: session.level.id },
+    aids,
+    view: createStore<DeskView>({ kind: 'room' }),
     director,
     undoHistory,
     flush: () => autosaver.flush(),

@@ -4,6 +4,7 @@ import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/brie
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { useStore } from '../store/external-store.ts';
 import { usePauseWhileMounted } from './use-pause-while-mounted.ts';
 
 /** Shows the briefing during a run and pauses the simulation while it is open. */
@@ -12,9 +13,7 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
   const { game, onClose } = props;
   const { level } = game.session;
   usePauseWhileMounted(game);
-  const clockNote = t(
-    isRealTime(game.session.frame().world) ? 'incident:realTime.clockRuns' : 'brief.clockStands',
-  );
+  const clockNote = t(getClockNoteKey(game, useStore(game.isLed)));
   return (
     <ModalDialog title={useCompiledLevelTitle(level)} onClose={onClose} size="page">
       <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
@@ -32,6 +31,12 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
       </div>
     </ModalDialog>
   );
+}
+
+function getClockNoteKey({ session, pacer }: Game, isLed: boolean) {
+  if (isLed) return 'app:brief.clockLed';
+  if (!isRealTime(session.frame().world)) return 'app:brief.clockStands';
+  return pacer.pace() === 'paused' ? 'app:brief.clockStarts' : 'incident:realTime.clockRuns';
 }
 
 /**

@@ -22,13 +22,14 @@ const askedIn = createStore<WeakRef<Game> | null>(null);
 const isCase = ({ session }: Game): boolean => session.level.setup.causes !== undefined;
 
 /**
- * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox or the level
- * editor. In a case, the coach ignores the saved setting and appears only on request.
+ * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox, the level
+ * editor or a lab without a coach. In a case, the coach ignores the saved setting and appears only on request.
  */
 export function useCoachToggle(game: Game) {
   const { session, isTrial } = game;
   const [{ coach }, change] = useSettings();
   const isAsked = useStore(askedIn)?.deref() === game;
+  if (!game.aids.coach) return null;
   // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
   if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
   if (isCase(game)) {
@@ -71,7 +72,8 @@ export function CoachOffer({ game }: { readonly game: Game }) {
     // The focused button is about to be removed, so move focus to the heading.
     document.querySelector('h1')?.focus();
   };
-  if (game.session.level.coach !== 'offered' || isCase(game) || settings.coach !== 'level') return null;
+  const isOffered = game.aids.coach && game.session.level.coach === 'offered';
+  if (!isOffered || isCase(game) || settings.coach !== 'level') return null;
   return (
     <p className="coach-offer" role="status">
       {t('offer')}{' '}

@@ -79,7 +79,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
           {coach !== null && button(t(coach.label), coach.toggle)}
           {button(t('room:play.menuHelp'), onHelp)}
           {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
-          {hasDebrief && link(t('room:play.menuDebrief'), hrefOf({ screen: 'debrief', levelId }))}
+          {hasDebrief && link(t('room:play.menuDebrief'), hrefOf(game.debrief))}
           {(hasDebrief || isSandbox) &&
             button(t('room:play.menuExport'), () =>
               downloadJson(`${levelId}-${game.session.seed}.json`, game.session.save()),

@@ -1,9 +1,9 @@
-import { Suspense, use, useRef, useState } from 'react';
+import { Suspense, use, useCallback, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { rows } from '#domain/selectors';
-import type { Session } from '#session';
 import { lazyView } from '#ui';
+import type { Game } from '../game/game.ts';
 import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
@@ -16,14 +16,16 @@ const ServerDesktop = lazyView(async () => (await loadConsoles()).KvmSwitch);
 
 /** An overlay that shows one server screen at a time. Each desktop keeps its state while it is hidden. */
 export function KvmPanel(props: {
-  readonly session: Session;
+  readonly game: Game;
   readonly world: World;
   readonly node: string | null;
   readonly onNode: (node: string) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation(['app', 'room']);
-  const { node, session } = props;
+  const { node } = props;
+  const { session } = props.game;
+  const onFrontConsole = useReportedView(props.game, node);
   const onHelp = use(OpenHandbookContext);
   const [isLarge, setIsLarge] = useState(false);
   const [wasOpened, setWasOpened] = useState(node !== null);
@@ -69,12 +71,22 @@ export function KvmPanel(props: {
               showsWorkstation={isWorkstation}
               tools={session.level.tools}
               onHelp={onHelp}
+              onFrontConsole={onFrontConsole}
             />
           </Suspense>
         </ErrorBoundary>
       </div>
     </section>
   );
+}
+
+/** Keeps the game's `view` current. Returns the callback through which a server reports its front console. */
+function useReportedView({ view }: Game, screen: string | null) {
+  useEffect(() => {
+    if (screen === WORKSTATION_SCREEN) view.set({ kind: 'workstation' });
+    return () => view.set({ kind: 'room' });
+  }, [view, screen]);
+  return useCallback((node: string, tool: string | null) => view.set({ kind: 'server', node, tool }), [view]);
 }
 
 function ScreenSelector(props: {

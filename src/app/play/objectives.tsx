@@ -45,7 +45,7 @@ export function ObjectivesPanel({
             {view.state === 'open' && (
               <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
             )}
-            {view.state === 'open' && (
+            {view.state === 'open' && game.aids.hints && (
               <Hints
                 view={view}
                 hints={text?.objectives[view.id]?.hints ?? []}

@@ -119,7 +119,7 @@ export function Overlays(props: {
         />
       )}
       <KvmPanel
-        session={session}
+        game={props.game}
         world={world}
         node={props.view === 'kvm' ? screen : null}
         onNode={props.onScreen}

@@ -60,7 +60,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
   const [isRoomUp, setRoomUp] = useState(false);
   const Panels = useRoomPanels(isRoomUp);
   usePauseOnUnmount(game);
-  useRealTimeClock(game, isRoomUp);
+  useRealTimeClock(game, isRoomUp && dialog !== 'briefing');
   const openScreen = (name: string) => {
     setNode(name === WORKSTATION_SCREEN ? name : (findNodeByName(session.frame().world, name)?.id ?? null));
     setView('kvm');
@@ -171,11 +171,12 @@ function NewerRulesNotice({ session }: { readonly session: Session }) {
   );
 }
 
-/** Starts the clock of a real-time run as soon as the room is visible. */
-function useRealTimeClock({ session, pacer }: Game, isRoomUp: boolean): void {
+/** Starts the clock of a real-time run as soon as the room is visible and the instructor is not pausing it. */
+function useRealTimeClock({ session, pacer, isLed }: Game, isRoomVisible: boolean): void {
+  const canStart = !useStore(isLed) && isRoomVisible;
   useEffect(() => {
-    if (isRoomUp && isRealTime(session.frame().world)) pacer.setPace(1);
-  }, [session, pacer, isRoomUp]);
+    if (canStart && isRealTime(session.frame().world) && pacer.pace() === 'paused') pacer.setPace(1);
+  }, [session, pacer, canStart]);
 }
 
 /** Pauses the simulation when the user leaves the screen. A real-time run continues at normal speed. */

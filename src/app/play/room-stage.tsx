@@ -28,7 +28,7 @@ export function RoomStage({ game, hasOpenScreen, children, ...callbacks }: RoomS
   const captions = useSoundWithCaptions(game);
   const title = useCompiledLevelTitle(game.session.level);
   const main = useRef<HTMLElement>(null);
-  const canDock = useMinWidth(main, DOCK_MIN_WIDTH);
+  const canDock = useMinWidth(main, DOCK_MIN_WIDTH) && game.aids.clusterView;
   const isDocked = canDock && consoleDocked && hasOpenScreen;
   return (
     <main
@@ -46,6 +46,7 @@ export function RoomStage({ game, hasOpenScreen, children, ...callbacks }: RoomS
           {...callbacks}
           session={game.session}
           disclosure={game.disclosure}
+          hasClusterView={game.aids.clusterView}
           layout={isDocked ? 'cluster' : roomLayout}
           onLayout={(layout) => change({ roomLayout: layout })}
         />

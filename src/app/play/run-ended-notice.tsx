@@ -9,7 +9,7 @@ import { hrefOf } from '../routes/route.ts';
  * Announces the end of the run and links to the debrief. A run can end at any moment, so the link appears
  * away from other controls, where it cannot intercept a click.
  */
-export function RunEndedNotice({ game: { session, tasks } }: { readonly game: Game }) {
+export function RunEndedNotice({ game: { session, tasks, debrief } }: { readonly game: Game }) {
   const { t } = useTranslation('room');
   const { outcome } = useThrottledWorld(session).goal;
   const previousOutcome = useRef(outcome);
@@ -22,7 +22,6 @@ export function RunEndedNotice({ game: { session, tasks } }: { readonly game: Ga
     previousOutcome.current = outcome;
   }, [outcome, t]);
   if (outcome === 'running') return null;
-  const debrief = { screen: 'debrief', levelId: session.level.id } as const;
   return (
     <div className="top-ended">
       <h2 className="u-hidden">{t(`play.ended.${outcome}`)}</h2>

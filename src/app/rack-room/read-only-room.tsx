@@ -11,6 +11,7 @@ export function ReadOnlyRoom(props: {
   readonly session: Session;
   readonly disclosure: Disclosure;
   readonly initialLayout: RoomLayoutChoice;
+  readonly hasClusterView?: boolean;
   readonly narrowLayout?: 'cluster';
 }) {
   const { initialLayout, ...shared } = props;

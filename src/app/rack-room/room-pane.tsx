@@ -39,6 +39,8 @@ interface RoomPaneProps extends RoomCallbacks {
   readonly session: Session;
   readonly disclosure: Disclosure;
   readonly layout: RoomLayoutChoice;
+  /** If false, only the racks are shown, whatever the layout. */
+  readonly hasClusterView?: boolean;
   /** The part to show if `both` does not fit. Defaults to the racks. */
   readonly narrowLayout?: 'cluster';
   readonly onLayout: (layout: RoomLayoutChoice) => void;
@@ -56,7 +58,7 @@ interface RoomPaneProps extends RoomCallbacks {
  */
 export function RoomPane(props: RoomPaneProps) {
   const { t } = useTranslation('cluster-view');
-  const { session, disclosure } = props;
+  const { session, disclosure, hasClusterView = true } = props;
   const { box, scene, trouble } = useRoomScene(session, disclosure, props);
   const [side, setSide] = useState<RackSide>('rear');
   const [cable, setCable] = useState<SelectedCableKind>('auto');
@@ -64,7 +66,8 @@ export function RoomPane(props: RoomPaneProps) {
   const room = useRef<HTMLDivElement>(null);
   const isWide = useMinWidth(room, SIDE_BY_SIDE_MIN_WIDTH);
   const fallback = props.narrowLayout ?? 'rack';
-  const layout = props.layout === 'both' && !isWide ? fallback : props.layout;
+  const fitting = props.layout === 'both' && !isWide ? fallback : props.layout;
+  const layout = hasClusterView ? fitting : 'rack';
   // Choosing the part that replaces `both` in a narrow room keeps `both` as the choice for a wider one.
   const chooseLayout = (next: RoomLayoutChoice) =>
     props.onLayout(!isWide && next === fallback ? 'both' : next);
@@ -82,7 +85,7 @@ export function RoomPane(props: RoomPaneProps) {
       data-monitored={disclosure.clusterStates || disclosure.nlbStates}
       ref={room}
     >
-      <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />
+      {hasClusterView && <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />}
       <div className="room-racks">
         {trouble !== null && <RoomUnavailable error={trouble} />}
         {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}

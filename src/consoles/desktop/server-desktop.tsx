@@ -1,8 +1,9 @@
-import { Activity, type ReactNode, useRef, useState } from 'react';
+import { Activity, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
 import { type HelpTopicRef, OpenHelpContext } from '../shared/help.ts';
+import { watchFrontConsole } from './desktop-store.ts';
 import { KvmScreen } from './kvm-screen.tsx';
 import { useFunctionKeyCapture } from './use-function-key-capture.ts';
 import './desktop.css';
@@ -22,6 +23,8 @@ export interface KvmSwitchProps {
   readonly tools: readonly ConsoleId[];
   /** Opens a help topic. If omitted, the consoles do not offer help. */
   readonly onHelp?: ((topic: HelpTopicRef) => void) | undefined;
+  /** Receives the ID of the frontmost console on the server that is shown, or null if none is open. */
+  readonly onFrontConsole?: (node: string, id: string | null) => void;
 }
 
 interface Visited {
@@ -34,11 +37,15 @@ interface Visited {
  * Previously shown desktops keep their state, including unfinished wizards.
  */
 export function KvmSwitch(props: KvmSwitchProps): ReactNode {
-  const { session, tools, onHelp } = props;
+  const { session, tools, onHelp, onFrontConsole } = props;
   const node = props.showsWorkstation === true ? WORKSTATION : props.node;
   const [visited, setVisited] = useState<Visited>({ session, nodes: node === null ? [] : [node] });
   const screen = useRef<HTMLDivElement>(null);
   useFunctionKeyCapture(screen, node !== null);
+  useEffect(() => {
+    if (node === null || node === WORKSTATION || onFrontConsole === undefined) return;
+    return watchFrontConsole(session, node, (id) => onFrontConsole(node, id));
+  }, [session, node, onFrontConsole]);
   let known = visited.session === session ? visited.nodes : [];
   if (node !== null && !known.includes(node)) known = [...known, node];
   if (visited.session !== session || known.length !== visited.nodes.length) {

@@ -1,0 +1,78 @@
+import { Suspense, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { lazyView } from '#ui';
+import { GameLayout } from '../play/room-screen.tsx';
+import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { TraineeClassPanel } from './class-panel.tsx';
+import { InstructorBanner } from './instructor-banner.tsx';
+import type { ActiveSeat } from './open-seat.ts';
+
+const DebriefView = lazyView(async () => (await import('../debrief/debrief-view.tsx')).DebriefView);
+
+/** Shows a seat's rack room or its debrief. The seat stays connected, so messages reach the trainee on both. */
+export function SeatPages(props: {
+  readonly activeSeat: ActiveSeat;
+  readonly showsDebrief: boolean;
+  /** Called when the next attempt can be opened. */
+  readonly onRestarted: () => void;
+}) {
+  const { activeSeat, showsDebrief } = props;
+  const [needsBriefing, setNeedsBriefing] = useState(activeSeat.needsBriefing);
+  if (showsDebrief && needsBriefing) setNeedsBriefing(false);
+  const restart = () => void activeSeat.restart().then(props.onRestarted);
+  return (
+    <>
+      <Suspense fallback={<LoadingScreen />}>
+        {showsDebrief ? (
+          <SeatDebriefPage activeSeat={activeSeat} onRestart={restart} />
+        ) : (
+          <GameLayout
+            game={activeSeat.game}
+            onRestart={restart}
+            aside={<TraineeClassPanel activeSeat={activeSeat} />}
+            showsBriefing={needsBriefing}
+          />
+        )}
+      </Suspense>
+      <InstructorBanner activeSeat={activeSeat} />
+    </>
+  );
+}
+
+function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRestart: () => void }) {
+  const { t } = useTranslation(['class', 'room']);
+  const { session, view, aids } = props.activeSeat.game;
+  const [isConfirming, setConfirming] = useState(false);
+  useEffect(() => {
+    view.set({ kind: 'debrief' });
+    return () => view.set({ kind: 'room' });
+  }, [view]);
+  const isRunning = session.frame().world.goal.outcome === 'running';
+  const retry = (
+    <>
+      <button
+        type="button"
+        className="app-button"
+        onClick={isRunning ? () => setConfirming(true) : props.onRestart}
+      >
+        {t('class:strip.nextAttempt')}
+      </button>
+      {isConfirming && (
+        <ConfirmDialog
+          title={t('room:play.restartTitle')}
+          body={t('room:play.restartBody')}
+          confirm={t('room:play.restartConfirm')}
+          onCancel={() => setConfirming(false)}
+          onConfirm={props.onRestart}
+        />
+      )}
+    </>
+  );
+  const panel = (
+    <div className="app-card class-debrief-panel">
+      <TraineeClassPanel activeSeat={props.activeSeat} />
+    </div>
+  );
+  return <DebriefView session={session} classRun={{ panel, retry, hasClusterView: aids.clusterView }} />;
+}
