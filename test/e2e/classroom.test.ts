@@ -8,6 +8,7 @@ import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
+import { closeBriefing } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
@@ -113,6 +114,7 @@ async function listInjectedFaults(instructor: InstructorClient, desks: readonly 
 
 /** Checks that a trainee gets their seat back after opening the debrief or leaving the class. */
 async function leaveAndRejoin(desk: Page, joinUrl: string, name: string): Promise<void> {
+  await button(desk, 'Got it').click();
   await button(desk, /Menu/).click();
   expect(await desk.getByRole('navigation', { name: 'Main navigation' }).count()).toBe(0);
   await desk.getByRole('link', { name: 'Interim debrief' }).click();
@@ -158,10 +160,14 @@ async function checkProjector(page: Page): Promise<void> {
 async function checkClassResults(page: Page, all: number): Promise<void> {
   const [download] = await Promise.all([page.waitForEvent('download'), button(page, 'Export CSV').click()]);
   const table = readFileSync(await download.path(), 'utf8');
-  expect(table).toContain(`"'=Anna";`);
+  expect(table).toContain(`"'=Anna",`);
   expect(table.trim().split('\r\n')).toHaveLength(all + 1);
   await page.getByRole('link', { name: 'Class debrief' }).click();
   await page.getByRole('img', { name: /Outages for =Anna: \d/ }).waitFor();
+  await page
+    .getByRole('img', { name: /^Time axis from/ })
+    .getByText('0:00:00')
+    .waitFor();
   expect(await findScreenProblems(page, 'class debrief')).toEqual([]);
   await page.getByRole('checkbox', { name: 'Compare =Anna with another trainee' }).check();
   await page.getByRole('checkbox', { name: 'Compare Desk 1 with another trainee' }).check();
@@ -179,6 +185,7 @@ it('a class loses no data when the server is killed or a seat moves to another c
   const desks: Page[] = [];
   for (const name of NAMES) {
     const desk = await joinInBrowser(`${address}#/class/${pin}`, name);
+    await closeBriefing(desk);
     await desk.getByText('Progress synced').waitFor();
     desks.push(desk);
   }
@@ -195,7 +202,7 @@ it('a class loses no data when the server is killed or a seat moves to another c
   await button(page, 'Send message').click();
   await page.getByLabel('Message', { exact: true }).fill('Look at <i>NODE1</i>');
   await page.keyboard.press('Enter');
-  for (const desk of desks) await desk.getByText('Look at <i>NODE1</i>').first().waitFor();
+  for (const desk of desks) await desk.getByRole('alert').getByText('Look at <i>NODE1</i>').waitFor();
   expect(await findScreenProblems(page, 'desks')).toEqual([]);
 
   const [found] = (await instructor.request<{ classes: readonly { id: string }[] }>('GET', 'trainer/classes'))
@@ -244,6 +251,7 @@ it('an instructor watches a desk, requests control and withdraws a scheduled fau
   await instructor.signIn(server.password);
   const { id, pin } = await instructor.createClass();
   const desk = await joinInBrowser(`${server.url}/#/class/${pin}`, 'Cleo');
+  await closeBriefing(desk);
   await desk.getByText('Progress synced').waitFor();
   const client = await DeskClient.join(instructor, server.url, pin, 'Dora');
   const page = await newPage(browser);
@@ -260,6 +268,7 @@ it('an instructor watches a desk, requests control and withdraws a scheduled fau
   await button(desk, 'Allow').click();
   await page.getByText('You have control.').waitFor();
   await page.getByRole('link', { name: 'All trainees' }).click();
+  await desk.getByText('The instructor has control.').waitFor({ state: 'detached' });
 
   const target = { kind: 'node', node: 'NODE1' } as const;
   for (const minute of [30, 40]) {
@@ -277,13 +286,13 @@ it('an instructor watches a desk, requests control and withdraws a scheduled fau
   await page.getByRole('row', { name: /at minute 30.*withdrawn/ }).waitFor();
   expect(await findScreenProblems(page, 'lesson plan')).toEqual([]);
   await button(page, 'Close').click();
-  await pollUntil(() => client.desk.getSavedState().have === 5, 'the instructor commands');
+  await pollUntil(() => client.desk.getSavedState().have === 6, 'the instructor commands');
   client.simulateActivity(45 * 60_000);
   const given = client.desk.session.log().filter(({ actor }) => actor === 'instructor');
   expect(given).toMatchObject([{ at: 40 * 60_000, command: { target } }]);
 
   await page.getByRole('link', { name: 'Watch Cleo' }).click();
-  await button(page, 'Release control').waitFor();
+  await button(page, 'Request control').waitFor();
   const [cleo] = (await instructor.desks(id)).filter(({ name }) => name === 'Cleo');
   await instructor.request('DELETE', `trainer/seats/${cleo?.id}`);
   await page.getByRole('heading', { name: 'This seat no longer exists.' }).waitFor();

@@ -11,7 +11,7 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
+import { closeBriefing, joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
@@ -95,6 +95,7 @@ describe('the package, installed in an empty folder', () => {
     onTestFinished(() => bert.close());
     bert.playSolution();
     const anna = await joinClass(await newPage(browser, { reducedMotion: true }), server, pin, 'Anna');
+    await closeBriefing(anna);
     const driver = createPointerDriver(anna);
     await selectSpeed(driver, 'Pause');
     await driver.connect('NODE2/nic1', 'LAN-SW1/3');

@@ -6,7 +6,7 @@ import { afterAll, beforeAll, beforeEach, expect, it } from 'vitest';
 import { newPage, workerBrowser } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
+import { closeBriefing, joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { questionBank } from '../support/class/test-server.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -45,6 +45,7 @@ async function openClass() {
   const created = await api.createClass();
   await instructor.goto(`${server.url}/#/trainer/${created.id}`);
   const anna = await joinAs(created.pin, 'Anna');
+  await closeBriefing(anna);
   await anna.getByText('Progress synced').waitFor();
   return { ...created, anna };
 }
@@ -86,7 +87,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   await instructor.getByRole('link', { name: 'Close attempt 1 by Anna' }).press('Enter');
   const [file] = await Promise.all([instructor.waitForEvent('download'), press(instructor, 'Export CSV')]);
   expect(readFileSync(await file.path(), 'utf8')).toMatch(
-    /;2;"Attempt 1: restarted or undone, .*injected faults: 1"/,
+    /,2,"Attempt 1: restarted or undone, .*injected faults: 1"/,
   );
 });
 

@@ -1,7 +1,9 @@
 import { Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
+import { getResumeRoute } from '../game/active-game.ts';
 import { GameLayout } from '../play/room-screen.tsx';
+import { hrefOf } from '../routes/route.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
@@ -58,6 +60,11 @@ function SeatDebriefPage(props: { readonly activeSeat: ActiveSeat; readonly onRe
       >
         {t('class:strip.nextAttempt')}
       </button>
+      {!isRunning && (
+        <a className="app-button" href={hrefOf(getResumeRoute(session))}>
+          {t('class:strip.backToLab')}
+        </a>
+      )}
       {isConfirming && (
         <ConfirmDialog
           title={t('room:play.restartTitle')}

@@ -1,8 +1,8 @@
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isPlaceholderName } from '#classroom';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
 import type { ActiveSeat } from './open-seat.ts';
 
 /** Shows the trainee's name, and lets them choose one if they joined without it. */
@@ -44,11 +44,7 @@ function NameForm(props: {
       <label htmlFor={id}>{t('join.name')}</label>
       {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this field */}
       <input id={id} name="name" autoComplete="nickname" required maxLength={40} autoFocus />
-      {problem !== null && (
-        <p className="app-notice" data-kind="error" role="alert">
-          {formatApiError(problem, t)}
-        </p>
-      )}
+      <ApiErrorNotice problem={problem} />
       <button type="submit" className="app-button" data-size="small">
         {t('strip.keepName')}
       </button>

@@ -1,16 +1,20 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type DeskOverview, getCanceledCommandNumbers, rankDesks } from '#classroom';
-import { formatClock, formatNumber } from '#i18n';
+import { formatNumber } from '#i18n';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { ClassTimeAxis } from './class-time-axis.tsx';
 import { describeInstructorCommand, formatCommandTime } from './command-labels.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
-import { useInstructorApi } from './instructor-api.ts';
+import { formatElapsedTime } from './elapsed-time.ts';
 import { RunComparison } from './run-comparison.tsx';
-import { loadSeatRunSummary, type SeatRunSummary } from './seat-runs.ts';
+import type { SeatRunSummary } from './seat-runs.ts';
 import type { ClassSnapshot } from './use-class.ts';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
+import { useSeatRuns } from './use-seat-runs.ts';
+import './class-timeline.css';
 
 /** Shows all runs in a class on one timeline. The instructor can toggle ranking and names. */
 export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
@@ -18,10 +22,9 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
   const [isRanked, setRanked] = useState(false);
   const [isNamed, setNamed] = useState(true);
   const [compared, setCompared] = useState<readonly string[]>([]);
-  // The debrief is a snapshot. Later progress appears the next time it is opened.
-  const [desks] = useState(() => now.desks.filter(({ row, doubt }) => row !== null && doubt === null));
+  const desks = now.desks.filter(({ row, doubt }) => row !== null && doubt === null);
   const unverified = now.desks.filter(({ doubt }) => doubt !== null).length;
-  const runs = useSeatRuns(desks.map(({ id }) => id));
+  const { runs, done, problem } = useSeatRuns(desks.map(({ id }) => id));
   const endMs = Math.max(1, ...runs.map(({ endMs: end }) => end));
   const shown = isRanked ? rankDesks(desks).flatMap(({ id }) => runs.filter((run) => run.id === id)) : runs;
   const nameOf = (run: SeatRunSummary) =>
@@ -40,9 +43,8 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
         </header>
         {desks.length === 0 && <p>{t('debrief.nobody')}</p>}
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
-        {runs.length < desks.length && (
-          <p role="status">{t('debrief.reading', { done: runs.length, all: desks.length })}</p>
-        )}
+        {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
+        <ApiErrorNotice problem={problem} />
         <div className="app-row">
           <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
           <Switch label={t('debrief.names')} isOn={isNamed} onSwitch={setNamed} />
@@ -62,6 +64,7 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
               }
             />
           ))}
+          {runs.length > 0 && <ClassTimeAxis endMs={endMs} />}
         </ul>
         {compared.length === 1 && <p role="status">{t('debrief.compareHint')}</p>}
         {compared.length === 2 && (
@@ -84,12 +87,12 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
 /** Lists the instructor's faults up to the latest time that any desk has reached. */
 function InjectedFaults({ classId, endMs }: { readonly classId: string; readonly endMs: number }) {
   const { t } = useTranslation('class');
-  const { orders } = useInstructorCommandList(classId);
+  const { data: orders = [], problem } = useInstructorCommandList(classId);
   const withdrawn = getCanceledCommandNumbers(orders);
   const faults = orders.filter(
     ({ do: command, at }) => command?.type === 'injectFault' && (at ?? 0) <= endMs,
   );
-  if (faults.length === 0) return null;
+  if (faults.length === 0) return <ApiErrorNotice problem={problem} />;
   return (
     <section className="app-card class-card" aria-labelledby="class-orders">
       <h2 id="class-orders">{t('debrief.orders')}</h2>
@@ -173,7 +176,11 @@ function Bar({
   const { t } = useTranslation('class');
   const part = (value: number) => `${(100 * value) / endMs}%`;
   const list = run.outages.map(({ fromMs, toMs, users }) =>
-    t('debrief.outage', { from: formatClock(fromMs), to: formatClock(toMs), users: formatNumber(users) }),
+    t('debrief.outage', {
+      from: formatElapsedTime(fromMs),
+      to: formatElapsedTime(toMs),
+      users: formatNumber(users),
+    }),
   );
   return (
     <div
@@ -240,30 +247,4 @@ function Causes({ runs }: { readonly runs: readonly SeatRunSummary[] }) {
       </ol>
     </section>
   );
-}
-
-/**
- * Returns the seats' run summaries as they load. Runs are replayed one by one to keep the page responsive.
- */
-function useSeatRuns(seats: readonly string[]): readonly SeatRunSummary[] {
-  const api = useInstructorApi();
-  const [runs, setRuns] = useState<readonly SeatRunSummary[]>([]);
-  const key = seats.join();
-  useEffect(() => {
-    let isActive = true;
-    const read = async () => {
-      const found: SeatRunSummary[] = [];
-      for (const seat of key === '' ? [] : key.split(',')) {
-        const run = await loadSeatRunSummary(api, seat);
-        if (!isActive) return;
-        if (run !== null) found.push(run);
-        setRuns([...found]);
-      }
-    };
-    void read();
-    return () => {
-      isActive = false;
-    };
-  }, [api, key]);
-  return runs;
 }

@@ -8,8 +8,9 @@ import {
 } from '#classroom';
 import { formatClock, t as translate } from '#i18n';
 import { SegmentedControl } from '#ui';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
+import { validateResponse } from '../api/use-api-query.ts';
 import { hrefOf } from '../routes/route.ts';
 import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
@@ -17,7 +18,7 @@ import { withRandomCommandId } from './instructor-commands.ts';
 import { LessonPlanDialog } from './lesson-plan-dialog.tsx';
 import { downloadClassResults } from './results.ts';
 import { SendMessageDialog } from './send-message-dialog.tsx';
-import type { ClassSnapshot } from './use-class.ts';
+import { type ClassSnapshot, classSnapshotSchema } from './use-class.ts';
 import { useInstructorCommandList } from './use-instructor-commands.ts';
 
 const speeds = ['paused', '1', '10', '60'] as const;
@@ -34,7 +35,7 @@ export function ClassToolbar({
   readonly seats: readonly string[];
 }) {
   const { t } = useTranslation('class');
-  const { orders, sendError, send } = useCommandSender(now.class.id);
+  const { commands, sendError, clearError, send } = useCommandSender(now.class.id);
   const [open, setOpen] = useState<'none' | 'inject' | 'say' | 'plan'>('none');
   const to = seats.length === 0 ? ('all' as const) : seats;
   const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
@@ -43,7 +44,15 @@ export function ClassToolbar({
     if ((await send(bodies)) === null) close();
   };
   const dialogButton = (name: 'inject' | 'say' | 'plan', kind?: 'primary') => (
-    <button type="button" className="app-button" data-kind={kind} onClick={() => setOpen(name)}>
+    <button
+      type="button"
+      className="app-button"
+      data-kind={kind}
+      onClick={() => {
+        clearError();
+        setOpen(name);
+      }}
+    >
       {t(`desk.${name}`)}
     </button>
   );
@@ -51,7 +60,7 @@ export function ClassToolbar({
     <section className="class-tools" aria-label={t('trainer.title')}>
       <SpeedControls
         snapshot={now}
-        time={computeClassClockState(orders, now.clock)}
+        time={computeClassClockState(commands.data ?? [], now.clock)}
         onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
       />
       {dialogButton('inject', 'primary')}
@@ -59,16 +68,13 @@ export function ClassToolbar({
       {dialogButton('plan')}
       <span className="class-quiet">{recipients}</span>
       <ViewLinks snapshot={now} />
-      {sendError !== null && (
-        <p className="app-notice" data-kind="error" role="alert">
-          {formatApiError(sendError, t)}
-        </p>
-      )}
+      {open === 'none' && <ApiErrorNotice problem={sendError} />}
       {open === 'inject' && (
         <InjectFaultDialog
           snapshot={now}
           seats={seats}
           recipientLabel={recipients}
+          problem={sendError}
           onInject={(body) => void sendAndClose([{ to, ...body }])}
           onClose={close}
         />
@@ -76,11 +82,14 @@ export function ClassToolbar({
       {open === 'say' && (
         <SendMessageDialog
           recipientLabel={recipients}
+          problem={sendError}
           onSend={(say) => void sendAndClose([{ to, at: null, say }])}
           onClose={close}
         />
       )}
-      {open === 'plan' && <LessonPlanDialog snapshot={now} commands={orders} onSend={send} onClose={close} />}
+      {open === 'plan' && (
+        <LessonPlanDialog snapshot={now} commands={commands} onSend={send} onClose={close} />
+      )}
     </section>
   );
 }
@@ -88,7 +97,7 @@ export function ClassToolbar({
 /** Sends instructor commands in order, stopping at the first error, and then reloads the command list. */
 function useCommandSender(classId: string) {
   const api = useInstructorApi();
-  const { orders, look: reload } = useInstructorCommandList(classId);
+  const commands = useInstructorCommandList(classId);
   const [sendError, setSendError] = useState<ApiError | null>(null);
   const send = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     let error: ApiError | null = null;
@@ -99,10 +108,10 @@ function useCommandSender(classId: string) {
       break;
     }
     setSendError(error);
-    reload();
+    void commands.refresh();
     return error;
   };
-  return { orders, sendError, send };
+  return { commands, sendError, clearError: () => setSendError(null), send };
 }
 
 /**
@@ -146,7 +155,7 @@ function SpeedControls(props: {
 
 function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
-  const link = (view: 'debrief' | 'projector') => (
+  const link = (view: 'debrief' | 'projector' | 'handout' | 'notes') => (
     <a
       className="app-button"
       data-kind="quiet"
@@ -158,13 +167,16 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const api = useInstructorApi();
   // Fetch verified results. The live table may be incomplete, so it is exported only if the request fails.
   const exportResults = async () => {
-    const complete = await api<ClassSnapshot>('GET', `classes/${snapshot.class.id}/desks`);
+    const response = await api('GET', `classes/${snapshot.class.id}/desks`);
+    const complete = validateResponse(response, classSnapshotSchema);
     downloadClassResults(complete.ok ? complete.value : snapshot, t);
   };
   return (
     <span className="class-tools-end">
       {link('debrief')}
       {link('projector')}
+      {link('handout')}
+      {link('notes')}
       <button type="button" className="app-button" data-kind="quiet" onClick={() => void exportResults()}>
         {t('desk.csv')}
       </button>

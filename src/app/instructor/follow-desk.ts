@@ -2,7 +2,7 @@ import { ms } from '#kernel';
 import type { Session } from '#session';
 import type { ApiError } from '../api/api-request.ts';
 import type { InstructorApi } from './instructor-api.ts';
-import type { SeatLog } from './seat-runs.ts';
+import { fetchSeatLog, type SeatLog } from './seat-runs.ts';
 
 const POLL_MS = 500;
 
@@ -25,7 +25,7 @@ export function followDesk(
   let seq = log.state?.seq ?? 0;
   let isActive = true;
   const poll = async () => {
-    const response = await api<SeatLog>('GET', `seats/${log.seat.id}/log?attempt=${attempt}&seq=${seq}`);
+    const response = await fetchSeatLog(api, log.seat.id, `log?attempt=${attempt}&seq=${seq}`);
     if (!isActive) return;
     listener.onProblem(response.ok ? null : response.error);
     if (!response.ok && response.error.code === 'noSeat') return;

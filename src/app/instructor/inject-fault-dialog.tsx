@@ -1,8 +1,12 @@
 import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { z } from 'zod/mini';
 import type { InjectableFault, InstructorCommandBody } from '#classroom';
-import type { FaultKind } from '#domain';
+import type { FaultKind, FaultTarget } from '#domain';
 import { t as anyText } from '#i18n';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
+import type { ApiError } from '../api/api-request.ts';
+import { type ResponseSchema, useApiQuery } from '../api/use-api-query.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { faultTargetLabel } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
@@ -15,11 +19,13 @@ export function InjectFaultDialog(props: {
   readonly snapshot: ClassSnapshot;
   readonly seats: readonly string[];
   readonly recipientLabel: string;
+  /** The error from the last attempt to inject a fault. */
+  readonly problem: ApiError | null;
   readonly onInject: (body: Pick<InstructorCommandBody, 'at' | 'do'>) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const faults = usePossibleFaults(props.snapshot.class.id, props.seats);
+  const { faults, problem } = usePossibleFaults(props.snapshot.class.id, props.seats);
   const [kind, setKind] = useState<FaultKind | null>(null);
   const [targetIndex, setTargetIndex] = useState(0);
   const [isLater, setLater] = useState(false);
@@ -42,7 +48,8 @@ export function InjectFaultDialog(props: {
     <ModalDialog title={t('inject.title')} onClose={props.onClose}>
       <form className="class-form" onSubmit={submit}>
         <p className="class-quiet">{props.recipientLabel}</p>
-        {faults === null && <p role="status">{t('inject.loading')}</p>}
+        {faults === undefined && problem === null && <p role="status">{t('inject.loading')}</p>}
+        <ApiErrorNotice problem={problem ?? props.problem} />
         {faults?.length === 0 && <p>{t('inject.nothing')}</p>}
         {chosen !== undefined && (
           <>
@@ -66,16 +73,23 @@ export function InjectFaultDialog(props: {
             <p role="status">{t('inject.possible', { count: chosen.seats, all })}</p>
           </>
         )}
-        <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={props.onClose}>
-            {anyText('app:shell.cancel')}
-          </button>
-          <button type="submit" className="app-button" data-kind="primary" disabled={chosen === undefined}>
-            {t('inject.go')}
-          </button>
-        </div>
+        <Actions canInject={chosen !== undefined} onCancel={props.onClose} />
       </form>
     </ModalDialog>
+  );
+}
+
+function Actions(props: { readonly canInject: boolean; readonly onCancel: () => void }) {
+  const { t } = useTranslation('class');
+  return (
+    <div className="app-row app-dialog-actions">
+      <button type="button" className="app-button" onClick={props.onCancel}>
+        {anyText('app:shell.cancel')}
+      </button>
+      <button type="submit" className="app-button" data-kind="primary" disabled={!props.canInject}>
+        {t('inject.go')}
+      </button>
+    </div>
   );
 }
 
@@ -141,15 +155,25 @@ function TimingFields({
   );
 }
 
-function usePossibleFaults(classId: string, seats: readonly string[]): readonly InjectableFault[] | null {
+const faultListSchema = z.object({
+  faults: z.array(
+    z.object({
+      fault: z.custom<FaultKind>((value) => typeof value === 'string'),
+      target: z.custom<FaultTarget>((value) => typeof value === 'object' && value !== null),
+      seats: z.number(),
+    }),
+  ),
+}) satisfies ResponseSchema<{ readonly faults: readonly InjectableFault[] }>;
+
+function usePossibleFaults(classId: string, seats: readonly string[]) {
   const api = useInstructorApi();
-  const [faults, setFaults] = useState<readonly InjectableFault[] | null>(null);
-  const key = seats.join();
-  useEffect(() => {
-    const body = { seats: key === '' ? [] : key.split(',') };
-    void api<{ readonly faults: readonly InjectableFault[] }>('POST', `classes/${classId}/faults`, body).then(
-      (response) => setFaults(response.ok ? response.value.faults : []),
-    );
-  }, [api, classId, key]);
-  return faults;
+  const path = `classes/${classId}/faults`;
+  // Never show a cached list, because replacing it could change the fault that the instructor has selected.
+  const dialogId = useId();
+  const { data, problem } = useApiQuery(
+    [path, dialogId],
+    () => api('POST', path, { seats }),
+    faultListSchema,
+  );
+  return { faults: data?.faults, problem };
 }

@@ -1,6 +1,10 @@
+import { z } from 'zod/mini';
 import type { InstructorCommandBody } from '#classroom';
 import type { ApiError } from '../api/api-request.ts';
+import { validateResponse } from '../api/use-api-query.ts';
 import type { InstructorApi } from './instructor-api.ts';
+
+const receiptSchema = z.object({ n: z.number() });
 
 /** Adds a random ID to a command. `randomUUID` is not used because it is unavailable over plain HTTP. */
 export function withRandomCommandId(body: Omit<InstructorCommandBody, 'id'>): InstructorCommandBody {
@@ -20,7 +24,7 @@ export function createDeskCommandSender(
 ): (body: Partial<InstructorCommandBody>) => Promise<number | null> {
   return async (body) => {
     const command = withRandomCommandId({ to: [seatId], at: null, ...body });
-    const response = await api<{ readonly n: number }>('POST', `classes/${classId}/orders`, command);
+    const response = validateResponse(await api('POST', `classes/${classId}/orders`, command), receiptSchema);
     onResponse(response.ok ? null : response.error);
     return response.ok ? response.value.n : null;
   };

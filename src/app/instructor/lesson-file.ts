@@ -1,4 +1,9 @@
-import { getCanceledCommandNumbers, type InstructorCommand } from '#classroom';
+import {
+  type ClassTiming,
+  getCanceledCommandNumbers,
+  getCommandSimulatedTime,
+  type InstructorCommand,
+} from '#classroom';
 import type { FaultKind, FaultTarget } from '#domain';
 
 const MS_PER_MINUTE = 60_000;
@@ -10,16 +15,17 @@ export type LessonStep =
 
 /**
  * Converts instructor commands to lesson steps, omitting canceled ones. An immediate command is scheduled at
- * the time that had elapsed between the creation of the class and the command.
+ * the simulated time at which it was sent.
  */
 export function commandsToLessonSteps(
   commands: readonly InstructorCommand[],
-  created: number,
+  timing: ClassTiming,
 ): readonly LessonStep[] {
   const withdrawn = getCanceledCommandNumbers(commands);
-  return commands.flatMap(({ n, at, given, do: command, say }): readonly LessonStep[] => {
+  return commands.flatMap((order): readonly LessonStep[] => {
+    const { n, do: command, say } = order;
     if (withdrawn.has(n)) return [];
-    const minute = Math.max(0, Math.round(((at ?? given - created) / MS_PER_MINUTE) * 100) / 100);
+    const minute = Math.round((getCommandSimulatedTime(order, commands, timing) / MS_PER_MINUTE) * 100) / 100;
     const messages = say === undefined ? [] : [{ minute, say }];
     if (command?.type !== 'injectFault') return messages;
     return [...messages, { minute, fault: command.fault, target: command.target }];
@@ -27,8 +33,8 @@ export function commandsToLessonSteps(
 }
 
 /** Formats instructor commands as a YAML lesson file, with one step per line for easy editing. */
-export function formatLessonFile(commands: readonly InstructorCommand[], created: number): string {
-  const lines = commandsToLessonSteps(commands, created).map(
+export function formatLessonFile(commands: readonly InstructorCommand[], timing: ClassTiming): string {
+  const lines = commandsToLessonSteps(commands, timing).map(
     (step) => `- ${JSON.stringify(step).replaceAll(/([,{])"(\w+)":/g, '$1 $2: ')}`,
   );
   return `# Cluster Room lesson plan: faults and messages, scheduled in minutes of simulated time.\n${lines.join('\n')}\n`;

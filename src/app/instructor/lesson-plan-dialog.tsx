@@ -1,5 +1,5 @@
 import { levelIndex } from 'virtual:levels';
-import { useRef, useState } from 'react';
+import { type Ref, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   getCanceledCommandNumbers,
@@ -8,8 +8,9 @@ import {
   type InstructorCommandBody,
 } from '#classroom';
 import { t as anyText } from '#i18n';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
+import type { ApiQuery } from '../api/use-api-query.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { ConfirmDialog, ModalDialog } from '../shell/confirm-dialog.tsx';
@@ -28,21 +29,21 @@ type SendCommands = (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => Pr
 function usePlanActions(now: ClassSnapshot, onGive: SendCommands) {
   const { t } = useTranslation('class');
   const api = useInstructorApi();
-  const [outcome, setOutcome] = useState<{ problem?: string; done?: string; rejected?: LessonParseResult }>(
+  const [outcome, setOutcome] = useState<{ problem?: ApiError; done?: string; rejected?: LessonParseResult }>(
     {},
   );
   const give = async (bodies: LessonParseResult['orders'], done: string) => {
     setOutcome({});
     const error = await onGive(bodies);
-    setOutcome(error === null ? { done } : { problem: formatApiError(error, t) });
+    setOutcome(error === null ? { done } : { problem: error });
   };
   const load = ({ orders }: LessonParseResult) => give(orders, t('plan.loaded', { count: orders.length }));
   const take = async (file: File) => {
     setOutcome({});
     const level = await fetchClassLevel(api, getLevelStorageKey(now.class.settings));
-    if (level === null) return setOutcome({ problem: anyText('lesson:noLevel') });
+    if (!level.ok) return setOutcome({ problem: level.error });
     const { readLesson } = await import('./read-lesson.ts');
-    const lesson = await readLesson(file, level);
+    const lesson = await readLesson(file, level.value);
     if (lesson.errors.length + lesson.warnings.length > 0) setOutcome({ rejected: lesson });
     else await load(lesson);
   };
@@ -55,20 +56,20 @@ function usePlanActions(now: ClassSnapshot, onGive: SendCommands) {
  */
 export function LessonPlanDialog(props: {
   readonly snapshot: ClassSnapshot;
-  readonly commands: readonly InstructorCommand[];
+  readonly commands: ApiQuery<readonly InstructorCommand[]>;
   readonly onSend: SendCommands;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation('class');
-  const { snapshot: now, commands: orders } = props;
-  const file = useRef<HTMLInputElement>(null);
+  const { snapshot: now, commands } = props;
+  const orders = commands.data ?? [];
   const chooser = useRef<HTMLButtonElement>(null);
   const { problem, done, rejected, give, load, take } = usePlanActions(now, props.onSend);
   return (
     <ModalDialog title={t('plan.title')} onClose={props.onClose} size="wide">
-      {orders.length === 0 ? (
-        <p>{t('plan.none')}</p>
-      ) : (
+      {commands.data === undefined && commands.problem === null && <p>{anyText('app:shell.loading')}</p>}
+      {commands.data?.length === 0 && <p>{t('plan.none')}</p>}
+      {orders.length > 0 && (
         <CommandTable
           snapshot={now}
           commands={orders}
@@ -89,34 +90,46 @@ export function LessonPlanDialog(props: {
           }}
         />
       )}
-      {problem !== undefined && (
-        <p className="app-notice" data-kind="error" role="alert">
-          {problem}
-        </p>
-      )}
+      <ApiErrorNotice problem={problem ?? commands.problem} />
       <p role="status">{done}</p>
       <div className="app-row app-dialog-actions">
-        <input
-          ref={file}
-          type="file"
-          accept=".yaml,.yml"
-          hidden
-          aria-label={t('plan.load')}
-          onChange={(event) => {
-            const chosen = event.target.files?.[0];
-            event.target.value = '';
-            if (chosen !== undefined) void take(chosen);
-          }}
-        />
-        <button ref={chooser} type="button" className="app-button" onClick={() => file.current?.click()}>
-          {t('plan.load')}
-        </button>
+        <LoadButton ref={chooser} onFile={(file) => void take(file)} />
         {orders.length > 0 && <SaveButtons snapshot={now} commands={orders} />}
         <button type="button" className="app-button" data-kind="primary" onClick={props.onClose}>
           {anyText('app:shell.close')}
         </button>
       </div>
     </ModalDialog>
+  );
+}
+
+function LoadButton({
+  ref,
+  onFile,
+}: {
+  readonly ref: Ref<HTMLButtonElement>;
+  readonly onFile: (file: File) => void;
+}) {
+  const { t } = useTranslation('class');
+  const file = useRef<HTMLInputElement>(null);
+  return (
+    <>
+      <input
+        ref={file}
+        type="file"
+        accept=".yaml,.yml"
+        hidden
+        aria-label={t('plan.load')}
+        onChange={(event) => {
+          const chosen = event.target.files?.[0];
+          event.target.value = '';
+          if (chosen !== undefined) onFile(chosen);
+        }}
+      />
+      <button ref={ref} type="button" className="app-button" onClick={() => file.current?.click()}>
+        {t('plan.load')}
+      </button>
+    </>
   );
 }
 
@@ -130,8 +143,8 @@ function SaveButtons({
 }) {
   const { t } = useTranslation('class');
   const services = useServices();
-  const { settings, created } = now.class;
-  const steps = commandsToLessonSteps(orders, created);
+  const { settings } = now.class;
+  const steps = commandsToLessonSteps(orders, now.class);
   const hasLocalLevel =
     levelIndex.some(({ id }) => id === settings.levelId) || settings.levelId in services.ownLevels.get();
   const makeLevel = async () => {
@@ -148,7 +161,7 @@ function SaveButtons({
       <button
         type="button"
         className="app-button"
-        onClick={() => downloadText(`${settings.title}.yaml`, formatLessonFile(orders, created))}
+        onClick={() => downloadText(`${settings.title}.yaml`, formatLessonFile(orders, now.class))}
       >
         {t('plan.save')}
       </button>

@@ -10,7 +10,7 @@ export function useObjectiveTitles(hash: string): Readonly<Record<string, string
   const { i18n } = useTranslation();
   const api = useInstructorApi();
   const level = useResolvedValue(() => fetchClassLevel(api, hash), hash);
-  const text = level === null ? undefined : selectTranslation(level.texts, i18n.language);
+  const text = level?.ok ? selectTranslation(level.value.texts, i18n.language) : undefined;
   return Object.fromEntries(
     Object.entries(text?.objectives ?? {}).map(([id, { title }]) => [id, fillRunPlaceholders(title, null)]),
   );

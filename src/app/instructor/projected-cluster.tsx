@@ -2,9 +2,10 @@ import { useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { getLevelDisclosure } from '#cluster-view';
 import { rejectedVerdict } from '#domain';
+import { t as anyText } from '#i18n';
 import type { Session } from '#session';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
 import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { followDesk } from './follow-desk.ts';
@@ -23,11 +24,8 @@ export function ProjectedCluster({ seatId }: { readonly seatId: string }) {
   );
   return (
     <>
-      {problem !== null && (
-        <p className="app-notice" data-kind="error" role="alert">
-          {formatApiError(problem, t)}
-        </p>
-      )}
+      <ApiErrorNotice problem={problem} />
+      {session === null && problem === null && <p role="status">{anyText('app:shell.loading')}</p>}
       {session !== null && disclosure !== null && (
         <div className="app-card projector-room">
           <ErrorBoundary name={t('projector.cluster')}>

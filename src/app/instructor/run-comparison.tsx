@@ -4,6 +4,7 @@ import { countAllAffectedUsers, lostUserMs } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { ms } from '#kernel';
 import type { Session } from '#session';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import { createEventFormatter } from '../debrief/event-formatter.ts';
 import { DebriefEventList } from '../debrief/event-log.tsx';
 import { ClusterSnapshotView } from '../debrief/snapshot-views.tsx';
@@ -27,19 +28,21 @@ export function RunComparison(props: {
   const api = useInstructorApi();
   const id = useId();
   const { runs } = props;
-  const sessions = useResolvedValue(async () => {
-    const found = await Promise.all(runs.map((run) => replaySeatAttempt(api, run.id)));
-    return found.map((one) => (one.ok ? one.value.session : null));
-  }, runs.map((run) => run.id).join());
+  const replays = useResolvedValue(
+    () => Promise.all(runs.map((run) => replaySeatAttempt(api, run.id))),
+    runs.map((run) => run.id).join(),
+  );
   const endMs = Math.max(1, ...runs.map((run) => run.endMs));
   const [at, setAt] = useState(() => Math.min(...runs.map((run) => run.outages[0]?.fromMs ?? run.endMs)));
   const deferredTime = useDeferredValue(at);
-  if (sessions === null) return <LoadingScreen />;
+  if (replays === null) return <LoadingScreen />;
+  const sessions = replays.map((one) => (one.ok ? one.value.session : null));
   const world = sessions[0]?.frame().world;
   const time = world === undefined ? '' : formatSimulatedClock(world, at);
   return (
     <section className="two-runs" aria-labelledby={`${id}-title`}>
       <h2 id={`${id}-title`}>{t('debrief.compare')}</h2>
+      <ApiErrorNotice problem={replays.find((one) => !one.ok)?.error ?? null} />
       <label className="two-runs-time">
         {t('debrief.instant')} <strong className="class-time">{time}</strong>
         <input

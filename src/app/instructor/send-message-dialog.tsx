@@ -2,11 +2,15 @@ import { type FormEvent, useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { MAX_TEXT_LENGTH } from '#classroom';
 import { t as anyText } from '#i18n';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
+import type { ApiError } from '../api/api-request.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 
 /** Prompts for a message to send to the selected desks or the whole class. */
 export function SendMessageDialog(props: {
   readonly recipientLabel: string;
+  /** The error from the last attempt to send. */
+  readonly problem: ApiError | null;
   readonly onSend: (text: string) => void;
   readonly onClose: () => void;
 }) {
@@ -23,6 +27,7 @@ export function SendMessageDialog(props: {
         <label htmlFor={id}>{t('say.text')}</label>
         {/* biome-ignore lint/a11y/noAutofocus: this is the dialog's only field */}
         <input id={id} name="text" required maxLength={MAX_TEXT_LENGTH} autoComplete="off" autoFocus />
+        <ApiErrorNotice problem={props.problem} />
         <div className="app-row app-dialog-actions">
           <button type="button" className="app-button" onClick={props.onClose}>
             {anyText('app:shell.cancel')}

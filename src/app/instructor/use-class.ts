@@ -1,7 +1,14 @@
-import { useEffect, useState } from 'react';
+import { z } from 'zod/mini';
 import type { ClassRecord, DeskOverview } from '#classroom';
 import type { ApiError } from '../api/api-request.ts';
-import { useInstructorApi } from './instructor-api.ts';
+import {
+  attemptResultSchema,
+  classRecordSchema,
+  deskProgressSchema,
+  verificationFailureSchema,
+} from '../api/response-schemas.ts';
+import type { ResponseSchema } from '../api/use-api-query.ts';
+import { useInstructorQuery } from './instructor-api.ts';
 
 /** The server's current view of a class and its desks. */
 export interface ClassSnapshot {
@@ -10,6 +17,29 @@ export interface ClassSnapshot {
   /** The server's wall-clock time in ms. */
   readonly clock: number;
 }
+
+export const classSnapshotSchema: ResponseSchema<ClassSnapshot> = z.object({
+  class: classRecordSchema,
+  desks: z.array(
+    z.object({
+      id: z.string(),
+      name: z.string(),
+      seed: z.number(),
+      isAskedFor: z.boolean(),
+      heard: z.nullable(z.number()),
+      acted: z.nullable(z.number()),
+      hints: z.number(),
+      isHandRaised: z.boolean(),
+      isLent: z.boolean(),
+      attempt: z.number(),
+      have: z.number(),
+      row: z.nullable(deskProgressSchema),
+      doubt: z.nullable(verificationFailureSchema),
+      attempts: z.array(attemptResultSchema),
+    }),
+  ),
+  clock: z.number(),
+});
 
 const POLL_MS = 1000;
 
@@ -25,24 +55,7 @@ export function useClassSnapshot(
   readonly now: ClassSnapshot | null;
   readonly problem: ApiError | null;
 } {
-  const api = useInstructorApi();
-  const [now, setNow] = useState<ClassSnapshot | null>(null);
-  const [problem, setProblem] = useState<ApiError | null>(null);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let isActive = true;
-    const poll = async () => {
-      const response = await api<ClassSnapshot>('GET', `classes/${classId}/desks${isLive ? '?live' : ''}`);
-      if (!isActive) return;
-      if (response.ok) setNow(response.value);
-      setProblem(response.ok ? null : response.error);
-      if (isLive || !response.ok) timer = setTimeout(() => void poll(), POLL_MS);
-    };
-    void poll();
-    return () => {
-      isActive = false;
-      clearTimeout(timer);
-    };
-  }, [api, classId, isLive]);
-  return { now, problem };
+  const path = `classes/${classId}/desks${isLive ? '?live' : ''}`;
+  const { data = null, problem } = useInstructorQuery(path, classSnapshotSchema, isLive ? POLL_MS : 0);
+  return { now: data, problem };
 }

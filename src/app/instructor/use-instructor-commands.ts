@@ -1,21 +1,18 @@
-import { useCallback, useEffect, useState } from 'react';
-import type { InstructorCommand } from '#classroom';
-import { useInstructorApi } from './instructor-api.ts';
+import { z } from 'zod/mini';
+import { type InstructorCommand, instructorCommandSchema } from '#classroom';
+import type { ApiQuery } from '../api/use-api-query.ts';
+import { useInstructorQuery } from './instructor-api.ts';
 
-/** Fetches a class's instructor commands. `look` reloads them. */
-export function useInstructorCommandList(classId: string): {
-  readonly orders: readonly InstructorCommand[];
-  readonly look: () => void;
-} {
-  const api = useInstructorApi();
-  const [orders, setOrders] = useState<readonly InstructorCommand[]>([]);
-  const look = useCallback(() => {
-    void api<{ readonly orders: readonly InstructorCommand[] }>('GET', `classes/${classId}/orders`).then(
-      (response) => {
-        if (response.ok) setOrders(response.value.orders);
-      },
-    );
-  }, [api, classId]);
-  useEffect(look, [look]);
-  return { orders, look };
+/** Commands also come from other tabs and from the server, which ends remote control. */
+const POLL_MS = 5000;
+
+const storedCommandSchema = z.object({ ...instructorCommandSchema.shape, n: z.number(), given: z.number() });
+const commandListSchema = z.object({
+  orders: z.array(z.custom<InstructorCommand>((value) => storedCommandSchema.safeParse(value).success)),
+});
+
+/** Loads a class's instructor commands. */
+export function useInstructorCommandList(classId: string): ApiQuery<readonly InstructorCommand[]> {
+  const query = useInstructorQuery(`classes/${classId}/orders`, commandListSchema, POLL_MS);
+  return { ...query, data: query.data?.orders };
 }

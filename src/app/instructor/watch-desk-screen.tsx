@@ -1,6 +1,10 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { DeskView } from '#classroom';
+import { loadTranslations } from '#i18n';
 import type { Result } from '#kernel';
+import { consoleIds } from '#levels';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
 import { DebriefView } from '../debrief/debrief-view.tsx';
@@ -31,7 +35,10 @@ export function WatchDeskScreen({ classId, seatId }: SeatProps) {
     let isActive = true;
     let stop = () => {};
     const connect = async () => {
-      const next = await watchDesk(services, api, classId, seatId);
+      const [next] = await Promise.all([
+        watchDesk(services, api, classId, seatId, reconnect),
+        loadTranslations('consoles').catch(() => {}),
+      ]);
       if (next.ok) stop = next.value.stop;
       else if (next.error.code === 'noServer') {
         const timer = setTimeout(() => void connect(), RETRY_MS);
@@ -39,6 +46,11 @@ export function WatchDeskScreen({ classId, seatId }: SeatProps) {
       }
       if (isActive) setFound(next);
       else stop();
+    };
+    const reconnect = () => {
+      stop();
+      setFound(null);
+      void connect();
     };
     void connect();
     return () => {
@@ -99,13 +111,10 @@ function WatchPanel(props: {
   return (
     <section className="side-part class-strip" aria-label={t('follow.title', { name })}>
       <h2 className="app-eyebrow">{t('follow.title', { name })}</h2>
+      <TraineeScreen view={useStore(followed.view)} />
       <p role="status">{controlStatus !== 'own' && t(`follow.${controlStatus}`, { name })}</p>
       {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
-      {problem !== null && (
-        <p className="app-notice" data-kind="error" role="alert">
-          {formatApiError(problem, t)}
-        </p>
-      )}
+      <ApiErrorNotice problem={problem} />
       <div className="app-row">
         <button
           type="button"
@@ -118,6 +127,24 @@ function WatchPanel(props: {
         <DashboardLink classId={classId} size="small" />
       </div>
     </section>
+  );
+}
+
+/** Names the screen that the trainee has open, including the server and its frontmost console. */
+function TraineeScreen({ view }: { readonly view: DeskView | undefined }) {
+  const { t } = useTranslation(['class', 'consoles-cluadmin']);
+  if (view === undefined) return null;
+  const describeServer = ({ node, tool }: Extract<DeskView, { kind: 'server' }>) => {
+    const id = consoleIds.find((one) => one === tool);
+    return id === undefined
+      ? t('class:follow.view.desktop', { node })
+      : t('class:follow.view.console', { node, tool: t(`consoles-cluadmin:desktop.console.${id}`) });
+  };
+  return (
+    <p>
+      {t('class:follow.viewLabel')}{' '}
+      <strong>{view.kind === 'server' ? describeServer(view) : t(`class:follow.view.${view.kind}`)}</strong>
+    </p>
   );
 }
 

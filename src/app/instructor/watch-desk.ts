@@ -1,4 +1,4 @@
-import type { Seat } from '#classroom';
+import type { DeskView, Seat } from '#classroom';
 import { type Command, rejectedVerdict } from '#domain';
 import { ok, type Result } from '#kernel';
 import type { Pacer } from '#session';
@@ -18,6 +18,8 @@ export interface WatchedDesk {
   readonly seat: Seat;
   readonly game: Game;
   readonly keyboard: Pick<DeskRemoteControl, 'status' | 'setRequested'>;
+  /** The screen that the trainee has open. Undefined if their browser does not report it. */
+  readonly view: Store<DeskView | undefined>;
   /** The error from the last request, or null if it succeeded. */
   readonly problem: Store<ApiError | null>;
   stop(): void;
@@ -36,25 +38,39 @@ const pausedPacer: Pacer = {
 
 /**
  * Replays a desk's log as it grows. If the instructor has control, their actions are sent to the desk as
- * commands and take effect here when they appear in its log.
+ * commands and take effect here when they appear in its log. `onDiverged` is called if the trainee undoes an
+ * action or restarts.
  */
 export async function watchDesk(
   services: AppServices,
   api: InstructorApi,
   classId: string,
   seatId: string,
+  onDiverged: () => void,
 ): Promise<Result<WatchedDesk, ApiError>> {
   const replayed = await replaySeatAttempt(api, seatId);
   if (!replayed.ok) return replayed;
   const { session, log } = replayed.value;
   const problem = createStore<ApiError | null>(null);
   const sendCommand = createDeskCommandSender(api, classId, seatId, problem.set);
-  const control = new DeskRemoteControl(sendCommand, log.state);
-  const stop = followDesk(api, replayed.value, {
+  const control = new DeskRemoteControl(
+    sendCommand,
+    () => api('POST', `seats/${seatId}/control`, {}),
+    log.state,
+  );
+  const view = createStore(log.state?.view);
+  const stopFollowing = followDesk(api, replayed.value, {
     onProblem: problem.set,
-    onState: (state) => control.update(state),
-    onDiverged: () => location.reload(),
+    onState: (state) => {
+      control.update(state);
+      if (JSON.stringify(state.view) !== JSON.stringify(view.get())) view.set(state.view);
+    },
+    onDiverged,
   });
+  const stop = () => {
+    stopFollowing();
+    control.close();
+  };
   session.submit = (command: Command) => {
     const verdict = session.query(command);
     if (control.status.get() !== 'have')
@@ -73,5 +89,5 @@ export async function watchDesk(
       createPacer: () => pausedPacer,
     },
   );
-  return ok({ seat: log.seat, game, keyboard: control, problem, stop });
+  return ok({ seat: log.seat, game, keyboard: control, view, problem, stop });
 }

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Browser, Locator, Page } from 'playwright-core';
+import type { Browser, FrameLocator, Locator, Page } from 'playwright-core';
 import { newPage } from '../browser.ts';
 import type { ServerProcess } from './server-process.ts';
 
@@ -46,4 +46,9 @@ export async function tabAndPress(control: Locator, key = 'Enter'): Promise<void
 export async function downloadWith(control: Locator): Promise<Buffer> {
   const [download] = await Promise.all([control.page().waitForEvent('download'), tabAndPress(control)]);
   return readFileSync(await download.path());
+}
+
+/** Closes the briefing with which a class run begins. */
+export async function closeBriefing(page: Page | FrameLocator): Promise<void> {
+  await page.locator('dialog:has(.briefing-sheet)').getByRole('button', { name: 'Close' }).click();
 }

@@ -1,13 +1,14 @@
 import { expect, it } from 'vitest';
 import { parseYaml } from '#authoring';
-import type { DeskOverview } from '#classroom';
+import type { ClassRecord, DeskOverview } from '#classroom';
 import { getDeskProgress, sortDesksByUrgency } from '#classroom';
 import type { Command } from '#domain';
 import { i18n, initI18n, loadTranslations } from '#i18n';
 import { formatLessonFile } from '../../../src/app/instructor/lesson-file.ts';
 import { addLessonFaults } from '../../../src/app/instructor/level-from-lesson.ts';
 import { readLesson } from '../../../src/app/instructor/read-lesson.ts';
-import { formatClassResultsCsv, formatCsvCell } from '../../../src/app/instructor/results.ts';
+import { buildClassResultsTable } from '../../../src/app/instructor/results.ts';
+import { formatCsv } from '../../../src/app/instructor/spreadsheet/csv.ts';
 import { getFirstLevel } from '../../levels/support.ts';
 import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
 
@@ -18,7 +19,7 @@ it.each([
   ['-', `"'-"`],
   ['Anna "B"; C', '"Anna ""B""; C"'],
 ])('escapes the name %s so that a spreadsheet shows it as text', (name, cell) => {
-  expect(formatCsvCell(name)).toBe(cell);
+  expect(formatCsv([[name]], 'en').trim()).toBe(cell);
 });
 
 const row = {
@@ -66,9 +67,47 @@ it('sorts desks by how urgently they need help', () => {
   ]);
 });
 
-it('exports the grade of each verified diagnosis', async () => {
+const record: ClassRecord = {
+  id: 'class',
+  pin: '123456',
+  created: 0,
+  settings: {
+    title: 'Monday',
+    levelId: 'level',
+    levelHash: '',
+    levelTitles: { en: 'First cluster' },
+    seeds: 'same',
+    clock: 'own',
+  },
+};
+
+async function buildTable(desks: readonly DeskOverview[]) {
   await initI18n('en');
   await Promise.all([loadTranslations('class'), loadTranslations('game')]);
+  return buildClassResultsTable({ class: record, desks, clock: 2000 }, i18n.getFixedT('en', 'class'));
+}
+
+it('exports the exact time, medal, level and date, in the CSV dialect of each language', async () => {
+  const won = { ...row, now: 179_000, outcome: 'won', met: 1, withoutMail: 0, lostUserMs: 90_000 } as const;
+  const endedAt = new Date(2026, 2, 4, 9, 30).getTime();
+  const result = { attempt: 1, simVersion: 1, doubt: null, faults: 0, hints: 0, endedAt };
+  const gold = desk('Anna', {
+    row: won,
+    attempts: [{ ...result, row: won, score: { points: 100, medal: 'gold' } }],
+  });
+  const table = await buildTable([gold, desk('Bert', { row: null, heard: null })]);
+  const [header, ...lines] = formatCsv(table, 'en').trim().split('\r\n');
+  expect(header).toMatch(
+    /^"Name","State",.*,"Diagnosis","Medal","Points","Level","Date","Time \(minutes\)"$/,
+  );
+  expect(lines).toEqual([
+    '"Anna","finished",1,"=""1 / 1""","=""0:02:59""",0,0,1,"","","Gold",100,"First cluster",2026-03-04 09:30,2.98',
+    '"Bert","not started","","","",0,0,0,"","","","","First cluster","",""',
+  ]);
+  expect(formatCsv(table, 'de')).toContain(';100;"First cluster";2026-03-04 09:30;2,98\r\n');
+});
+
+it('exports the grade of each verified diagnosis', async () => {
   const open = wrappingUpSession('31-half-the-house', 1);
   const rowAfter = (command: Command) => {
     const session = open.fork(open.frame().world.now);
@@ -86,12 +125,8 @@ it('exports the grade of each verified diagnosis', async () => {
     desk('new', { row: null }),
     desk('unverified', { row: rowAfter(correct), doubt: { seq: 1, why: 'notGiven' } }),
   ];
-  const csv = formatClassResultsCsv({ desks, clock: 2000 }, i18n.getFixedT('en', 'class'));
-  const rows = csv
-    .trim()
-    .split('\r\n')
-    .map((line) => line.replaceAll('"', '').split(';'));
-  expect(rows.map((cells) => [cells[0], cells.at(-1)])).toEqual([
+  const rows = await buildTable(desks);
+  expect(rows.map((cells) => [cells[0], cells[9]])).toEqual([
     ['Name', 'Diagnosis'],
     ['correct', 'Correct'],
     ['wrong component', 'Partly correct'],
@@ -111,7 +146,10 @@ it('exports instructor commands as a lesson that another class can import', asyn
     { n: 2, id: 'b', to: 'all', at: null, given: 125_000, say: 'Look: "there", {here}' },
     { n: 3, id: 'c', to: 'all', at: null, given: 126_000, pace: 'paused' },
   ] as const;
-  const read = await readLesson(new File([formatLessonFile(orders, 5000)], 'lesson.yaml'), getFirstLevel());
+  const read = await readLesson(
+    new File([formatLessonFile(orders, { created: 5000, settings: { clock: 'own' } })], 'lesson.yaml'),
+    getFirstLevel(),
+  );
   expect(read).toEqual({
     errors: [],
     warnings: [],
