@@ -5,6 +5,7 @@ import type { Browser } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
+import { closeBriefing } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
@@ -41,6 +42,7 @@ it('an anonymous learner plays in a course frame, chooses a name and keeps their
   const page = await newPage(browser);
   await page.goto(`${platform.url.replace('127.0.0.1', HOST)}/course`);
   const frame = page.frameLocator('iframe');
+  await closeBriefing(frame);
   await frame.getByText('Progress synced').waitFor();
   await frame.getByText('Joined as #1').waitFor();
   await frame.getByRole('button', { name: 'Choose a name' }).click();
@@ -57,6 +59,7 @@ it('restarting a level starts a new attempt instead of restoring the old one fro
   const page = await newPage(browser);
   const launched = await platform.launch({ claims: { sub: 'learner-2' } });
   await page.goto(new URL(launched.headers.get('location') ?? '', launched.url).href);
+  await closeBriefing(page);
   await page.getByText('Progress synced').waitFor();
   const clock = page.getByRole('banner').getByRole('definition').first();
   const beginning = await clock.textContent();
@@ -72,6 +75,7 @@ it('restarting a level starts a new attempt instead of restoring the old one fro
   await page.getByText('Restart level').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
   await expect.poll(fetchSeat, { timeout: 30_000 }).toMatchObject({ kept: { attempt: 2 }, now: 0 });
+  await closeBriefing(page);
   expect(await clock.textContent()).toBe(beginning);
   await page.context().close();
 });

@@ -1,0 +1,206 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Locator, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
+import { DEFAULT_LAB_OPTIONS, type LabOptions, type NewClassRequest, type Seat } from '#classroom';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { closeBriefing, joinClass, signInAsInstructor } from '../support/class/pages.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
+
+let server: ServerProcess;
+let api: InstructorClient;
+const folder = mkdtempSync(join(tmpdir(), 'cluster-room-seat-'));
+
+beforeAll(async () => {
+  // Global setup has already built the game files that the server hosts.
+  expect(inject('baseUrl')).not.toBe('');
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  await server.start();
+  api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+});
+
+afterAll(async () => {
+  await server.kill();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name });
+const levelOf = (levelId: string) => ({ levelId, level: { ...getBuiltInLevel(levelId) } });
+
+async function openPage(): Promise<Page> {
+  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  onTestFinished(() => page.context().close());
+  return page;
+}
+
+async function openClass(request: Partial<NewClassRequest> = {}) {
+  const { id, pin } = await api.createClass(request);
+  let sent = 0;
+  const say = (text: string) => api.sendCommand(id, { id: `say-${++sent}`, to: 'all', at: null, say: text });
+  return { id, pin, say };
+}
+
+async function openCommandPrompt(page: Page, node: string): Promise<Locator> {
+  await page.getByRole('button', { name: `${node} screen`, exact: true }).click();
+  await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
+  const prompt = page.getByLabel(new RegExp(`^Command line on ${node}`));
+  await prompt.click();
+  return prompt;
+}
+
+async function openDebrief(page: Page): Promise<void> {
+  await button(page, /Menu/).click();
+  await page.getByRole('link', { name: 'Interim debrief' }).click();
+  await page.locator('.moment-room .room').waitFor();
+}
+
+it('a message appears above the briefing, a console and the debrief until it is acknowledged', async () => {
+  const { id, pin, say } = await openClass();
+  const anna = await joinClass(await openPage(), server, pin, 'Anna');
+  const alert = (text: string) => anna.getByRole('alert').getByText(text);
+  await anna.locator('dialog .briefing-sheet').waitFor();
+  await say('Read the briefing first.');
+  await alert('Read the briefing first.').waitFor();
+  expect(await findScreenProblems(anna, 'message over briefing')).toEqual([]);
+  await button(anna, 'Got it').click();
+  await closeBriefing(anna);
+
+  const prompt = await openCommandPrompt(anna, 'NODE1');
+  await anna.keyboard.type('cluster ');
+  await say('Check the groups.');
+  await alert('Check the groups.').waitFor();
+  await anna.keyboard.type('gr');
+  await anna.keyboard.press('F8');
+  await anna.keyboard.press('Enter');
+  await alert('Check the groups.').waitFor({ state: 'detached' });
+  await anna.keyboard.type('oup');
+  expect(await prompt.inputValue()).toBe('cluster group');
+  await say('Ten minutes left.');
+  await alert('Ten minutes left.').waitFor();
+  expect(await findScreenProblems(anna, 'message over console')).toEqual([]);
+
+  await anna.getByRole('button', { name: 'Next event' }).click();
+  await openDebrief(anna);
+  await expect.poll(async () => (await api.desks(id))[0]?.row?.now).toBeGreaterThan(0);
+  await anna.reload();
+  await anna.getByText('Progress synced').waitFor();
+  await say('We will compare results next.');
+  await alert('We will compare results next.').waitFor();
+  expect(await anna.getByRole('alert').locator('p').allTextContents()).toEqual([
+    'We will compare results next.',
+    'Ten minutes left.',
+  ]);
+  expect(await findScreenProblems(anna, 'message over debrief')).toEqual([]);
+  await button(anna, 'Got it').click();
+
+  await button(anna, 'Start next attempt').click();
+  await anna.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
+  await closeBriefing(anna);
+  await expect.poll(async () => (await api.desks(id))[0]?.attempt).toBe(2);
+  expect(pageProblems(anna)).toEqual([]);
+});
+
+it('the instructor sees the open console, and closing their tab returns control', async () => {
+  const { id, pin } = await openClass();
+  const anna = await joinClass(await openPage(), server, pin, 'Anna');
+  await closeBriefing(anna);
+  const instructor = await signInAsInstructor(await workerBrowser(), server);
+  await instructor.goto(`${server.url}/#/trainer/${id}`);
+  await instructor.getByRole('link', { name: 'Instructor notes' }).waitFor();
+  await instructor.getByRole('link', { name: 'Watch Anna' }).click();
+  await instructor.getByText('Open screen: Rack room').waitFor();
+  await openCommandPrompt(anna, 'NODE2');
+  await instructor.getByText('Open screen: Command Prompt on NODE2').waitFor();
+  expect(await findScreenProblems(instructor, 'watch')).toEqual([]);
+  await openDebrief(anna);
+  await instructor.getByText('Open screen: Debrief').waitFor();
+  await anna.getByRole('link', { name: 'Continue' }).click();
+
+  await button(instructor, 'Request control').click();
+  await button(anna, 'Allow').waitFor();
+  expect(await findScreenProblems(anna, 'control request')).toEqual([]);
+  await button(anna, 'Allow').click();
+  await instructor.getByText('You have control.').waitFor();
+  await instructor.context().close();
+  await anna.getByText('The instructor has control.').waitFor({ state: 'detached' });
+  await expect.poll(async () => (await api.desks(id))[0]?.isLent).toBe(false);
+});
+
+it('a trainee who joins a running shared clock sees the briefing first', async () => {
+  const { id, pin } = await openClass({ clock: 'class' });
+  await api.sendCommand(id, { id: 'start', to: 'all', at: null, pace: 60 });
+  const anna = await joinClass(await openPage(), server, pin, 'Anna');
+  await anna.getByRole('dialog').getByText('The instructor controls the clock').waitFor();
+  await expect.poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 }).toBeGreaterThan(0);
+  await closeBriefing(anna);
+});
+
+/** Makes the server's response describe the seat as a lab with these options and this grading status. */
+async function serveAsLab(page: Page, options: Partial<LabOptions>, grading: object = {}): Promise<void> {
+  await page.route(`${server.url}/class/seat`, async (route) => {
+    const { seat, ...run } = (await (await route.fetch()).json()) as { seat: Seat };
+    const lab = { courseId: 'course', coursePin: '000000' };
+    const settings = { ...seat.settings, lab, options: { ...DEFAULT_LAB_OPTIONS, ...options } };
+    await route.fulfill({ json: { ...run, ...grading, seat: { ...seat, settings } } });
+  });
+}
+
+async function listAids(page: Page): Promise<readonly string[]> {
+  await page.getByRole('heading', { name: 'Objectives' }).waitFor();
+  await button(page, /Menu/).click();
+  const aids = {
+    hints: page.locator('.hints button'),
+    coach: page.locator('.menu-list, .coach-offer').getByText(/coach/i),
+    clusterView: page.locator('.room-bar, .cluster-view'),
+  };
+  const found: string[] = [];
+  for (const [name, locator] of Object.entries(aids)) if ((await locator.count()) > 0) found.push(name);
+  await page.keyboard.press('Escape');
+  return found;
+}
+
+it('a lab’s options apply when they change between visits, offline and on the interim debrief', async () => {
+  const { id, pin } = await openClass(levelOf('01-first-cluster'));
+  const anna = await openPage();
+  await serveAsLab(anna, {}, { attemptsLeft: 2 });
+  await closeBriefing(await joinClass(anna, server, pin, 'Anna'));
+  await anna.getByText('2 graded attempts left').waitFor();
+  expect(await listAids(anna)).toEqual(['hints', 'coach', 'clusterView']);
+  await anna.getByRole('radio', { name: '10×' }).click();
+  await expect
+    .poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 })
+    .toBeGreaterThan(20_000);
+
+  await serveAsLab(anna, { hints: false, coach: false, clusterView: false }, { notice: 'overdue' });
+  await anna.reload();
+  await anna.getByText('The due date has passed.').waitFor();
+  expect(await listAids(anna)).toEqual([]);
+  expect(await findScreenProblems(anna, 'lab without aids')).toEqual([]);
+
+  await anna.route(`${server.url}/class/**`, (route) => route.abort());
+  await anna.reload();
+  await anna.getByText('Turned off in this lab: hints, coach, cluster view').waitFor();
+  expect(await listAids(anna)).toEqual([]);
+  await openDebrief(anna);
+  expect(await anna.locator('.room-bar, .cluster-view').count()).toBe(0);
+});
+
+it('a real-time lab starts its clock after the briefing, and the server verifies the run', async () => {
+  const { id, pin } = await openClass(levelOf('28-the-red-light'));
+  const anna = await openPage();
+  await serveAsLab(anna, { realTime: true });
+  await joinClass(anna, server, pin, 'Anna');
+  await anna.getByText('The clock starts when you close the briefing').waitFor();
+  await anna.waitForTimeout(1500);
+  expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 0 } }]);
+  await closeBriefing(anna);
+  await expect.poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 }).toBeGreaterThan(0);
+  expect(await anna.getByRole('radio', { name: 'Pause' }).count()).toBe(0);
+  expect(await api.desks(id)).toMatchObject([{ doubt: null }]);
+});

@@ -1,0 +1,59 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { CONTROL_LEASE_MS } from '#classroom';
+import { ControlLeases } from '../../../src/server/control-leases.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
+import { outcomeOf, startTestServer } from '../../support/class/test-server.ts';
+
+async function startClass() {
+  const server = await startTestServer();
+  onTestFinished(() => server.close());
+  const { id, pin } = await server.trainer.createClass();
+  const join = async (name: string, playedMs: number) => {
+    const client = await DeskClient.join(server.trainer, server.url, pin, name);
+    onTestFinished(() => client.close());
+    client.simulateActivity(playedMs);
+    await expect.poll(() => client.isFullyAcknowledged()).toBe(true);
+    return client;
+  };
+  return { ...server, id, join };
+}
+
+it('records the recipients’ simulated time with an immediate message', async () => {
+  const { trainer, id, join } = await startClass();
+  const [, , cleo] = [await join('Anna', 60_000), await join('Bert', 120_000), await join('Cleo', 900_000)];
+  await trainer.sendCommand(id, { id: 'a', to: 'all', at: null, say: 'Everyone' });
+  await trainer.sendCommand(id, { id: 'b', to: [cleo.seat.id], at: null, say: 'Only Cleo' });
+  await trainer.sendCommand(id, { id: 'c', to: 'all', at: 5, say: 'Scheduled' });
+  expect((await trainer.listCommands(id)).map(({ sentAt }) => sentAt)).toEqual([120_000, 900_000, undefined]);
+});
+
+it('returns the screen that a desk reports, and none for a desk that reports none', async () => {
+  const { trainer, join } = await startClass();
+  const { seat, desk } = await join('Anna', 1000);
+  const fetchView = async () =>
+    (await trainer.request<{ state: { view?: object } }>('GET', `trainer/seats/${seat.id}/log`)).state.view;
+  expect(await fetchView()).toBeUndefined();
+  desk.view = { kind: 'server', node: 'NODE1', tool: 'event-viewer' };
+  await expect.poll(fetchView, { timeout: 5000 }).toEqual(desk.view);
+  expect(await outcomeOf(trainer.request('POST', 'trainer/seats/unknown/control', {}))).toBe('404 noSeat');
+});
+
+it('an expired lease releases a requested desk once, even with two servers, and no other desk', async () => {
+  const { app, store, trainer, id, join } = await startClass();
+  const [anna, bert] = [await join('Anna', 1000), await join('Bert', 1000)];
+  for (const client of [anna, bert]) client.close();
+  await trainer.sendCommand(id, { id: 'request', to: [anna.seat.id], at: null, lend: true });
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const secondServer = new ControlLeases(store, app.log, (classId, body) =>
+    store.addCommand(classId, body, 0),
+  );
+  const renewAndWait = async (waitMs: number) => {
+    for (const { seat } of [anna, bert]) await secondServer.renew(seat.id);
+    await vi.advanceTimersByTimeAsync(waitMs);
+    return store.commandsAfter(id, 1);
+  };
+  expect(await renewAndWait(CONTROL_LEASE_MS - 1)).toEqual([]);
+  expect(await renewAndWait(CONTROL_LEASE_MS - 1)).toEqual([]);
+  expect(await renewAndWait(CONTROL_LEASE_MS)).toMatchObject([{ to: [anna.seat.id], lend: false }]);
+});
