@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Locator, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
 import { DEFAULT_LAB_OPTIONS, type LabOptions, type NewClassRequest, type Seat } from '#classroom';
 import { getBuiltInLevel } from '../levels/support.ts';
@@ -13,6 +13,7 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
 
 let server: ServerProcess;
+let browser: Browser;
 let api: InstructorClient;
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-seat-'));
 
@@ -20,7 +21,7 @@ beforeAll(async () => {
   // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  await server.start();
+  [browser] = await Promise.all([workerBrowser(), server.start()]);
   api = new InstructorClient(server.url);
   await api.signIn(server.password);
 });
@@ -34,7 +35,7 @@ const button = (within: Page | Locator, name: string | RegExp) => within.getByRo
 const levelOf = (levelId: string) => ({ levelId, level: { ...getBuiltInLevel(levelId) } });
 
 async function openPage(): Promise<Page> {
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  const page = await newPage(browser, { reducedMotion: true });
   onTestFinished(() => page.context().close());
   return page;
 }
@@ -110,7 +111,7 @@ it('the instructor sees the open console, and closing their tab returns control'
   const { id, pin } = await openClass();
   const anna = await joinClass(await openPage(), server, pin, 'Anna');
   await closeBriefing(anna);
-  const instructor = await signInAsInstructor(await workerBrowser(), server);
+  const instructor = await signInAsInstructor(browser, server);
   await instructor.goto(`${server.url}/#/trainer/${id}`);
   await instructor.getByRole('link', { name: 'Instructor notes' }).waitFor();
   await instructor.getByRole('link', { name: 'Watch Anna' }).click();

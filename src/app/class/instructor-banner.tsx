@@ -38,6 +38,11 @@ function BannerContent({ activeSeat: { inbox, instructorChannel } }: { readonly 
       }}
     >
       {text}
+      {kind === 'primary' && (
+        <span className="class-banner-key" aria-hidden="true">
+          {JUMP_KEY}
+        </span>
+      )}
     </button>
   );
   return (
@@ -64,9 +69,6 @@ function BannerContent({ activeSeat: { inbox, instructorChannel } }: { readonly 
           {button(t('follow.no'), () => instructorChannel.lend(false))}
         </div>
       )}
-      <p className="class-quiet class-banner-key" aria-hidden="true">
-        {t('strip.jumpKey', { key: JUMP_KEY })}
-      </p>
     </section>
   );
 }

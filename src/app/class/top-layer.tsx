@@ -1,9 +1,11 @@
 import { type ReactNode, useLayoutEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 
+const HEIGHT_PROPERTY = '--banner-height';
+
 /**
- * Shows its content above everything else without taking the focus. A modal dialog makes the rest of the page
- * inert, so the content moves into the topmost one for as long as it is open.
+ * Shows a bar above everything else without taking the focus. The page and its dialogs make room for it with
+ * `--banner-height`. A modal dialog makes the rest of the page inert, so the bar moves into the topmost one.
  */
 export function TopLayer(props: { readonly className: string; readonly children: ReactNode }) {
   const [layer] = useState(() => {
@@ -23,7 +25,12 @@ export function TopLayer(props: { readonly className: string; readonly children:
     place();
     const observer = new MutationObserver(place);
     observer.observe(document.body, { subtree: true, childList: true, attributeFilter: ['open'] });
+    const { style } = document.documentElement;
+    const resizes = new ResizeObserver(() => style.setProperty(HEIGHT_PROPERTY, `${layer.offsetHeight}px`));
+    resizes.observe(layer);
     return () => {
+      resizes.disconnect();
+      style.removeProperty(HEIGHT_PROPERTY);
       observer.disconnect();
       layer.remove();
     };
