@@ -3,9 +3,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
-import { DEFAULT_LAB_OPTIONS, type LabOptions, type NewClassRequest, type Seat } from '#classroom';
-import { getBuiltInLevel } from '../levels/support.ts';
+import type { NewClassRequest, PlannedActivity } from '#classroom';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { closeBriefing, joinClass, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
@@ -32,7 +32,6 @@ afterAll(async () => {
 });
 
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name });
-const levelOf = (levelId: string) => ({ levelId, level: { ...getBuiltInLevel(levelId) } });
 
 async function openPage(): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true });
@@ -142,14 +141,13 @@ it('a trainee who joins a running shared clock sees the briefing first', async (
   await closeBriefing(anna);
 });
 
-/** Makes the server's response describe the seat as a lab with these options and this grading status. */
-async function serveAsLab(page: Page, options: Partial<LabOptions>, grading: object = {}): Promise<void> {
-  await page.route(`${server.url}/class/seat`, async (route) => {
-    const { seat, ...run } = (await (await route.fetch()).json()) as { seat: Seat };
-    const lab = { courseId: 'course', coursePin: '000000' };
-    const settings = { ...seat.settings, lab, options: { ...DEFAULT_LAB_OPTIONS, ...options } };
-    await route.fulfill({ json: { ...run, ...grading, seat: { ...seat, settings } } });
-  });
+/** Creates a course with one open lab, and enters that lab in a browser. */
+async function enterLab(lab: PlannedActivity) {
+  const course = await CourseClient.create(api, [lab]);
+  await course.setState(0, 'open');
+  const anna = await joinClass(await openPage(), server, course.record.pin, 'Anna');
+  await button(anna, /^Enter lab/).click();
+  return { course, anna, id: course.activities[0] ?? '' };
 }
 
 async function listAids(page: Page): Promise<readonly string[]> {
@@ -167,10 +165,8 @@ async function listAids(page: Page): Promise<readonly string[]> {
 }
 
 it('a lab’s options apply when they change between visits, offline and on the interim debrief', async () => {
-  const { id, pin } = await openClass(levelOf('01-first-cluster'));
-  const anna = await openPage();
-  await serveAsLab(anna, {}, { attemptsLeft: 2 });
-  await closeBriefing(await joinClass(anna, server, pin, 'Anna'));
+  const { course, anna, id } = await enterLab({ lab: '01-first-cluster', attempts: 2 });
+  await closeBriefing(anna);
   await anna.getByText('2 graded attempts left').waitFor();
   expect(await listAids(anna)).toEqual(['hints', 'coach', 'clusterView']);
   await anna.getByRole('radio', { name: '10×' }).click();
@@ -178,7 +174,7 @@ it('a lab’s options apply when they change between visits, offline and on the 
     .poll(async () => (await api.desks(id))[0]?.row?.now, { timeout: 20_000 })
     .toBeGreaterThan(20_000);
 
-  await serveAsLab(anna, { hints: false, coach: false, clusterView: false }, { notice: 'overdue' });
+  await course.update(0, { settings: { hints: false, coach: false, clusterView: false, dueAt: Date.now() } });
   await anna.reload();
   await anna.getByText('The due date has passed.').waitFor();
   expect(await listAids(anna)).toEqual([]);
@@ -193,10 +189,7 @@ it('a lab’s options apply when they change between visits, offline and on the 
 });
 
 it('a real-time lab starts its clock after the briefing, and the server verifies the run', async () => {
-  const { id, pin } = await openClass(levelOf('28-the-red-light'));
-  const anna = await openPage();
-  await serveAsLab(anna, { realTime: true });
-  await joinClass(anna, server, pin, 'Anna');
+  const { anna, id } = await enterLab({ lab: '28-the-red-light', realTime: true });
   await anna.getByText('The clock starts when you close the briefing').waitFor();
   await anna.waitForTimeout(1500);
   expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 0 } }]);

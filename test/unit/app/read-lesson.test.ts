@@ -25,7 +25,10 @@ describe('lesson steps', () => {
 
   it('are exported for both parts of an instructor command', () => {
     expect(
-      commandsToLessonSteps([{ n: 1, id: 'a', to: 'all', at: 0, given: 0, say: 'Watch', do: power }], { created: 0, settings: { clock: 'own' } }),
+      commandsToLessonSteps([{ n: 1, id: 'a', to: 'all', at: 0, given: 0, say: 'Watch', do: power }], {
+        created: 0,
+        settings: { clock: 'own' },
+      }),
     ).toEqual([
       { minute: 0, say: 'Watch' },
       { minute: 0, fault: 'power', target: power.target },
