@@ -32,7 +32,7 @@ export function createClassCliCommand(invocation: CliInvocation): Command {
   const command = withStorageOptions(new Command('class'))
     .summary('start or maintain the class server')
     .description(
-      'Starts the class server. No internet connection is required. If the data folder contains lti.json, a learning management system (LMS) can launch levels on this server. For more information, see docs/server.md and docs/lms.md.',
+      'Starts the class server. No internet connection is required. If the data folder contains lti.json, a learning management system (LMS) can launch labs and exams on this server. For more information, see docs/server.md and docs/lti.md.',
     )
     .option('--port <number>', 'port to listen on', parsePort, 8080)
     .option('--host <address>', 'address to listen on (default: all network interfaces)')
@@ -55,6 +55,7 @@ export function createClassCliCommand(invocation: CliInvocation): Command {
       invocation.exitCode = await serveClass(options, invocation.output);
     });
   addMaintenanceCommands(command, invocation);
+  addLtiCommands(command, invocation);
   return command;
 }
 
@@ -74,5 +75,24 @@ function addMaintenanceCommands(parent: Command, invocation: CliInvocation): voi
     .description('generate a new instructor password and sign out all instructors')
     .action(async (options: StorageOptions) => {
       invocation.exitCode = await (await tasks()).runResetPasswordCommand(options, invocation.output);
+    });
+}
+
+function addLtiCommands(parent: Command, invocation: CliInvocation): void {
+  const tasks = () => import('./lti-registrations.ts');
+  withStorageOptions(parent.command('lti-register'))
+    .description('print a single-use URL with which an LMS can register itself')
+    .action(async (options: StorageOptions) => {
+      invocation.exitCode = await (await tasks()).runLtiRegisterCommand(options, invocation.output);
+    });
+  withStorageOptions(parent.command('lti-list'))
+    .description('list the LMS platforms that have registered themselves')
+    .action(async (options: StorageOptions) => {
+      invocation.exitCode = await (await tasks()).runLtiListCommand(options, invocation.output);
+    });
+  withStorageOptions(parent.command('lti-remove <id>'))
+    .description('remove a registration that lti-list shows')
+    .action(async (id: string, options: StorageOptions) => {
+      invocation.exitCode = await (await tasks()).runLtiRemoveCommand(id, options, invocation.output);
     });
 }

@@ -11,6 +11,7 @@ export {
   ltiStartupText,
   parseLtiSettings,
 } from './lti/platforms.ts';
+export { INVITATION_HOURS, RegistrationStore } from './lti/registration-store.ts';
 export { ClassStore } from './store/class-store.ts';
 export { openDataFolderDatabase } from './store/data-folder.ts';
 export { openPostgres } from './store/postgres.ts';

@@ -27,7 +27,8 @@ export async function callPlatform(address: string, request: RequestInit): Promi
 
 /** Formats a response's status and error text as one line for the log, with `credential` redacted. */
 export async function describeResponse(response: Response, credential: string): Promise<string> {
-  const body = (await response.text()).replaceAll(credential, '[redacted]');
+  const raw = await response.text();
+  const body = credential === '' ? raw : raw.replaceAll(credential, '[redacted]');
   // Moodle explains errors in the status line, or in an error page that is mostly navigation.
   const explanation = /class="errormessage">([^<]*)/.exec(body)?.[1] ?? body.replace(/<[^<>]*>/g, ' ');
   const text = `HTTP ${response.status} ${response.statusText.slice(0, 80)} ${explanation}`;

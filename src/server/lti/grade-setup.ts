@@ -1,6 +1,6 @@
 import { describeError } from './call-platform.ts';
 import { isAllowedGradeUrl } from './platforms.ts';
-import type { VerifiedLaunch } from './verify-launch.ts';
+import type { LinkLaunch } from './verify-launch.ts';
 
 interface SetupProblem {
   /** Selects the text on the instructor's page. */
@@ -14,24 +14,24 @@ interface SetupProblem {
  * launch also tests the access token request.
  */
 export async function findGradePassbackProblem({
-  line,
+  client,
   link,
   lineItem,
-  isLearner,
-}: VerifiedLaunch): Promise<SetupProblem | null> {
-  const subject = `The link ${JSON.stringify((link.title ?? link.id).slice(0, 80))} in ${line.platform.issuer}`;
+  role,
+}: LinkLaunch): Promise<SetupProblem | null> {
+  const subject = `The link ${JSON.stringify((link.title ?? link.id).slice(0, 80))} in ${client.platform.issuer}`;
   if (lineItem === '') {
     const logMessage = `${subject} has no grade column. To send grades, enable them for the tool and for the activity.`;
     return { code: 'noColumn', detail: '', logMessage };
   }
-  if (!isAllowedGradeUrl(line.platform, lineItem)) {
+  if (!isAllowedGradeUrl(client.platform, lineItem)) {
     const detail = new URL(lineItem).origin;
     const logMessage = `${subject} accepts grades at ${detail}. Add this address to "grades" in lti.json.`;
     return { code: 'gradeHost', detail, logMessage };
   }
-  if (isLearner) return null;
+  if (role === 'learner') return null;
   try {
-    await line.requestToken();
+    await client.requestToken();
     return null;
   } catch (error) {
     const detail = describeError(error);

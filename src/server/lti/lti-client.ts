@@ -1,10 +1,10 @@
-import { createRemoteJWKSet, customFetch, type JWTVerifyGetKey, SignJWT } from 'jose';
+import { createRemoteJWKSet, customFetch, type JWTPayload, type JWTVerifyGetKey, SignJWT } from 'jose';
 import { newId } from '../secrets.ts';
 import { callPlatform, describeResponse } from './call-platform.ts';
 import type { Platform } from './platforms.ts';
 import type { ToolKey } from './tool-key.ts';
 
-const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
+export const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
 /** An access token is renewed this long before it expires. */
 const EXPIRY_MARGIN_MS = 60_000;
 
@@ -51,17 +51,19 @@ export class LtiClient {
     throw new ScoreRequestError(await describeResponse(response, token), response.status);
   }
 
-  async requestToken(): Promise<string> {
-    const { clientId, token: address, audience = address } = this.platform;
-    const assertion = await new SignJWT()
+  /** Signs a short-lived message from this tool to the platform. */
+  sign(claims: JWTPayload): Promise<string> {
+    return new SignJWT(claims)
       .setProtectedHeader({ alg: 'RS256', kid: this.toolKey.id, typ: 'JWT' })
-      .setIssuer(clientId)
-      .setSubject(clientId)
-      .setAudience(audience)
+      .setIssuer(this.platform.clientId)
       .setIssuedAt()
       .setExpirationTime('5m')
-      .setJti(newId())
       .sign(this.toolKey.secret);
+  }
+
+  async requestToken(): Promise<string> {
+    const { clientId, token: address, audience = address } = this.platform;
+    const assertion = await this.sign({ sub: clientId, aud: audience, jti: newId() });
     const response = await callPlatform(address, {
       method: 'POST',
       body: new URLSearchParams({

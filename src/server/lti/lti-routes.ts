@@ -1,14 +1,16 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
-import type { CompiledLevel } from '#levels';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
-import { assignLtiSeat, deriveLtiSeatId, getOrCreateLtiClass } from './assign-seat.ts';
+import { admitLinkLaunch } from './admit-launch.ts';
 import { BINDING_SCRIPT, BrowserBinding } from './browser-binding.ts';
+import { addDeepLinkingRoutes } from './deep-linking.ts';
+import { registerDynamically } from './dynamic-registration.ts';
 import { GradePassback } from './grade-passback.ts';
-import { findGradePassbackProblem } from './grade-setup.ts';
-import { LtiClient } from './lti-client.ts';
+import type { LtiContext } from './lti-context.ts';
 import { LtiStore } from './lti-store.ts';
+import { PlatformRegistry } from './platform-registry.ts';
 import { getToolUrls, type LtiSettings } from './platforms.ts';
+import { RegistrationStore } from './registration-store.ts';
 import { loadToolKey } from './tool-key.ts';
 import {
   createSignedLoginState,
@@ -16,14 +18,10 @@ import {
   type LaunchErrorCode,
   LOGIN_TIMEOUT_MS,
   unregisteredPlatformMessage,
-  type VerifiedLaunch,
   verifyLaunch,
 } from './verify-launch.ts';
 
-export interface LtiOptions {
-  readonly settings: LtiSettings;
-  /** Loads the level that a link specifies. Returns null if the ID is unknown. */
-  readonly loadLevel: (id: string) => CompiledLevel | null;
+export interface LtiOptions extends Pick<LtiContext, 'settings' | 'loadLevel'> {
   /** Receives warnings for the administrator instead of the server log. */
   readonly onWarning?: (text: string) => void;
 }
@@ -39,6 +37,14 @@ const statusOf: Readonly<Record<LaunchErrorCode, number>> = {
   platformAway: 502,
   noLearner: 400,
   noLevel: 404,
+  noExam: 404,
+  wrongRule: 400,
+  examLocked: 403,
+  notInstructor: 403,
+  noLinks: 400,
+  notFromPlatform: 400,
+  notInvited: 403,
+  registrationFailed: 502,
 };
 
 /** A request's query parameters or form fields. */
@@ -64,11 +70,11 @@ function withoutRepeats(warn: (text: string) => void): (text: string) => void {
 }
 
 /** Answers a login initiation with an OpenID Connect authentication request. */
-function logIn(settings: LtiSettings, secret: string, fields: Fields, reply: FastifyReply): FastifyReply {
+async function logIn({ settings, secret, platforms }: LtiContext, fields: Fields, reply: FastifyReply) {
   const { iss, client_id: clientId, login_hint: hint, lti_message_hint: messageHint } = fields;
-  const found = settings.platforms.find(
-    (platform) => platform.issuer === iss && (clientId === undefined || platform.clientId === clientId),
-  );
+  const found = (await platforms.clients()).find(
+    ({ platform }) => platform.issuer === iss && (clientId === undefined || platform.clientId === clientId),
+  )?.platform;
   if (found === undefined)
     throw new LaunchError('unknownPlatform', unregisteredPlatformMessage(iss, clientId));
   if (hint === undefined) throw new LaunchError('malformed');
@@ -103,33 +109,20 @@ function sendProblem(reply: FastifyReply, { address }: LtiSettings, problem: Lau
 /** Adds the LTI endpoints and starts sending grades. Returns a function that stops sending. */
 export async function addLtiRoutes(
   app: FastifyInstance,
-  { store, overview }: Pick<ServerServices, 'store' | 'overview'>,
+  services: ServerServices,
   { settings, loadLevel, onWarning = (text) => app.log.warn(text) }: LtiOptions,
 ): Promise<() => Promise<void>> {
+  const { store } = services;
   const lti = await LtiStore.open(store.database);
   const key = await loadToolKey(store);
   const secret = await store.getOrCreateSetting('secret', newId);
-  const clients = settings.platforms.map((platform) => new LtiClient(platform, key));
+  const registrations = new RegistrationStore(store.database);
+  const platforms = new PlatformRegistry(settings.platforms, registrations, key);
   const binding = new BrowserBinding(settings.address);
   const warn = withoutRepeats(onWarning);
-  const grades = new GradePassback(clients, { store, lti, overview }, warn);
-
-  /** Admits a verified launch and returns where to redirect it: a learner's seat or the instructor's page. */
-  const admit = async (launch: VerifiedLaunch): Promise<string> => {
-    // biome-ignore lint/correctness/useHookAtTopLevel: this is a store method, not a React hook
-    if (!(await lti.useNonce(launch.nonce, Date.now() + LOGIN_TIMEOUT_MS))) throw new LaunchError('old');
-    const classRecord = await getOrCreateLtiClass({ store, lti, secret }, loadLevel, launch);
-    const problem = await findGradePassbackProblem(launch);
-    if (problem !== null) warn(problem.logMessage);
-    if (launch.isLearner) {
-      const seat = await assignLtiSeat({ store, lti, secret }, classRecord, launch);
-      return `#/class/${seat.pin}?seat=${seat.token}`;
-    }
-    await lti.instructorLaunched(classRecord.id, deriveLtiSeatId(classRecord, launch));
-    grades.retryNow();
-    const { code = 'ready', detail = '' } = problem ?? {};
-    return `#/class?${new URLSearchParams({ instructor: classRecord.id, level: launch.level, grades: code, detail })}`;
-  };
+  const context = { services, settings, lti, platforms, secret, loadLevel, warn };
+  const grades = new GradePassback(context);
+  const admitToPicker = addDeepLinkingRoutes(app, context);
 
   await app.register(async (tool) => {
     tool.addContentTypeParser(
@@ -146,15 +139,19 @@ export async function addLtiRoutes(
     tool.get('/lti/keys', async () => ({ keys: [key.open] }));
     tool.get('/lti/key.pem', async () => key.pem);
     tool.get('/lti/binding.js', (_request, reply) => reply.type('text/javascript').send(BINDING_SCRIPT));
-    tool.get('/lti/login', async ({ query }, reply) => logIn(settings, secret, fieldsOf(query), reply));
-    tool.post('/lti/login', async ({ body }, reply) => logIn(settings, secret, fieldsOf(body), reply));
+    tool.get('/lti/login', async ({ query }, reply) => logIn(context, fieldsOf(query), reply));
+    tool.post('/lti/login', async ({ body }, reply) => logIn(context, fieldsOf(body), reply));
+    tool.get<{ Params: { readonly key: string } }>('/lti/register/:key', async ({ params, query }, reply) => {
+      await registerDynamically(settings, registrations, params.key, fieldsOf(query));
+      return reply.redirect(`${settings.address}#/class?registered`, 303);
+    });
     // Reloading the page sends a GET request without the platform's launch data.
     tool.get('/lti/launch', async () => {
       throw new LaunchError('old');
     });
     tool.post('/lti/launch', async ({ body }, reply) => {
       const { id_token: token = '', state = '', proof } = fieldsOf(body);
-      const launch = await verifyLaunch(clients, secret, { token, state });
+      const launch = await verifyLaunch(await platforms.clients(), secret, { token, state });
       const verdict = binding.verify(reply, launch.nonce, proof);
       if (verdict === 'ask') return binding.ask(reply, launch.nonce, { id_token: token, state });
       if (verdict === 'invalid') {
@@ -164,7 +161,13 @@ export async function addLtiRoutes(
           `A launch came from a browser that did not start it. ${remedy}`,
         );
       }
-      return reply.redirect(settings.address + (await admit(launch)), 303);
+      // biome-ignore lint/correctness/useHookAtTopLevel: this is a store method, not a React hook
+      if (!(await lti.useNonce(launch.nonce, Date.now() + LOGIN_TIMEOUT_MS))) throw new LaunchError('old');
+      const page =
+        launch.type === 'LtiDeepLinkingRequest'
+          ? admitToPicker(launch)
+          : admitLinkLaunch(context, grades, launch);
+      return reply.redirect(settings.address + (await page), 303);
     });
   });
 

@@ -1,7 +1,14 @@
+import { type GradingRule, gradingRules } from '#classroom';
 import type { Database } from '../store/sql.ts';
 
 const IN_CLASS = 'seat in (select id from seats where class = $1)';
 const RETRY = 'rejections = 0, retry_at = 0';
+
+/** A text that changes whenever an input to a candidate's result does. `x` is the row in `exam_seats`. */
+const EXAM_STATE = `cast(coalesce(x.heard, 0) as text) || ' ' || cast(x.extra as text) || ' ' || cast(x.late as text)
+  || ' ' || (select cast(count(*) as text) from exam_withdrawn where class = x.class)
+  || ' ' || (select cast(count(*) as text) from exam_lab_decisions where seat = x.seat)
+  || ' ' || (select settings from exams where class = x.class)`;
 
 const postponeExpiry = (classId: string) => ({
   text: 'update classes set created = $2 where id = $1',
@@ -20,9 +27,9 @@ export interface LtiSeat {
   readonly submittedAt: number;
   readonly rejections: number;
   readonly retryAt: number;
-  /** The desk's latest state, as JSON. */
+  /** The desk's latest state as JSON or, in an exam, a summary of the grading inputs. */
   readonly state: string;
-  /** The desk state from which `result` was computed. Empty before the first poll. */
+  /** The state from which `result` was computed. Empty before the first poll. */
   readonly seen: string;
 }
 
@@ -56,6 +63,27 @@ export class LtiStore {
       classId,
       lineItem,
     );
+  }
+
+  async gradingRule(classId: string): Promise<GradingRule> {
+    const [row] = await this.database.all('select value from facts where name = $1', `ltiRule:${classId}`);
+    return gradingRules.find((rule) => rule === row?.['value']) ?? 'latest';
+  }
+
+  /** Sets the rule that selects the graded attempt. If it has changed, the class's scores are computed again. */
+  async setGradingRule(classId: string, rule: GradingRule): Promise<void> {
+    if (rule === (await this.gradingRule(classId))) return;
+    await this.database.transaction([
+      {
+        text: "delete from facts where name like 'ltiRule:%' and substr(name, 9) not in (select id from classes)",
+        values: [],
+      },
+      {
+        text: 'insert into facts values ($1, $2) on conflict (name) do update set value = excluded.value',
+        values: [`ltiRule:${classId}`, rule],
+      },
+      { text: `update lti_seats set seen = '' where ${IN_CLASS}`, values: [classId] },
+    ]);
   }
 
   /** Retries the class's rejected grades, and stops grading any seat that the instructor had as a learner. */
@@ -94,7 +122,12 @@ export class LtiStore {
   async listPendingSeats(): Promise<readonly LtiSeat[]> {
     await this.database.all('delete from lti_seats where seat not in (select id from seats)');
     const rows = await this.database.all(
-      `select lti_seats.*, states.body from lti_seats join states on states.seat = lti_seats.seat
+      `select * from (
+          select lti_seats.*, states.body from lti_seats join states on states.seat = lti_seats.seat
+          union all
+          select lti_seats.*, ${EXAM_STATE} from lti_seats join exam_seats x on x.seat = lti_seats.seat
+            where x.begun is not null
+        ) as started
         where line_item <> '' and (seen <> body or (result <> sent and retry_at <= $1))`,
       Date.now(),
     );

@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
 import { err, ok, type Result } from '#kernel';
 
-const isWebAddress = (text: string): boolean =>
+export const isWebAddress = (text: string): boolean =>
   URL.canParse(text) && /^https?:$/.test(new URL(text).protocol);
 
 const name = z.string().check(z.minLength(1), z.maxLength(500));
-const webAddress = name.check(
+export const webAddress = name.check(
   z.refine(isWebAddress, { error: 'must be a URL that starts with https:// or http://' }),
 );
 
@@ -14,6 +14,7 @@ const platformSchema = z.strictObject({
   issuer: name,
   /** The client ID that the platform assigned to this tool. */
   clientId: name,
+  /** Empty in a dynamic registration, which accepts every deployment of its client ID. */
   deployments: z.array(name).check(z.minLength(1)),
   /** The platform's authentication, access token and key set URLs. */
   login: webAddress,
@@ -32,10 +33,10 @@ export const ltiSettingsSchema = z.strictObject({
     webAddress,
     z.transform((text) => new URL(text).href.replace(/\/*$/, '/')),
   ),
-  platforms: z.array(platformSchema),
+  platforms: z._default(z.array(platformSchema), []),
 });
 
-/** An LMS that is registered in `lti.json` and can launch levels. */
+/** An LMS that can launch labs and exams. */
 export type Platform = z.infer<typeof platformSchema>;
 export type LtiSettings = z.infer<typeof ltiSettingsSchema>;
 
@@ -58,21 +59,27 @@ export const getToolUrls = ({ address }: Pick<LtiSettings, 'address'>) => ({
   login: `${address}lti/login`,
   launch: `${address}lti/launch`,
   keys: `${address}lti/keys`,
+  /** Must be followed by an invitation key. */
+  register: `${address}lti/register/`,
 });
 
 /** The lines that the server prints at startup. */
 export function ltiStartupText(settings: LtiSettings): string {
   const { login, launch, keys } = getToolUrls(settings);
   return `
-LTI 1.3 tool URLs (platforms registered: ${settings.platforms.length}):
+LTI 1.3 tool URLs (platforms in lti.json: ${settings.platforms.length}):
   login ${login}  launch ${launch}  keys ${keys}
   If a platform cannot reach the keys URL (Moodle blocks private addresses and unusual ports),
-  paste the PEM public key from ${settings.address}lti/key.pem instead.`;
+  paste the PEM public key from ${settings.address}lti/key.pem instead.
+  To let an LMS register itself, run "npx cluster-room class lti-register".`;
 }
 
 /** Identifies a registration. One platform can register this tool under several client IDs. */
 export const getRegistrationId = ({ issuer, clientId }: Pick<Platform, 'issuer' | 'clientId'>): string =>
   JSON.stringify([issuer, clientId]);
+
+export const isMoodle = ({ token }: Platform): boolean =>
+  new URL(token).pathname.endsWith('/mod/lti/token.php');
 
 /** Origins of hosted Canvas, which has one login host but accepts grades on each institution's own host. */
 const CANVAS_LOGIN = /^https:\/\/[\w.-]+\.(?:canvaslms|instructure)\.com$/;

@@ -1,4 +1,4 @@
-import type { PercentageGrade } from '../verifier/run-verifier.ts';
+import { type AttemptResult, type GradingRule, selectCountedAttempt } from '#classroom';
 
 /** A score to send to a platform, from 0 to 100 points. */
 export interface LtiScore {
@@ -7,7 +7,7 @@ export interface LtiScore {
 }
 
 /** Serializes a score for storage. Equal scores produce equal strings. */
-const serializeScore = ({ points, progress }: LtiScore): string => `${points} ${progress}`;
+export const serializeScore = ({ points, progress }: LtiScore): string => `${points} ${progress}`;
 
 export function parseStoredScore(text: string): LtiScore {
   const [points, progress] = text.split(' ');
@@ -15,12 +15,18 @@ export function parseStoredScore(text: string): LtiScore {
 }
 
 /**
- * Returns the serialized score that now applies, or an empty string if there is none. A finished run's score
- * remains until the next run finishes. An unverified run has no effect.
+ * Returns the serialized score for a lab and the attempt that earned it, or null if the score `before` still
+ * applies. Partial credit is reported only until an attempt has finished. An unverified attempt has no effect.
  */
-export function computeScoreToReport(before: string, grade: PercentageGrade | null): string {
-  if (grade === null) return before;
-  if (grade.isOver) return serializeScore({ points: grade.points, progress: 'Completed' });
-  const keepsPrevious = grade.points === 0 || before.endsWith('Completed');
-  return keepsPrevious ? before : serializeScore({ points: grade.points, progress: 'InProgress' });
+export function computeLabScore(
+  before: string,
+  attempts: readonly AttemptResult[],
+  rule: GradingRule,
+): { readonly result: string; readonly attempt: number } | null {
+  const counted = selectCountedAttempt(attempts, rule);
+  if (counted === null && before.endsWith('Completed')) return null;
+  const source = counted ?? attempts.findLast(({ score }) => score !== null && score.points > 0);
+  if (!source?.score) return null;
+  const result = serializeScore({ ...source.score, progress: counted ? 'Completed' : 'InProgress' });
+  return result === before ? null : { result, attempt: source.attempt };
 }

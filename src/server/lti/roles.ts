@@ -1,14 +1,19 @@
 const COURSE_ROLE = /^(?:http:\/\/purl\.imsglobal\.org\/vocab\/lis\/v2\/membership[#/]|(?=\w+$))(\w+)/;
 const STAFF_ROLE = /[#/](?:Administrator|SysAdmin|Faculty|Instructor|Staff)$/;
 
+/** A learner gets a seat and a grade, and an instructor gets the gradebook. A visitor gets neither. */
+export type LaunchRole = 'learner' | 'instructor' | 'visitor';
+
 /**
- * Whether LTI roles identify a learner, who gets a seat and a grade. Course roles take precedence, because
- * Canvas also lists a user's roles elsewhere in the institution. A user without roles is a learner.
+ * Interprets LTI roles. Course roles take precedence, because Canvas also lists a user's roles elsewhere in
+ * the institution. Teaching assistants are instructors, and a user without roles is a learner.
  */
-export function isLearner(roles: readonly string[]): boolean {
+export function getLaunchRole(roles: readonly string[]): LaunchRole {
   const courseRoles = roles
     .flatMap((role) => COURSE_ROLE.exec(role)?.[1] ?? [])
     .filter((role) => role !== 'Member');
-  if (courseRoles.length > 0) return courseRoles.some((role) => role === 'Learner' || role === 'Student');
-  return !roles.some((role) => STAFF_ROLE.test(role));
+  const has = (...names: readonly string[]) => names.some((name) => courseRoles.includes(name));
+  if (has('Learner', 'Student')) return 'learner';
+  if (has('Instructor', 'TeachingAssistant')) return 'instructor';
+  return courseRoles.length > 0 || roles.some((role) => STAFF_ROLE.test(role)) ? 'visitor' : 'learner';
 }

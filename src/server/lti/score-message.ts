@@ -1,9 +1,7 @@
-import type { Platform } from './platforms.ts';
+import { isMoodle, type Platform } from './platforms.ts';
 import type { LtiScore } from './result.ts';
 
 const CANVAS_SUBMISSION = 'https://canvas.instructure.com/lti/submission';
-
-const isMoodle = ({ token }: Platform): boolean => new URL(token).pathname.endsWith('/mod/lti/token.php');
 
 /** Builds the body of an Assignment and Grade Services score request. */
 export function buildScoreRequestBody(

@@ -12,6 +12,8 @@ import {
 import { Gradebook, type LmsProduct, type PostedScore } from '../lms/gradebook.ts';
 
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
+export const DEEP_LINKING = 'https://purl.imsglobal.org/spec/lti-dl/claim/';
+const REGISTRATION_TOKEN = 'registration-token';
 const SCORE_SCOPE = 'https://purl.imsglobal.org/spec/lti-ags/scope/score';
 
 /** A score that the platform accepted. */
@@ -57,6 +59,14 @@ export class LtiPlatform {
   browserLaunch: LaunchOverrides = {};
   /** The cookie that each login has set, by state. */
   readonly cookies = new Map<string, string>();
+  /** The verified claims of each deep linking response. */
+  readonly selections: JWTPayload[] = [];
+  /** The tool's description from each dynamic registration. */
+  readonly registrations: unknown[] = [];
+  /** Replaces fields of the OpenID configuration. */
+  configuration: Readonly<Record<string, unknown>> = {};
+  /** The path of each request that the platform has received. */
+  readonly requests: string[] = [];
   private readonly tokenPath: string;
   private readonly tool: string;
   private readonly server = createServer((request, response) => {
@@ -90,6 +100,29 @@ export class LtiPlatform {
           keys: `${url}/keys`,
         },
       ],
+    };
+  }
+
+  /** Returns the URL that the administrator's browser opens to start a dynamic registration. */
+  registrationUrl(invitation: string, token = REGISTRATION_TOKEN): string {
+    const query = { openid_configuration: `${this.url}/configuration`, registration_token: token };
+    return `${invitation}?${new URLSearchParams(query)}`;
+  }
+
+  /** Returns the overrides that turn a launch into an instructor's deep linking request. */
+  deepLinking(settings: object = {}, roles = ['Instructor']): LaunchOverrides {
+    const defaults = { accept_types: ['ltiResourceLink'], accept_multiple: true, data: 'opaque' };
+    return {
+      claims: {
+        [`${CLAIM}message_type`]: 'LtiDeepLinkingRequest',
+        [`${CLAIM}roles`]: roles,
+        [`${CLAIM}resource_link`]: undefined,
+        [`${DEEP_LINKING}deep_linking_settings`]: {
+          ...defaults,
+          deep_link_return_url: `${this.url}/selection`,
+          ...settings,
+        },
+      },
     };
   }
 
@@ -167,7 +200,14 @@ export class LtiPlatform {
     const { pathname, searchParams } = new URL(request.url ?? '', this.url);
     const reply = (status: number, value: unknown) =>
       response.writeHead(status, { 'content-type': 'application/json' }).end(JSON.stringify(value));
-    if (pathname === '/course') {
+    this.requests.push(pathname);
+    if (pathname === '/configuration' || pathname === '/register') {
+      reply(...(await this.handleRegistration(request)));
+    } else if (pathname === '/selection') {
+      const jwt = new URLSearchParams(await readBody(request)).get('JWT') ?? '';
+      this.selections.push(await this.verifyToolMessage(jwt, this.url, 'nonce'));
+      response.writeHead(200, { 'content-type': 'text/html' }).end('<title>Course</title>Content added');
+    } else if (pathname === '/course') {
       const query = new URLSearchParams({ iss: this.url, login_hint: 'learner', target_link_uri: this.tool });
       response
         .writeHead(200, { 'content-type': 'text/html' })
@@ -215,21 +255,32 @@ export class LtiPlatform {
     return [this.losesResponses ? 504 : 200, {}];
   }
 
-  /** Verifies the tool's client assertion against its pasted public key or published keyset. */
-  private async checkAssertion(form: URLSearchParams): Promise<void> {
+  private async handleRegistration(request: IncomingMessage): Promise<readonly [number, unknown]> {
+    const [{ login, token, keys } = {}] = this.settings().platforms;
+    const endpoints = { authorization_endpoint: login, token_endpoint: token, jwks_uri: keys };
+    const registration = { issuer: this.url, registration_endpoint: `${this.url}/register` };
+    if (request.method === 'GET') return [200, { ...endpoints, ...registration, ...this.configuration }];
+    if (request.headers.authorization !== `Bearer ${REGISTRATION_TOKEN}`) return [401, 'invalid token'];
+    this.registrations.push(JSON.parse(await readBody(request)));
+    return [200, { client_id: this.clientId }];
+  }
+
+  /** Verifies a message from the tool against its pasted public key or published keyset. */
+  private async verifyToolMessage(jwt: string, audience: string, claim: string): Promise<JWTPayload> {
     const { pem } = this;
     const keys =
       pem !== null
         ? () => importSPKI(pem, 'RS256')
         : createLocalJWKSet(await (await fetch(`${this.tool}lti/keys`)).json());
-    const { payload } = await jwtVerify(form.get('client_assertion') ?? '', keys, {
-      issuer: this.clientId,
-      subject: this.clientId,
-      audience: this.url + this.tokenPath,
-      requiredClaims: ['exp', 'iat', 'jti'],
-    });
+    const options = { issuer: this.clientId, audience, requiredClaims: ['exp', 'iat', claim] };
+    return (await jwtVerify(jwt, keys, options)).payload;
+  }
+
+  private async checkAssertion(form: URLSearchParams): Promise<void> {
+    const assertion = form.get('client_assertion') ?? '';
+    const { sub } = await this.verifyToolMessage(assertion, this.url + this.tokenPath, 'jti');
     const isValid =
-      payload.jti !== undefined &&
+      sub === this.clientId &&
       form.get('grant_type') === 'client_credentials' &&
       form.get('client_assertion_type') === 'urn:ietf:params:oauth:client-assertion-type:jwt-bearer' &&
       form.get('scope') === SCORE_SCOPE;

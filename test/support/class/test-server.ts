@@ -40,7 +40,10 @@ export interface TestServer extends ClassServer {
 }
 
 /** A class server in this process, with an in-memory database and a signed-in instructor. */
-export async function startTestServer(parts: Partial<ClassServerOptions> = {}): Promise<TestServer> {
+export async function startTestServer(
+  parts: Partial<ClassServerOptions> = {},
+  port = 0,
+): Promise<TestServer> {
   const store = await ClassStore.open(openSqlite(':memory:'));
   const log: string[] = [];
   const server = await createClassServer({
@@ -60,7 +63,7 @@ export async function startTestServer(parts: Partial<ClassServerOptions> = {}): 
     logStream: { write: (line) => log.push(line) },
     ...parts,
   });
-  const url = await server.app.listen({ host: '127.0.0.1', port: 0 });
+  const url = await server.app.listen({ host: '127.0.0.1', port });
   const trainer = new InstructorClient(url);
   await trainer.signIn(server.password);
   return { ...server, url, store, trainer, log };

@@ -1,74 +1,10 @@
-import { generateKeyPairSync } from 'node:crypto';
-import fastify from 'fastify';
-import { describe, expect, it, onTestFinished, vi } from 'vitest';
-import { ClassStore, openSqlite } from '#server';
-import { GradePassback } from '../../../src/server/lti/grade-passback.ts';
-import { addLtiRoutes } from '../../../src/server/lti/lti-routes.ts';
+import { describe, expect, it } from 'vitest';
 import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
-import type { ClassOverviewService } from '../../../src/server/overview.ts';
-import { getBuiltInLevel } from '../../levels/support.ts';
-import { LtiPlatform } from '../../support/class/lti-platform.ts';
-import type { LmsProduct } from '../../support/lms/gradebook.ts';
-import { findFreePort } from '../../support/serve-built-app.ts';
+import { setUpLti as setUp } from '../../support/class/lti-server.ts';
 
 const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/';
 const TEACHER = [`${ROLE}membership#Instructor`];
-const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
 const DAY_MS = 86_400_000;
-
-/**
- * Starts the LTI routes with a fake clock. Grades are set directly; `lti.slow.test.ts` covers grading from
- * real logs.
- */
-async function setUp(product: LmsProduct = 'moodle') {
-  vi.useFakeTimers({ toFake: ['Date', 'setInterval', 'clearInterval'] });
-  const polls = vi.spyOn(GradePassback.prototype as unknown as { poll(): Promise<void> }, 'poll');
-  const port = await findFreePort();
-  const url = `http://127.0.0.1:${port}/`;
-  const platform = new LtiPlatform(await findFreePort(), url, product);
-  const store = await ClassStore.open(openSqlite(':memory:'));
-  await store.getOrCreateSetting('ltiKey', () => String(privateKey.export({ type: 'pkcs8', format: 'pem' })));
-  const app = fastify({ forceCloseConnections: true });
-  const log: string[] = [];
-  const overview = {
-    grade: async (_seat: unknown, state: unknown) => state,
-  } as unknown as ClassOverviewService;
-  const parts = { settings: platform.settings(), loadLevel: getBuiltInLevel, onWarning: log.push.bind(log) };
-  const stop = await addLtiRoutes(app, { store, overview }, parts);
-  await Promise.all([app.listen({ port, host: '127.0.0.1' }), platform.open()]);
-  onTestFinished(async () => {
-    await stop();
-    await Promise.all([app.close(), platform.close(), store.database.close()]);
-    vi.useRealTimers();
-    polls.mockRestore();
-  });
-  const poll = async (afterMs = 0) => {
-    vi.setSystemTime(Date.now() + afterMs);
-    await vi.advanceTimersByTimeAsync(2000);
-    await polls.mock.results.at(-1)?.value;
-  };
-  const launch = async (sub: string, { roles = ['Learner'], column = 'first', host = platform.url } = {}) => {
-    const endpoint = column === '' ? {} : { lineitem: `${host}/items/${column}?type=3` };
-    const claims = {
-      sub,
-      name: sub,
-      'https://purl.imsglobal.org/spec/lti/claim/roles': roles,
-      'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': endpoint,
-    };
-    const [, query] = (await platform.launch({ claims })).headers.get('location')?.split('?') ?? [];
-    return Object.fromEntries(new URLSearchParams(query));
-  };
-  const earn = async (name: string, points: number, isOver = true) => {
-    await store.database.all(
-      `insert into states (seat, class, body) select id, class, $2 from seats where name = $1
-        on conflict (seat) do update set body = excluded.body`,
-      name,
-      JSON.stringify({ attempt: 1, heard: Date.now(), points, isOver }),
-    );
-    await poll();
-  };
-  return { url, platform, gradebook: platform.gradebook, store, log, poll, launch, earn };
-}
 
 describe('a launch', () => {
   it('gives seats to learners only', async () => {
@@ -165,6 +101,27 @@ describe('a grade in Moodle', () => {
     await launch('t', { roles: TEACHER });
     await earn('t', 100);
     expect(platform.scores).toEqual([]);
+  });
+
+  it.each([
+    ['best', 100],
+    ['first', 70],
+    ['latest', 85],
+    [undefined, 85],
+  ])('follows the rule %s', async (rule, grade) => {
+    const { gradebook, launch, earn } = await setUp();
+    await launch('ada', { custom: { level: '06-somebody-elses-cluster', rule } });
+    for (const points of [70, 100, 85]) await earn('ada', points);
+    expect(gradebook.cell('first', 'ada').grade).toBe(grade);
+  });
+
+  it('is recomputed for the whole class when the rule of the link changes', async () => {
+    const { gradebook, launch, earn, poll } = await setUp();
+    await launch('ada');
+    for (const points of [100, 70]) await earn('ada', points);
+    await launch('t', { roles: TEACHER, custom: { level: '06-somebody-elses-cluster', rule: 'best' } });
+    await poll();
+    expect(gradebook.cell('first', 'ada').grade).toBe(100);
   });
 
   it('fills a re-created column for the whole class', async () => {

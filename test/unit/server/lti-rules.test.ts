@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { parseLtiSettings } from '#server';
+import { isIssuersConfiguration } from '../../../src/server/lti/dynamic-registration.ts';
 import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
-import { computeScoreToReport } from '../../../src/server/lti/result.ts';
+import { computeLabScore } from '../../../src/server/lti/result.ts';
+import { attemptWith } from '../../support/class/lti-server.ts';
 
 const platform = {
   issuer: 'https://lms.test',
@@ -54,18 +56,14 @@ it('sends grades only to registered hosts', () => {
   expect(isAllowed('https://school.test/items/1', ['https://school.test'])).toBe(true);
 });
 
+const attemptsOf = (...runs: readonly (readonly [points: number, isOver: boolean] | null)[]) =>
+  runs.map((run, index) => attemptWith(index + 1, run));
+
 it('grades the latest finished run, or the current progress if no run has finished', () => {
-  const runs = [
-    { points: 0, isOver: false },
-    { points: 34, isOver: false },
-    null,
-    { points: 100, isOver: true },
-    { points: 34, isOver: false },
-    { points: 0, isOver: true },
-  ];
+  const attempts = attemptsOf([0, false], [34, false], null, [100, true], [34, false], [0, true]);
   let result = '';
-  const results = runs.map((run) => {
-    result = computeScoreToReport(result, run);
+  const results = attempts.map((_, index) => {
+    result = computeLabScore(result, attempts.slice(0, index + 1), 'latest')?.result ?? result;
     return result;
   });
   expect(results).toEqual([
@@ -76,4 +74,22 @@ it('grades the latest finished run, or the current progress if no run has finish
     '100 Completed',
     '0 Completed',
   ]);
+});
+
+it('keeps a final grade whose attempt can no longer be verified', () => {
+  expect(computeLabScore('85 Completed', attemptsOf(null, [34, false]), 'best')).toBeNull();
+});
+
+it.each([
+  ['https://lms.test', 'https://lms.test/config?token=1', true],
+  ['https://lms.test/moodle/', 'https://lms.test/moodle/config', true],
+  ['https://lms.test/moodle', 'https://lms.test/moodle2/config', false],
+  ['https://lms.test/moodle', 'https://lms.test/moodle/../other/config', false],
+  ['https://lms.test', 'https://lms.test.example.test/config', false],
+  ['https://lms.test', 'https://lms.test:8443/config', false],
+  ['https://lms.test', 'http://lms.test/config', false],
+  ['https://lms.test', 'https://lms.test/config#part', false],
+  ['https://lms.test?site=1', 'https://lms.test/config', false],
+])('checks the issuer %s against the configuration URL %s', (issuer, url, isValid) => {
+  expect(isIssuersConfiguration(issuer, url)).toBe(isValid);
 });

@@ -119,6 +119,8 @@ describe('a launch', () => {
     ['with an unknown state', '401 old', { state: '99999999999999.abc' }],
     ['with the wrong nonce', '401 old', { claims: { nonce: 'another' } }],
     ['of the wrong type', '400 malformed', { claims: { [`${CLAIM}message_type`]: 'LtiDeepLinkingRequest' } }],
+    ['with an unknown exam', '404 noExam', { claims: { [`${CLAIM}custom`]: { exam: 'none' } } }],
+    ['with an unknown rule', '400 wrongRule', { claims: { [`${CLAIM}custom`]: { rule: 'mean' } } }],
     ['without a user ID', '400 noLearner', { claims: { sub: undefined } }],
     ['without a level', '404 noLevel', { claims: { [`${CLAIM}custom`]: undefined } }],
     ['with a path as level', '404 noLevel', { claims: { [`${CLAIM}custom`]: { level: '../levels' } } }],

@@ -1,0 +1,103 @@
+import type { FastifyInstance, FastifyRequest } from 'fastify';
+import { z } from 'zod/mini';
+import { gradingRules, MAX_COURSE_LABS } from '#classroom';
+import { getTitlesByLanguage } from '../new-class.ts';
+import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
+import { newId } from '../secrets.ts';
+import type { LtiContext } from './lti-context.ts';
+import { getRegistrationId, getToolUrls, isMoodle } from './platforms.ts';
+import { Tickets } from './tickets.ts';
+import { CLAIM, DEEP_LINKING_CLAIM, type DeepLinkingLaunch, LaunchError } from './verify-launch.ts';
+
+const PICKER_LIFETIME_MS = 3_600_000;
+
+const selectionSchema = z.strictObject({
+  /** An empty list cancels the request. */
+  items: z
+    .array(z.strictObject({ kind: z.enum(['level', 'exam']), id: z.string().check(z.maxLength(200)) }))
+    .check(z.maxLength(2 * MAX_COURSE_LABS)),
+  rule: z.enum(gradingRules),
+  holdReview: z.boolean(),
+  language: z.string().check(z.regex(/^[a-z]{2,3}$/)),
+});
+type Selection = z.infer<typeof selectionSchema>;
+
+type PickerRequest = Pick<DeepLinkingLaunch, 'deployment' | 'request'> & { readonly registration: string };
+
+/** Returns the title and custom parameters of each selected link. */
+function describeLinks(
+  { loadLevel, services }: LtiContext,
+  { items, rule, holdReview, language }: Selection,
+) {
+  const exams = items.some(({ kind }) => kind === 'exam') ? services.examSource.exams() : [];
+  return items.map(({ kind, id }) => {
+    const texts = kind === 'exam' ? exams.find((exam) => exam.id === id)?.text : loadLevel(id)?.texts;
+    if (texts === undefined) throw new HttpError(404, kind === 'exam' ? 'noExam' : 'noLevel', id);
+    const titles = getTitlesByLanguage(texts);
+    return {
+      title: titles[language] ?? titles['en'] ?? Object.values(titles)[0] ?? id,
+      custom: kind === 'exam' ? { exam: id, review: holdReview ? 'held' : 'immediate' } : { level: id, rule },
+    };
+  });
+}
+
+/**
+ * Adds the routes behind the activity picker of LTI Deep Linking. Returns a function that admits a verified
+ * request and returns the picker's address.
+ */
+export function addDeepLinkingRoutes(
+  app: FastifyInstance,
+  context: LtiContext,
+): (launch: DeepLinkingLaunch) => Promise<string> {
+  const { settings, secret, platforms, services, loadLevel } = context;
+  const tickets = new Tickets<PickerRequest>(secret, 'picker', PICKER_LIFETIME_MS);
+  const authorize = async (request: FastifyRequest) => {
+    const ticket = await tickets.read(getBearerToken(request));
+    const clients = await platforms.clients();
+    const client = clients.find(({ platform }) => getRegistrationId(platform) === ticket.registration);
+    if (client === undefined) throw new HttpError(401, 'launchExpired');
+    return { ...ticket, client };
+  };
+
+  // The game already contains the index of built-in levels.
+  app.get('/class/lti/catalog', async (httpRequest) => ({
+    acceptsMultiple: (await authorize(httpRequest)).request.accept_multiple,
+    customLevels: services.levels.ids().flatMap((id) => {
+      const level = loadLevel(id);
+      return level === null ? [] : [{ id, titles: getTitlesByLanguage(level.texts) }];
+    }),
+    exams: services.examSource.exams().map(({ id, minutes, text }) => ({ id, minutes, text })),
+  }));
+
+  app.post('/class/lti/selection', async (httpRequest) => {
+    const { client, deployment, request } = await authorize(httpRequest);
+    const selection = parseRequest(selectionSchema, httpRequest.body);
+    if (selection.items.length > 1 && !request.accept_multiple)
+      throw new HttpError(400, 'malformed', 'items: The platform accepts only one item');
+    const items = describeLinks(context, selection).map(({ title, custom }) => ({
+      type: 'ltiResourceLink',
+      title,
+      custom,
+      // Moodle detaches a link that has its own URL from the tool, and then guesses the tool from that URL.
+      ...(isMoodle(client.platform) ? {} : { url: getToolUrls(settings).launch }),
+      ...(request.accept_lineitem ? { lineItem: { label: title, scoreMaximum: 100 } } : {}),
+    }));
+    const jwt = await client.sign({
+      aud: client.platform.issuer,
+      nonce: newId(),
+      [`${CLAIM}message_type`]: 'LtiDeepLinkingResponse',
+      [`${CLAIM}version`]: '1.3.0',
+      [`${CLAIM}deployment_id`]: deployment,
+      [`${DEEP_LINKING_CLAIM}content_items`]: items,
+      [`${DEEP_LINKING_CLAIM}data`]: request.data,
+    });
+    return { returnUrl: request.deep_link_return_url, jwt };
+  });
+
+  return async ({ client, role, deployment, request }) => {
+    if (role === 'learner') throw new LaunchError('notInstructor');
+    if (!request.accept_types.includes('ltiResourceLink')) throw new LaunchError('noLinks');
+    const registration = getRegistrationId(client.platform);
+    return `#/class?picker=${await tickets.issue({ registration, deployment, request })}`;
+  };
+}

@@ -1,0 +1,80 @@
+import { type ClassRecord, type GradingRule, gradingRules } from '#classroom';
+import { createExamSession } from '../exam/exam-session.ts';
+import { getOrCreateClass } from '../new-class.ts';
+import { HttpError } from '../requests.ts';
+import { hashToken } from '../secrets.ts';
+import { sanitizeName } from './assign-seat.ts';
+import type { LtiContext } from './lti-context.ts';
+import { getRegistrationId } from './platforms.ts';
+import { LaunchError, type LinkLaunch } from './verify-launch.ts';
+
+/** The LMS decides when learners can open an exam link, so its session stays open for a long time. */
+const EXAM_DAYS = 365;
+
+const quote = (text: string): string => JSON.stringify(text.slice(0, 80));
+
+/** Returns the grading rule of a link. Links without the parameter grade the latest attempt. */
+export function getLinkRule({ client, custom }: LinkLaunch): GradingRule {
+  const { rule = 'latest' } = custom;
+  const known = gradingRules.find((one) => one === rule.trim().toLowerCase());
+  if (known !== undefined) return known;
+  throw new LaunchError(
+    'wrongRule',
+    `A link in ${client.platform.issuer} specifies the unknown grading rule ${quote(rule)}. Use best, first or latest.`,
+  );
+}
+
+/** Returns the class or exam session behind an LMS link, and creates it at the first launch. */
+export async function getOrCreateLinkClass(context: LtiContext, launch: LinkLaunch): Promise<ClassRecord> {
+  const { client, deployment, link, custom } = launch;
+  const { level = '', exam = '' } = custom;
+  const isExam = level === '' && exam !== '';
+  const content = isExam ? ['exam', exam] : [level];
+  const id = hashToken(JSON.stringify([getRegistrationId(client.platform), deployment, link.id, ...content]));
+  const existing = await context.services.store.classBy('id', id);
+  return existing ?? (isExam ? createExam(context, id, exam, launch) : createLab(context, id, level, launch));
+}
+
+async function createLab(
+  { services, loadLevel }: LtiContext,
+  id: string,
+  levelId: string,
+  { client, link }: LinkLaunch,
+): Promise<ClassRecord> {
+  const level = loadLevel(levelId);
+  if (level === null)
+    throw new LaunchError(
+      'noLevel',
+      `A link in ${client.platform.issuer} specifies the unknown level ${quote(levelId)}. Set its custom parameter to a valid level ID, such as level=01-first-cluster.`,
+    );
+  const title = sanitizeName(link.title ?? '') || sanitizeName(level.texts['en']?.title ?? '') || levelId;
+  return getOrCreateClass(services.store, id, level, { title, levelId, seeds: 'own', clock: 'own' });
+}
+
+async function createExam(
+  { services: { store, exams, examSource } }: LtiContext,
+  id: string,
+  examId: string,
+  { client, link, custom }: LinkLaunch,
+): Promise<ClassRecord> {
+  const from = exams.now();
+  const settings = {
+    title: sanitizeName(link.title ?? '') || examId,
+    examId,
+    from,
+    until: from + EXAM_DAYS * 24 * 3_600_000,
+    password: '',
+    draw: 'own' as const,
+    keptDays: EXAM_DAYS,
+    holdReview: custom.review !== 'immediate',
+  };
+  try {
+    return await createExamSession(store, exams, examSource, settings, { id });
+  } catch (error) {
+    if (!(error instanceof HttpError)) throw error;
+    throw new LaunchError(
+      'noExam',
+      `A link in ${client.platform.issuer} specifies the unknown exam ${quote(examId)}. Set its custom parameter to a valid exam ID, such as exam=clusters-in-brief.`,
+    );
+  }
+}

@@ -1,0 +1,42 @@
+import type { Seat } from '#classroom';
+import type { ReportedDeskState } from '../store/class-store.ts';
+import type { LtiContext } from './lti-context.ts';
+import type { LtiSeat } from './lti-store.ts';
+import { computeLabScore, serializeScore } from './result.ts';
+
+type Score = Pick<LtiSeat, 'result' | 'submittedAt'>;
+
+/** An exam has 1,000 points, and a grade has 100. */
+const EXAM_POINTS_PER_PERCENT = 10;
+
+/** Computes and stores a seat's score if its lab attempts or its exam have changed since the last poll. */
+export async function updateScore(context: LtiContext, stored: LtiSeat): Promise<LtiSeat> {
+  if (stored.seen === stored.state && stored.submittedAt > 0) return stored;
+  const seat = await context.services.store.seatBy('id', stored.seat);
+  if (seat === null) return stored;
+  const score = await (seat.settings.exam === undefined ? scoreLab : scoreExam)(context, seat, stored);
+  if (score === null) return stored;
+  const { result, submittedAt } = score;
+  await context.lti.saveResult(stored.seat, stored.state, result, submittedAt);
+  return { ...stored, result, submittedAt, ...(result !== stored.result && { rejections: 0, retryAt: 0 }) };
+}
+
+async function scoreLab({ services, lti }: LtiContext, seat: Seat, stored: LtiSeat): Promise<Score> {
+  const newest = JSON.parse(stored.state) as ReportedDeskState;
+  const attempts = await services.attempts.verifyThrough(seat, newest);
+  const score = computeLabScore(stored.result, attempts, await lti.gradingRule(seat.classId));
+  if (score === null) return { result: stored.result, submittedAt: stored.submittedAt || newest.heard };
+  const [state = newest] = await services.store.pastStates(seat.id, score.attempt, score.attempt + 1);
+  return { result: score.result, submittedAt: state.heard };
+}
+
+/** Returns null while the candidate is working, because an exam can expire without any stored change. */
+async function scoreExam({ services }: LtiContext, seat: Seat, stored: LtiSeat): Promise<Score | null> {
+  const { result, unverified } = await services.grader.gradingOf(seat);
+  if (result === null) return unverified.length > 0 ? stored : null;
+  const points = result.evidence.result.points / EXAM_POINTS_PER_PERCENT;
+  return {
+    result: serializeScore({ points, progress: 'Completed' }),
+    submittedAt: result.evidence.finishedAt,
+  };
+}

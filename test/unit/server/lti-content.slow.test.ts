@@ -1,0 +1,115 @@
+import { describe, expect, it } from 'vitest';
+import { Candidate } from '../../support/class/candidate.ts';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
+import { DEEP_LINKING, type LtiPlatform } from '../../support/class/lti-platform.ts';
+import { outcomeQuery, setUpLti } from '../../support/class/lti-server.ts';
+import { outcomeOf, questionBank } from '../../support/class/test-server.ts';
+
+const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
+const LAB = { kind: 'level', id: '01-first-cluster' };
+const EXAM = { kind: 'exam', id: 'clusters-in-brief' };
+
+describe('deep linking', () => {
+  async function openPicker(url: string, platform: LtiPlatform, settings = {}) {
+    const { picker = '' } = await outcomeQuery(await platform.launch(platform.deepLinking(settings)));
+    const client = new InstructorClient(url.slice(0, -1)).setToken(picker);
+    return async (...items: readonly object[]) => {
+      const body = { items, rule: 'first', holdReview: false, language: 'de' };
+      const signed = await client.request<{ returnUrl: string; jwt: string }>('POST', 'lti/selection', body);
+      await fetch(signed.returnUrl, { method: 'POST', body: new URLSearchParams({ JWT: signed.jwt }) });
+      return platform.selections.at(-1)?.[`${DEEP_LINKING}content_items`];
+    };
+  }
+
+  it('returns signed links with line items and titles in the chosen language', async () => {
+    const { url, platform } = await setUpLti('canvas');
+    const title = questionBank().exams.find(({ id }) => id === EXAM.id)?.text['de']?.title;
+    const link = { type: 'ltiResourceLink', url: `${url}lti/launch` };
+    expect(await (await openPicker(url, platform))(LAB, EXAM)).toMatchObject([
+      { ...link, custom: { level: LAB.id, rule: 'first' }, lineItem: { scoreMaximum: 100 } },
+      { ...link, title, custom: { exam: EXAM.id, review: 'immediate' }, lineItem: { label: title } },
+    ]);
+    expect(platform.selections[0]).toMatchObject({
+      [`${CLAIM}message_type`]: 'LtiDeepLinkingResponse',
+      [`${CLAIM}deployment_id`]: '1',
+      [`${DEEP_LINKING}data`]: 'opaque',
+    });
+  });
+
+  it("respects the platform's limits, and rejects unknown content and expired tickets", async () => {
+    const { url, platform, poll } = await setUpLti();
+    const select = await openPicker(url, platform, { accept_multiple: 'false', accept_lineitem: false });
+    expect(await select(LAB)).toEqual([
+      { type: 'ltiResourceLink', title: expect.any(String), custom: { level: LAB.id, rule: 'first' } },
+    ]);
+    expect(await select()).toEqual([]);
+    expect(await outcomeOf(select(LAB, EXAM))).toBe('400 malformed');
+    expect(await outcomeOf(select({ ...EXAM, id: 'none' }))).toBe('404 noExam');
+    await poll(3_600_000);
+    expect(await outcomeOf(select(LAB))).toBe('401 launchExpired');
+    expect((await fetch(`${url}class/lti/catalog`)).status).toBe(401);
+  });
+
+  it('rejects learners, placements without links and return URLs that are not web addresses', async () => {
+    const { platform } = await setUpLti();
+    const problemOf = async (settings: object, roles?: string[]) =>
+      (await outcomeQuery(await platform.launch(platform.deepLinking(settings, roles))))['problem'];
+    expect(await problemOf({}, ['Learner'])).toBe('notInstructor');
+    expect(await problemOf({ accept_types: ['file'] })).toBe('noLinks');
+    expect(await problemOf({ deep_link_return_url: 'javascript:void 0' })).toBe('malformed');
+  });
+});
+
+describe('an exam link', () => {
+  const custom = { exam: EXAM.id };
+
+  async function setUpExam() {
+    const setup = await setUpLti();
+    const { server, launch } = setup;
+    const candidate = new Candidate(server.url, 'ada').setToken(
+      (await launch('ada', { custom }))['seat'] ?? '',
+    );
+    await candidate.begin();
+    const { instructor: id = '' } = await launch('t', { custom, roles: ['Instructor'] });
+    const score = async () => (await candidate.request<{ points: number }>('GET', 'exam/score')).points / 10;
+    return { ...setup, candidate, id, score };
+  }
+
+  it('sends the result, and sends it again after a regrade with the same submission time', async () => {
+    const { server, platform, candidate, id, poll, score } = await setUpExam();
+    const skipped: string[] = [];
+    await candidate.answerAll(0, questionBank().items, (task) => skipped.push(task) > 1);
+    await poll();
+    expect(platform.scores).toEqual([]);
+    await candidate.act(1000, { act: 'finish' });
+    await poll();
+    const before = await score();
+    await server.trainer.request('POST', `trainer/exams/${id}/withdrawn`, {
+      task: skipped[0],
+      why: 'Unclear',
+    });
+    await poll();
+    await poll();
+    expect(await score()).toBeGreaterThan(before);
+    expect(platform.scores.map(({ scoreGiven }) => scoreGiven)).toEqual([before, await score()]);
+    expect(platform.scores[1]).toMatchObject({ submission: platform.scores[0]?.submission });
+  });
+
+  it('sends the result of a candidate who leaves before time runs out', async () => {
+    const { gradebook, candidate, poll, score } = await setUpExam();
+    await candidate.answerAll(0, questionBank().items);
+    await poll();
+    await poll(6 * 3_600_000);
+    expect(await score()).toBeGreaterThan(0);
+    expect(gradebook.cell('first', 'ada').grade).toBe(await score());
+  });
+
+  it('withholds the review, and admits no new candidates after its release', async () => {
+    const { server, candidate, id, launch } = await setUpExam();
+    await candidate.act(0, { act: 'finish' });
+    expect(await outcomeOf(candidate.result())).toBe('409 reviewHeld');
+    await server.trainer.request('POST', `trainer/exams/${id}/release`, {});
+    expect(await launch('bob', { custom })).toEqual({ problem: 'examLocked' });
+    expect(await launch('ada', { custom })).toHaveProperty('seat');
+  });
+});
