@@ -39,7 +39,7 @@ export function renderLtiLaunchPage(pin: string | null): ReactNode {
   const registrationProblem = registrationProblems.find((one) => one === problem);
   if (query.has('registered') || registrationProblem)
     return <RegistrationPage problem={registrationProblem} />;
-  if (ticket !== null) return <LtiPicker ticket={ticket} />;
+  if (ticket !== null) return <LtiPicker ticket={ticket} isUnauthorized={query.has('grades')} />;
   if (problem !== null) return <LaunchErrorPage problem={problem} />;
   if (query.has('instructor')) return <InstructorLaunch query={query} />;
   return pin !== null && token !== null ? <LearnerLaunch pin={pin} token={token} /> : null;

@@ -29,13 +29,20 @@ function returnToPlatform({ returnUrl, jwt }: z.infer<typeof signedSelectionSche
   form.submit();
 }
 
+interface PickerProps {
+  readonly ticket: string;
+  /** Whether the LMS has rejected the class server's request for an access token. */
+  readonly isUnauthorized: boolean;
+}
+
 /** The page on which an instructor selects labs and exams for an LMS course (LTI Deep Linking). */
-export function LtiPicker({ ticket }: { readonly ticket: string }) {
+export function LtiPicker({ ticket, isUnauthorized }: PickerProps) {
   const { t } = useTranslation('lti');
   useHiddenNavigation();
   const load = () => apiRequest('GET', 'lti/catalog', { token: ticket });
   const { data, problem } = useApiQuery(['lti/catalog', ticket], load, catalogSchema);
-  if (data !== undefined) return <PickerForm ticket={ticket} catalog={data} />;
+  if (data !== undefined)
+    return <PickerForm ticket={ticket} isUnauthorized={isUnauthorized} catalog={data} />;
   if (problem === null) return <LoadingScreen />;
   return (
     <NoticePage tone="warning" title={t('picker.unavailable')}>
@@ -54,7 +61,7 @@ function PickerError({ problem }: { readonly problem: ApiError | null }) {
   );
 }
 
-function PickerForm({ ticket, catalog }: { readonly ticket: string; readonly catalog: Catalog }) {
+function PickerForm({ ticket, isUnauthorized, catalog }: PickerProps & { readonly catalog: Catalog }) {
   const { t, i18n } = useTranslation(['lti', 'app']);
   const searchId = useId();
   const [query, setQuery] = useState('');
@@ -85,6 +92,7 @@ function PickerForm({ ticket, catalog }: { readonly ticket: string; readonly cat
         </search>
       </div>
       <div className="lti-picker-list">
+        {isUnauthorized && <p className="app-notice">{t('picker.unauthorized')}</p>}
         {matches.length === 0 && <p>{t('picker.noMatches')}</p>}
         {[...new Set(matches.map(({ topic }) => topic))].map((topic) => (
           <fieldset key={topic}>

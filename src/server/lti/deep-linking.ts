@@ -4,6 +4,7 @@ import { gradingRules, MAX_COURSE_LABS } from '#classroom';
 import { getTitlesByLanguage } from '../new-class.ts';
 import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { newId } from '../secrets.ts';
+import { describeError } from './call-platform.ts';
 import type { LtiContext } from './lti-context.ts';
 import { getRegistrationId, getToolUrls, isMoodle } from './platforms.ts';
 import { Tickets } from './tickets.ts';
@@ -49,7 +50,7 @@ export function addDeepLinkingRoutes(
   app: FastifyInstance,
   context: LtiContext,
 ): (launch: DeepLinkingLaunch) => Promise<string> {
-  const { settings, secret, platforms, services, loadLevel } = context;
+  const { settings, secret, platforms, services, loadLevel, warn } = context;
   const tickets = new Tickets<PickerRequest>(secret, 'picker', PICKER_LIFETIME_MS);
   const authorize = async (request: FastifyRequest) => {
     const ticket = await tickets.read(getBearerToken(request));
@@ -98,6 +99,14 @@ export function addDeepLinkingRoutes(
     if (role === 'learner') throw new LaunchError('notInstructor');
     if (!request.accept_types.includes('ltiResourceLink')) throw new LaunchError('noLinks');
     const registration = getRegistrationId(client.platform);
-    return `#/class?picker=${await tickets.issue({ registration, deployment, request })}`;
+    const page = `#/class?picker=${await tickets.issue({ registration, deployment, request })}`;
+    // A platform that cannot get this server's key would reject the selection with an obscure error.
+    try {
+      await client.requestToken();
+      return page;
+    } catch (error) {
+      warn(`${client.platform.issuer} does not authorize this server: ${describeError(error)}.`);
+      return `${page}&grades=noToken`;
+    }
   };
 }

@@ -6,7 +6,6 @@ import type { RegistrationStore } from './registration-store.ts';
 import { LaunchError } from './verify-launch.ts';
 
 const TOOL_NAME = 'Cluster Room';
-const CANVAS = 'https://canvas.instructure.com/lti/';
 
 const configurationSchema = z.object({
   issuer: webAddress,
@@ -47,8 +46,8 @@ function describeTool(settings: LtiSettings, isCanvas: boolean): object {
       domain: new URL(launch).host,
       target_link_uri: launch,
       claims: ['iss', 'sub', 'name', 'given_name', 'family_name'],
-      messages: [isCanvas ? { ...picker, placements: canvasPlacements.map((one) => CANVAS + one) } : picker],
-      ...(isCanvas ? { [`${CANVAS}privacy_level`]: 'name_only' } : {}),
+      messages: [isCanvas ? { ...picker, placements: canvasPlacements } : picker],
+      ...(isCanvas ? { 'https://canvas.instructure.com/lti/privacy_level': 'name_only' } : {}),
     },
   };
 }
@@ -89,9 +88,8 @@ async function registerTool(settings: LtiSettings, url: string, token: string): 
     'canvas';
   const tool = describeTool(settings, isCanvas);
   const { client_id: clientId } = await request(endpoint, token, registrationSchema, tool);
-  // Canvas receives grades at the institution's host, which is also the host of its registration endpoint.
-  const grades = [new URL(endpoint).origin];
-  return { issuer, clientId, deployments: [], ...urls, grades, ...(audience && !isCanvas && { audience }) };
+  // Canvas names a bare host as its authorization server, but accepts its token URL as the audience.
+  return { issuer, clientId, deployments: [], ...urls, ...(audience && !isCanvas && { audience }) };
 }
 
 /**

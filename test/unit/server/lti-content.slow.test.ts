@@ -50,6 +50,15 @@ describe('deep linking', () => {
     expect((await fetch(`${url}class/lti/catalog`)).status).toBe(401);
   });
 
+  it("warns the instructor if the platform cannot download the server's key", async () => {
+    const { platform, log } = await setUpLti();
+    const open = async () => outcomeQuery(await platform.launch(platform.deepLinking()));
+    expect(await open()).not.toHaveProperty('grades');
+    platform.blocksKeyset = true;
+    expect(await open()).toHaveProperty('grades', 'noToken');
+    expect(log).toEqual([expect.stringContaining('key.pem')]);
+  });
+
   it('rejects learners, placements without links and return URLs that are not web addresses', async () => {
     const { platform } = await setUpLti();
     const problemOf = async (settings: object, roles?: string[]) =>
