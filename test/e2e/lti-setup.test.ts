@@ -80,8 +80,8 @@ it('an administrator registers an LMS, an instructor adds a lab and an exam, and
 
   platform.browserLaunch = { claims: { 'https://purl.imsglobal.org/spec/lti/claim/custom': custom } };
   await page.goto(logIn);
-  await page.getByRole('button', { name: /^Start/ }).click();
-  await page.getByRole('timer').waitFor();
+  await page.getByRole('button', { name: 'Start exam' }).click();
+  await page.getByRole('button', { name: 'End exam' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
 
   const list = await run('lti-list');
