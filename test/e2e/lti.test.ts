@@ -111,7 +111,7 @@ it('a launch cannot be completed in a different browser', async () => {
   await page.context().close();
 });
 
-it('an instructor is warned of a missing grade column, can preview the level and must still sign in', async () => {
+it('an instructor outside a course is warned of a missing grade column, can preview the level and must sign in', async () => {
   const claims = {
     sub: 'teacher',
     'https://purl.imsglobal.org/spec/lti/claim/roles': ['Instructor'],
@@ -130,5 +130,36 @@ it('an instructor is warned of a missing grade column, can preview the level and
   await (await signIn).getByLabel('Password').waitFor();
   await page.getByRole('link', { name: 'Preview level' }).press('Enter');
   await page.getByRole('button', { name: 'Enter the rack room' }).waitFor();
+  await page.context().close();
+});
+
+it("an instructor's launch opens the course's gradebook, after any problem with grades", async () => {
+  const claim = 'https://purl.imsglobal.org/spec/lti/claim/';
+  const course = {
+    [`${claim}context`]: { id: 'c1', title: 'Clustering 101' },
+    [`${claim}resource_link`]: { id: 'in-course' },
+  };
+  await platform.launch({ claims: { ...course, sub: 'dana', name: 'Dana' } });
+  const claims = { ...course, sub: 'teacher', [`${claim}roles`]: ['Instructor'] };
+  platform.browserLaunch = { claims };
+  onTestFinished(() => {
+    platform.browserLaunch = {};
+  });
+  const page = await newPage(browser);
+  await page.goto(`${platform.url.replace('127.0.0.1', HOST)}/course`);
+  await page.frameLocator('iframe').getByRole('rowheader', { name: 'Dana' }).waitFor();
+  expect(page.frames()[1]?.url()).toMatch(/#\/trainer\/[\w-]+\/course$/);
+
+  const noColumn = { ...claims, 'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': undefined };
+  const address = (await platform.launch({ claims: noColumn })).headers.get('location') ?? '';
+  await page.goto(address);
+  await page.getByText('This link has no grade column').waitFor();
+  expect(page.url()).not.toContain('signIn');
+  expect(await findScreenProblems(page, 'instructor launch in a course')).toEqual([]);
+  await page.getByRole('link', { name: 'Open gradebook' }).press('Enter');
+  await page.getByRole('heading', { name: 'Clustering 101' }).waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.goto(address);
+  await page.getByText('You could not be signed in.').waitFor();
   await page.context().close();
 });

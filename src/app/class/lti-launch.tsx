@@ -1,13 +1,12 @@
-import { levelIndex } from 'virtual:levels';
 import { type ReactNode, useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
-import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { useHiddenNavigation } from '../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
+import { InstructorLaunch } from './lti-instructor-launch.tsx';
 import { storeLtiSeatToken } from './open-seat.ts';
 
 const LtiPicker = lazyView(async () => (await import('./lti-picker.tsx')).LtiPicker);
@@ -88,48 +87,6 @@ function RegistrationPage({
       }
     >
       <p>{t(`registration.${problem ?? 'done'}`)}</p>
-    </NoticePage>
-  );
-}
-
-const gradeProblems = ['noColumn', 'gradeHost', 'noToken'] as const;
-
-/**
- * The page for an instructor who opens an LTI link. It grants no access, because the instructor dashboard has
- * its own sign-in.
- */
-function InstructorLaunch({ query }: { readonly query: URLSearchParams }) {
-  const { t } = useTranslation('lms');
-  const level = levelIndex.find(({ id }) => id === query.get('level'));
-  const problem = gradeProblems.find((one) => one === query.get('grades'));
-  const detail = query.get('detail');
-  const signIn = hrefOf({ screen: 'trainer', classId: query.get('instructor'), view: 'desks' });
-  return (
-    <NoticePage
-      tone={problem === undefined ? 'neutral' : 'warning'}
-      title={t('instructor.title')}
-      actions={
-        <>
-          {level && (
-            <a
-              className="app-button"
-              data-kind="primary"
-              href={hrefOf({ screen: 'briefing', levelId: level.id })}
-            >
-              {t('instructor.preview')}
-            </a>
-          )}
-          <a className="app-button" href={signIn} target="_blank" rel="noreferrer">
-            {t('instructor.signIn')}
-          </a>
-        </>
-      }
-    >
-      <p>{t('instructor.lead')}</p>
-      {level === undefined && <p>{t('instructor.customLevel')}</p>}
-      <p className={problem && 'app-notice'} style={{ overflowWrap: 'anywhere' }}>
-        {t(`instructor.${problem ?? 'ready'}`)} {problem && detail && <samp>{detail}</samp>}
-      </p>
     </NoticePage>
   );
 }

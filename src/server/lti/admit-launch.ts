@@ -1,30 +1,83 @@
-import { assignLtiSeat, deriveLtiSeatId } from './assign-seat.ts';
+import type { FastifyInstance } from 'fastify';
+import type { ClassRecord, GradingRule } from '#classroom';
+import { getBearerToken, HttpError } from '../requests.ts';
+import { hashToken, newId } from '../secrets.ts';
+import { assignLtiSeat, deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
 import type { GradePassback } from './grade-passback.ts';
 import { findGradePassbackProblem } from './grade-setup.ts';
 import { getLinkRule, getOrCreateLinkClass } from './link-class.ts';
 import type { LtiContext } from './lti-context.ts';
+import { getRegistrationId } from './platforms.ts';
+import { Tickets } from './tickets.ts';
 import type { LinkLaunch } from './verify-launch.ts';
 
-/** Admits the launch of a link and returns where to redirect it: a learner's seat or the instructor's page. */
-export async function admitLinkLaunch(
+/** The time in which the browser must load the game and redeem a sign-in ticket. */
+const SIGN_IN_LIFETIME_MS = 5 * 60_000;
+
+/**
+ * Adds a link's class and its learners to the gradebook of the LMS course. Returns the course's ID, or null if
+ * the platform names no course.
+ */
+async function updateGradebook(
+  { services: { courses }, lti }: LtiContext,
+  { client, deployment, context: lmsCourse }: LinkLaunch,
+  activity: ClassRecord,
+  rule: GradingRule,
+): Promise<string | null> {
+  if (lmsCourse === null) return null;
+  const id = hashToken(
+    JSON.stringify(['course', getRegistrationId(client.platform), deployment, lmsCourse.id]),
+  );
+  const title = sanitizeName(lmsCourse.title ?? '') || activity.settings.title;
+  const course = await courses.getOrCreateLmsCourse(id, title);
+  // If a platform shares one link among courses, the others must not gain access to its results.
+  if ((activity.settings.owner ?? id) !== id) return id;
+  await courses.attachActivity(course, activity, rule);
+  for (const { learner, ...seat } of await lti.listUnlinkedSeats(activity.id))
+    await courses.linkLmsSeat(course, learner, seat);
+  return id;
+}
+
+/**
+ * Adds the route that signs in an instructor after a launch. Returns a function that admits the launch of a
+ * link and returns where to redirect it: a learner's seat or the instructor's page.
+ */
+export function addLinkLaunchRoutes(
+  app: FastifyInstance,
   context: LtiContext,
   grades: GradePassback,
-  launch: LinkLaunch,
-): Promise<string> {
-  const { lti, warn } = context;
-  const rule = getLinkRule(launch);
-  const classRecord = await getOrCreateLinkClass(context, launch);
-  await lti.setGradingRule(classRecord.id, rule);
-  if (launch.lineItem !== '') await lti.setGradeColumn(classRecord.id, launch.lineItem);
-  const problem = await findGradePassbackProblem(launch);
-  if (problem !== null) warn(problem.logMessage);
-  if (launch.role === 'learner') {
-    const { token } = await assignLtiSeat(context, classRecord, launch);
-    return `#/class/${classRecord.pin}?seat=${token}`;
-  }
-  await lti.instructorLaunched(classRecord.id, deriveLtiSeatId(classRecord, launch));
-  grades.retryNow();
-  const { code = 'ready', detail = '' } = problem ?? {};
-  const level = launch.custom.level ?? '';
-  return `#/class?${new URLSearchParams({ instructor: classRecord.id, level, grades: code, detail })}`;
+): (launch: LinkLaunch) => Promise<string> {
+  const { lti, warn, secret, services } = context;
+  // The browser's history can retain the URL, so it carries a single-use ticket instead of the session token.
+  const tickets = new Tickets<{ courseId: string; nonce: string }>(secret, 'sign-in', SIGN_IN_LIFETIME_MS);
+
+  app.post('/class/lti/session', async (request) => {
+    const { courseId, nonce } = await tickets.read(getBearerToken(request));
+    if (!(await lti.useNonce(nonce, Date.now() + SIGN_IN_LIFETIME_MS)))
+      throw new HttpError(401, 'launchExpired');
+    return { courseId, token: await services.accounts.startSession(courseId) };
+  });
+
+  return async (launch) => {
+    const rule = getLinkRule(launch);
+    const activity = await getOrCreateLinkClass(context, launch);
+    await lti.setGradingRule(activity, rule);
+    if (launch.lineItem !== '') await lti.setGradeColumn(activity.id, launch.lineItem);
+    const problem = await findGradePassbackProblem(launch);
+    if (problem !== null) warn(problem.logMessage);
+    if (launch.role === 'learner') {
+      const token = await assignLtiSeat(context, activity, launch);
+      await updateGradebook(context, launch, activity, rule);
+      return `#/class/${activity.pin}?seat=${token}`;
+    }
+    await lti.instructorLaunched(activity.id, deriveLtiSeatId(activity, launch));
+    grades.retryNow();
+    const courseId = await updateGradebook(context, launch, activity, rule);
+    const { code = 'ready', detail = '' } = problem ?? {};
+    const { level = '' } = launch.custom;
+    const query = new URLSearchParams({ instructor: activity.id, level, grades: code, detail });
+    if (courseId !== null && launch.role === 'instructor')
+      query.set('signIn', await tickets.issue({ courseId, nonce: newId() }));
+    return `#/class?${query}`;
+  };
 }

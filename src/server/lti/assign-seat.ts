@@ -1,11 +1,5 @@
 import { randomInt } from 'node:crypto';
-import {
-  type ClassRecord,
-  createTextLineSchema,
-  MAX_DISPLAY_NAME_LENGTH,
-  placeholderName,
-  type Seat,
-} from '#classroom';
+import { type ClassRecord, createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, placeholderName } from '#classroom';
 import { hashToken, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import type { LtiContext } from './lti-context.ts';
@@ -27,38 +21,36 @@ export function sanitizeName(given: string): string {
 export const deriveLtiSeatId = (classRecord: ClassRecord, { user }: LinkLaunch): string =>
   hashToken(JSON.stringify([classRecord.id, user]));
 
-/** Returns the learner's seat and its token, and creates the seat at their first launch. */
+/** Returns the token for the learner's seat, and creates the seat at their first launch. */
 export async function assignLtiSeat(
   { services, lti, secret }: LtiContext,
   classRecord: ClassRecord,
   launch: LinkLaunch,
-): Promise<{ readonly seat: Seat; readonly token: string }> {
+): Promise<string> {
   const id = deriveLtiSeatId(classRecord, launch);
   // The token is the same for every launch, so the learner's other browsers keep their access.
   const token = hashToken(`seat ${secret} ${id}`);
   const tokenHash = hashToken(token);
-  const seat = await getOrAddSeat(services, classRecord, { id, name: sanitizeName(launch.name), tokenHash });
+  await addSeat(services, classRecord, { id, name: sanitizeName(launch.name), tokenHash });
   const { client, user: learner, lineItem } = launch;
   await lti.seatLaunched(
     { seat: id, platform: getRegistrationId(client.platform), learner, lineItem },
     { classId: classRecord.id, tokenHash },
   );
-  return { seat, token };
+  return token;
 }
 
 /**
  * Adds the seat if it does not exist. A missing name is replaced by a number, and a duplicate gets a numeric
  * suffix.
  */
-async function getOrAddSeat(
+async function addSeat(
   { store, exams }: ServerServices,
   { id: classId, settings, isLocked }: ClassRecord,
   { id, name, tokenHash }: { readonly id: string; readonly name: string; readonly tokenHash: string },
-): Promise<Seat> {
+): Promise<void> {
   const isExam = settings.exam !== undefined;
-  for (let tries = 1; ; tries++) {
-    const existing = await store.seatBy('id', id);
-    if (existing !== null) return existing;
+  for (let tries = 1; (await store.seatBy('id', id)) === null; tries++) {
     // Releasing an exam's review locks admission, because the answers are then known.
     if (isExam && isLocked) throw new LaunchError('examLocked');
     const number = name === '' ? (await store.seatsOf(classId)).length + tries : tries;

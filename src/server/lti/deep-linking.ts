@@ -1,6 +1,6 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { z } from 'zod/mini';
-import { gradingRules, MAX_COURSE_LABS } from '#classroom';
+import { gradingRules } from '#classroom';
 import { getTitlesByLanguage } from '../new-class.ts';
 import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { newId } from '../secrets.ts';
@@ -11,12 +11,13 @@ import { Tickets } from './tickets.ts';
 import { CLAIM, DEEP_LINKING_CLAIM, type DeepLinkingLaunch, LaunchError } from './verify-launch.ts';
 
 const PICKER_LIFETIME_MS = 3_600_000;
+const MAX_ITEMS = 200;
 
 const selectionSchema = z.strictObject({
   /** An empty list cancels the request. */
   items: z
     .array(z.strictObject({ kind: z.enum(['level', 'exam']), id: z.string().check(z.maxLength(200)) }))
-    .check(z.maxLength(2 * MAX_COURSE_LABS)),
+    .check(z.maxLength(MAX_ITEMS)),
   rule: z.enum(gradingRules),
   holdReview: z.boolean(),
   language: z.string().check(z.regex(/^[a-z]{2,3}$/)),

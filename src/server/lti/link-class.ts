@@ -2,7 +2,7 @@ import { type ClassRecord, type GradingRule, gradingRules } from '#classroom';
 import { createExamSession } from '../exam/exam-session.ts';
 import { getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
-import { hashToken } from '../secrets.ts';
+import { hashToken, newPassword } from '../secrets.ts';
 import { sanitizeName } from './assign-seat.ts';
 import type { LtiContext } from './lti-context.ts';
 import { getRegistrationId } from './platforms.ts';
@@ -63,7 +63,8 @@ async function createExam(
     examId,
     from,
     until: from + EXAM_DAYS * 24 * 3_600_000,
-    password: '',
+    // The PIN appears in the URL. Without a password, a learner could preview the exam under another name.
+    password: newPassword(),
     draw: 'own' as const,
     keptDays: EXAM_DAYS,
     holdReview: custom.review !== 'immediate',

@@ -1,7 +1,7 @@
 import type { FastifyInstance, FastifyReply } from 'fastify';
 import { newId } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
-import { admitLinkLaunch } from './admit-launch.ts';
+import { addLinkLaunchRoutes } from './admit-launch.ts';
 import { BINDING_SCRIPT, BrowserBinding } from './browser-binding.ts';
 import { addDeepLinkingRoutes } from './deep-linking.ts';
 import { registerDynamically } from './dynamic-registration.ts';
@@ -122,6 +122,7 @@ export async function addLtiRoutes(
   const warn = withoutRepeats(onWarning);
   const context = { services, settings, lti, platforms, secret, loadLevel, warn };
   const grades = new GradePassback(context);
+  const admitToLink = addLinkLaunchRoutes(app, context, grades);
   const admitToPicker = addDeepLinkingRoutes(app, context);
 
   await app.register(async (tool) => {
@@ -163,10 +164,7 @@ export async function addLtiRoutes(
       }
       // biome-ignore lint/correctness/useHookAtTopLevel: this is a store method, not a React hook
       if (!(await lti.useNonce(launch.nonce, Date.now() + LOGIN_TIMEOUT_MS))) throw new LaunchError('old');
-      const page =
-        launch.type === 'LtiDeepLinkingRequest'
-          ? admitToPicker(launch)
-          : admitLinkLaunch(context, grades, launch);
+      const page = launch.type === 'LtiDeepLinkingRequest' ? admitToPicker(launch) : admitToLink(launch);
       return reply.redirect(settings.address + (await page), 303);
     });
   });

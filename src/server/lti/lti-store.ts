@@ -1,5 +1,6 @@
-import { type GradingRule, gradingRules } from '#classroom';
+import type { ClassRecord, GradingRule } from '#classroom';
 import type { Database } from '../store/sql.ts';
+import { updateClassSettings } from '../store/update-settings.ts';
 
 const IN_CLASS = 'seat in (select id from seats where class = $1)';
 const RETRY = 'rejections = 0, retry_at = 0';
@@ -65,25 +66,26 @@ export class LtiStore {
     );
   }
 
-  async gradingRule(classId: string): Promise<GradingRule> {
-    const [row] = await this.database.all('select value from facts where name = $1', `ltiRule:${classId}`);
-    return gradingRules.find((rule) => rule === row?.['value']) ?? 'latest';
+  /** Sets the rule that selects the graded attempt. If it has changed, the class's scores are computed again. */
+  async setGradingRule({ id, settings }: ClassRecord, rule: GradingRule): Promise<void> {
+    if (rule === settings.grading?.rule) return;
+    await updateClassSettings(this.database, id, ({ grading }) => ({ grading: { ...grading, rule } }));
+    await this.database.all(`update lti_seats set seen = '' where ${IN_CLASS}`, id);
   }
 
-  /** Sets the rule that selects the graded attempt. If it has changed, the class's scores are computed again. */
-  async setGradingRule(classId: string, rule: GradingRule): Promise<void> {
-    if (rule === (await this.gradingRule(classId))) return;
-    await this.database.transaction([
-      {
-        text: "delete from facts where name like 'ltiRule:%' and substr(name, 9) not in (select id from classes)",
-        values: [],
-      },
-      {
-        text: 'insert into facts values ($1, $2) on conflict (name) do update set value = excluded.value',
-        values: [`ltiRule:${classId}`, rule],
-      },
-      { text: `update lti_seats set seen = '' where ${IN_CLASS}`, values: [classId] },
-    ]);
+  /** Returns the learners' seats that are not in a gradebook yet, including those from earlier releases. */
+  async listUnlinkedSeats(classId: string): Promise<readonly Record<'id' | 'name' | 'learner', string>[]> {
+    const rows = await this.database.all(
+      `select id, name, learner from seats join lti_seats on lti_seats.seat = seats.id
+        where class = $1 and not exists (select 1 from activity_seats where activity_seats.seat = seats.id)
+        order by joined`,
+      classId,
+    );
+    return rows.map(({ id, name, learner }) => ({
+      id: String(id),
+      name: String(name),
+      learner: String(learner),
+    }));
   }
 
   /** Retries the class's rejected grades, and stops grading any seat that the instructor had as a learner. */

@@ -1,4 +1,4 @@
-import { type AttemptResult, type GradingRule, selectCountedAttempt } from '#classroom';
+import { type AttemptResult, type GradingPolicy, selectCountedAttempt } from '#classroom';
 
 /** A score to send to a platform, from 0 to 100 points. */
 export interface LtiScore {
@@ -15,18 +15,18 @@ export function parseStoredScore(text: string): LtiScore {
 }
 
 /**
- * Returns the serialized score for a lab and the attempt that earned it, or null if the score `before` still
+ * Returns the serialized score for a lab and the time at which it was earned, or null if the score `before` still
  * applies. Partial credit is reported only until an attempt has finished. An unverified attempt has no effect.
  */
 export function computeLabScore(
   before: string,
   attempts: readonly AttemptResult[],
-  rule: GradingRule,
-): { readonly result: string; readonly attempt: number } | null {
-  const counted = selectCountedAttempt(attempts, rule);
+  policy: GradingPolicy = {},
+): { readonly result: string; readonly endedAt: number | undefined } | null {
+  const counted = selectCountedAttempt(attempts, policy.rule ?? 'latest', policy);
   if (counted === null && before.endsWith('Completed')) return null;
   const source = counted ?? attempts.findLast(({ score }) => score !== null && score.points > 0);
   if (!source?.score) return null;
   const result = serializeScore({ ...source.score, progress: counted ? 'Completed' : 'InProgress' });
-  return result === before ? null : { result, attempt: source.attempt };
+  return result === before ? null : { result, endedAt: source.endedAt };
 }

@@ -21,13 +21,12 @@ export async function updateScore(context: LtiContext, stored: LtiSeat): Promise
   return { ...stored, result, submittedAt, ...(result !== stored.result && { rejections: 0, retryAt: 0 }) };
 }
 
-async function scoreLab({ services, lti }: LtiContext, seat: Seat, stored: LtiSeat): Promise<Score> {
+async function scoreLab({ services }: LtiContext, seat: Seat, stored: LtiSeat): Promise<Score> {
   const newest = JSON.parse(stored.state) as ReportedDeskState;
   const attempts = await services.attempts.verifyThrough(seat, newest);
-  const score = computeLabScore(stored.result, attempts, await lti.gradingRule(seat.classId));
+  const score = computeLabScore(stored.result, attempts, seat.settings.grading);
   if (score === null) return { result: stored.result, submittedAt: stored.submittedAt || newest.heard };
-  const [state = newest] = await services.store.pastStates(seat.id, score.attempt, score.attempt + 1);
-  return { result: score.result, submittedAt: state.heard };
+  return { result: score.result, submittedAt: score.endedAt ?? newest.heard };
 }
 
 /** Returns null while the candidate is working, because an exam can expire without any stored change. */

@@ -16,6 +16,7 @@ interface LaunchOptions {
   readonly host?: string;
   readonly custom?: object;
   readonly course?: string;
+  readonly link?: string;
 }
 
 /** Returns an attempt with these points, or one that failed verification if `run` is null. */
@@ -70,6 +71,7 @@ export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = tr
   };
   const launch = async (sub: string, options: LaunchOptions = {}) => {
     const { roles = ['Learner'], column = 'first', host = platform.url, custom, course } = options;
+    const { link = `link-${course}` } = options;
     const endpoint = column === '' ? {} : { lineitem: `${host}/items/${column}?type=3` };
     const claims = {
       sub,
@@ -79,7 +81,7 @@ export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = tr
       ...(custom && { [`${CLAIM}custom`]: custom }),
       ...(course && {
         [`${CLAIM}context`]: { id: course, title: `Course ${course}` },
-        [`${CLAIM}resource_link`]: { id: `link-${course}` },
+        [`${CLAIM}resource_link`]: { id: link },
       }),
     };
     return outcomeQuery(await platform.launch({ claims }));

@@ -113,6 +113,12 @@ describe('an exam link', () => {
     expect(gradebook.cell('first', 'ada').grade).toBe(await score());
   });
 
+  it('cannot be joined with the PIN alone', async () => {
+    const { server, store, id } = await setUpExam();
+    const { pin = '' } = (await store.classBy('id', id)) ?? {};
+    expect(await outcomeOf(new Candidate(server.url, 'alias').join(pin))).toBe('401 needsPassword');
+  });
+
   it('withholds the review, and admits no new candidates after its release', async () => {
     const { server, candidate, id, launch } = await setUpExam();
     await candidate.act(0, { act: 'finish' });

@@ -63,7 +63,7 @@ it('grades the latest finished run, or the current progress if no run has finish
   const attempts = attemptsOf([0, false], [34, false], null, [100, true], [34, false], [0, true]);
   let result = '';
   const results = attempts.map((_, index) => {
-    result = computeLabScore(result, attempts.slice(0, index + 1), 'latest')?.result ?? result;
+    result = computeLabScore(result, attempts.slice(0, index + 1))?.result ?? result;
     return result;
   });
   expect(results).toEqual([
@@ -77,7 +77,7 @@ it('grades the latest finished run, or the current progress if no run has finish
 });
 
 it('keeps a final grade whose attempt can no longer be verified', () => {
-  expect(computeLabScore('85 Completed', attemptsOf(null, [34, false]), 'best')).toBeNull();
+  expect(computeLabScore('85 Completed', attemptsOf(null, [34, false]), { rule: 'best' })).toBeNull();
 });
 
 it.each([
