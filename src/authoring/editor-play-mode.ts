@@ -10,6 +10,7 @@ import {
   type LevelError,
   type LevelFileInput,
   type LevelText,
+  selectWrittenTexts,
 } from '#levels';
 import { findLocatedSetupErrors } from './find-located-setup-errors.ts';
 import type { ParsedLevel } from './level-files.ts';
@@ -166,5 +167,6 @@ function fillMissingTexts(
     const filled = Object.fromEntries(Object.entries(own).filter(([, value]) => isFilled(value)));
     return { ...text, ...filled, objectives: Object.fromEntries(named) };
   };
-  return { en: complete(texts['en']), de: complete(texts['de']) };
+  const written = Object.entries(selectWrittenTexts({ en: {}, ...texts }));
+  return Object.fromEntries(written.map(([language, own]) => [language, complete(own)]));
 }

@@ -1,12 +1,11 @@
 /** Returns the files for a blank level with an uplinked switch, a domain controller, one server and power. */
-export function createBlankLevelFiles(id: string): Readonly<Record<string, string>> {
+export function createBlankLevelFiles(id: string, language = 'en'): Readonly<Record<string, string>> {
   const text = ['title: ""', 'summary: ""', 'briefing: []', 'objectives: {}', 'lessons: []', ''].join('\n');
   return {
     'level.yaml': `id: ${id}${LEVEL_TEMPLATE}`,
     'solution.yaml': '# Reference solution: the steps that complete the level.\nsteps: []\n',
     'blunders.yaml': '# Faulty runs: common mistakes and their expected results.\nblunders: []\n',
-    'text.en.yaml': text,
-    'text.de.yaml': text,
+    [`text.${language}.yaml`]: text,
   };
 }
 

@@ -8,7 +8,7 @@ import { formatLevelError } from './output.ts';
 export function compileLevelToJson(folder: string): string {
   const level = loadLevel(folder);
   if (level.ok) {
-    const { blunders: _, ...playable } = level.value;
+    const { blunders: _, course: _course, ...playable } = level.value;
     return JSON.stringify(playable);
   }
   const { error } = level;

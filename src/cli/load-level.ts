@@ -3,7 +3,13 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { compileParsedLevel } from '#authoring';
 import { err, ok, type Result } from '#kernel';
-import type { LevelError, LevelValuePath, LevelWithFaultyRuns } from '#levels';
+import {
+  type CompiledLevel,
+  type LevelError,
+  LevelErrorCollector,
+  type LevelWithFaultyRuns,
+  type SourceLocator,
+} from '#levels';
 import { joinIgnoringCase } from './folders.ts';
 import type { UsageError } from './output.ts';
 import { readLevelFolder } from './yaml-source.ts';
@@ -45,13 +51,20 @@ export function loadLevel(idOrFolder: string): Result<LevelWithFaultyRuns, LoadE
   ]);
   const compiled = compileParsedLevel(parsed);
   if (!compiled.ok) return err({ kind: 'level', errors: compiled.error });
-  // A built-in level's ID must match its folder name. A copy elsewhere can have any folder name.
-  const name = basename(folder.value);
-  if (compiled.value.id === name || dirname(folder.value) !== levelsRoot) return compiled;
-  const path: LevelValuePath = ['level', 'id'];
-  const params = { id: compiled.value.id, folder: name };
-  return err({
-    kind: 'level',
-    errors: [{ ...parsed.locate(path), path: 'id', code: 'name.folder', params }],
-  });
+  if (dirname(folder.value) !== levelsRoot) return compiled;
+  const errors = findBuiltInLevelErrors(compiled.value, basename(folder.value), parsed.locate);
+  return errors.length === 0 ? compiled : err({ kind: 'level', errors });
+}
+
+/** Checks the rules that apply only to built-in levels: the ID matches the folder, and no language is missing. */
+export function findBuiltInLevelErrors(
+  { id, texts }: CompiledLevel,
+  folder: string,
+  locate: SourceLocator,
+): readonly LevelError[] {
+  const errors = new LevelErrorCollector(locate);
+  if (id !== folder) errors.add(['level', 'id'], 'name.folder', { id, folder });
+  for (const [language, { lang }] of Object.entries(texts))
+    if (lang !== undefined) errors.add(['text', language], 'text.language', { language });
+  return errors.list;
 }

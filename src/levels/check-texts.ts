@@ -3,34 +3,30 @@ import { FIXES_PLACEHOLDER } from './cause-text.ts';
 import { reportIfUnknownName } from './compile-script.ts';
 import type { ScriptedMistake, UncheckedLevelData } from './compiled-level.ts';
 import type { LevelErrorCollector } from './level-error.ts';
+import { selectWrittenTexts } from './level-languages.ts';
 import type { LevelFile } from './level-schema.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
 import { type LevelText, levelTextSchema } from './text-schema.ts';
 import { listFaultsAndColleagueActions, listLevelFaults, listVariants } from './variants.ts';
 
-/** Languages that every level must have. */
-export const requiredLanguages = ['en', 'de'] as const;
-
 /** The number of hints per objective: a general clue, the approach and the exact steps. */
 const HINT_STAGES = 3;
 
 /**
- * Parses a level's text files and returns them by language. Reports missing languages and text that does not
- * match the level's objectives, variants or faults.
+ * Parses a level's text files and returns them by language. Unless `level` is null because it is invalid, also
+ * reports text that does not match its objectives, variants or faults.
  */
 export function parseLevelTextsOrReport(
   sources: UncheckedLevelData,
-  level: LevelFile,
+  level: LevelFile | null,
   errors: LevelErrorCollector,
 ): Readonly<Record<string, LevelText>> {
   const texts: Record<string, LevelText> = {};
-  for (const language of requiredLanguages) {
-    if (sources.text[language] === undefined) errors.add(['text', language], 'text.language', { language });
-  }
-  for (const [language, source] of Object.entries(sources.text)) {
-    if (source === undefined) continue;
+  const written = Object.entries(selectWrittenTexts(sources.text));
+  if (written.length === 0) errors.add(['text', 'en'], 'text.language', { language: 'en', cause: 'none' });
+  for (const [language, source] of written) {
     const text = parseWithSchema(levelTextSchema, source, ['text', language], errors);
-    if (text === null) continue;
+    if (text === null || level === null) continue;
     texts[language] = text;
     checkObjectiveTexts(language, text, level.objectives, errors);
     checkVariantTexts(language, text, level, errors);

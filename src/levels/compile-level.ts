@@ -21,6 +21,7 @@ import { consoleIds } from './console-ids.ts';
 import { cardModels, deviceModels, findDeviceModel } from './device-models.ts';
 import { type LevelError, LevelErrorCollector, type SourceLocator } from './level-error.ts';
 import { levelHashOf } from './level-hash.ts';
+import { withFallbackTexts } from './level-languages.ts';
 import { type LevelFile, levelSchema } from './level-schema.ts';
 import { normalizeNameCase } from './normalize-name-case.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
@@ -43,11 +44,11 @@ export function compileLevel(
   const parsed = parseWithSchema(levelSchema, sources.level, ['level'], errors);
   const solution = parseWithSchema(scriptSchema, sources.solution, ['solution'], errors);
   const blunders = parseWithSchema(faultyRunsSchema, sources.blunders, ['blunders'], errors);
-  if (parsed === null || solution === null || blunders === null) return err(errors.list);
-  const level = normalizeNameCase(parsed);
-  checkLevelConsistency(level, errors);
+  const level = parsed === null ? null : normalizeNameCase(parsed);
+  if (level !== null) checkLevelConsistency(level, errors);
+  const written = parseLevelTextsOrReport(sources, level, errors);
+  if (level === null || solution === null || blunders === null) return err(errors.list);
   const objectives = level.objectives.map((objective) => objective.id);
-  const texts = parseLevelTextsOrReport(sources, level, errors);
   const reference = compileSteps(solution.steps, ['solution', 'steps'], errors);
   const past = compileSetupSteps(level, sources, errors);
   const twists = compileVariantPools(level, errors);
@@ -57,9 +58,10 @@ export function compileLevel(
   const tempting = faultyRuns
     .filter((_, index) => blunders.blunders[index]?.tempting)
     .map(({ expect: _, ...answer }) => answer);
-  checkMistakeTexts(texts, tempting, errors);
+  checkMistakeTexts(written, tempting, errors);
   checkScriptReferences(level, solution, blunders, errors);
   if (errors.list.length > 0) return err(errors.list);
+  const texts = withFallbackTexts(written);
   const setup = { ...toSetup(level), ...colleagues, ...causes };
   const horizonMs = durationToMs(level.horizon);
   return ok({
@@ -83,6 +85,7 @@ export function compileLevel(
     past,
     ...(twists === null ? {} : { twists }),
     blunders: faultyRuns,
+    ...(level.course === undefined ? {} : { course: level.course }),
     ...compileClues(level),
     // The causes of a level with variants are not known until a seed selects them.
     texts: twists === null ? applyCausesToTexts(texts, setup.causes) : texts,

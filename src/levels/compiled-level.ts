@@ -8,6 +8,7 @@ import type {
   WorldSetup,
 } from '#domain';
 import type { ConsoleId } from './console-ids.ts';
+import type { CourseMetadata } from './course-metadata.ts';
 import type { LevelText } from './text-schema.ts';
 
 /** A level that passed every check and can be played. */
@@ -89,6 +90,8 @@ export interface LevelVariant extends Pick<WorldSetup, 'faults' | 'colleagues'> 
 /** A compiled level including its faulty runs, which are used for validation and not sent to the browser. */
 export interface LevelWithFaultyRuns extends CompiledLevel {
   readonly blunders: readonly FaultyRun[];
+  /** The topic, duration and difficulty. The browser finds those of a built-in level in the level index. */
+  readonly course?: CourseMetadata;
 }
 
 /** A script step. Its command is submitted as soon as its wait conditions are met. */

@@ -35,6 +35,7 @@ export {
   type SourceLocator,
 } from './level-error.ts';
 export { levelHashOf } from './level-hash.ts';
+export { levelLanguages, selectWrittenTexts, withFallbackTexts } from './level-languages.ts';
 export type { LevelFileInput } from './level-schema.ts';
 export { parseWithSchema } from './parse-with-schema.ts';
 export { type ScriptStepInput, scriptSchema } from './script-schema.ts';

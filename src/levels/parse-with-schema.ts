@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { findClosestMatch } from '#kernel';
-import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
+import type { LevelError, LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import { kindsByUnion } from './level-schema.ts';
 import { suggestFormatCorrection } from './suggest-format-correction.ts';
 
@@ -25,7 +25,7 @@ export function parseWithSchema<S extends Schema>(
   for (const issue of issues) {
     // Do not also report a misspelled key as missing.
     const isReported = misspelled.has(issue.path.join('/')) && valueAt(value, issue.path) === undefined;
-    if (issue.code !== 'unrecognized_keys' && !isReported) addIssue(issue, value, base, errors);
+    if (issue.code !== 'unrecognized_keys' && !isReported) addIssue(issue, schema, value, base, errors);
   }
   return null;
 }
@@ -40,13 +40,20 @@ export function valueAt(value: unknown, path: readonly PropertyKey[]): unknown {
   return current;
 }
 
-function addIssue(issue: Issue, value: unknown, base: LevelValuePath, errors: LevelErrorCollector): void {
+function addIssue(
+  issue: Issue,
+  schema: Schema,
+  value: unknown,
+  base: LevelValuePath,
+  errors: LevelErrorCollector,
+): void {
   const path = [...base, ...stepsOf(issue)];
   const found = valueAt(value, issue.path);
   if (found === undefined && issue.path.length > 0 && typeof issue.path.at(-1) === 'string') {
     errors.add(path.slice(0, -1), 'key.missing', { key: String(issue.path.at(-1)) });
     return;
   }
+  const range = findIntegerRange(findSchemaAt(schema, issue.path, value));
   if (issue.code === 'invalid_value') addNotOneOf(found, issue.values.map(String), path, errors);
   else if (issue.code === 'invalid_union') addNotOneOf(found, unionKinds(issue.path), path, errors);
   else if (issue.code === 'custom') errors.add(path, 'value.rule', { rule: issue.message });
@@ -55,13 +62,33 @@ function addIssue(issue: Issue, value: unknown, base: LevelValuePath, errors: Le
     const params = { format: issue.message, found: formatValue(found) };
     if (meant === null) errors.add(path, 'value.format', params);
     else errors.add(path, 'value.formatMeant', { ...params, meant });
-  } else if (issue.code === 'too_small') {
-    const params = { bound: '≥', limit: Number(issue.minimum), found: sizeOf(found) };
-    const isEmptyList = Array.isArray(found) && params.limit === 1;
-    errors.add(path, 'value.range', isEmptyList ? { ...params, cause: 'emptyList' } : params);
-  } else if (issue.code === 'too_big') {
-    errors.add(path, 'value.range', { bound: '≤', limit: Number(issue.maximum), found: sizeOf(found) });
+  } else if (issue.code === 'too_small' || issue.code === 'too_big') {
+    errors.add(path, 'value.range', { ...describeBound(issue, found), ...range });
+  } else if (range.min !== undefined && (typeof found === 'string' || typeof found === 'number')) {
+    errors.add(path, 'value.number', { found: formatValue(found), ...range });
   } else addWrongType(issue.code === 'invalid_type' ? issue.expected : issue.code, found, path, errors);
+}
+
+/** Returns the error parameters for an exceeded limit. `cause` selects a message for the kind of value. */
+function describeBound(
+  issue: Extract<Issue, { code: 'too_small' | 'too_big' }>,
+  found: unknown,
+): LevelError['params'] {
+  const isTooSmall = issue.code === 'too_small';
+  const limit = Number(isTooSmall ? issue.minimum : issue.maximum);
+  const params = { bound: isTooSmall ? '≥' : '≤', limit, found: sizeOf(found) };
+  if (Array.isArray(found))
+    return { ...params, cause: isTooSmall ? (limit === 1 ? 'emptyList' : 'shortList') : 'longList' };
+  if (typeof found !== 'string' || (isTooSmall && limit > 1)) return params;
+  return { ...params, cause: isTooSmall ? 'emptyText' : 'longText' };
+}
+
+/** Returns the range of a whole number as the error parameters `min` and `max`, if the schema limits it. */
+function findIntegerRange(schema: Schema | undefined): LevelError['params'] {
+  if (!(schema instanceof z.core.$ZodNumber)) return {};
+  const { minimum: min, maximum: max, format } = schema._zod.bag;
+  if (format !== 'safeint' || min === undefined || min === Number.MIN_SAFE_INTEGER) return {};
+  return max === undefined || max === Number.MAX_SAFE_INTEGER ? { min } : { min, max, cause: 'between' };
 }
 
 /**
@@ -128,8 +155,14 @@ function unionKinds(path: readonly PropertyKey[]): readonly string[] {
   return path.includes('steps') ? kindsByUnion.step : kindsByUnion.need;
 }
 
-/** Returns the keys that the schema allows at `path`. For unions, the value's `kind` selects the member. */
+/** Returns the keys that the schema allows at `path`. */
 function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown): readonly string[] {
+  const found = findSchemaAt(schema, path, value);
+  return found instanceof z.core.$ZodObject ? Object.keys(found._zod.def.shape) : [];
+}
+
+/** Returns the schema of the value at `path`. For unions, the value's `kind` selects the member. */
+function findSchemaAt(schema: Schema, path: readonly PropertyKey[], value: unknown): Schema | undefined {
   let current: Schema | undefined = unwrapSchema(schema, value);
   let at = value;
   for (const step of path) {
@@ -137,11 +170,11 @@ function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown)
     if (current instanceof z.core.$ZodObject) current = current._zod.def.shape[String(step)];
     else if (current instanceof z.core.$ZodArray) current = current._zod.def.element;
     else if (current instanceof z.core.$ZodRecord) current = current._zod.def.valueType;
-    else return [];
-    if (current === undefined) return [];
+    else return undefined;
+    if (current === undefined) return undefined;
     current = unwrapSchema(current, at);
   }
-  return current instanceof z.core.$ZodObject ? Object.keys(current._zod.def.shape) : [];
+  return current;
 }
 
 /** Removes default and optional wrappers. For a union, returns the member that matches the value's `kind`. */

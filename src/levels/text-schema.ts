@@ -1,11 +1,12 @@
 import { z } from 'zod';
 
-const line = z.string().min(1).max(200);
+const lineOf = (maxLength: number) => z.string().min(1).max(maxLength);
+const line = lineOf(200);
 const paragraph = z.string().min(1).max(2_000);
 
 /** The schema for `text.<lang>.yaml`. */
 export const levelTextSchema = z.strictObject({
-  title: line.max(60),
+  title: lineOf(60),
   summary: line,
   briefing: z.array(paragraph).min(1).describe('The briefing, as a list of paragraphs.'),
   plan: z
@@ -44,7 +45,7 @@ export const levelTextSchema = z.strictObject({
     .optional()
     .describe('The text for each cause of a case, keyed by cause ID.'),
   tickets: z
-    .record(z.string(), z.strictObject({ from: line.max(60), says: paragraph }))
+    .record(z.string(), z.strictObject({ from: lineOf(60), says: paragraph }))
     .optional()
     .describe(
       'The tickets that users submit one minute after a fault or colleague action, keyed by fault, action or variant ID.',
@@ -57,4 +58,7 @@ export const levelTextSchema = z.strictObject({
 });
 
 /** A level's text in one language. It is plain text, so any markup is displayed literally. */
-export type LevelText = z.output<typeof levelTextSchema>;
+export type LevelText = z.output<typeof levelTextSchema> & {
+  /** The language in which the text is written. Present only if it stands in for a missing translation. */
+  readonly lang?: string;
+};

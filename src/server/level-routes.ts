@@ -1,32 +1,45 @@
+import { setImmediate } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
 import { type ClassRecord, getLevelStorageKey } from '#classroom';
+import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
 import { canAccess } from './accounts/access-control.ts';
 import { type ById, HttpError } from './requests.ts';
 import type { ServerServices } from './services.ts';
 
-/** Returns a class's level, including its faulty runs if the server still has the same version of it. */
-async function loadClassLevel({ store, levels }: ServerServices, { settings }: ClassRecord) {
+type LevelsRequest = ById & { readonly Querystring: { readonly faultyRuns?: string } };
+
+/** Returns a class's level. Its faulty runs are not stored, so they come from the level's source files. */
+async function loadClassLevel(
+  { store, levels }: ServerServices,
+  { settings }: ClassRecord,
+  withFaultyRuns: boolean,
+): Promise<Partial<LevelWithFaultyRuns>> {
   const body = await store.level(getLevelStorageKey(settings));
   if (body === null) throw new HttpError(404, 'noLevel', settings.levelId);
+  const level: CompiledLevel = JSON.parse(body);
+  if (!withFaultyRuns) return level;
+  // Compiling a level simulates its setup steps, so let other requests run between the labs of a course.
+  await setImmediate();
   const source = levels.load(settings.levelId);
-  return { ...(source?.hash === settings.levelHash ? source : {}), ...JSON.parse(body) };
+  // Faulty runs modify the solution, so they apply only to the same version of the level.
+  const isSame =
+    source?.hash === level.hash && JSON.stringify(source.reference) === JSON.stringify(level.reference);
+  return isSame ? { ...source, ...level } : level;
 }
 
 /** Adds the routes that serve the levels of an instructor's classes. */
 export function addLevelRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store } = services;
 
-  app.get<ById>('/classes/:id/levels', async ({ params }) => {
+  app.get<LevelsRequest>('/classes/:id/levels', async ({ params, query }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
     const { title, course } = found.settings;
     const members = course && (await Promise.all(course.activities.map((id) => store.classBy('id', id))));
     const labs = (members ?? [found]).flatMap((lab) => (lab && lab.settings.exam === undefined ? lab : []));
-    return {
-      title,
-      isCourse: course !== undefined,
-      levels: await Promise.all(labs.map((lab) => loadClassLevel(services, lab))),
-    };
+    const levels = [];
+    for (const lab of labs) levels.push(await loadClassLevel(services, lab, query.faultyRuns !== undefined));
+    return { title, isCourse: course !== undefined, levels };
   });
 
   // Accepts a storage key or a level hash. A hash selects the level of the newest class with that hash.

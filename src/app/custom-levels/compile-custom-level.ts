@@ -1,7 +1,13 @@
 import { loadLevelFiles } from 'virtual:level-files';
 import { compileParsedLevel, createLevelFileReader, type ParsedLevel, parseLevelFiles } from '#authoring';
 import type { Result } from '#kernel';
-import type { CourseMetadata, LevelError, LevelWithFaultyRuns } from '#levels';
+import {
+  type CourseMetadata,
+  type LevelError,
+  type LevelWithFaultyRuns,
+  selectWrittenTexts,
+  withFallbackTexts,
+} from '#levels';
 import type { CustomLevelSummary } from '../store/custom-level-index.ts';
 import type { LevelFileContents } from './level-store.ts';
 
@@ -39,13 +45,13 @@ export function encodeFilesAsUtf8(texts: LevelFileContents, prefix = ''): Readon
 
 /** Builds a level's course map entry from whichever of its files could be parsed. */
 export function summarizeCustomLevel({ parsed, compiled }: LevelCompilation): CustomLevelSummary {
-  const texts = Object.entries(parsed.sources.text).map(([language, text]) => {
+  const texts = Object.entries(selectWrittenTexts(parsed.sources.text)).map(([language, text]) => {
     const { title, summary } = (text ?? {}) as { readonly title?: unknown; readonly summary?: unknown };
-    return [language, { title: String(title ?? ''), summary: String(summary ?? '') }];
+    return [language, { title: String(title ?? ''), summary: String(summary ?? '') }] as const;
   });
   const { course } = (parsed.sources.level ?? {}) as { readonly course?: CourseMetadata };
   return {
-    text: Object.fromEntries(texts),
+    text: withFallbackTexts(Object.fromEntries(texts)),
     course: compiled.ok && course !== undefined ? { ...course, buildsOn: [] } : null,
     isReady: compiled.ok,
   };

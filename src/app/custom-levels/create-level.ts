@@ -1,5 +1,7 @@
 import { loadLevelFiles } from 'virtual:level-files';
 import { createBlankLevelFiles, editYaml } from '#authoring';
+import { i18n } from '#i18n';
+import { levelLanguages } from '#levels';
 import type { AppServices } from '../services/services.ts';
 import { isCustomLevelId, stripCustomPrefix, toCustomLevelId } from '../store/custom-level-index.ts';
 import { compileCustomLevel, encodeFilesAsUtf8, summarizeCustomLevel } from './compile-custom-level.ts';
@@ -15,7 +17,8 @@ export async function createCustomLevel(services: AppServices, from: string | nu
   while (taken.includes(String(number)) && number < 99) number += 1;
   const name = from === null ? 'my-level' : stripCustomPrefix(from).slice(3);
   const id = `${number}-${name}`;
-  const files = from === null ? createBlankLevelFiles(id) : await copyOf(services, from, id);
+  const language = levelLanguages.find((one) => one === i18n.language);
+  const files = from === null ? createBlankLevelFiles(id, language) : await copyOf(services, from, id);
   const levelId = toCustomLevelId(id);
   await saveCustomLevel(
     services,

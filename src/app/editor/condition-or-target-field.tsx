@@ -1,7 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { FormField, FormFieldsByKind } from '#levels';
 import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
-import { DebouncedTextField, SelectField } from './fields.tsx';
+import { toLevelKey } from './draft-errors.ts';
+import { DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** A condition or fault target from `level.yaml`: a `kind` and the fields for that kind. */
@@ -55,6 +56,7 @@ export function ConditionOrFaultTargetField(props: {
     <div className="editor-row">
       <SelectField
         label={props.label}
+        valueKeys={[toLevelKey(path)]}
         value={value.kind}
         options={kinds.map((id) => ({ id, text: nameOf(id) }))}
         onChange={(kind) =>
@@ -94,24 +96,36 @@ function ValueField(props: {
           text: t('faults.item', { number: index + 1 }),
         }))
       : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoiceValue]) }));
-  if (options.length > 0)
+  const isSelected = options.some(({ id }) => id === props.value);
+  if (name === 'fault' || options.length > 0)
     return (
       <SelectField
         label={label}
-        value={String(props.value ?? '')}
-        options={optional ? [{ id: '', text: t('choice.default') }, ...options] : options}
+        valueKeys={[toLevelKey(props.path)]}
+        value={isSelected ? String(props.value) : ''}
+        options={
+          optional || !isSelected
+            ? [{ id: '', text: t(optional ? 'choice.default' : 'choice.none') }, ...options]
+            : options
+        }
         onChange={(id) => set(id === '' ? undefined : id)}
       />
     );
   const read = (typed: string): unknown => {
-    if (typed.trim() === '') return optional ? undefined : '';
-    if (type === 'number') return Number(typed);
-    return type === 'texts' ? typed.split(',').map((part) => part.trim()) : typed;
+    if (typed.trim() === '') return undefined;
+    if (type === 'number') return parseWholeNumber(typed);
+    return type === 'texts'
+      ? typed
+          .split(',')
+          .map((part) => part.trim())
+          .filter(Boolean)
+      : typed.trim();
   };
   return (
     <DebouncedTextField
       label={label}
-      type={type === 'number' ? 'number' : 'text'}
+      valueKeys={[toLevelKey(props.path)]}
+      inputMode={type === 'number' ? 'numeric' : 'text'}
       value={Array.isArray(props.value) ? props.value.join(', ') : String(props.value ?? '')}
       onChange={(typed) => set(read(typed))}
       {...(type === 'texts' ? { hint: t('several') } : {})}

@@ -7,7 +7,7 @@ import {
   type ParsedLevel,
   parseLevelFiles,
 } from '#authoring';
-import type { LevelFileInput, ScriptStepInput } from '#levels';
+import { type LevelError, type LevelFileInput, levelLanguages, type ScriptStepInput } from '#levels';
 import {
   compileParsedCustomLevel,
   encodeFilesAsUtf8,
@@ -24,11 +24,11 @@ import {
 import { getEditorPlayModeText } from '../custom-levels/load-custom-level.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore, type Store } from '../store/external-store.ts';
+import type { ErrorTarget } from './draft-errors.ts';
 
-/** The languages that every level must provide. */
-export const draftLanguages = ['en', 'de'] as const;
+export type DraftLanguage = (typeof levelLanguages)[number];
 
-export type DraftLanguage = (typeof draftLanguages)[number];
+export const textFileOf = (language: DraftLanguage): string => `text.${language}.yaml`;
 
 /** A change to one file of the level. */
 export interface FileEdit extends LevelEdit {
@@ -76,13 +76,21 @@ export interface DraftFaultyRun {
 export interface DraftState {
   readonly files: LevelFileContents;
   readonly level: LevelFileInput;
+  /** The languages that have a text file. */
+  readonly languages: readonly DraftLanguage[];
   readonly texts: Readonly<Record<DraftLanguage, DraftLevelText>>;
   readonly solution: readonly ScriptStepInput[];
   readonly mistakes: readonly DraftFaultyRun[];
-  /** The level's errors, or null while a check is pending. */
-  readonly problems: readonly LocalizedLevelError[] | null;
+  /** The errors that the last check found. */
+  readonly problems: readonly LevelError[];
+  /** Whether the files have changed since the last check. */
+  readonly isChecking: boolean;
   readonly canUndo: boolean;
 }
+
+/** Whether the current files are known to compile. */
+export const isPlayable = ({ problems, isChecking }: DraftState): boolean =>
+  !isChecking && problems.length === 0;
 
 /** The previous contents of the files that an edit changed. A file that did not exist is an empty string. */
 type UndoEntry = LevelFileContents;
@@ -94,6 +102,8 @@ const CHECK_AFTER_MS = 500;
 /** The level being edited. Applies and undoes edits, saves after each change, and checks for errors. */
 export class LevelDraft {
   readonly state: Store<DraftState>;
+  /** The controls and sections on the page that can show errors. */
+  readonly errorTargets = createStore<readonly ErrorTarget[]>([]);
   readonly levelId: string;
   readonly #services: AppServices;
   readonly #presets: ReadonlyMap<string, Uint8Array>;
@@ -117,8 +127,23 @@ export class LevelDraft {
   edit(edits: readonly FileEdit[]): void {
     const files = { ...this.state.get().files };
     for (const { file, path, value } of edits) files[file] = editYaml(files[file] ?? '', path, value);
+    this.#change(files);
+  }
+
+  /** Deletes the text in all other languages. A new language starts as a copy of the existing text. */
+  setLanguages(selected: readonly DraftLanguage[]): void {
+    const { files, languages } = this.state.get();
+    const existing = files[textFileOf(languages[0] ?? 'en')] ?? '';
+    const texts = levelLanguages.map((language) => {
+      const name = textFileOf(language);
+      return [name, selected.includes(language) ? (files[name] ?? existing) : ''];
+    });
+    this.#change({ ...files, ...Object.fromEntries(texts) });
+  }
+
+  #change(files: LevelFileContents): void {
     const now = this.state.get().files;
-    const changed = Object.keys(files).filter((name) => files[name] !== now[name]);
+    const changed = Object.keys(files).filter((name) => files[name] !== (now[name] ?? ''));
     if (changed.length === 0) return;
     const before = Object.fromEntries(changed.map((name) => [name, now[name] ?? '']));
     this.#before = [...this.#before, before].slice(-MAX_UNDO_STEPS);
@@ -153,8 +178,10 @@ export class LevelDraft {
     );
   }
 
-  #show(files: LevelFileContents): void {
-    this.state.set(stateOf(files, this.#parse(files), this.#before.length > 0));
+  #show(contents: LevelFileContents): void {
+    const files = Object.fromEntries(Object.entries(contents).filter(([, text]) => text !== ''));
+    const { problems } = this.state.get();
+    this.state.set({ ...stateOf(files, this.#parse(files), this.#before.length > 0), problems });
     void saveLevelFiles(this.#services.storage, this.levelId, files, this.#before);
     this.#checkLater(CHECK_AFTER_MS);
   }
@@ -163,8 +190,8 @@ export class LevelDraft {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(() => {
       const checked = this.check();
-      const problems = checked.compiled.ok ? [] : checked.compiled.error.map(localizeLevelError);
-      this.state.set({ ...this.state.get(), problems });
+      const problems = checked.compiled.ok ? [] : checked.compiled.error;
+      this.state.set({ ...this.state.get(), problems, isChecking: false });
       void this.#services.ownLevels.change((now) => ({
         ...now,
         [this.levelId]: summarizeCustomLevel(checked),
@@ -177,8 +204,10 @@ function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: bo
   const listOf = <T>(source: unknown, key: string): readonly T[] =>
     ((source as Readonly<Record<string, readonly T[] | null>> | null | undefined)?.[key] ??
       []) as readonly T[];
+  const languages = levelLanguages.filter((language) => textFileOf(language) in files);
   return {
     files,
+    languages: languages.length > 0 ? languages : ['en'],
     level: (sources.level ?? {}) as LevelFileInput,
     texts: {
       en: (sources.text['en'] ?? {}) as DraftLevelText,
@@ -186,7 +215,8 @@ function stateOf(files: LevelFileContents, { sources }: ParsedLevel, canUndo: bo
     },
     solution: listOf(sources.solution, 'steps'),
     mistakes: listOf(sources.blunders, 'blunders'),
-    problems: null,
+    problems: [],
+    isChecking: true,
     canUndo,
   };
 }

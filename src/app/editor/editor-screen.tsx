@@ -8,8 +8,9 @@ import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { type LevelDraft, openDraft } from './draft.ts';
+import { isPlayable, type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
+import { ErrorSummary, ErrorSummaryButton } from './field-errors.tsx';
 import { HardwareSection } from './hardware-section.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
 import { LevelTextsSection } from './level-texts-section.tsx';
@@ -53,6 +54,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
           <Toolbar levelId={levelId} />
         </header>
         <p className="app-text">{t('lead')}</p>
+        <ErrorSummary />
         <LevelTextsSection />
         <LevelSettingsSection />
         <HardwareSection />
@@ -61,6 +63,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
         <FaultsSection />
         <SolutionSection />
         <ValidationSection />
+        <ErrorSummaryButton />
       </main>
     </div>
   );
@@ -81,30 +84,16 @@ function Toolbar({ levelId }: { readonly levelId: string }) {
       >
         {t('undo')}
       </button>
-      {state.problems !== null && state.problems.length > 0 && (
-        <button type="button" className="app-button" onClick={() => goTo('editor-check')}>
-          {t('check.title')} ({state.problems.length})
-        </button>
-      )}
       <button type="button" className="app-button" onClick={() => void downloadLevelZip(storage, levelId)}>
         {t('export')}
       </button>
-      {state.problems?.length === 0 && (
+      {isPlayable(state) && (
         <a className="app-button" href={hrefOf({ screen: 'briefing', levelId })}>
           {t('play')}
         </a>
       )}
     </div>
   );
-}
-
-/**
- * Scrolls to a heading and focuses it. Anchor links cannot be used, because the URL fragment holds the route.
- */
-function goTo(headingId: string): void {
-  const heading = document.getElementById(headingId);
-  heading?.scrollIntoView({ block: 'start' });
-  heading?.focus({ preventScroll: true });
 }
 
 function undo(draft: LevelDraft, announcement: string): void {

@@ -13,9 +13,10 @@ import {
   createConditionOrFaultTarget,
 } from './condition-or-target-field.tsx';
 import { createAppendEdits } from './draft.ts';
+import { toLevelKey } from './draft-errors.ts';
 import { DebouncedTextField, SelectField } from './fields.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
-import { EditorSection, RemoveButton } from './section.tsx';
+import { EditorItem, EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 type Fault = NonNullable<LevelFileInput['faults']>[number];
@@ -41,7 +42,12 @@ export function FaultsSection() {
     draft.edit(createAppendEdits('level.yaml', ['faults'], faults, [value]));
   };
   return (
-    <EditorSection id="faults" title={t('faults.title')} text={t('faults.text')}>
+    <EditorSection
+      id="faults"
+      values={[toLevelKey(['faults'])]}
+      title={t('faults.title')}
+      text={t('faults.text')}
+    >
       <ol className="editor-list">
         {faults.map((fault, index) => (
           <li key={fault.id}>
@@ -69,10 +75,10 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
     );
   const { delay, when } = fault;
   return (
-    <fieldset className="editor-item">
-      <legend>{name}</legend>
+    <EditorItem name={name}>
       <SelectField
         label={t('editor:faults.what')}
+        valueKeys={[toLevelKey([...path, 'kind'])]}
         value={fault.kind}
         options={faultKinds.map((id) => ({ id, text: t(`values:faultKind.${id}`) }))}
         onChange={(kind) => {
@@ -94,6 +100,7 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
       />
       <SelectField
         label={t('editor:faults.when')}
+        valueKeys={[toLevelKey([...path, 'when'])]}
         value={when?.kind ?? ''}
         options={['', ...Object.keys(conditions)].map((id) => ({
           id,
@@ -112,7 +119,7 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
           />
         </div>
       )}
-      <DelayFields delay={delay} onChange={(value) => set({ delay: value })} />
+      <DelayFields path={[...path, 'delay']} delay={delay} onChange={(value) => set({ delay: value })} />
       <div className="app-row">
         <RemoveButton
           name={name}
@@ -122,12 +129,13 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
           }}
         />
       </div>
-    </fieldset>
+    </EditorItem>
   );
 }
 
 /** Edits a fault's minimum and maximum delay. */
 function DelayFields(props: {
+  readonly path: readonly (string | number)[];
   readonly delay: Fault['delay'];
   readonly onChange: (delay: readonly [string, string]) => void;
 }) {
@@ -139,9 +147,10 @@ function DelayFields(props: {
         <DebouncedTextField
           key={end}
           label={t(end === 0 ? 'editor:faults.from' : 'editor:faults.to')}
+          valueKeys={[toLevelKey([...props.path, end])]}
           value={delay[end]}
           hint={t('editor:setting.spanHint')}
-          onChange={(value) => onChange(end === 0 ? [value, delay[1]] : [delay[0], value])}
+          onChange={(value) => onChange(end === 0 ? [value.trim(), delay[1]] : [delay[0], value.trim()])}
         />
       ))}
     </div>

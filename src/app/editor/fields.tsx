@@ -1,19 +1,57 @@
 import { useEffect, useId, useState } from 'react';
+import { FieldErrors, useFieldErrors } from './field-errors.tsx';
+import { useItemNames } from './section.tsx';
 
 const DEBOUNCE_MS = 600;
 
-/** A text field that commits its value when typing pauses and when it loses focus. */
-export function DebouncedTextField(props: {
+interface FieldProps {
   readonly label: string;
-  readonly value: string;
-  readonly onChange: (value: string) => void;
+  /** The keys of the values whose errors the field shows. */
+  readonly valueKeys: readonly string[];
   readonly hint?: string;
-  readonly lines?: number;
-  readonly lang?: string;
-  readonly type?: 'text' | 'number';
-}) {
+}
+
+/** Returns the attributes that link a control to its hint and errors, and the elements that show them. */
+function useField({ label, valueKeys, hint }: FieldProps) {
   const id = useId();
-  const { value, onChange, hint, lines = 1 } = props;
+  const fullLabel = [...useItemNames(), label].join(', ');
+  const errors = useFieldErrors(valueKeys, { elementId: id, label: fullLabel, isSection: false });
+  const describedBy = [errors.length > 0 && `${id}-error`, hint !== undefined && `${id}-hint`].filter(
+    Boolean,
+  );
+  const aria = {
+    'aria-invalid': errors.length > 0 || undefined,
+    'aria-describedby': describedBy.join(' ') || undefined,
+  };
+  const notes = (
+    <>
+      <FieldErrors id={id} messages={errors} />
+      {hint !== undefined && (
+        <p className="editor-hint" id={`${id}-hint`}>
+          {hint}
+        </p>
+      )}
+    </>
+  );
+  return { id, aria, notes };
+}
+
+/** Converts input to a number. Other input stays text, so that the field keeps it and shows an error. */
+export const parseWholeNumber = (typed: string): number | string =>
+  /^\s*\d{1,15}\s*$/.test(typed) ? Number(typed) : typed;
+
+/** A text field that commits its value when typing pauses and when it loses focus. */
+export function DebouncedTextField(
+  props: FieldProps & {
+    readonly value: string;
+    readonly onChange: (value: string) => void;
+    readonly lines?: number;
+    readonly lang?: string;
+    readonly inputMode?: 'text' | 'numeric';
+  },
+) {
+  const { id, aria, notes } = useField(props);
+  const { value, onChange, lines = 1 } = props;
   const [typed, setTyped] = useState<string | null>(null);
   const commit = () => {
     if (typed !== null && typed !== value) onChange(typed);
@@ -29,35 +67,33 @@ export function DebouncedTextField(props: {
     className: 'app-select',
     value: typed ?? value,
     lang: props.lang,
-    'aria-describedby': hint === undefined ? undefined : `${id}-hint`,
+    ...aria,
     onChange: ({ target }: { readonly target: { readonly value: string } }) => setTyped(target.value),
     onBlur: commit,
   };
   return (
     <div className="editor-field">
       <label htmlFor={id}>{props.label}</label>
-      {lines > 1 ? <textarea {...field} rows={lines} /> : <input {...field} type={props.type ?? 'text'} />}
-      {hint !== undefined && (
-        <p className="editor-hint" id={`${id}-hint`}>
-          {hint}
-        </p>
-      )}
+      {lines > 1 ? <textarea {...field} rows={lines} /> : <input {...field} inputMode={props.inputMode} />}
+      {notes}
     </div>
   );
 }
 
-export function SelectField<T extends string>(props: {
-  readonly label: string;
-  readonly value: T;
-  readonly options: readonly { readonly id: T; readonly text: string }[];
-  readonly onChange: (id: T) => void;
-}) {
-  const id = useId();
+export function SelectField<T extends string>(
+  props: FieldProps & {
+    readonly value: T;
+    readonly options: readonly { readonly id: T; readonly text: string }[];
+    readonly onChange: (id: T) => void;
+  },
+) {
+  const { id, aria, notes } = useField(props);
   return (
     <div className="editor-field">
       <label htmlFor={id}>{props.label}</label>
       <select
         id={id}
+        {...aria}
         className="app-select"
         value={props.value}
         onChange={({ target }) => props.onChange(target.value as T)}
@@ -68,24 +104,28 @@ export function SelectField<T extends string>(props: {
           </option>
         ))}
       </select>
+      {notes}
     </div>
   );
 }
 
-export function CheckboxGroupField<T extends string>(props: {
-  readonly label: string;
-  readonly values: readonly T[];
-  readonly options: readonly { readonly id: T; readonly text: string }[];
-  readonly onChange: (ids: readonly T[]) => void;
-}) {
+export function CheckboxGroupField<T extends string>(
+  props: FieldProps & {
+    readonly values: readonly T[];
+    readonly options: readonly { readonly id: T; readonly text: string }[];
+    readonly onChange: (ids: readonly T[]) => void;
+  },
+) {
   const { values, options } = props;
+  const { id: groupId, aria, notes } = useField(props);
   return (
-    <fieldset className="editor-many">
+    <fieldset className="editor-many" id={groupId}>
       <legend>{props.label}</legend>
       {options.map(({ id, text }) => (
         <label key={id}>
           <input
             type="checkbox"
+            {...aria}
             checked={values.includes(id)}
             onChange={({ target }) =>
               props.onChange(
@@ -98,6 +138,7 @@ export function CheckboxGroupField<T extends string>(props: {
           {text}
         </label>
       ))}
+      {notes}
     </fieldset>
   );
 }

@@ -5,6 +5,7 @@ import type { LocalizedLevelError } from '../custom-levels/import-levels.ts';
 import { LevelErrorList } from '../custom-levels/level-problems.tsx';
 import { navigate } from '../routes/use-route.ts';
 import { toEditorPlayLevelId } from '../store/custom-level-index.ts';
+import { toLevelKey } from './draft-errors.ts';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
@@ -17,6 +18,7 @@ export function HardwareSection() {
   return (
     <EditorSection
       id="hardware"
+      values={['devices', 'cables', 'disks', 'computers'].map((key) => toLevelKey([key]))}
       title={t('hardware.title')}
       text={t('hardware.text', { devices: devices.length, cables: cables.length })}
     >

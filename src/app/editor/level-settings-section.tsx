@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { consoleIds } from '#levels';
-import { CheckboxGroupField, DebouncedTextField, SelectField } from './fields.tsx';
+import { toLevelKey } from './draft-errors.ts';
+import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
 import { EditorSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -32,31 +33,36 @@ export function LevelSettingsSection() {
       <div className="editor-row">
         <SelectField
           label={t('editor:setting.weekday')}
+          valueKeys={[toLevelKey(['weekday'])]}
           value={level.weekday}
           options={weekdays.map((id, index) => ({ id, text: t(`common:weekday.${index as 0}`) }))}
           onChange={(id) => set(['weekday'], id)}
         />
         <DebouncedTextField
           label={t('editor:setting.starts')}
+          valueKeys={[toLevelKey(['starts'])]}
           value={level.starts ?? ''}
-          onChange={(value) => set(['starts'], value)}
+          onChange={(value) => set(['starts'], value.trim())}
         />
         <DebouncedTextField
           label={t('editor:setting.deadline')}
+          valueKeys={[toLevelKey(['deadline'])]}
           value={level.deadline ?? ''}
           hint={t('editor:setting.spanHint')}
-          onChange={(value) => set(['deadline'], value)}
+          onChange={(value) => set(['deadline'], value.trim())}
         />
         <DebouncedTextField
           label={t('editor:setting.mailUsers')}
-          type="number"
+          valueKeys={[toLevelKey(['mailUsers'])]}
+          inputMode="numeric"
           value={String(level.mailUsers ?? '')}
-          onChange={(value) => set(['mailUsers'], Number(value))}
+          onChange={(value) => set(['mailUsers'], parseWholeNumber(value))}
         />
       </div>
       <CourseFields />
       <CheckboxGroupField
         label={t('editor:setting.tools')}
+        valueKeys={[toLevelKey(['tools'])]}
         values={level.tools ?? []}
         options={consoleIds.map((id) => ({ id, text: t(`consoles-cluadmin:desktop.console.${id}`) }))}
         onChange={(ids) => set(['tools'], ids)}
@@ -70,24 +76,31 @@ function CourseFields() {
   const { t } = useTranslation(['editor', 'app']);
   const { draft, state } = useDraft();
   const { course, coach } = state.level;
-  const set = (path: readonly string[], value: unknown) => draft.edit([{ file: 'level.yaml', path, value }]);
+  // A level without course map details gets the difficulty that the form shows.
+  const defaults =
+    course === undefined ? [{ file: 'level.yaml', path: ['course'], value: { difficulty: 1 } }] : [];
+  const set = (path: readonly string[], value: unknown) =>
+    draft.edit([...(path[0] === 'course' ? defaults : []), { file: 'level.yaml', path, value }]);
   return (
     <>
       <div className="editor-row">
         <DebouncedTextField
           label={t('editor:setting.minutes')}
-          type="number"
+          valueKeys={[toLevelKey(['course', 'minutes'])]}
+          inputMode="numeric"
           value={String(course?.minutes ?? '')}
-          onChange={(value) => set(['course', 'minutes'], Number(value))}
+          onChange={(value) => set(['course', 'minutes'], parseWholeNumber(value))}
         />
         <SelectField
           label={t('editor:setting.difficulty')}
+          valueKeys={[toLevelKey(['course', 'difficulty'])]}
           value={String(course?.difficulty ?? 1) as (typeof difficulties)[number]}
           options={difficulties.map((id) => ({ id, text: t(`app:course.difficulty.${id}`) }))}
           onChange={(id) => set(['course', 'difficulty'], Number(id))}
         />
         <SelectField
           label={t('editor:setting.coach')}
+          valueKeys={[toLevelKey(['coach'])]}
           value={coach ?? 'off'}
           options={[
             { id: 'off', text: t('editor:setting.coachOff') },
@@ -99,6 +112,7 @@ function CourseFields() {
       </div>
       <CheckboxGroupField
         label={t('editor:setting.skills')}
+        valueKeys={[toLevelKey(['course', 'skills'])]}
         values={course?.skills ?? []}
         options={skills.map((id) => ({ id, text: t(`app:course.skill.${id}`) }))}
         onChange={(ids) => set(['course', 'skills'], ids)}

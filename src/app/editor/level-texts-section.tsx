@@ -1,20 +1,22 @@
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { BilingualTextField, joinParagraphs, splitParagraphs } from './bilingual-text-field.tsx';
+import { levelLanguages } from '#levels';
 import type { DraftLevelText } from './draft.ts';
+import { FieldErrors } from './field-errors.tsx';
+import { CheckboxGroupField } from './fields.tsx';
+import { joinParagraphs, LevelTextField, splitParagraphs } from './level-text-field.tsx';
 import { EditorSection } from './section.tsx';
+import { useDraft } from './use-draft.ts';
 
 /** Edits the texts that the trainee reads before and after a run. */
 export function LevelTextsSection() {
   const { t } = useTranslation('editor');
   return (
     <EditorSection id="story" title={t('story.title')}>
-      <BilingualTextField label={t('story.name')} path={['title']} read={({ title }) => title ?? ''} />
-      <BilingualTextField
-        label={t('story.summary')}
-        path={['summary']}
-        read={({ summary }) => summary ?? ''}
-      />
-      <BilingualTextField
+      <LanguageField />
+      <LevelTextField label={t('story.name')} path={['title']} read={({ title }) => title ?? ''} />
+      <LevelTextField label={t('story.summary')} path={['summary']} read={({ summary }) => summary ?? ''} />
+      <LevelTextField
         label={t('story.briefing')}
         path={['briefing']}
         read={({ briefing }) => joinParagraphs(briefing)}
@@ -22,7 +24,7 @@ export function LevelTextsSection() {
         lines={6}
         hint={t('story.paragraphs')}
       />
-      <BilingualTextField
+      <LevelTextField
         label={t('story.plan')}
         path={['plan']}
         read={planText}
@@ -30,7 +32,7 @@ export function LevelTextsSection() {
         lines={3}
         hint={t('story.planHint')}
       />
-      <BilingualTextField
+      <LevelTextField
         label={t('story.lessons')}
         path={['lessons']}
         read={({ lessons }) => joinParagraphs(lessons)}
@@ -42,8 +44,30 @@ export function LevelTextsSection() {
   );
 }
 
+function LanguageField() {
+  const { t } = useTranslation('editor');
+  const { draft, state } = useDraft();
+  const [isLastLanguage, setLastLanguage] = useState(false);
+  return (
+    <div>
+      <CheckboxGroupField
+        label={t('story.languages')}
+        hint={t('story.languagesHint')}
+        valueKeys={[]}
+        values={state.languages}
+        options={levelLanguages.map((id) => ({ id, text: t(`language.${id}`) }))}
+        onChange={(ids) => {
+          setLastLanguage(ids.length === 0);
+          if (ids.length > 0) draft.setLanguages(ids);
+        }}
+      />
+      <FieldErrors id="editor-languages" messages={isLastLanguage ? [t('story.lastLanguage')] : []} />
+    </div>
+  );
+}
+
 const planText = ({ plan }: DraftLevelText): string =>
-  (plan ?? []).map(({ label, value }) => `${label}: ${value}`).join('\n');
+  (plan ?? []).map(({ label, value }) => (value === '' ? label : `${label}: ${value}`)).join('\n');
 
 function parsePlan(typed: string): NonNullable<DraftLevelText['plan']> {
   const lines = typed.split('\n').filter((line) => line.trim() !== '');

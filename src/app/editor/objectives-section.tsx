@@ -1,14 +1,15 @@
 import { useTranslation } from 'react-i18next';
 import { getChecklistStepFormFields, getObjectiveFormFields, type LevelFileInput } from '#levels';
-import { BilingualTextField } from './bilingual-text-field.tsx';
 import {
   type ConditionOrFaultTarget,
   ConditionOrFaultTargetField,
   createConditionOrFaultTarget,
 } from './condition-or-target-field.tsx';
-import { createAppendEdits, draftLanguages, type FileEdit } from './draft.ts';
+import { createAppendEdits, type DraftState, type FileEdit, textFileOf } from './draft.ts';
+import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField } from './fields.tsx';
-import { EditorSection, RemoveButton } from './section.tsx';
+import { LevelTextField } from './level-text-field.tsx';
+import { EditorItem, EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 type Objective = LevelFileInput['objectives'][number];
@@ -36,11 +37,16 @@ export function ObjectivesSection() {
     const need = createConditionOrFaultTarget(forObjectives, 'clusterFormed', []);
     draft.edit([
       ...createAppendEdits('level.yaml', ['objectives'], objectives, [{ id, need }]),
-      ...textEdits(['objectives', id], { title: '', hints: ['', '', ''] }),
+      ...textEdits(state, ['objectives', id], { title: '', hints: ['', '', ''] }),
     ]);
   };
   return (
-    <EditorSection id="objectives" title={t('objectives.title')} text={t('objectives.text')}>
+    <EditorSection
+      id="objectives"
+      values={[toLevelKey(['objectives'])]}
+      title={t('objectives.title')}
+      text={t('objectives.text')}
+    >
       <ol className="editor-list">
         {objectives.map((objective, index) => (
           <li key={objective.id}>
@@ -57,8 +63,11 @@ export function ObjectivesSection() {
   );
 }
 
-const textEdits = (path: readonly (string | number)[], value: unknown): readonly FileEdit[] =>
-  draftLanguages.map((language) => ({ file: `text.${language}.yaml`, path, value }));
+const textEdits = (
+  { languages }: DraftState,
+  path: readonly (string | number)[],
+  value: unknown,
+): readonly FileEdit[] => languages.map((language) => ({ file: textFileOf(language), path, value }));
 
 function ObjectiveCard({ objective, index }: { readonly objective: Objective; readonly index: number }) {
   const { t } = useTranslation('editor');
@@ -68,11 +77,24 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
   const path = ['objectives', index];
   const before = state.level.objectives.slice(0, index);
   const remove = () => {
-    draft.edit([{ file: 'level.yaml', path, value: undefined }, ...textEdits(['objectives', id], undefined)]);
+    // No field could clear a prerequisite that no longer exists.
+    const dependents = state.level.objectives.flatMap((one, position) =>
+      one.after?.includes(id)
+        ? {
+            file: 'level.yaml',
+            path: ['objectives', position, 'after'],
+            value: one.after.filter((other) => other !== id),
+          }
+        : [],
+    );
+    draft.edit([
+      ...dependents,
+      { file: 'level.yaml', path, value: undefined },
+      ...textEdits(state, ['objectives', id], undefined),
+    ]);
   };
   return (
-    <fieldset className="editor-item">
-      <legend>{name}</legend>
+    <EditorItem name={name}>
       <ConditionOrFaultTargetField
         label={t('objectives.what')}
         path={[...path, 'need']}
@@ -83,6 +105,7 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
       {before.length > 0 && (
         <CheckboxGroupField
           label={t('objectives.after')}
+          valueKeys={[toLevelKey([...path, 'after'])]}
           values={after}
           options={before.map((one, position) => ({
             id: one.id,
@@ -91,13 +114,13 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
           onChange={(ids) => draft.edit([{ file: 'level.yaml', path: [...path, 'after'], value: ids }])}
         />
       )}
-      <BilingualTextField
+      <LevelTextField
         label={t('objectives.name')}
         path={['objectives', id, 'title']}
         read={({ objectives }) => objectives?.[id]?.title ?? ''}
       />
       {([0, 1, 2] as const).map((stage) => (
-        <BilingualTextField
+        <LevelTextField
           key={stage}
           label={t(`objectives.hint${(stage + 1) as 1 | 2 | 3}`)}
           path={['objectives', id, 'hints', stage]}
@@ -110,7 +133,7 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
       <div className="app-row">
         <RemoveButton name={name} section="objectives" onRemove={remove} />
       </div>
-    </fieldset>
+    </EditorItem>
   );
 }
 
@@ -126,7 +149,7 @@ function parseHint(typed: string): string | readonly string[] {
 /** Edits an objective's steps, which are checked off automatically during a run. */
 function Steps({ objective, index }: { readonly objective: Objective; readonly index: number }) {
   const { t } = useTranslation('editor');
-  const { draft } = useDraft();
+  const { draft, state } = useDraft();
   const { id, steps = [] } = objective;
   const path = ['objectives', index, 'steps'];
   const add = () => {
@@ -137,13 +160,13 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
     const value = { id: step, need: createConditionOrFaultTarget(forSteps, 'cabled', []) };
     draft.edit([
       ...createAppendEdits('level.yaml', path, steps, [value]),
-      ...textEdits(['objectives', id, 'steps', step], ''),
+      ...textEdits(state, ['objectives', id, 'steps', step], ''),
     ]);
   };
   const remove = (position: number, step: string) => {
     draft.edit([
       { file: 'level.yaml', path: steps.length === 1 ? path : [...path, position], value: undefined },
-      ...textEdits(['objectives', id, 'steps', step], undefined),
+      ...textEdits(state, ['objectives', id, 'steps', step], undefined),
     ]);
   };
   return (
@@ -152,8 +175,7 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
       {steps.map((step, position) => {
         const name = t('objectives.step', { number: position + 1 });
         return (
-          <fieldset key={step.id} className="editor-item">
-            <legend>{name}</legend>
+          <EditorItem key={step.id} name={name}>
             <ConditionOrFaultTargetField
               label={t('objectives.what')}
               path={[...path, position, 'need']}
@@ -161,13 +183,13 @@ function Steps({ objective, index }: { readonly objective: Objective; readonly i
               forms={forSteps}
               labelKeyPrefix="need"
             />
-            <BilingualTextField
+            <LevelTextField
               label={t('objectives.name')}
               path={['objectives', id, 'steps', step.id]}
               read={({ objectives }) => objectives?.[id]?.steps?.[step.id] ?? ''}
             />
             <RemoveButton name={name} section="objectives" onRemove={() => remove(position, step.id)} />
-          </fieldset>
+          </EditorItem>
         );
       })}
       <button type="button" className="app-button" data-size="small" onClick={add}>

@@ -1,5 +1,6 @@
-import type { ReactNode } from 'react';
+import { createContext, type ReactNode, useContext } from 'react';
 import { useTranslation } from 'react-i18next';
+import { FieldErrors, useFieldErrors } from './field-errors.tsx';
 
 /** Moves focus to a section heading. Use it when the focused element is about to be removed. */
 export function focusSection(id: string): void {
@@ -11,17 +12,36 @@ export function EditorSection(props: {
   readonly id: string;
   readonly title: string;
   readonly text?: string;
+  /** The keys of the values whose errors the section shows if no field does. */
+  readonly values?: readonly string[];
   readonly children: ReactNode;
 }) {
   const id = `editor-${props.id}`;
+  const errors = useFieldErrors(props.values ?? [], { elementId: id, label: props.title, isSection: true });
   return (
     <section className="app-card editor-section" aria-labelledby={id}>
-      <h2 id={id} tabIndex={-1}>
+      <h2 id={id} tabIndex={-1} aria-describedby={errors.length > 0 ? `${id}-error` : undefined}>
         {props.title}
       </h2>
       {props.text !== undefined && <p className="app-text">{props.text}</p>}
+      <FieldErrors id={id} messages={errors} />
       {props.children}
     </section>
+  );
+}
+
+const ItemNames = createContext<readonly string[]>([]);
+
+/** Returns the names of the enclosing items, such as "Objective 2" and "Step 1". */
+export const useItemNames = (): readonly string[] => useContext(ItemNames);
+
+/** The fields of one objective, step or fault. */
+export function EditorItem({ name, children }: { readonly name: string; readonly children: ReactNode }) {
+  return (
+    <fieldset className="editor-item">
+      <legend>{name}</legend>
+      <ItemNames value={[...useItemNames(), name]}>{children}</ItemNames>
+    </fieldset>
   );
 }
 

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { recordFaultyRun, recordSolutionSteps } from '#authoring';
 import type { Session } from '#session';
-import { createAppendEdits } from './draft.ts';
+import { createAppendEdits, isPlayable } from './draft.ts';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
@@ -29,7 +29,12 @@ export function SolutionSection() {
     ]);
   };
   return (
-    <EditorSection id="solution" title={t('editor:solution.title')} text={t('editor:solution.text')}>
+    <EditorSection
+      id="solution"
+      values={['solution.yaml/', 'blunders.yaml/']}
+      title={t('editor:solution.title')}
+      text={t('editor:solution.text')}
+    >
       <p>
         {solution.length === 0
           ? t('editor:solution.none')
@@ -59,7 +64,7 @@ function FaultyRuns() {
   const { t } = useTranslation(['editor', 'app']);
   const { draft, state } = useDraft();
   const [search, setSearch] = useState<'idle' | 'running' | number>('idle');
-  const { mistakes, solution, problems } = state;
+  const { mistakes, solution } = state;
   const find = async () => {
     const { compiled } = draft.check();
     if (!compiled.ok) return;
@@ -91,7 +96,7 @@ function FaultyRuns() {
           </li>
         ))}
       </ul>
-      {solution.length > 0 && problems?.length === 0 && (
+      {solution.length > 0 && isPlayable(state) && (
         <div className="app-row">
           <button
             type="button"

@@ -1,6 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { recordSetupSteps } from '#authoring';
 import { createAppendEdits } from './draft.ts';
+import { toLevelKey } from './draft-errors.ts';
 import { SelectField } from './fields.tsx';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
@@ -40,9 +41,10 @@ export function StartingStateSection() {
     ids.find((id) => combinations[id].join() === (past?.presets ?? []).join()) ?? 'own';
   const edit = (path: readonly string[], value: unknown) => ({ file: 'level.yaml', path, value });
   return (
-    <EditorSection id="start" title={t('start.title')} text={t('start.text')}>
+    <EditorSection id="start" values={[toLevelKey(['past'])]} title={t('start.title')} text={t('start.text')}>
       <SelectField
         label={t('start.ready')}
+        valueKeys={[toLevelKey(['past', 'presets']), 'presets/']}
         value={chosen}
         options={[
           ...ids.map((id) => ({ id: id as Combination | 'own', text: t(`start.combination.${id}`) })),

@@ -1,41 +1,79 @@
+import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
-import type { CompiledLevel } from '#levels';
-import { BriefingContent } from '../../briefing/briefing-sections.tsx';
-import { useCompiledLevelTitle } from '../../game/level-text.ts';
+import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
+import { hrefOf, type InstructorSubroute } from '../../routes/route.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { useInstructorQuery } from '../instructor-api.ts';
+import type { HandoutLevel } from './lab-scripts.ts';
+import { LabSheet } from './lab-sheet.tsx';
+import './handout.css';
 
-const responseSchema = z.object({ title: z.string(), levels: z.array(z.custom<CompiledLevel>()) });
+const list = z.array(z.unknown());
+const levelShape = z.object({
+  id: z.string(),
+  setup: z.object({ devices: list, cables: list, objectives: list }),
+  objectives: list,
+  reference: list,
+  texts: z.record(z.string(), z.object({ title: z.string(), briefing: list, plan: list, lessons: list })),
+});
+const responseSchema = z.object({
+  title: z.string(),
+  isCourse: z.boolean(),
+  levels: z.array(z.custom<HandoutLevel>((level) => levelShape.safeParse(level).success)),
+});
 
-/** The printable handouts or instructor notes for a class, a lab or every lab in a course. */
-export function HandoutPage({
-  classId,
-  view,
-}: {
-  readonly classId: string;
-  readonly view: 'handout' | 'notes';
-}) {
-  const { t } = useTranslation('handout');
-  const { data, problem } = useInstructorQuery(`classes/${classId}/levels`, responseSchema);
-  if (data === undefined)
-    return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
-  return (
-    <main className="app-page" id="main" tabIndex={-1}>
-      <h1>{t(`title.${view}`, { title: data.title })}</h1>
-      {data.levels.map((level) => (
-        <Lab key={level.id} level={level} />
-      ))}
-    </main>
-  );
+/** Classes from earlier releases store a level without its course map details. */
+function withCourseMetadata(level: HandoutLevel): HandoutLevel {
+  const course = level.course ?? levelIndex.find(({ id }) => id === level.id)?.course;
+  return course ? { ...level, course } : level;
 }
 
-function Lab({ level }: { readonly level: CompiledLevel }) {
+/** The printable handouts or instructor notes for a class, a lab or every lab in a course. */
+export function HandoutPage(props: { readonly classId: string; readonly view: 'handout' | 'notes' }) {
+  const { classId, view } = props;
+  const { t } = useTranslation('handout');
+  const isForInstructor = view === 'notes';
+  const path = `classes/${classId}/levels${isForInstructor ? '?faultyRuns' : ''}`;
+  const { data, problem } = useInstructorQuery(path, responseSchema);
+  if (data === undefined)
+    return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
+  const { title, isCourse, levels } = data;
+  const hrefTo = (page: InstructorSubroute) => hrefOf({ screen: 'trainer', classId, view: page });
+  const otherView = isForInstructor ? 'handout' : 'notes';
   return (
-    <article>
-      <h2>{useCompiledLevelTitle(level)}</h2>
-      <BriefingContent level={level} />
-    </article>
+    <div className="app-screen handout">
+      <main className="app-page" id="main" tabIndex={-1}>
+        <header className="handout-tools">
+          <h1>{t(`title.${view}`, { title })}</h1>
+          <div className="app-row">
+            <button type="button" className="app-button" data-kind="primary" onClick={() => window.print()}>
+              {t('print')}
+            </button>
+            <a className="app-button" href={hrefTo(otherView)}>
+              {t(`show.${otherView}`)}
+            </a>
+            <a className="app-button" href={hrefTo(isCourse ? 'course' : 'desks')}>
+              {t(isCourse ? 'backToCourse' : 'backToClass')}
+            </a>
+          </div>
+          <p className="app-text">{t(levels.length === 0 ? 'noLabs' : `lead.${view}`)}</p>
+          <ApiErrorNotice problem={problem} />
+        </header>
+        {levels.map((level, index) => {
+          const number = index + 1;
+          const context = isCourse ? t('sheet.position', { title, number, total: levels.length }) : title;
+          return (
+            <LabSheet
+              key={number}
+              level={withCourseMetadata(level)}
+              context={context}
+              isForInstructor={isForInstructor}
+            />
+          );
+        })}
+      </main>
+    </div>
   );
 }

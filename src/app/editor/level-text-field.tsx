@@ -1,14 +1,15 @@
 import { useTranslation } from 'react-i18next';
-import { type DraftLanguage, type DraftLevelText, draftLanguages } from './draft.ts';
+import { type DraftLanguage, type DraftLevelText, textFileOf } from './draft.ts';
+import { toValueKey } from './draft-errors.ts';
 import { DebouncedTextField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** Edits one level text in both languages, side by side. */
-export function BilingualTextField(props: {
+/** Edits one level text in each of the level's languages, side by side. */
+export function LevelTextField(props: {
   readonly label: string;
   readonly path: readonly (string | number)[];
   readonly read: (text: DraftLevelText) => string;
-  /** Converts the input to the value stored in the file. By default, the text is stored unchanged. */
+  /** Converts the input to the value stored in the file. By default, the text is only trimmed. */
   readonly write?: (typed: string) => unknown;
   readonly lines?: number;
   readonly hint?: string;
@@ -16,14 +17,17 @@ export function BilingualTextField(props: {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
   const change = (language: DraftLanguage, typed: string) =>
-    draft.edit([{ file: `text.${language}.yaml`, path: props.path, value: props.write?.(typed) ?? typed }]);
+    draft.edit([
+      { file: textFileOf(language), path: props.path, value: props.write?.(typed) ?? typed.trim() },
+    ]);
   return (
     <div className="editor-texts">
-      {draftLanguages.map((language) => (
+      {state.languages.map((language) => (
         <DebouncedTextField
           key={language}
           label={`${props.label} (${t(`language.${language}`)})`}
           lang={language}
+          valueKeys={[toValueKey(textFileOf(language), props.path)]}
           value={props.read(state.texts[language])}
           onChange={(typed) => change(language, typed)}
           {...(props.lines === undefined ? {} : { lines: props.lines })}

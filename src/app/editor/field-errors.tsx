@@ -1,0 +1,112 @@
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from '../store/external-store.ts';
+import { describeDraftError, type ErrorTarget, findErrorTarget } from './draft-errors.ts';
+import { useDraft } from './use-draft.ts';
+
+const SUMMARY_ID = 'editor-problems';
+
+/** Returns the draft's errors with the places that show them. */
+function useLocatedErrors() {
+  const { draft, state } = useDraft();
+  const targets = useStore(draft.errorTargets);
+  return state.problems.map((error) => ({ error, target: findErrorTarget(error, targets) }));
+}
+
+/** Registers a control or section as the place for the errors in some values. Returns their messages. */
+export function useFieldErrors(keys: readonly string[], target: Omit<ErrorTarget, 'key'>): readonly string[] {
+  const { errorTargets } = useDraft().draft;
+  const { elementId, label, isSection } = target;
+  const keyList = keys.join('\n');
+  useEffect(() => {
+    if (keyList === '') return;
+    const added = keyList.split('\n').map((key) => ({ key, elementId, label, isSection }));
+    errorTargets.set([...errorTargets.get(), ...added]);
+    return () => errorTargets.set(errorTargets.get().filter((one) => !added.includes(one)));
+  }, [errorTargets, keyList, elementId, label, isSection]);
+  const own = useLocatedErrors().filter((one) => one.target?.elementId === elementId);
+  return [...new Set(own.map(({ error }) => describeDraftError(error)))];
+}
+
+/** The error messages of the element with the ID `id`, which refers to them as `<id>-error`. */
+export function FieldErrors({ id, messages }: { readonly id: string; readonly messages: readonly string[] }) {
+  return (
+    <div className="editor-error" id={`${id}-error`} aria-live="polite">
+      {messages.map((message) => (
+        <p key={message}>{message}</p>
+      ))}
+    </div>
+  );
+}
+
+/** Scrolls to an element and focuses it, or its first check box if it is a group. */
+function focusElement(id: string): void {
+  const element = document.getElementById(id);
+  element?.scrollIntoView({ block: 'center' });
+  (element?.querySelector('input') ?? element)?.focus({ preventScroll: true });
+}
+
+/** A button that shows the number of errors and leads to their summary. */
+export function ErrorSummaryButton() {
+  const { t } = useTranslation('editor');
+  const { length } = useSummaryEntries();
+  if (length === 0) return null;
+  return (
+    <button
+      type="button"
+      className="app-button editor-problem-count"
+      onClick={() => focusElement(SUMMARY_ID)}
+    >
+      {t('check.title')} ({length})
+    </button>
+  );
+}
+
+function useSummaryEntries() {
+  const entries = useLocatedErrors().map(({ error, target }) => ({
+    elementId: target?.elementId,
+    label: target?.label ?? `${error.file}:${error.line}:${error.column} ${error.path}`,
+    message: describeDraftError(error),
+  }));
+  const unique = new Map(entries.map((entry) => [`${entry.label} ${entry.message}`, entry]));
+  const order = [...document.querySelectorAll('.editor [id]')].map(({ id }) => id);
+  const position = ({ elementId }: (typeof entries)[number]) =>
+    elementId === undefined ? order.length : order.indexOf(elementId);
+  return [...unique.values()].sort((a, b) => position(a) - position(b));
+}
+
+/** Lists the draft's errors, each with a link to its field. */
+export function ErrorSummary() {
+  const { t } = useTranslation('editor');
+  const entries = useSummaryEntries();
+  if (entries.length === 0) return null;
+  return (
+    <section className="app-notice editor-summary" data-kind="error" aria-labelledby={SUMMARY_ID}>
+      <h2 id={SUMMARY_ID} tabIndex={-1}>
+        {t('check.some', { count: entries.length })}
+      </h2>
+      <ul>
+        {entries.map(({ elementId, label, message }) => (
+          <li key={`${label} ${message}`}>
+            {elementId === undefined ? (
+              <>
+                <code>{label}</code> {message} {t('error.inFile')}
+              </>
+            ) : (
+              <a
+                href={location.hash}
+                onClick={(event) => {
+                  // The URL fragment holds the route, so the link cannot point to the field's ID.
+                  event.preventDefault();
+                  focusElement(elementId);
+                }}
+              >
+                <strong>{label}:</strong> {message}
+              </a>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}

@@ -1,0 +1,143 @@
+import { useTranslation } from 'react-i18next';
+import type { LevelText } from '#levels';
+import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { getAddressPlan } from './address-plan.ts';
+import { getCabling } from './cabling.ts';
+import { CablingDiagram } from './cabling-diagram.tsx';
+import { InstructorNotes } from './instructor-notes.tsx';
+import { type HandoutLevel, isTroubleshootingLab } from './lab-scripts.ts';
+import { SheetSection, StepList } from './sheet-section.tsx';
+
+interface Props {
+  readonly level: HandoutLevel;
+  /** The name of the class or course, and the lab's position in it. */
+  readonly context: string;
+  readonly isForInstructor: boolean;
+}
+
+/** One lab's trainee handout, or the instructor notes, which add the solution and teaching material. */
+export function LabSheet({ level, context, isForInstructor }: Props) {
+  const { t, i18n } = useTranslation('handout');
+  const text = getLocalizedLevelText(level, i18n.language);
+  if (text === null) return null;
+  return (
+    <article className="handout-sheet">
+      <header>
+        <p className="handout-context">
+          <span>{context}</span>
+          <strong>{t(isForInstructor ? 'sheet.notes' : 'sheet.name')}</strong>
+        </p>
+        <h2 lang={text.lang}>{text.title}</h2>
+        <CourseFacts level={level} isForInstructor={isForInstructor} />
+      </header>
+      <SheetSection title={t('sheet.scenario')} canSplit>
+        {text.briefing.map((paragraph) => (
+          <p key={paragraph} lang={text.lang}>
+            {paragraph}
+          </p>
+        ))}
+      </SheetSection>
+      <SheetSection title={t('sheet.objectives')}>
+        <StepList
+          lang={text.lang}
+          steps={level.objectives.map(({ id }) => text.objectives[id]?.title ?? id)}
+        />
+      </SheetSection>
+      <SheetSection title={t('diagram.title')}>
+        <CablingDiagram cabling={getCabling(level, isForInstructor)} />
+      </SheetSection>
+      <AddressPlan level={level} />
+      <LabDetails text={text} />
+      {isForInstructor && <InstructorNotes level={level} text={text} />}
+      <SheetSection title={t('sheet.ownNotes')}>
+        <div className="handout-lines">
+          {[1, 2, 3, 4, 5, 6].slice(isForInstructor ? 3 : 0).map((line) => (
+            <div key={line} />
+          ))}
+        </div>
+      </SheetSection>
+    </article>
+  );
+}
+
+function CourseFacts({ level, isForInstructor }: Omit<Props, 'context'>) {
+  const { t } = useTranslation(['handout', 'app']);
+  if (level.course === undefined) return null;
+  const { skills, minutes, difficulty } = level.course;
+  // A second topic, such as "quorum", would narrow down the cause.
+  const topics = isTroubleshootingLab(level) && !isForInstructor ? (['diagnosis'] as const) : skills;
+  const facts = {
+    topic: topics.map((skill) => t(`app:course.skill.${skill}`)).join(', '),
+    duration: t('app:course.minutes', { minutes }),
+    difficulty: t(`app:course.difficulty.${difficulty}`),
+  };
+  return (
+    <dl className="handout-facts">
+      {(['topic', 'duration', 'difficulty'] as const).map((fact) => (
+        <div key={fact}>
+          <dt>{t(`handout:sheet.${fact}`)}</dt>
+          <dd>{facts[fact]}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+const COLUMNS = ['address', 'mask', 'gateway', 'dns'] as const;
+
+function AddressPlan({ level }: Pick<Props, 'level'>) {
+  const { t } = useTranslation('handout');
+  const rows = getAddressPlan(level);
+  return (
+    <SheetSection title={t('addresses.title')}>
+      <table className="handout-addresses">
+        <thead>
+          <tr>
+            {(['name', 'use', ...COLUMNS] as const).map((column) => (
+              <th key={column} scope="col">
+                {t(`addresses.${column}`)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr key={`${row.kind} ${row.name} ${row.address}`}>
+              <th scope="row">
+                {row.name}
+                {row.isPlanned && ' *'}
+              </th>
+              <td>{row.kind === 'adapter' ? row.adapter : t(`addresses.kind.${row.kind}`)}</td>
+              {COLUMNS.map((column) => (
+                <td key={column} data-label={t(`addresses.${column}`)}>
+                  {row[column]}
+                </td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {rows.some(({ isPlanned }) => isPlanned) && <p className="handout-small">{t('addresses.planned')}</p>}
+    </SheetSection>
+  );
+}
+
+/** The names and values that the level's briefing lists. */
+function LabDetails({ text }: { readonly text: LevelText }) {
+  const { t } = useTranslation('handout');
+  if (text.plan.length === 0) return null;
+  return (
+    <SheetSection title={t('sheet.details')}>
+      <table lang={text.lang}>
+        <tbody>
+          {text.plan.map(({ label, value }) => (
+            <tr key={`${label} ${value}`}>
+              <th scope="row">{label}</th>
+              <td>{value}</td>
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </SheetSection>
+  );
+}
