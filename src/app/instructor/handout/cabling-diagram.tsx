@@ -23,15 +23,15 @@ export function CablingDiagram({ cabling }: { readonly cabling: Cabling }) {
   return (
     <figure className="handout-diagram">
       <svg viewBox={`-2 -2 ${width + 4} ${height + 4}`} role="img" aria-label={label}>
+        {boxes.map((box) => (
+          <Device key={box.device.name} box={box} />
+        ))}
         {wires.map(({ link, points }) => (
           <polyline
             key={formatLink(link)}
             data-line={lineStyleOf(link)}
             points={points.map(({ x, y }) => `${x},${y}`).join(' ')}
           />
-        ))}
-        {boxes.map((box) => (
-          <Device key={box.device.name} box={box} />
         ))}
         {wires.map((wire) => (
           <Sockets key={formatLink(wire.link)} wire={wire} />

@@ -109,7 +109,9 @@ export function listPowerFeeds({ devices, links }: Cabling) {
       source: name,
       outlets: links
         .flatMap(({ ends: [a, b] }) => (a.device === name ? [[a, b]] : b.device === name ? [[b, a]] : []))
-        .map(([outlet, supply]) => `${outlet?.port}: ${supply?.device} ${supply?.port}`)
+        .map(([outlet, supply]) =>
+          `${outlet?.port} → ${supply?.device} ${supply?.port}`.replaceAll(' ', '\u00a0'),
+        )
         .sort(),
     }));
 }

@@ -1,5 +1,5 @@
 import { describeCommand } from '#content';
-import { formatNumber, t, translate } from '#i18n';
+import { formatNumber, i18n, t, translate } from '#i18n';
 import type { CompiledScriptStep, FaultyRun, LevelText, ScriptedMistake } from '#levels';
 import type { HandoutLevel } from './lab-scripts.ts';
 
@@ -16,6 +16,7 @@ export interface CommonMistake {
 }
 
 const MAX_LISTED_STEPS = 3;
+const MAX_ADDED_STEPS = 8;
 
 /** Describes a script step. A name that is known only during a run is replaced with its role. */
 export function describeStep({ command }: CompiledScriptStep): string {
@@ -35,11 +36,13 @@ function subtract<T>(items: readonly T[], others: readonly T[], keyOf: (item: T)
   });
 }
 
+const joinWithAnd = (items: readonly string[]): string => new Intl.ListFormat(i18n.language).format(items);
+
 function listSteps(steps: readonly CompiledScriptStep[]): string {
   const names = [...new Set(steps.map(describeStep))];
   const count = names.length - MAX_LISTED_STEPS;
   const shown = names.slice(0, MAX_LISTED_STEPS).map((text) => t('handout:quoted', { text }));
-  return [...shown, ...(count > 0 ? [t('handout:mistakes.more', { count })] : [])].join(', ');
+  return joinWithAnd([...shown, ...(count > 0 ? [t('handout:mistakes.more', { count })] : [])]);
 }
 
 /** Compares a mistake's script with the solution. */
@@ -47,16 +50,19 @@ function describeActions({ reference }: HandoutLevel, mistake: ScriptedMistake):
   const applies = (step: CompiledScriptStep) => step.for === undefined || step.for === mistake.for;
   const [solution, script] = [reference.filter(applies), mistake.script.filter(applies)];
   const commandOf = ({ command }: CompiledScriptStep) => JSON.stringify(command);
-  const removed = subtract(solution, script, JSON.stringify);
-  const inserted = subtract(script, solution, JSON.stringify);
-  const [omitted, added] = [subtract(removed, inserted, commandOf), subtract(inserted, removed, commandOf)];
-  const extra = subtract(added, omitted, describeStep);
+  const timedCommandOf = (step: CompiledScriptStep) =>
+    [commandOf(step), step.waitMs, step.untilObjective, step.untilFault].join();
+  const [omitted, added] = [subtract(solution, script, commandOf), subtract(script, solution, commandOf)];
+  const isVariation = (step: CompiledScriptStep) =>
+    solution.some((one) => describeStep(one) === describeStep(step) && commandOf(one) !== commandOf(step));
   const differences = {
-    extra,
-    changed: subtract(added, extra, commandOf),
+    extra: added.filter((step) => !isVariation(step)),
+    changed: added.filter(isVariation),
     skipped: subtract(omitted, added, describeStep),
-    mistimed: subtract(removed, omitted, commandOf),
+    mistimed: subtract(subtract(solution, script, timedCommandOf), omitted, commandOf),
   };
+  // A run that differs this much follows another design, which a list of steps cannot explain.
+  if (added.length > MAX_ADDED_STEPS) return [];
   return Object.entries(differences)
     .filter(([, steps]) => steps.length > 0)
     .map(([kind, steps]) =>
@@ -72,7 +78,7 @@ function describeConsequence({ outcome, medal, loss, refused, unmet }: FaultyRun
     (medal === 'silver' || medal === 'bronze') && t(`handout:mistakes.${medal}`),
     outcome === 'lost' && t('handout:mistakes.lost'),
     unmet.length > 0 &&
-      t('handout:mistakes.unmet', { count: unmet.length, objectives: objectives.join(', ') }),
+      t('handout:mistakes.unmet', { count: unmet.length, objectives: joinWithAnd(objectives) }),
   ]
     .filter(Boolean)
     .join(' ');
@@ -92,6 +98,11 @@ export function listCommonMistakes(level: HandoutLevel, text: LevelText): readon
     .filter(
       ({ actions, consequence, explanation }) =>
         explanation !== null || (actions.length > 0 && consequence !== ''),
+    )
+    .filter(
+      (one, index, all) =>
+        one.explanation !== null ||
+        all.findIndex(({ actions }) => actions.join() === one.actions.join()) === index,
     )
     .sort((a, b) => Number(a.explanation === null) - Number(b.explanation === null));
 }

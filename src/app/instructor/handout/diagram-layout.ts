@@ -88,7 +88,7 @@ export function layOutDiagram({ devices, links }: Cabling): DiagramLayout {
       isComputer: true,
     };
   });
-  const width = Math.max(MIN_WIDTH, right + trunks.length * SOCKET_PITCH);
+  const width = Math.max(MIN_WIDTH, right + trunks.length * SOCKET_PITCH + 4);
   const belowY = rowY + COMPUTER.height + (direct('bottom').length + 1) * LANE_PITCH + BAR.gap;
   const toBars = (list: readonly Device[], y: number) =>
     list.map((device, index): DeviceBox => {

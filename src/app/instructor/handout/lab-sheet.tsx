@@ -48,14 +48,14 @@ export function LabSheet({ level, context, isForInstructor }: Props) {
       </SheetSection>
       <AddressPlan level={level} />
       <LabDetails text={text} />
-      {isForInstructor && <InstructorNotes level={level} text={text} />}
       <SheetSection title={t('sheet.ownNotes')}>
         <div className="handout-lines">
-          {[1, 2, 3, 4, 5, 6].slice(isForInstructor ? 3 : 0).map((line) => (
+          {[1, 2, 3, 4, 5, 6, 7].slice(0, isForInstructor ? 3 : undefined).map((line) => (
             <div key={line} />
           ))}
         </div>
       </SheetSection>
+      {isForInstructor && <InstructorNotes level={level} text={text} />}
     </article>
   );
 }

@@ -111,6 +111,7 @@ export function listDiscussionQuestions(
   const approachOf = (id: string) =>
     [text.objectives[id]?.hints[1] ?? []].flat().filter((step) => !PLACEHOLDER_STEP.test(step));
   const causes = listCauseGroups(level, text).flatMap((group) => group.causes);
+  const simplest = mistakes.toSorted((a, b) => a.actions.join().length - b.actions.join().length);
   const explained = mistakes.filter(({ explanation }) => explanation !== null);
   return {
     questions: [
@@ -125,8 +126,8 @@ export function listDiscussionQuestions(
         ),
         ask(
           'mistake',
-          (explained.length > 0 ? explained : mistakes.slice(0, 1)).map((one) => [
-            one.actions[0],
+          (explained.length > 0 ? explained : simplest.slice(0, 1)).map((one) => [
+            one.actions.join(' '),
             one.explanation ?? one.consequence,
           ]),
         ),

@@ -1,0 +1,167 @@
+import { createElement } from 'react';
+import { renderToStaticMarkup } from 'react-dom/server';
+import { I18nextProvider } from 'react-i18next';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { rows } from '#domain/selectors';
+import { i18n, initI18n, loadTranslations } from '#i18n';
+import { type LevelText, withFallbackTexts } from '#levels';
+import { createSession, fillRunPlaceholders, getInitialWorld, runScript } from '#session';
+import { getAddressPlan } from '../../../src/app/instructor/handout/address-plan.ts';
+import { getCabling } from '../../../src/app/instructor/handout/cabling.ts';
+import { listCommonMistakes } from '../../../src/app/instructor/handout/common-mistakes.ts';
+import { layOutDiagram, SOCKET } from '../../../src/app/instructor/handout/diagram-layout.ts';
+import { type HandoutLevel, isTroubleshootingLab } from '../../../src/app/instructor/handout/lab-scripts.ts';
+import { LabSheet } from '../../../src/app/instructor/handout/lab-sheet.tsx';
+import { listDiscussionQuestions } from '../../../src/app/instructor/handout/teaching-notes.ts';
+import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
+
+const ids = listBuiltInLevelIds();
+
+const render = (level: HandoutLevel, isForInstructor: boolean): string =>
+  renderToStaticMarkup(
+    createElement(
+      I18nextProvider,
+      { i18n },
+      createElement(LabSheet, { level, context: 'Class', isForInstructor }),
+    ),
+  );
+
+/** Returns level text as it appears in the markup. */
+const toMarkup = (text: string): string => renderToStaticMarkup(fillRunPlaceholders(text, null));
+
+const textOf = (level: HandoutLevel, language: string) => level.texts[language] as LevelText;
+
+/** The causes, fixes and explanations that only the instructor may read. */
+const listSecrets = ({ twists = {}, causes = {}, tempting = {}, objectives }: LevelText): readonly string[] =>
+  [
+    ...Object.values(twists),
+    ...Object.values(tempting),
+    ...Object.values(causes).flatMap(({ fix }) => fix),
+    ...Object.values(objectives).flatMap(({ hints }) => hints[2] ?? []),
+  ].filter((text) => !/^\{[\w:-]+\}$/.test(text));
+
+async function selectLanguage(language: 'en' | 'de'): Promise<void> {
+  await initI18n(language);
+  await loadTranslations('room', 'game', 'class');
+}
+
+describe.each(['en', 'de'] as const)('the handouts in %s', (language) => {
+  beforeAll(() => selectLanguage(language));
+
+  it.each(ids)('of %s are complete, and only the notes contain the solution', (id) => {
+    const level = getBuiltInLevel(id);
+    const text = textOf(level, language);
+    const [handout, notes] = [render(level, false), render(level, true)];
+    const shared = [
+      text.title,
+      ...text.briefing,
+      ...text.plan.map(({ value }) => value),
+      ...Object.values(text.objectives).map(({ title }) => title),
+    ];
+    for (const sheet of [handout, notes]) {
+      expect(shared.filter((one) => !sheet.includes(toMarkup(one)))).toEqual([]);
+      expect(sheet).not.toMatch(
+        /\{\{|\{(?:hit|taker|survivor|fixes|twists)|undefined|NaN|\[object|(?:handout|values|debrief):\w/,
+      );
+    }
+    expect(listSecrets(text).filter((one) => handout.includes(toMarkup(one)))).toEqual([]);
+    expect(listSecrets(text).filter((one) => !notes.includes(toMarkup(one)))).toEqual([]);
+    const mistakes = listCommonMistakes(level, text);
+    expect(mistakes.length).toBeGreaterThan(0);
+    expect(listDiscussionQuestions(level, text, mistakes).questions.length).toBeGreaterThan(1);
+  });
+});
+
+describe('the trainee handout', () => {
+  beforeAll(() => selectLanguage('en'));
+
+  it('is the same whatever the variants and their solutions are', () => {
+    const levels = ids.map(getBuiltInLevel).filter(({ twists }) => twists !== undefined);
+    expect(levels.length).toBeGreaterThan(10);
+    for (const level of levels) {
+      const reference = level.reference.filter((step) => step.for === undefined);
+      expect(render({ ...level, twists: [], reference }, false)).toBe(render(level, false));
+    }
+  });
+
+  it('does not reveal the missing cables of a case', () => {
+    const [faulty, healthy] = ['06-somebody-elses-cluster', '28-the-red-light'].map(getBuiltInLevel);
+    expect(faulty?.setup.cables.length).toBeLessThan(healthy?.setup.cables.length ?? 0);
+    const [first, second] = [faulty, healthy].map((level) => level && getCabling(level, false));
+    expect(first).toEqual(second);
+  });
+
+  it('marks the addresses that a build lab requires', () => {
+    const planned = getAddressPlan(getBuiltInLevel('01-first-cluster')).filter(({ isPlanned }) => isPlanned);
+    expect(planned.map(({ name, address }) => `${name} ${address}`)).toEqual([
+      'NODE1 10.1.0.21',
+      'NODE1 192.168.10.1',
+      'NODE2 10.1.0.22',
+      'NODE2 192.168.10.2',
+      'MAILCLUS 10.1.0.30',
+      'EVS1 10.1.0.31',
+    ]);
+  });
+
+  it('works for a level in one language that has no solution or faulty runs', () => {
+    const { blunders: _, course: _course, ...level } = getBuiltInLevel('02-two-of-everything');
+    const german = textOf(level, 'de');
+    const custom = { ...level, reference: [], texts: withFallbackTexts({ de: german }) };
+    expect(render(custom, false)).toContain(`<h2 lang="de">${german.title}</h2>`);
+    expect(render(custom, true)).toContain('This level has no reference solution.');
+  });
+});
+
+describe.each(ids)('the diagram and address plan of %s', (id) => {
+  it('draw every device and data cable without overlapping sockets', () => {
+    for (const isForInstructor of [false, true]) {
+      const cabling = getCabling(getBuiltInLevel(id), isForInstructor);
+      const { wires, width } = layOutDiagram(cabling);
+      expect(wires).toHaveLength(cabling.links.filter(({ kind }) => kind !== 'power').length);
+      const sockets = wires.flatMap((wire) => wire.sockets);
+      const overlapping = sockets.filter((a) =>
+        sockets.some(
+          (b) => a !== b && Math.abs(a.x - b.x) < SOCKET.width && Math.abs(a.y - b.y) < SOCKET.height,
+        ),
+      );
+      expect(overlapping).toEqual([]);
+      expect(Math.max(...sockets.map(({ x }) => x))).toBeLessThan(width);
+    }
+  });
+
+  it('agree with the simulation', () => {
+    const level = getBuiltInLevel(id);
+    const session = createSession({ level, seed: 1 });
+    if (!isTroubleshootingLab(level)) {
+      const drawn = getCabling(level, false).links.filter(({ isPlanned }) => !isPlanned);
+      expect(
+        drawn
+          .map(({ ends }) =>
+            ends
+              .map(({ device, port }) => `${device}/${port}`)
+              .sort()
+              .join(),
+          )
+          .sort(),
+      ).toEqual(
+        rows(getInitialWorld(level, 1), 'cable')
+          .map(({ from, to }) => [from.toUpperCase(), to.toUpperCase()].sort().join())
+          .sort(),
+      );
+    }
+    const start = session.frame().world;
+    runScript(session, session.level.reference, level.setup.deadlineMs + 1);
+    const listAddresses = (world: typeof start) =>
+      [
+        world.directory.controllerAddress,
+        world.nlb?.address,
+        ...rows(world, 'nic').map(({ address }) => address),
+        ...rows(world, 'resource').map(({ parameters }) => parameters.address),
+      ].filter(Boolean);
+    const planned = getAddressPlan(level).flatMap(({ kind, address }) => (kind === 'network' ? [] : address));
+    const solved = listAddresses(session.frame().world);
+    expect(solved.filter((address) => !planned.includes(address ?? ''))).toEqual([]);
+    expect(planned.filter((address) => ![...solved, ...listAddresses(start)].includes(address))).toEqual([]);
+  });
+});
