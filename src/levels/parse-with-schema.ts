@@ -86,8 +86,8 @@ function describeBound(
 /** Returns the range of a whole number as the error parameters `min` and `max`, if the schema limits it. */
 function findIntegerRange(schema: Schema | undefined): LevelError['params'] {
   if (!(schema instanceof z.core.$ZodNumber)) return {};
-  const { minimum: min, maximum: max, format } = schema._zod.bag;
-  if (format !== 'safeint' || min === undefined || min === Number.MIN_SAFE_INTEGER) return {};
+  const { minimum: min, maximum: max, type } = z.toJSONSchema(schema);
+  if (type !== 'integer' || min === undefined || min === Number.MIN_SAFE_INTEGER) return {};
   return max === undefined || max === Number.MAX_SAFE_INTEGER ? { min } : { min, max, cause: 'between' };
 }
 

@@ -15,11 +15,8 @@ beforeAll(async () => {
 
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
 
-/** Enters the same text in the English and German fields. */
-async function write(page: Page, label: string, text: string): Promise<void> {
-  for (const language of ['English', 'German'])
-    await page.getByRole('textbox', { name: `${label} (${language})` }).fill(text);
-}
+const write = (page: Page, label: string, text: string) =>
+  page.getByRole('textbox', { name: `${label} (English)` }).fill(text);
 
 async function takeFromShelf(page: Page, part: string): Promise<void> {
   await press(page, `Install: ${part}`);

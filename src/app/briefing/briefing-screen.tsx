@@ -28,7 +28,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
     <div className="app-screen briefing">
       <main className="app-page briefing-page" id="main" tabIndex={-1}>
         <header className="app-page-header">
-          <h1>{text?.title ?? levelId}</h1>
+          <h1 lang={text?.lang}>{text?.title ?? levelId}</h1>
         </header>
         <BriefingContent level={level} />
         <div className="briefing-column">

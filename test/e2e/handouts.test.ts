@@ -1,0 +1,71 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import type { Browser, Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, inject, it } from 'vitest';
+import { launchBrowser, pageProblems } from '../support/browser.ts';
+import { CourseClient } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { signInAsInstructor } from '../support/class/pages.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { writeEightNodeLevel } from '../support/eight-node-level.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'cluster-room-handouts-'));
+const customId = basename(writeEightNodeLevel(join(folder, 'levels')));
+let server: ServerProcess;
+let browser: Browser;
+
+beforeAll(async () => {
+  // Global setup has already built the game files that the server hosts.
+  expect(inject('baseUrl')).not.toBe('');
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  [browser] = await Promise.all([launchBrowser(), server.start()]);
+});
+
+afterAll(async () => {
+  await browser.close();
+  await server.kill();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+async function countPrintedPages(page: Page, format: 'A4' | 'Letter'): Promise<number> {
+  return (await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
+}
+
+it('prints the handouts and instructor notes of a course', async () => {
+  const instructor = new InstructorClient(server.url);
+  await instructor.signIn(server.password);
+  const course = await CourseClient.create(instructor, ['01-first-cluster', '28-the-red-light', customId]);
+  const page = await signInAsInstructor(browser, server);
+  await page.goto(`${server.url}/#/trainer/${course.record.id}/handout`);
+  await page.getByText('Lab 3 of 3').waitFor();
+  const titles = page.getByRole('heading', { level: 2 });
+  expect((await titles.allTextContents()).slice(0, 2)).toEqual([
+    'Build your first cluster',
+    'A node is down after a restart',
+  ]);
+  expect(await titles.last().getAttribute('lang')).toBe('de');
+  await page.getByRole('img', { name: /NODE8 NIC1 – LAN-SW1 9/ }).waitFor();
+  expect(await page.getByText('w32tm /resync').count()).toBe(0);
+  // Each handout fits on both sides of one sheet.
+  expect([await countPrintedPages(page, 'A4'), await countPrintedPages(page, 'Letter')]).toEqual([6, 6]);
+  expect(await findScreenProblems(page, 'handouts')).toEqual([]);
+
+  await page.evaluate("window.print = () => document.body.setAttribute('data-printed', '')");
+  await page.getByRole('button', { name: 'Print' }).press('Enter');
+  await page.locator('body[data-printed]').waitFor();
+  await page.getByRole('link', { name: 'Show instructor notes' }).press('Enter');
+  await page.getByText('w32tm /resync').waitFor();
+  // Only the level's source files contain this faulty run.
+  await page.getByText('Dismount a store: EVS1').waitFor();
+  expect(await findScreenProblems(page, 'instructor notes')).toEqual([]);
+  await page.getByRole('link', { name: 'Back to course' }).press('Enter');
+  await page.waitForURL(/\/course$/);
+
+  await page.goto(`${server.url}/#/trainer/${course.labs[1]}/handout`);
+  await page.getByRole('link', { name: 'Back to class' }).waitFor();
+  expect(await titles.allTextContents()).toEqual(['A node is down after a restart']);
+  expect(pageProblems(page)).toEqual([]);
+});

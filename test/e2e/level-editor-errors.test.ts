@@ -1,0 +1,103 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, inject, test } from 'vitest';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+async function createLevel(template?: string): Promise<Page> {
+  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  await page.goto(`${inject('baseUrl')}#/course`);
+  if (template !== undefined)
+    await page.locator('select', { has: page.getByText('Blank level') }).selectOption(template);
+  await page.getByRole('button', { name: 'Create level' }).click();
+  await page.getByRole('heading', { name: /^Level editor/ }).waitFor();
+  return page;
+}
+
+const textbox = (page: Page, name: string) => page.getByRole('textbox', { name }).first();
+
+/** Waits until a control is marked as invalid and described by the message. */
+async function expectError(control: Locator, message: string): Promise<void> {
+  const describe = () =>
+    control.evaluate((element) => {
+      const [id = ''] = element.getAttribute('aria-describedby')?.split(' ') ?? [];
+      return `${element.getAttribute('aria-invalid')}: ${element.ownerDocument.getElementById(id)?.textContent}`;
+    });
+  await expect.poll(describe, { timeout: 10_000 }).toContain(`true: ${message}`);
+}
+
+const WRONG_INPUTS = [
+  ['Email users', '0', 'Enter a whole number from 1 to 100,000'],
+  ['Email users', '1.000', 'Enter a whole number from 1 to 100,000'],
+  ['Email users', '', 'Enter a whole number from 1 to 100,000'],
+  ['Play time (minutes)', '999', 'Enter a whole number from 1 to 240'],
+  ['Start time', '25:00', 'Enter a time from 00:00 to 23:59'],
+  ['Time limit', '4 hours', 'Enter a duration with its unit'],
+  ['Title (English)', 'x'.repeat(201), 'This text has 201 characters. Shorten it to 60 characters or fewer.'],
+  ['One-line summary (English)', '   ', 'Fill in this field.'],
+  ['Names and addresses (English)', 'MAILCLUS', 'Write each line as a name, a colon, and a value'],
+  ['Hint 2: Approach (English)', '', 'Fill in this field.'],
+  ['Minimum delay', '9h', 'The start of the time window (9h) is later than its end (90m).'],
+  ['Maximum delay', '-5', 'Enter a duration with its unit'],
+  ['Device', 'PDU-X', 'The device "PDU-X" was not found.'],
+] as const;
+
+test('each kind of wrong input is reported at its field', async () => {
+  const page = await createLevel('02-two-of-everything');
+  const preview = page.getByRole('link', { name: 'Preview' });
+  for (const [label, input, message] of WRONG_INPUTS) {
+    const field = textbox(page, label);
+    const valid = await field.inputValue();
+    await field.fill(input);
+    await field.blur();
+    await expectError(field, message);
+    await page.getByRole('link', { name: message }).press('Enter');
+    expect(await field.evaluate((element) => element.matches(':focus'))).toBe(true);
+    await field.fill(valid);
+    await field.blur();
+    await preview.waitFor();
+  }
+  await page.getByRole('button', { name: 'Remove Fault 1' }).click();
+  await expectError(page.getByRole('combobox', { name: 'Fault', exact: true }), 'Select a fault.');
+  expect(pageProblems(page)).toEqual([]);
+});
+
+test('a blank level lists what is missing, in one language', async () => {
+  const page = await createLevel();
+  const summary = page.getByRole('region', { name: /^Fix \d+ problems/ });
+  await summary.waitFor();
+  expect(await summary.getByRole('link').allTextContents()).toEqual([
+    'Title (English): Fill in this field.',
+    'One-line summary (English): Fill in this field.',
+    'Briefing (English): Enter at least one paragraph.',
+    'Objectives: Add at least one objective.',
+    'Reference solution and faulty runs: Record a run and save it as the reference solution.',
+  ]);
+  await page.getByRole('button', { name: 'Add objective' }).click();
+  await textbox(page, 'Number of nodes').fill('9');
+  await expectError(textbox(page, 'Number of nodes'), 'Enter a whole number from 1 to 8');
+  const skill = page.getByRole('checkbox', { name: 'cluster setup' });
+  await skill.uncheck();
+  await expectError(skill, 'Select one to four skills.');
+  await page.getByRole('button', { name: /^Problems/ }).press('Enter');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+  await page.keyboard.type('My level');
+  expect(await textbox(page, 'Title (English)').inputValue()).toBe('My level');
+  expect(await findScreenProblems(page, 'editor errors')).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+test('a level with only German text can be played in English', async () => {
+  const page = await createLevel('02-two-of-everything');
+  const title = await textbox(page, 'Title (German)').inputValue();
+  await page.getByRole('checkbox', { name: 'English' }).uncheck();
+  await page.getByRole('checkbox', { name: 'German' }).click();
+  await page.getByText('A level needs at least one language.').waitFor();
+  await page.getByRole('checkbox', { name: 'English' }).check();
+  expect(await textbox(page, 'Title (English)').inputValue()).toBe(title);
+  await page.getByRole('button', { name: 'Undo' }).click();
+  await page.getByRole('link', { name: 'Preview' }).click();
+  expect(await page.getByRole('heading', { name: title, exact: true }).getAttribute('lang')).toBe('de');
+  await page.getByRole('button', { name: 'Enter the rack room' }).waitFor();
+  expect(pageProblems(page)).toEqual([]);
+});

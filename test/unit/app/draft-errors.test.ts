@@ -1,0 +1,58 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import { initI18n, loadTranslations } from '#i18n';
+import type { LevelError } from '#levels';
+import { describeDraftError, findErrorTarget, toLevelKey } from '../../../src/app/editor/draft-errors.ts';
+
+const error = (path: string, code: LevelError['code'], params: LevelError['params'] = {}): LevelError => ({
+  file: 'level.yaml',
+  line: 1,
+  column: 1,
+  path,
+  code,
+  params,
+});
+
+describe('findErrorTarget', () => {
+  const targets = Object.entries({
+    section: ['faults'],
+    target: ['faults', 1, 'target'],
+    node: ['faults', 1, 'target', 'node'],
+    earliest: ['faults', 1, 'delay', 0],
+    latest: ['faults', 1, 'delay', 1],
+    tools: ['tools'],
+  }).map(([label, path]) => ({
+    key: toLevelKey(path),
+    label,
+    elementId: label,
+    isSection: label === 'section',
+  }));
+
+  it.each([
+    [error('faults[1].delay[1]', 'value.format'), 'latest'],
+    [error('faults[1].delay', 'fault.window'), 'earliest'],
+    [error('faults[1].target', 'key.missing', { key: 'node' }), 'node'],
+    [error('faults[1].target.between[0]', 'value.range'), 'target'],
+    [error('faults[10].delay[1]', 'value.format'), 'section'],
+    [error('tools[3]', 'value.notOneOf'), 'tools'],
+    [error('horizon', 'value.format'), undefined],
+    [error('', 'file.syntax'), undefined],
+  ])('places error %#', (found, label) => {
+    expect(findErrorTarget(found, targets)?.label).toBe(label);
+  });
+});
+
+describe.each([
+  ['en', 'from 1 to 100,000', 'Did you mean 4h?'],
+  ['de', 'von 1 bis 100.000', 'Meinten Sie 4h?'],
+] as const)('describeDraftError (%s)', (language, range, suggestion) => {
+  beforeAll(async () => {
+    await initI18n(language);
+    await loadTranslations('game', 'editor');
+  });
+
+  it('names the allowed range or the likely value', () => {
+    expect(describeDraftError(error('mailUsers', 'value.range', { min: 1, max: 100_000 }))).toContain(range);
+    const params = { format: 'duration', found: '4 h', meant: '4h' };
+    expect(describeDraftError(error('deadline', 'value.formatMeant', params))).toContain(suggestion);
+  });
+});
