@@ -64,7 +64,7 @@ it('prints the handouts and instructor notes of a course', async () => {
   await page.getByRole('link', { name: 'Back to course' }).press('Enter');
   await page.waitForURL(/\/course$/);
 
-  await page.goto(`${server.url}/#/trainer/${course.labs[1]}/handout`);
+  await page.goto(`${server.url}/#/trainer/${course.activities[1]}/handout`);
   await page.getByRole('link', { name: 'Back to class' }).waitFor();
   expect(await titles.allTextContents()).toEqual(['A node is down after a restart']);
   expect(pageProblems(page)).toEqual([]);

@@ -10,7 +10,7 @@ import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { isPlayable, type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
-import { ErrorSummary, ErrorSummaryButton } from './field-errors.tsx';
+import { ErrorSummary } from './field-errors.tsx';
 import { HardwareSection } from './hardware-section.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
 import { LevelTextsSection } from './level-texts-section.tsx';
@@ -63,7 +63,6 @@ function Editor({ levelId }: { readonly levelId: string }) {
         <FaultsSection />
         <SolutionSection />
         <ValidationSection />
-        <ErrorSummaryButton />
       </main>
     </div>
   );

@@ -2,6 +2,7 @@ import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { LazyValidationPanel } from '../custom-levels/lazy-validation-panel.tsx';
 import { isPlayable } from './draft.ts';
+import { ErrorSummaryButton } from './field-errors.tsx';
 import { EditorSection, focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -17,6 +18,7 @@ export function ValidationSection() {
   return (
     <EditorSection id="check" title={t('editor:proof.title')} text={t('editor:proof.text')}>
       <p>{t(`editor:check.${state.isChecking ? 'reading' : isPlayable(state) ? 'none' : 'first'}`)}</p>
+      <ErrorSummaryButton />
       {isValidating && (
         <Suspense fallback={null}>
           <LazyValidationPanel levelId={draft.levelId} onClose={close} />

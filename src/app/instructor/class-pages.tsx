@@ -1,3 +1,4 @@
+import { Suspense } from 'react';
 import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../routes/route.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -24,7 +25,13 @@ export function ClassViewRouter({
   if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
   if (view === 'course')
     return classId === NEW_COURSE_ID ? <NewCoursePage /> : <CourseDashboard courseId={classId} />;
-  if (view === 'handout' || view === 'notes') return <HandoutPage classId={classId} view={view} />;
+  if (view === 'handout' || view === 'notes')
+    // Suspending above the SWR provider would discard its cache while the page still needs it.
+    return (
+      <Suspense fallback={<LoadingScreen />}>
+        <HandoutPage classId={classId} view={view} />
+      </Suspense>
+    );
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };
   return view.isPast ? (
