@@ -54,8 +54,9 @@ export default defineConfig({
     licenses.emit,
     offlinePlugin(),
   ],
-  // `write-excel-file` compresses large sheets in a `blob:` worker, which the Content Security Policy blocks.
-  resolve: { alias: [{ find: /\/zipToArrayBuffer\.js$/, replacement: '/zipToArrayBufferSync.js' }] },
+  resolve: {
+    alias: [{ find: /^.*\/zipToArrayBuffer\.js$/, replacement: `${root}scripts/vite/zip-without-worker.ts` }],
+  },
   worker: { plugins: () => [licenses.collect()] },
   server: { host: '127.0.0.1' },
   // Use the strictest supported policy, so that browser tests catch any violation.

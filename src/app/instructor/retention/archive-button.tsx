@@ -41,12 +41,14 @@ function ArchiveDialog(props: {
   useEffect(() => {
     const controller = new AbortController();
     const onProgress = (value: number, max: number) => setProgress({ value, max });
-    void createArchive(api, id, { onProgress, signal: controller.signal }).then((archive) => {
-      if (!archive.ok) return setProblem(archive.error);
-      if (archive.value === null) return;
-      download(`${title}.zip`, archive.value);
-      setOpen(false);
-    });
+    void createArchive(api, id, { onProgress, signal: controller.signal })
+      .then((archive) => {
+        if (!archive.ok) return setProblem(archive.error);
+        if (archive.value === null) return;
+        download(`${title}.zip`, archive.value);
+        setOpen(false);
+      })
+      .catch(() => setProblem({ code: 'failed', detail: '' }));
     return () => controller.abort();
   }, [api, id, title, setOpen]);
   return (
