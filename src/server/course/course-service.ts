@@ -23,6 +23,7 @@ import { type ActivitySources, createActivity, toClassSettings } from './create-
 export type { Course };
 
 const LMS_RETENTION_MS = 365 * DAY_MS;
+const LMS_RETENTION_AFTER_LAUNCH_MS = 30 * DAY_MS;
 const NO_LEVEL = { levelId: '', levelHash: '', levelTitles: {}, seeds: 'own', clock: 'own' } as const;
 
 /** Manages courses and their activities. */
@@ -117,7 +118,10 @@ export class CourseService {
     }));
   }
 
-  /** Returns the course that mirrors an LMS course. It is its own owner, which limits its teachers to it. */
+  /**
+   * Returns the course that mirrors an LMS course, and keeps it from expiring while it is in use. It is its own
+   * owner, which limits its teachers to it.
+   */
   async getOrCreateLmsCourse(id: string, title: string): Promise<Course> {
     await addClassWithNewPin(this.store, id, {
       ...NO_LEVEL,
@@ -126,6 +130,9 @@ export class CourseService {
       keptUntil: Date.now() + LMS_RETENTION_MS,
       course: { activities: [], current: null, rule: 'latest', isLms: true },
     });
+    const minimum = Date.now() + LMS_RETENTION_AFTER_LAUNCH_MS;
+    if (getExpiryTime(await this.get(id)) < minimum)
+      await updateClassSettings(this.store.database, id, () => ({ keptUntil: minimum, warnedAt: undefined }));
     return this.get(id);
   }
 

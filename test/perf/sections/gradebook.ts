@@ -1,10 +1,13 @@
+import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { pollUntil } from '../../support/class/crash-test.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import { InProcessVerifier, startTestServer, type TestServer } from '../../support/class/test-server.ts';
 import { type BenchSection, median } from '../measure.ts';
 
-const LABS = 20;
+const LABS = 18;
+const QUIZZES = 2;
+const QUIZ = { quiz: 'Storage', topics: ['70-284.storage'], questions: 10, minutes: 15 };
 const ROUNDS = 15;
 const LEVEL = '00-first-five-minutes';
 
@@ -17,17 +20,27 @@ class CountingVerifier extends InProcessVerifier {
   }
 }
 
-/** Creates a course in which everyone has finished every lab. One run is played, and its result is copied. */
+/** Creates a course in which everyone has finished everything. One lab run is played, and its result is copied. */
 async function createFinishedCourse(
   { trainer, url, store }: TestServer,
   size: number,
 ): Promise<CourseClient> {
-  const course = await CourseClient.create(trainer, Array(LABS).fill(LEVEL));
-  for (let lab = 0; lab < LABS; lab += 1) await course.setState(lab, 'open');
+  const course = await CourseClient.create(trainer, [
+    ...Array(LABS).fill(LEVEL),
+    ...Array(QUIZZES).fill(QUIZ),
+  ]);
+  for (const index of course.activities.keys()) await course.setState(index, 'open');
+  const [labs, quizzes] = [course.activities.slice(0, LABS), course.activities.slice(LABS)];
   let played: DeskClient | undefined;
   for (let number = 1; number <= size; number += 1) {
     const trainee = await CourseTrainee.join(url, course.record.pin, `Trainee ${number}`);
-    for (const lab of course.activities) {
+    for (const quiz of quizzes) {
+      const candidate = new Candidate(url, '').setToken((await trainee.enter(quiz)).token);
+      await candidate.begin();
+      await candidate.act(1000, { act: 'finish' });
+      await candidate.result();
+    }
+    for (const lab of labs) {
       const { token } = await trainee.enter(lab);
       if (played !== undefined) continue;
       played = await DeskClient.open(url, token);
@@ -37,7 +50,7 @@ async function createFinishedCourse(
   const source = played?.seat.id ?? '';
   await pollUntil(async () => (await store.results.ofSeat(source)).length > 0, 'a verified run');
   played?.close();
-  for (const lab of course.activities)
+  for (const lab of labs)
     for (const [table, columns] of Object.entries({
       states: 'seats.class, body',
       attempt_results: 'attempt, seats.class, body',
@@ -55,7 +68,7 @@ async function timeGradebook(course: CourseClient): Promise<number> {
   const start = performance.now();
   const { rows } = await course.gradebook();
   const elapsed = performance.now() - start;
-  if (rows.some(({ cells }) => cells.some((cell) => cell?.counted == null)))
+  if (rows.some(({ cells }) => cells.some((cell) => cell?.percent == null)))
     throw new Error('The gradebook has an empty cell');
   return elapsed;
 }
@@ -75,7 +88,7 @@ export const gradebookBenchmark: BenchSection = {
       const [small = 0, large = 0] = times.map(median);
       return [
         {
-          name: `Gradebook with ${LABS} labs: 300 vs. 30 trainees`,
+          name: `Gradebook with ${LABS} labs and ${QUIZZES} quizzes: 300 vs. 30 trainees`,
           value: large / small,
           unit: 'x',
           limit: 12,

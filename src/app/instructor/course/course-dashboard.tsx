@@ -1,6 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClassRecord, type CoursePlan, coursePlanSchema, MAX_DISPLAY_NAME_LENGTH } from '#classroom';
+import {
+  type ClassRecord,
+  type CoursePlan,
+  coursePlanSchema,
+  type Gradebook,
+  MAX_DISPLAY_NAME_LENGTH,
+} from '#classroom';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import { validateResponse } from '../../api/use-api-query.ts';
 import { hrefOf } from '../../routes/route.ts';
@@ -19,6 +25,7 @@ import { gradebookSchema } from './instructor-schemas.ts';
 import { NEW_COURSE_ROUTE, storeDraft } from './plan-draft.ts';
 import { formatPlanFile } from './plan-file.ts';
 import { ReviewSection } from './review-section.tsx';
+import { RosterDialog } from './roster-dialog.tsx';
 
 const POLL_MS = 4000;
 
@@ -63,6 +70,7 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
         <CourseTools course={course} send={send} />
         {!settings?.isLms && (
           <>
+            <RosterTools gradebook={data} send={send} />
             <AdmissionControls
               classId={course.id}
               isLocked={course.isLocked === true}
@@ -76,6 +84,23 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
         <ReviewSection gradebook={data} />
         {settings?.isLms && activities}
       </main>
+    </div>
+  );
+}
+
+function RosterTools({ gradebook, send }: { readonly gradebook: Gradebook; readonly send: SendChange }) {
+  const { t } = useTranslation(['courses', 'class']);
+  const [isImporting, setImporting] = useState(false);
+  const showGradebook = () => {
+    const heading = document.getElementById('gradebook');
+    heading?.scrollIntoView();
+    heading?.focus();
+  };
+  return (
+    <div className="class-tools">
+      <SmallButton label={t('class:roster.title')} onClick={() => setImporting(true)} />
+      <SmallButton label={t('gradebook.show')} onClick={showGradebook} />
+      {isImporting && <RosterDialog gradebook={gradebook} send={send} onClose={() => setImporting(false)} />}
     </div>
   );
 }

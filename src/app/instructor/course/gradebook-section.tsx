@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react';
+import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Gradebook, gradingRules } from '#classroom';
 import { download, downloadText } from '../../shell/download.ts';
@@ -7,9 +7,8 @@ import type { SendChange } from '../instructor-api.ts';
 import { formatCsv } from '../spreadsheet/csv.ts';
 import { buildAttemptTable, buildGradeTable, createGradebookWorkbook } from './gradebook-export.ts';
 import { GradebookTable } from './gradebook-table.tsx';
-import { RosterDialog } from './roster-dialog.tsx';
 
-/** The gradebook, with the roster import, the grading rule and the exports. */
+/** The gradebook, with the grading rule and the exports. */
 export function GradebookSection({
   gradebook,
   send,
@@ -17,8 +16,7 @@ export function GradebookSection({
   readonly gradebook: Gradebook;
   readonly send: SendChange;
 }) {
-  const { t } = useTranslation(['courses', 'class']);
-  const [isImporting, setImporting] = useState(false);
+  const { t } = useTranslation('courses');
   const {
     id,
     settings: { title, course },
@@ -26,26 +24,25 @@ export function GradebookSection({
   const remove = useCallback((trainee: string) => void send('DELETE', `seats/${trainee}`), [send]);
   return (
     <>
-      <h2 id="gradebook">{t('gradebook.title')}</h2>
+      <h2 id="gradebook" tabIndex={-1}>
+        {t('gradebook.title')}
+      </h2>
       <div className="class-tools">
         {!course?.isLms && (
-          <>
-            <SmallButton label={t('class:roster.title')} onClick={() => setImporting(true)} />
-            <label className="app-row">
-              {t('gradebook.rule')}
-              <select
-                className="app-select"
-                value={course?.rule}
-                onChange={({ target }) => void send('POST', `courses/${id}`, { rule: target.value })}
-              >
-                {gradingRules.map((rule) => (
-                  <option key={rule} value={rule}>
-                    {t(`rules.${rule}`)}
-                  </option>
-                ))}
-              </select>
-            </label>
-          </>
+          <label className="app-row">
+            {t('gradebook.rule')}
+            <select
+              className="app-select"
+              value={course?.rule}
+              onChange={({ target }) => void send('POST', `courses/${id}`, { rule: target.value })}
+            >
+              {gradingRules.map((rule) => (
+                <option key={rule} value={rule}>
+                  {t(`rules.${rule}`)}
+                </option>
+              ))}
+            </select>
+          </label>
         )}
         <SmallButton
           label={t('export.xlsx')}
@@ -64,7 +61,6 @@ export function GradebookSection({
           }
         />
       </div>
-      {isImporting && <RosterDialog gradebook={gradebook} send={send} onClose={() => setImporting(false)} />}
       <GradebookTable activities={gradebook.activities} rows={gradebook.rows} onRemove={remove} />
       <p className="class-quiet">{t('gradebook.totalHint')}</p>
     </>

@@ -24,8 +24,13 @@ interface RetentionProps {
 const formatDate = (time: number): string =>
   new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(time);
 
+/** Once the owner has been warned, the date includes their notice period. */
 export const formatExpiry = (record: ClassRecord): string =>
-  t('class:trainer.kept', { date: formatDate(getExpiryTime(record)) });
+  t('class:trainer.kept', {
+    date: formatDate(
+      record.settings.warnedAt === undefined ? getExpiryTime(record) : getDeletionTime(record),
+    ),
+  });
 
 /** The buttons that download a class's archive and change how long the class is kept. */
 export function RetentionButtons({ record, send }: RetentionProps) {
@@ -78,10 +83,11 @@ export function ExpiryWarning({ record, send }: RetentionProps) {
     if (isNew) void send('POST', `classes/${id}/warned`, {});
   }, [isNew, id, send]);
   if (!isDue) return null;
+  const warned = { ...record, settings: { ...record.settings, warnedAt: warnedAt ?? Date.now() } };
   return (
     <div className="app-notice class-tools">
       <span role="status">
-        {t('retention.warning', { title, date: formatDate(getDeletionTime(record)) })}
+        {t('retention.warning', { title, date: formatDate(getDeletionTime(warned)) })}
       </span>
       <RetentionButtons record={record} send={send} />
     </div>
