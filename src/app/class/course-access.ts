@@ -37,8 +37,8 @@ export async function enterActivity(
 }
 
 /**
- * Moves this tab to each activity that the instructor starts. It outlives the page that calls it, because many
- * trainees are reading a debrief at that point. Other pages and running exams are never interrupted.
+ * Moves this tab to each activity that the instructor starts. It outlives the page that calls it, so that it
+ * covers all pages of the course and its activities. Other pages and running exams are never interrupted.
  */
 export function followCourse(storage: KeyValueStore, coursePin: string, shownPin: string): void {
   if (followed?.pin !== coursePin) {
@@ -63,7 +63,7 @@ function pollCurrentActivity(
     if (!response.ok) return response.error.code === 'noSeat' ? forgetCourse(storage) : undefined;
     const { current } = response.value;
     const route = currentRoute();
-    const isInCourse = route.screen === 'debrief' || (route.screen === 'class' && pins.has(route.pin ?? ''));
+    const isInCourse = route.screen === 'class' && pins.has(route.pin ?? '');
     const shouldMove = handled !== undefined && current !== null && current.since !== handled && isInCourse;
     const failure = shouldMove ? await enterActivity(storage, token, current.id, true) : null;
     if (failure?.code !== 'noServer') handled = current?.since ?? 0;
