@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { hashOf, serializeCanonical } from '#kernel';
 import { createExamAttempt } from './draw-tasks.ts';
 import { type ExamAttempt, type ExamTask, examAttemptSchema } from './exam-attempt.ts';
-import { type Exam, getTimeLimitMs } from './exam-schema.ts';
+import { type Exam, getTimeLimitMs, isQuiz } from './exam-schema.ts';
 import { type ExamResult, type GradableRunReport, gradeExam } from './grading.ts';
 import type { QuestionBank } from './question-bank.ts';
 import type { ExamQuestion } from './question-schema.ts';
@@ -122,6 +122,13 @@ export function hasValidChecksum({ checksum, signature: _, ...body }: ExamEviden
   return hashOf(body) === checksum;
 }
 
+/** Returns the IDs of the tasks that were excluded from grading. */
+export const listWithdrawnTasks = (evidence: ExamEvidence): readonly string[] =>
+  evidence.version === 2 ? evidence.held.withdrawn : [];
+
+export const awardsCertificate = ({ exam, result }: ExamEvidence): boolean =>
+  result.isPassed && !isQuiz(exam);
+
 /** Formats the checksum as the number that links a certificate to its evidence file. */
 export const formatCertificateNumber = ({ checksum }: Pick<ExamEvidence, 'checksum'>): string =>
   (checksum.match(/.{4}/g) ?? []).join('-');
@@ -172,8 +179,7 @@ export function findExamEvidenceMismatches(
   const reports = new Map(
     [...labs].flatMap(([id, report]) => (report === null ? [] : [[id, report] as const])),
   );
-  const withdrawn = evidence.version === 2 ? evidence.held.withdrawn : [];
-  const regraded = gradeExam(exam, sitting, bank, reports, withdrawn);
+  const regraded = gradeExam(exam, sitting, bank, reports, listWithdrawnTasks(evidence));
   if (hashOf(regraded) !== hashOf(evidence.result)) found.push({ what: 'result', of: pointsOf(regraded) });
   return found;
 }

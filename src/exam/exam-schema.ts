@@ -32,3 +32,6 @@ export const examSchema = z.strictObject({
 export type Exam = z.output<typeof examSchema>;
 
 export const getTimeLimitMs = ({ minutes }: Pick<Exam, 'minutes'>): number => minutes * 60_000;
+
+/** Whether an exam is a course quiz. A quiz has only questions and awards no certificate. */
+export const isQuiz = ({ id }: Pick<Exam, 'id'>): boolean => id === 'quiz';

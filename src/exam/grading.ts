@@ -5,7 +5,8 @@ import type { QuestionBank } from './question-bank.ts';
 
 /** An exam objective needs at least this many tasks to get its own score. */
 const MIN_TASKS_PER_OBJECTIVE = 3;
-const [PASS_SCORE, MAX_SCORE] = [700, 1000];
+export const PASS_SCORE = 700;
+const MAX_SCORE = 1000;
 
 export interface ExamResult {
   /** From 0 to 1000. */
@@ -85,6 +86,12 @@ export function gradeExam(
   );
   return { points, isPassed, objectives, rooms: Object.fromEntries(rooms) };
 }
+
+/** Returns the fraction of the available credit that earns the given score. */
+export const getShareForScore = ({ pass }: Pick<Exam, 'pass'>, points: number): number =>
+  points < PASS_SCORE
+    ? (pass * points) / PASS_SCORE
+    : pass + ((1 - pass) * (points - PASS_SCORE)) / (MAX_SCORE - PASS_SCORE);
 
 type GradedTask = { readonly task: ExamTask; readonly worth: number; readonly share: number };
 

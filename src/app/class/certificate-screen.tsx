@@ -50,13 +50,14 @@ export function VerifyCertificateScreen({ code }: { readonly code: string | null
 
 function LookupResult({ found }: { readonly found: Result<CertificateLookupResult, ApiError> }) {
   const { t, i18n } = useTranslation('class');
+  const { t: sessionText } = useTranslation('exam-session');
   if (!found.ok)
     return (
       <p className="app-notice" data-kind="error">
         {formatApiError(found.error, t)}
       </p>
     );
-  const { isChanged, isPassed, name, titles, finishedAt, points, keptUntil } = found.value;
+  const { isChanged, isPassed, name, titles, finishedAt, points, keptUntil, center } = found.value;
   const date = (at: number) => new Date(at).toLocaleDateString(i18n.language, { dateStyle: 'long' });
   const facts = [
     ['name', name],
@@ -76,6 +77,12 @@ function LookupResult({ found }: { readonly found: Result<CertificateLookupResul
             <dd>{value}</dd>
           </div>
         ))}
+        {center !== undefined && (
+          <div>
+            <dt>{sessionText('certificates.center')}</dt>
+            <dd>{center}</dd>
+          </div>
+        )}
       </dl>
       <p className="class-quiet">{t('certificate.kept', { date: date(keptUntil) })}</p>
     </div>

@@ -1,54 +1,69 @@
 import { type ReactNode, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ExamEvidence, formatCertificateNumber } from '#exam';
+import { type Exam, type ExamEvidence, formatCertificateNumber } from '#exam';
 import { selectTranslation } from '#i18n';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { useExamPageContext } from './exam-page-context.ts';
 
-/** A printable practice certificate for a passed exam. */
-export function PrintableCertificate(props: {
-  readonly evidence: ExamEvidence;
+/** One practice certificate. It is printed on its own page. */
+export function CertificateSheet(props: {
+  readonly exam: Pick<Exam, 'text'>;
   readonly name: string;
+  /** The name of the training center that administered the exam, if any. */
+  readonly center?: string;
+  readonly points: number;
+  readonly finishedAt: number;
+  readonly heading?: 'h1' | 'h2';
+  /** Explains how the exam was administered and how to verify the certificate. */
+  readonly children: ReactNode;
+}) {
+  const { t, i18n } = useTranslation(['exam', 'app']);
+  const { exam, name, center = '', points, heading: Heading = 'h1' } = props;
+  const date = new Date(props.finishedAt).toLocaleDateString(i18n.language, { dateStyle: 'long' });
+  return (
+    <article className="certificate">
+      {center !== '' && <p className="certificate-center">{center}</p>}
+      <p>{t('app:shell.product')}</p>
+      <Heading>{t('exam:certificate.title')}</Heading>
+      <p className="certificate-name">{name === '' ? '…' : name}</p>
+      <p>{t('exam:certificate.passed')}</p>
+      <p className="certificate-exam">{selectTranslation(exam.text, i18n.language)?.title}</p>
+      <p>
+        {date} · {t('exam:result.points', { points })}
+      </p>
+      <footer>{props.children}</footer>
+    </article>
+  );
+}
+
+/** Shows a candidate's certificate below its Print button. */
+export function CertificatePage(props: {
   readonly back: Route;
   /** Controls that appear above the certificate and are not printed. */
   readonly tools?: ReactNode;
-  /** Explains how the exam was administered and how to verify the certificate. */
-  readonly footer: ReactNode;
+  readonly isIncomplete?: boolean;
+  readonly children: ReactNode;
 }) {
-  const { t, i18n } = useTranslation(['exam', 'app']);
-  const { exam } = useExamPageContext();
-  const { evidence, back, tools, footer } = props;
-  const name = props.name.trim();
-  const date = new Date(evidence.finishedAt).toLocaleDateString(i18n.language, { dateStyle: 'long' });
+  const { t } = useTranslation('exam');
   return (
     <div className="app-screen">
       <main className="app-page exam" id="main" tabIndex={-1}>
         <div className="app-row certificate-tools">
-          {tools}
+          {props.tools}
           <button
             type="button"
             className="app-button"
             data-kind="primary"
-            disabled={name === ''}
+            disabled={props.isIncomplete}
             onClick={() => window.print()}
           >
-            {t('exam:certificate.print')}
+            {t('certificate.print')}
           </button>
-          <a className="app-button" data-kind="quiet" href={hrefOf(back)}>
-            {t('exam:result.toResult')}
+          <a className="app-button" data-kind="quiet" href={hrefOf(props.back)}>
+            {t('result.toResult')}
           </a>
         </div>
-        <article className="certificate">
-          <p>{t('app:shell.product')}</p>
-          <h1>{t('exam:certificate.title')}</h1>
-          <p className="certificate-name">{name === '' ? '…' : name}</p>
-          <p>{t('exam:certificate.passed')}</p>
-          <p className="certificate-exam">{selectTranslation(exam.text, i18n.language)?.title}</p>
-          <p>
-            {date} · {t('exam:result.points', { points: evidence.result.points })}
-          </p>
-          <footer>{footer}</footer>
-        </article>
+        {props.children}
       </main>
     </div>
   );
@@ -63,6 +78,7 @@ export function SelfIssuedCertificate({
   readonly back: Route;
 }) {
   const { t } = useTranslation('exam');
+  const { exam } = useExamPageContext();
   const [name, setName] = useState('');
   const id = useId();
   const tools = (
@@ -77,11 +93,17 @@ export function SelfIssuedCertificate({
       />
     </>
   );
-  const footer = (
-    <>
-      <p>{t('certificate.honest')}</p>
-      <p>{t('certificate.number', { number: formatCertificateNumber(evidence) })}</p>
-    </>
+  return (
+    <CertificatePage back={back} tools={tools} isIncomplete={name.trim() === ''}>
+      <CertificateSheet
+        exam={exam}
+        name={name.trim()}
+        points={evidence.result.points}
+        finishedAt={evidence.finishedAt}
+      >
+        <p>{t('certificate.honest')}</p>
+        <p>{t('certificate.number', { number: formatCertificateNumber(evidence) })}</p>
+      </CertificateSheet>
+    </CertificatePage>
   );
-  return <PrintableCertificate evidence={evidence} name={name} back={back} tools={tools} footer={footer} />;
 }

@@ -7,6 +7,7 @@ import { navigate } from '../routes/use-route.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
+import { activityTextKeys } from './exam-summary.ts';
 
 /** Shows the current task, the task navigation and the exit controls. */
 export function CurrentTaskPage(props: {
@@ -73,13 +74,14 @@ function ExitControls(props: {
   readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items, wayOut } = useExamPageContext();
+  const { exam, items, wayOut } = useExamPageContext();
+  const keyOf = activityTextKeys(exam);
   const [isEnding, setEnding] = useState(false);
   const incomplete = props.tasks.flatMap((task, index) => (isTaskComplete(task, items) ? [] : [index + 1]));
   return (
     <div className="app-row">
       <button type="button" className="app-button" onClick={() => setEnding(true)}>
-        {t('run.finish')}
+        {t(keyOf('run.finish'))}
       </button>
       {wayOut !== null && (
         <a className="app-button" data-kind="quiet" href={hrefOf(wayOut)}>
@@ -88,13 +90,13 @@ function ExitControls(props: {
       )}
       {isEnding && (
         <ConfirmDialog
-          title={t('run.sure')}
+          title={t(keyOf('run.sure'))}
           body={
             incomplete.length === 0
               ? t('run.allDone')
               : t('run.undone', { count: incomplete.length, tasks: incomplete.join(', ') })
           }
-          confirm={t('run.finish')}
+          confirm={t(keyOf('run.finish'))}
           onCancel={() => setEnding(false)}
           onConfirm={() => props.act({ act: 'finish' })}
         />

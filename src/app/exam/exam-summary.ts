@@ -1,11 +1,23 @@
 import { useTranslation } from 'react-i18next';
-import { type Exam, getRemainingAttempts } from '#exam';
+import { type Exam, getRemainingAttempts, isQuiz } from '#exam';
 
 /** Returns a function that formats a wall-clock timestamp in the current language. */
 export function useDateTimeFormatter(): (at: number) => string {
   const { i18n } = useTranslation();
   return (at) => new Date(at).toLocaleString(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
 }
+
+/** The texts that name the activity. Each has a counterpart under `quiz`. */
+type ActivityTextKey =
+  | `start.${'rules' | 'begin' | 'free' | 'silent'}`
+  | `run.${'finish' | 'sure'}`
+  | `held.${'early' | 'closed' | 'handingIn' | 'marking' | 'submitted' | 'changed' | 'pending.reviewHeld'}`;
+
+/** Returns a function that selects the wording for an exam or for a quiz. */
+export const activityTextKeys =
+  (exam: Exam) =>
+  <Key extends ActivityTextKey>(key: Key): Key | `quiz.${Key}` =>
+    isQuiz(exam) ? `quiz.${key}` : key;
 
 /** Returns a one-line summary of an exam's duration and task counts. */
 export function useExamLengthText(exam: Exam): string {

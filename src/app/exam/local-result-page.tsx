@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamEvidence } from '#exam';
 import { SelfIssuedCertificate } from './certificate.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
+import { offersCertificate } from './passing-score.ts';
 import { ResultView } from './result-view.tsx';
 
 interface ResultProps {
@@ -18,7 +19,7 @@ export function LocalResultPage({ evidence, number, part, missing }: ResultProps
   const { t } = useTranslation('exam');
   const { pageOf } = useExamPageContext();
   const partOf = (...parts: readonly string[]) => pageOf(number, ...parts);
-  if (part === 'certificate' && evidence.result.isPassed)
+  if (part === 'certificate' && offersCertificate(evidence))
     return <SelfIssuedCertificate evidence={evidence} back={partOf()} />;
   return (
     <ResultView evidence={evidence} part={part} missing={missing} partOf={partOf} note={t('result.again')} />

@@ -5,7 +5,10 @@ import {
   type ExamTask,
   formatCertificateNumber,
   isCorrectAnswer,
+  isQuiz,
+  listWithdrawnTasks,
   type ObjectiveResult,
+  PASS_SCORE,
 } from '#exam';
 import { formatDuration, formatPercent, selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
@@ -15,6 +18,7 @@ import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
 import { useDateTimeFormatter } from './exam-summary.ts';
+import { meetsPassingScore, offersCertificate, passingScore } from './passing-score.ts';
 
 const LabDebrief = lazyView(async () => (await import('./lab-debrief.tsx')).LabDebrief);
 
@@ -28,6 +32,8 @@ interface ResultViewProps {
   readonly note?: string;
   /** Content to show above the result. */
   readonly lead?: ReactNode;
+  /** Links to show next to the certificate and evidence buttons. */
+  readonly actions?: ReactNode;
   /** Renders additional content below each reviewed task. */
   readonly below?: (taskId: string) => ReactNode;
 }
@@ -51,6 +57,7 @@ function Result(props: ResultViewProps) {
   const { exam } = useExamPageContext();
   const { evidence, partOf, note, lead } = props;
   const { result } = evidence;
+  const isPassed = meetsPassingScore(result);
   const formatTime = useDateTimeFormatter();
   return (
     <div className="app-screen">
@@ -60,18 +67,19 @@ function Result(props: ResultViewProps) {
             <p className="app-eyebrow">
               {selectTranslation(exam.text, i18n.language)?.title} · {formatTime(evidence.finishedAt)}
             </p>
-            <h1>{t(result.isPassed ? 'result.passed' : 'result.failed')}</h1>
+            <h1>{t(isPassed ? 'result.passed' : 'result.failed')}</h1>
           </div>
         </header>
         {lead}
-        <section className="app-card exam-result" data-passed={result.isPassed}>
+        <section className="app-card exam-result" data-passed={isPassed}>
           <p>
             <strong>{t('result.points', { points: result.points })}</strong>
           </p>
-          <p>{t('result.needed')}</p>
+          <p>{t('result.needed', { points: passingScore.get() })}</p>
+          {isPassed && !result.isPassed && <p>{t('result.certificateNeeds', { points: PASS_SCORE })}</p>}
           {result.points < 1000 && note !== undefined && <p>{note}</p>}
           <div className="app-row">
-            {result.isPassed && (
+            {offersCertificate(evidence) && (
               <a className="app-button" data-kind="primary" href={hrefOf(partOf('certificate'))}>
                 {t('certificate.title')}
               </a>
@@ -83,8 +91,9 @@ function Result(props: ResultViewProps) {
             >
               {t('result.evidence')}
             </button>
+            {props.actions}
           </div>
-          <p className="exam-quiet">{t('result.honest')}</p>
+          {!isQuiz(exam) && <p className="exam-quiet">{t('result.honest')}</p>}
         </section>
         <section aria-labelledby="exam-bars">
           <h2 id="exam-bars">{t('result.objectives')}</h2>
@@ -109,7 +118,7 @@ function Review({ evidence, partOf, below }: ResultViewProps) {
   const { items } = useExamPageContext();
   const [isFiltered, setFiltered] = useState(false);
   const { tasks } = evidence.sitting;
-  const withdrawn = evidence.version === 2 ? evidence.held.withdrawn : [];
+  const withdrawn = listWithdrawnTasks(evidence);
   const missed = tasks.filter((task) => {
     if (withdrawn.includes(task.id)) return false;
     if (task.kind === 'room') return evidence.result.rooms[task.id] !== 100;

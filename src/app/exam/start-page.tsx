@@ -12,6 +12,7 @@ import { startAttempt } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { useDateTimeFormatter, useExamLengthAndAttemptsText } from './exam-summary.ts';
 import { GradingRuleListItems } from './grading-rules.tsx';
+import { meetsPassingScore } from './passing-score.ts';
 import { hashQuestionBank } from './question-bank.ts';
 
 /** Shows an exam's rules, the start button and earlier results. */
@@ -81,12 +82,12 @@ function PastResults({ exam, past }: { readonly exam: Exam; readonly past: reado
     <section className="exam-past" aria-labelledby="exam-past">
       <h2 id="exam-past">{t('start.past')}</h2>
       <ul>
-        {past.toReversed().map(({ number, finishedAt, points, isPassed }) => (
+        {past.toReversed().map(({ number, finishedAt, points }) => (
           <li key={number}>
             <a href={hrefOf(examRoute(exam.id, number))}>
               {t('start.pastRow', { when: formatTime(finishedAt), points })}
             </a>{' '}
-            {t(isPassed ? 'result.passed' : 'result.failed')}
+            {t(meetsPassingScore({ points }) ? 'result.passed' : 'result.failed')}
           </li>
         ))}
       </ul>

@@ -1,23 +1,18 @@
+import type { ComponentProps } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { HostedExamResult } from '#exam';
-import { PrintableCertificate } from '../exam/certificate.tsx';
-import { hrefOf, type Route } from '../routes/route.ts';
+import { CertificateSheet } from '../exam/certificate.tsx';
+import { hrefOf } from '../routes/route.ts';
 import { QrCode } from '../shell/qr-code.tsx';
 
 /** The certificate for a hosted exam. It includes a code and a link for verifying it with the server. */
-export function HostedExamCertificate({
-  result,
-  back,
-}: {
-  readonly result: HostedExamResult;
-  readonly back: Route;
-}) {
+export function HostedCertificateSheet({
+  code,
+  ...props
+}: Omit<ComponentProps<typeof CertificateSheet>, 'children'> & { readonly code: string }) {
   const { t } = useTranslation('exam');
-  const { evidence, code } = result;
-  const name = evidence.version === 2 ? evidence.held.candidate : '';
   const address = new URL(hrefOf({ screen: 'certificate', code }), document.baseURI).href;
-  const footer = (
-    <>
+  return (
+    <CertificateSheet {...props}>
       <p>{t('held.honest')}</p>
       <div className="certificate-check">
         <QrCode text={address} label={t('held.scan', { address })} />
@@ -29,7 +24,6 @@ export function HostedExamCertificate({
           <a href={address}>{address}</a>
         </p>
       </div>
-    </>
+    </CertificateSheet>
   );
-  return <PrintableCertificate evidence={evidence} name={name} back={back} footer={footer} />;
 }

@@ -175,9 +175,18 @@ export class HostedExamClient {
     await this.record.change((current) => ({ ...current, seen }));
   }
 
+  async dismissAnnouncement(id: number): Promise<void> {
+    await this.record.change((current) => ({ ...current, dismissed: [...(current.dismissed ?? []), id] }));
+  }
+
   private async applyStatus(now: CandidateExamStatus): Promise<void> {
     this.base = { clock: now.clock, at: performance.now() };
-    await this.record.change((current) => ({ ...current, now, aheadMs: now.clock - Date.now() }));
+    await this.record.change((current) => ({
+      ...current,
+      facts: { ...current.facts, until: now.session?.until ?? current.facts.until },
+      now,
+      aheadMs: now.clock - Date.now(),
+    }));
   }
 
   private readClock(): number {

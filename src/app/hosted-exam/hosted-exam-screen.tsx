@@ -5,6 +5,7 @@ import { useServices } from '../services/services.ts';
 import { useHiddenNavigation } from '../shell/hidden-navigation.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useStore } from '../store/external-store.ts';
+import { AnnouncementBar } from './announcement-bar.tsx';
 import { type HostedExamClient, openHostedExamClient } from './hosted-exam-client.ts';
 import { HostedExamProvider } from './hosted-exam-provider.tsx';
 import { HostedResultPage } from './hosted-result-page.tsx';
@@ -48,7 +49,13 @@ export function HostedExamScreen({
     };
   }, [services, pin, token]);
   useHiddenNavigation(held === null);
-  return held === null ? <LoadingScreen /> : <CurrentPage client={held} pin={pin} path={path} />;
+  if (held === null) return <LoadingScreen />;
+  return (
+    <>
+      <AnnouncementBar client={held} />
+      <CurrentPage client={held} pin={pin} path={path} />
+    </>
+  );
 }
 
 function CurrentPage(props: {

@@ -1,12 +1,15 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ExamResultAmendments, HostedExamResult } from '#exam';
+import { awardsCertificate, type ExamResultAmendments, type HostedExamResult } from '#exam';
 import type { CompiledLevel } from '#levels';
+import { CertificatePage } from '../exam/certificate.tsx';
+import { activityTextKeys } from '../exam/exam-summary.ts';
 import { ResultView } from '../exam/result-view.tsx';
 import type { Route } from '../routes/route.ts';
 import { useStore } from '../store/external-store.ts';
+import { CourseLink } from './course-link.tsx';
 import { useHeadingFocus } from './heading-focus.ts';
-import { HostedExamCertificate } from './hosted-exam-certificate.tsx';
+import { HostedCertificateSheet } from './hosted-exam-certificate.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 import { HostedExamProvider } from './hosted-exam-provider.tsx';
 import { fetchPendingResultState, PendingResultPage, type PendingResultState } from './pending-result.tsx';
@@ -27,10 +30,11 @@ interface HostedResultProps {
 /** Shows a hosted exam's result, which can change if the instructor withdraws a question. */
 export function HostedResultPage({ client: held, pin, part }: HostedResultProps) {
   const { known, pending, look } = useResult(held);
+  const { facts, now } = useStore(held.record);
   if (known === null) return <PendingResultPage client={held} pending={pending} />;
   const { result, news } = known;
   const { evidence, items, objectives } = result;
-  const { exam } = held.record.get().facts;
+  const { exam } = facts;
   const levelOf = (id: string) =>
     (evidence.rooms[id] as { readonly level?: CompiledLevel } | undefined)?.level;
   const partOf = (...path: readonly string[]): Route => ({
@@ -47,14 +51,24 @@ export function HostedResultPage({ client: held, pin, part }: HostedResultProps)
       objectives={objectives}
       levelOf={levelOf}
     >
-      {part === 'certificate' && evidence.result.isPassed ? (
-        <HostedExamCertificate result={result} back={partOf()} />
+      {part === 'certificate' && awardsCertificate(evidence) ? (
+        <CertificatePage back={partOf()}>
+          <HostedCertificateSheet
+            exam={exam}
+            name={evidence.version === 2 ? evidence.held.candidate : facts.name}
+            center={now.session?.center ?? ''}
+            code={result.code}
+            points={evidence.result.points}
+            finishedAt={evidence.finishedAt}
+          />
+        </CertificatePage>
       ) : (
         <ResultView
           evidence={evidence}
           partOf={partOf}
           part={part !== null && part in evidence.rooms ? part : null}
           missing={null}
+          actions={facts.coursePin !== undefined && <CourseLink pin={facts.coursePin} />}
           lead={<ResultNotices client={held} result={result} />}
           below={(task) => (
             <TaskAppealPanel
@@ -123,7 +137,7 @@ function ResultNotices({
   readonly result: HostedExamResult;
 }) {
   const { t } = useTranslation('exam');
-  const { seen, now } = useStore(held.record);
+  const { seen, now, facts } = useStore(held.record);
   useHeadingFocus();
   const { code } = result;
   useEffect(() => {
@@ -133,7 +147,7 @@ function ResultNotices({
     <>
       {seen !== null && seen !== code && (
         <div className="app-notice" role="status">
-          <p>{t('held.changed')}</p>
+          <p>{t(activityTextKeys(facts.exam)('held.changed'))}</p>
           <button
             type="button"
             className="app-button"

@@ -1,13 +1,15 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { isQuiz } from '#exam';
 import { selectTranslation } from '#i18n';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
-import { useDateTimeFormatter, useExamLengthText } from '../exam/exam-summary.ts';
+import { activityTextKeys, useDateTimeFormatter, useExamLengthText } from '../exam/exam-summary.ts';
 import { GradingRuleListItems } from '../exam/grading-rules.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { useStore } from '../store/external-store.ts';
+import { CourseLink } from './course-link.tsx';
 import { useHeadingFocus } from './heading-focus.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
@@ -15,19 +17,20 @@ import type { HostedExamClient } from './hosted-exam-client.ts';
 export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
   const { t, i18n } = useTranslation('exam');
   const { t: classText } = useTranslation('class');
-  const { facts, now } = useStore(held.record);
+  const { facts } = useStore(held.record);
   const clock = useStore(held.clock);
   const formatTime = useDateTimeFormatter();
   const [problem, setProblem] = useState<ApiError | null>(null);
   useHeadingFocus();
-  const { exam, from, until } = facts;
+  const { exam, from, until, coursePin } = facts;
+  const keyOf = activityTextKeys(exam);
   const text = selectTranslation(exam.text, i18n.language);
   const size = useExamLengthText(exam);
   const begin = async () => {
     const response = await held.begin();
     setProblem(response.ok ? null : response.error);
   };
-  const state = clock < from ? 'early' : clock < until ? 'open' : 'closed';
+  const state = clock >= until ? 'closed' : clock < from ? 'early' : 'open';
   return (
     <div className="app-screen">
       <main className="app-page" id="main" tabIndex={-1}>
@@ -37,21 +40,10 @@ export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
         <h1>{text?.title}</h1>
         <p className="app-text">{text?.lead}</p>
         <section className="app-card exam-rules" aria-labelledby="exam-rules">
-          <h2 id="exam-rules">{t('start.rules')}</h2>
+          <h2 id="exam-rules">{t(keyOf('start.rules'))}</h2>
           <p>{size}</p>
-          <ul>
-            <li>{t('held.time', { minutes: exam.minutes, until: formatTime(until) })}</li>
-            {now.extraMinutes > 0 && <li>{t('held.extra', { count: now.extraMinutes })}</li>}
-            <li>{t('held.name', { name: facts.name })}</li>
-            <li>{t('held.goesOn')}</li>
-            <li>{t('held.offline')}</li>
-            <GradingRuleListItems exam={exam} />
-          </ul>
-          {problem !== null && (
-            <p className="app-notice" data-kind="error" role="alert">
-              {formatApiError(problem, classText)}
-            </p>
-          )}
+          <Rules client={held} />
+          <ApiErrorNotice problem={problem} />
           <div className="app-row">
             <button
               type="button"
@@ -60,20 +52,42 @@ export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
               disabled={state !== 'open'}
               onClick={() => void begin()}
             >
-              {t('start.begin')}
+              {t(keyOf('start.begin'))}
             </button>
-            <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'class', pin: null })}>
-              {classText('join.other')}
-            </a>
+            {coursePin === undefined ? (
+              <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'class', pin: null })}>
+                {classText('join.other')}
+              </a>
+            ) : (
+              <CourseLink pin={coursePin} />
+            )}
             <p role="status">
-              {state === 'early' && t('held.early', { when: formatTime(from) })}
-              {state === 'closed' && t('held.closed', { when: formatTime(until) })}
+              {state === 'early' && t(keyOf('held.early'), { when: formatTime(from) })}
+              {state === 'closed' && t(keyOf('held.closed'), { when: formatTime(until) })}
             </p>
           </div>
         </section>
-        <p className="exam-quiet">{t('result.honest')}</p>
+        {!isQuiz(exam) && <p className="exam-quiet">{t('result.honest')}</p>}
       </main>
     </div>
+  );
+}
+
+function Rules({ client }: { readonly client: HostedExamClient }) {
+  const { t } = useTranslation(['exam', 'exam-session']);
+  const { facts, now } = useStore(client.record);
+  const formatTime = useDateTimeFormatter();
+  const { exam, until, name, coursePin } = facts;
+  const extraMinutes = now.extraMinutes + (now.session?.sharedExtraMinutes ?? 0);
+  return (
+    <ul>
+      <li>{t('held.time', { minutes: exam.minutes, until: formatTime(until) })}</li>
+      {extraMinutes > 0 && <li>{t('held.extra', { count: extraMinutes })}</li>}
+      {coursePin === undefined && <li>{t('held.name', { name })}</li>}
+      <li>{t(coursePin === undefined ? 'held.goesOn' : 'exam-session:course.resume')}</li>
+      <li>{t('held.offline')}</li>
+      <GradingRuleListItems exam={exam} />
+    </ul>
   );
 }
 
@@ -81,11 +95,12 @@ export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
 export function SubmittingPage({ client: held }: { readonly client: HostedExamClient }) {
   const { t } = useTranslation('exam');
   const isOnline = useStore(held.isOnline);
+  const { exam } = held.record.get().facts;
   useHeadingFocus();
   return (
     <NoticePage
       tone={isOnline ? 'neutral' : 'warning'}
-      title={t('held.handingIn')}
+      title={t(activityTextKeys(exam)('held.handingIn'))}
       actions={
         <a className="app-button" data-kind="quiet" href={hrefOf({ screen: 'course', unknown: null })}>
           {t('held.course')}

@@ -1,9 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { ExamScore } from '#exam';
 import type { ApiError } from '../api/api-request.ts';
-import { useDateTimeFormatter } from '../exam/exam-summary.ts';
+import { activityTextKeys, useDateTimeFormatter } from '../exam/exam-summary.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
 import { useStore } from '../store/external-store.ts';
+import { CourseLink } from './course-link.tsx';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
 /** Why a candidate who has finished cannot see the full result yet. */
@@ -34,12 +35,17 @@ export function PendingResultPage({
   const { t } = useTranslation('exam');
   const isOnline = useStore(held.isOnline);
   const formatTime = useDateTimeFormatter();
-  const closesAt = formatTime(held.record.get().facts.until);
+  const { exam, until, coursePin } = useStore(held.record).facts;
+  const keyOf = activityTextKeys(exam);
+  const reason =
+    pending.kind === 'reviewHeld'
+      ? keyOf('held.pending.reviewHeld')
+      : (`held.pending.${pending.kind}` as const);
   return (
     <NoticePage
       tone={isOnline ? 'neutral' : 'warning'}
-      title={t(pending.kind === 'grading' ? 'held.marking' : 'held.submitted')}
-      actions={null}
+      title={t(keyOf(pending.kind === 'grading' ? 'held.marking' : 'held.submitted'))}
+      actions={coursePin === undefined ? null : <CourseLink pin={coursePin} />}
     >
       {pending.kind === 'reviewHeld' && (
         <p>
@@ -50,9 +56,7 @@ export function PendingResultPage({
           </strong>
         </p>
       )}
-      <p role="status">
-        {isOnline ? t(`held.pending.${pending.kind}`, { closesAt }) : t('held.resultLater')}
-      </p>
+      <p role="status">{isOnline ? t(reason, { closesAt: formatTime(until) }) : t('held.resultLater')}</p>
     </NoticePage>
   );
 }

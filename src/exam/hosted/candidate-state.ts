@@ -29,6 +29,9 @@ export function getCandidateStatus(
   return heard !== null && clock - heard > OFFLINE_AFTER_MS ? 'offline' : 'working';
 }
 
+/** Whether a candidate has started the exam and can still change their answers. */
+export const isWorking = ({ now }: Pick<CandidateRow, 'now'>): boolean => now.begunAt !== null && !now.isOver;
+
 export function sortCandidatesByUrgency(
   candidates: readonly CandidateRow[],
   clock: number,

@@ -20,7 +20,25 @@ export interface ExamSessionSettings extends ExamAvailabilityWindow {
 }
 
 /** An exam session's settings, including those that the instructor changed after creating it. */
-export interface StoredExamSettings extends ExamSessionSettings, ExamScheduleHistory {}
+export interface StoredExamSettings extends ExamSessionSettings, ExamScheduleHistory {
+  readonly announcements?: readonly Announcement[];
+  /** The name of the training center, which is printed on certificates. */
+  readonly center?: string;
+}
+
+export const MAX_CENTER_NAME_LENGTH = 100;
+
+/** A message from the instructor to all candidates. `at` is the wall-clock time at which it was sent. */
+export interface Announcement {
+  readonly id: number;
+  readonly at: number;
+  readonly text: string;
+}
+
+/** The session details that the instructor can change at any time. */
+export type LiveSessionDetails = Required<
+  Pick<StoredExamSettings, 'until' | 'sharedExtraMinutes' | 'announcements' | 'center'>
+>;
 
 /** A lab run submitted by a candidate's browser. The server replays it to determine the result. */
 export interface LabRun extends Partial<Pick<RecordedRun, 'simVersion' | 'earlier'>> {
@@ -42,6 +60,8 @@ export interface CandidateExamStatus {
   readonly kept: number;
   /** The number of answers and lab runs that arrived late and do not count. */
   readonly late: number;
+  /** Present only in responses to the candidate. */
+  readonly session?: LiveSessionDetails;
 }
 
 /** The details that a candidate can see before starting. */
@@ -49,6 +69,8 @@ export interface ExamDetailsBeforeStart extends ExamAvailabilityWindow {
   readonly title: string;
   readonly name: string;
   readonly exam: Exam;
+  /** Present if the session is an activity in a course. */
+  readonly coursePin?: string;
 }
 
 /** The tasks that are sent to a candidate. Lab levels have no solution, hints or coach. */
@@ -123,6 +145,8 @@ export interface CertificateLookupResult {
   readonly isPassed: boolean;
   /** When the record expires and the certificate can no longer be verified. */
   readonly keptUntil: number;
+  /** The name of the training center, if the instructor entered one. */
+  readonly center?: string;
 }
 
 /** A candidate as shown on the instructor dashboard. */
@@ -160,13 +184,45 @@ export type ExamScore = Pick<ExamEvidence['result'], 'points' | 'isPassed'>;
 /** An exam session as shown on the instructor dashboard. */
 export interface ExamSessionOverview {
   readonly facts: Omit<ExamDetailsBeforeStart, 'name'> & Pick<ExamSessionSettings, 'password' | 'draw'>;
+  readonly session: LiveSessionDetails;
   readonly pin: string;
+  /** Present if the session is an activity in a course, which controls admission and the closing time. */
+  readonly course?: { readonly courseId: string; readonly coursePin: string };
   readonly isLocked: boolean;
   readonly isReviewHeld: boolean;
   readonly clock: number;
   readonly candidates: readonly CandidateRow[];
   readonly appeals: readonly (Appeal & { readonly seat: string })[];
   readonly withdrawn: readonly WithdrawnTask[];
+}
+
+/** A candidate's tasks and answers with the answer key, as the instructor sees them. */
+export interface CandidatePaperReview {
+  readonly name: string;
+  readonly now: CandidateExamStatus;
+  /** The attempt so far, with the original question and option IDs. */
+  readonly sitting: ExamAttempt;
+  readonly items: readonly ExamQuestion[];
+  readonly labs: Readonly<Record<string, ReviewedLab>>;
+  /** The IDs of the tasks that are excluded from the score. */
+  readonly withdrawn: readonly string[];
+  /** Null until the exam has been graded. */
+  readonly score: ExamScore | null;
+}
+
+export interface ReviewedLab extends Pick<UnverifiedLab, 'titles'> {
+  /** From 0 to 100. For a lab in progress, this is the grade that it would receive now. */
+  readonly grade: number;
+  /** The verified run. Absent if the server has no run or could not verify it. */
+  readonly save?: unknown;
+}
+
+/** The data that is printed on a candidate's certificate. */
+export interface IssuedCertificate {
+  readonly name: string;
+  readonly code: string;
+  readonly points: number;
+  readonly finishedAt: number;
 }
 
 /** The result of validating an answer key by running each option in the simulator. */

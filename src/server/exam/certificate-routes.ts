@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import type { CertificateLookupResult } from '#exam';
+import { type CertificateLookupResult, isQuiz } from '#exam';
 import { GuessRateLimiter } from '../guess-rate-limiter.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ExamGrader } from './exam-grader.ts';
@@ -27,12 +27,15 @@ export function addCertificateRoutes(
     const code = request.params.code.toLowerCase().replace(/[^a-z0-9]/g, '');
     const seat = await limiter.check(request, 'noCertificate', async () => {
       const id = await exams.store.findSeatByCode(code);
-      return id === null ? null : store.seatBy('id', id);
+      const found = id === null ? null : await store.seatBy('id', id);
+      return found === null || isQuiz((await exams.getContent(found.classId)).exam) ? null : found;
     });
     // Use the latest result: withdrawing a question may have changed it since the certificate was printed.
     const newest = await marks.requireResult(seat);
     const { finishedAt, result } = newest.evidence;
+    const { center } = await exams.settings(seat.classId);
     return {
+      ...(center ? { center } : {}),
       isChanged: newest.code !== code,
       name: seat.name,
       titles: seat.settings.levelTitles,

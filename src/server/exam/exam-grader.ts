@@ -1,19 +1,24 @@
 import type { FastifyBaseLogger } from 'fastify';
 import type { Seat } from '#classroom';
 import {
+  applyExamActions,
+  type CandidatePaperReview,
   createExamAttempt,
   createSignedExamEvidence,
   type ExamAttempt,
   type ExamEvidence,
+  type ExamResult,
   filterAcceptedSubmissions,
   finalizeExamAttempt,
   getCandidateTimeAllowance,
   gradeExam,
+  listWithdrawnTasks,
   type ReceivedExamAction,
   type UnverifiedLabDecision,
   unmaskAnswer,
 } from '#exam';
 import { hashOf } from '#kernel';
+import { getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { newVerificationCode } from '../secrets.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
@@ -77,6 +82,42 @@ export class ExamGrader {
     return result;
   }
 
+  /** Returns a candidate's work for the instructor. Without a signed result, the labs are replayed now. */
+  async reviewPaper(seat: ExamSeat): Promise<CandidatePaperReview> {
+    const { result } = await this.gradingOf(seat);
+    const { candidate, content: paper, submissions, now } = await this.exams.getProgress(seat);
+    const describe = (sitting: ExamAttempt, saves: ExamEvidence['rooms'], grades: ExamResult['rooms']) => ({
+      name: seat.name,
+      now,
+      sitting,
+      items: paper.stock.items.filter(({ id }) => sitting.tasks.some((task) => task.id === id)),
+      labs: Object.fromEntries(
+        Object.entries(grades).map(([id, grade]) => [
+          id,
+          { titles: getTitlesByLanguage(paper.levels[id]?.texts ?? {}), grade, save: saves[id] },
+        ]),
+      ),
+    });
+    if (result !== null) {
+      const { sitting, rooms, result: graded } = result.evidence;
+      const score = { points: graded.points, isPassed: graded.isPassed };
+      return {
+        ...describe(sitting, rooms, graded.rooms),
+        withdrawn: listWithdrawnTasks(result.evidence),
+        score,
+      };
+    }
+    const accepted = <T extends { readonly arrived: number }>(all: readonly T[]) =>
+      filterAcceptedSubmissions(all, now.endsAt ?? 0, candidate.countsLate);
+    const drawn = createExamAttempt(paper.exam, paper.stock, candidate.seed);
+    const sitting = unmaskAttempt(applyExamActions(drawn, accepted(submissions.acts)), paper, candidate);
+    const runs = accepted(await this.exams.store.runs(seat.id));
+    const labs = await verifyLabs(this.verifier, this.log, { paper, sitting, runs, previous: undefined });
+    const { rooms: grades } = gradeExam(paper.exam, sitting, paper.stock, labs.reports);
+    const withdrawn = (await this.exams.store.withdrawn(seat.classId)).map(({ task }) => task);
+    return { ...describe(sitting, labs.saves, grades), withdrawn, score: null };
+  }
+
   private async grade(seat: ExamSeat): Promise<GradingOutcome> {
     const submission = await this.submissionOf(seat);
     if (submission === null) return { result: null, unverified: [] };
@@ -92,15 +133,10 @@ export class ExamGrader {
   /** Collects the inputs for grading. Returns null if the candidate has not started or is still working. */
   private async submissionOf(seat: ExamSeat): Promise<Submission | null> {
     const { store } = this.exams;
-    const [candidate, settings, { exam }, arrived] = await Promise.all([
-      this.exams.candidate(seat.id),
-      this.exams.settings(seat.classId),
-      this.exams.getContent(seat.classId),
-      this.exams.getSubmissions(seat.id),
-    ]);
+    const { candidate, settings, content, submissions: arrived, now } = await this.exams.getProgress(seat);
     const { begunAt, extraMinutes, countsLate } = candidate;
-    if (begunAt === null || !this.exams.getStatus(candidate, settings, exam, arrived).isOver) return null;
-    const time = { begunAt, ...getCandidateTimeAllowance({ begunAt, extraMinutes }, exam, settings) };
+    if (begunAt === null || !now.isOver) return null;
+    const time = { begunAt, ...getCandidateTimeAllowance({ begunAt, extraMinutes }, content.exam, settings) };
     const acts = filterAcceptedSubmissions(arrived.acts, time.endsAt, countsLate);
     const arrivals = filterAcceptedSubmissions(arrived.arrivals, time.endsAt, countsLate);
     const withdrawn = (await store.withdrawn(seat.classId)).map(({ task }) => task);
@@ -119,7 +155,8 @@ export class ExamGrader {
     const { countsLate } = submission.candidate;
     const { extraMinutes } = time;
     const paper = await this.exams.getContent(seat.classId);
-    const sitting = finalAttempt(paper, submission);
+    const drawn = createExamAttempt(paper.exam, paper.stock, submission.candidate.seed);
+    const sitting = unmaskAttempt(finalizeExamAttempt(drawn, acts, time), paper, submission.candidate);
     const runs = filterAcceptedSubmissions(await store.runs(seat.id), time.endsAt, countsLate);
     const labs = await verifyLabs(this.verifier, this.log, {
       paper,
@@ -168,19 +205,19 @@ function omittedLabs(evidence: ExamEvidence): readonly string[] {
   return Object.keys(evidence.result.rooms).filter((lab) => lab in arrived && !(lab in evidence.rooms));
 }
 
-/** The candidate's finished exam, with the shuffled option letters mapped back to option ids. */
-function finalAttempt(
-  { exam, stock }: ExamSessionContent,
-  { candidate, acts, time }: Submission,
+/** Maps the shuffled option letters in a candidate's answers back to option IDs. */
+function unmaskAttempt(
+  attempt: ExamAttempt,
+  { stock }: ExamSessionContent,
+  candidate: CandidateRecord,
 ): ExamAttempt {
-  const ended = finalizeExamAttempt(createExamAttempt(exam, stock, candidate.seed), acts, time);
-  const tasks = ended.tasks.map((task) => {
+  const tasks = attempt.tasks.map((task) => {
     const item = stock.items.find(({ id }) => id === task.id);
     return task.kind === 'room' || item === undefined
       ? task
       : { ...task, answer: [...unmaskAnswer(item, task.answer, candidate.salt)] };
   });
-  return { ...ended, tasks };
+  return { ...attempt, tasks };
 }
 
 /** Returns when the latest answer to each question was received. */

@@ -6,7 +6,7 @@ import {
   MAX_TEXT_LENGTH,
   rulesVersionFields,
 } from '#classroom';
-import type { ExamProgressUpdate, ExamSessionSettings } from '#exam';
+import { type ExamProgressUpdate, type ExamSessionSettings, MAX_CENTER_NAME_LENGTH } from '#exam';
 
 const count = z.int().check(z.nonnegative());
 const name = z.string().check(z.maxLength(200));
@@ -48,7 +48,7 @@ export const newExamSessionSchema: z.ZodMiniType<ExamSessionSettings> = z.strict
 
 export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum(['exclude', 'noCredit']) });
 
-/** A candidate's total extra time, which replaces any previous value. */
+/** The extra time for one candidate or for everyone, which replaces any previous value. */
 export const extraTimeSchema = z.strictObject({ minutes: z.int().check(z.minimum(0), z.maximum(600)) });
 
 /** A candidate's objection to how a task was graded. */
@@ -60,3 +60,11 @@ export const appealReplySchema = z.strictObject({
 });
 /** A request to exclude a task from grading for all candidates, with the reason. */
 export const withdrawTaskSchema = z.strictObject({ task: name, why: createTextLineSchema(MAX_TEXT_LENGTH) });
+
+export const announcementSchema = z.strictObject({ text: createTextLineSchema(MAX_TEXT_LENGTH) });
+/** The new closing time of a session that is reopened. The maximum is the latest time that `Date` supports. */
+export const reopenSchema = z.strictObject({ until: count.check(z.maximum(8e15)) });
+/** The name of the training center. An empty name removes it from the certificates. */
+export const centerSchema = z.strictObject({
+  name: z.union([z.literal(''), createTextLineSchema(MAX_CENTER_NAME_LENGTH)]),
+});

@@ -12,7 +12,7 @@ import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
-import { getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
+import { getLiveSessionDetails, getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
 
 /** Creates an exam session, which is stored as a class with exam settings and the given ID and owner. */
 export async function createExamSession(
@@ -47,7 +47,7 @@ export async function getExamSessionOverview(
   store: ClassStore,
   exams: HostedExamService,
   grader: ExamGrader,
-  { id, pin, isLocked }: ClassRecord,
+  { id, pin, isLocked, settings: { lab } }: ClassRecord,
 ): Promise<ExamSessionOverview> {
   const [settings, { exam, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
   const [seats, requested, records] = await Promise.all([
@@ -82,7 +82,9 @@ export async function getExamSessionOverview(
   const { title, from, until, password, draw } = settings;
   return {
     facts: { title, exam, from, until, password, draw },
+    session: getLiveSessionDetails(settings),
     pin,
+    ...(lab && { course: lab }),
     clock: exams.now(),
     candidates,
     isLocked: isLocked === true,

@@ -12,6 +12,7 @@ import {
   GRACE_MS,
   getCandidateDeadline,
   type LabRun,
+  type LiveSessionDetails,
   maskQuestion,
   type OpenExamResponse,
   type ReceivedExamAction,
@@ -33,10 +34,17 @@ import {
 const SEED_RANGE = 2 ** 32;
 /** The number of exam sessions whose content is cached. Others are reloaded from the database. */
 const CACHE_SIZE = 8;
+/** The number of announcements that are kept. Every sync response contains all of them. */
+const MAX_ANNOUNCEMENTS = 20;
 const DAY_MS = 24 * 3_600_000;
 
 /** Returns when the results of a session that closes at `until` expire. */
 export const getRetentionEnd = (until: number, keptDays: number): number => until + keptDays * DAY_MS;
+
+export function getLiveSessionDetails(settings: StoredExamSettings): LiveSessionDetails {
+  const { until, sharedExtraMinutes = 0, announcements = [], center = '' } = settings;
+  return { until, sharedExtraMinutes, announcements, center };
+}
 
 /** The actions and lab runs that have been received from a candidate. */
 interface Submissions {
@@ -44,7 +52,7 @@ interface Submissions {
   readonly arrivals: readonly LabRunReceipt[];
 }
 
-type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
+type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name' | 'settings'>;
 
 /** Runs hosted exams: tracks each candidate's time, serves their tasks and records their submissions. */
 export class HostedExamService {
@@ -88,6 +96,32 @@ export class HostedExamService {
     );
   }
 
+  /** Sets the extra time for everyone whose exam has not ended, including candidates who join later. */
+  setSharedExtraTime(classId: string, sharedExtraMinutes: number): Promise<void> {
+    return this.store.changeSettings(classId, (settings) =>
+      changeExamSchedule(settings, { sharedExtraMinutes }, this.now()),
+    );
+  }
+
+  announce(classId: string, text: string): Promise<void> {
+    return this.store.changeSettings(classId, ({ announcements = [], ...settings }) => {
+      const added = { id: (announcements.at(-1)?.id ?? 0) + 1, at: this.now(), text };
+      return { ...settings, announcements: [...announcements, added].slice(-MAX_ANNOUNCEMENTS) };
+    });
+  }
+
+  /** Loads everything that determines a candidate's progress. */
+  async getProgress({ id, classId }: Pick<Seat, 'id' | 'classId'>) {
+    const [candidate, settings, content, submissions] = await Promise.all([
+      this.candidate(id),
+      this.settings(classId),
+      this.getContent(classId),
+      this.getSubmissions(id),
+    ]);
+    const now = this.getStatus(candidate, settings, content.exam, submissions);
+    return { candidate, settings, content, submissions, now };
+  }
+
   async candidate(seat: string): Promise<CandidateRecord> {
     const found = await this.store.candidate(seat);
     if (found === null) throw new HttpError(404, 'noSeat');
@@ -119,19 +153,22 @@ export class HostedExamService {
 
   /** Returns everything that a candidate needs to resume the exam in any browser. */
   async seat(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
-    const [candidate, settings, { exam }] = await Promise.all([
-      this.candidate(seat.id),
-      this.settings(seat.classId),
-      this.getContent(seat.classId),
-    ]);
+    const { candidate, settings, content, submissions, now } = await this.getProgress(seat);
     const { title, from, until } = settings;
-    const acts = await this.store.actions(seat.id);
+    const { lab } = seat.settings;
     const runs = await this.store.runs(seat.id);
     return {
-      facts: { title, name: seat.name, exam, from, until },
-      now: this.getStatus(candidate, settings, exam, { acts, arrivals: runs }),
+      facts: {
+        title,
+        name: seat.name,
+        exam: content.exam,
+        from,
+        until,
+        ...(lab && { coursePin: lab.coursePin }),
+      },
+      now: { ...now, session: getLiveSessionDetails(settings) },
       paper: candidate.begunAt === null ? null : await this.getCandidatePaper(seat.classId, candidate),
-      acts: acts.map(({ at, act }) => ({ at, act })),
+      acts: submissions.acts.map(({ at, act }) => ({ at, act })),
       rooms: Object.fromEntries(runs.map(({ room, run }): [string, LabRun] => [room, run])),
     };
   }
@@ -152,15 +189,11 @@ export class HostedExamService {
    * them.
    */
   async receiveUpdate(seat: ExamSeat, update: ExamProgressUpdate): Promise<CandidateExamStatus> {
-    const [candidate, settings, { exam, simVersion }] = await Promise.all([
-      this.candidate(seat.id),
-      this.settings(seat.classId),
-      this.getContent(seat.classId),
-    ]);
+    const { candidate, settings, content, submissions, now } = await this.getProgress(seat);
     if (candidate.begunAt === null) throw new HttpError(409, 'examNotOpen');
-    const before = await this.getSubmissions(seat.id);
-    const { acts } = before;
-    const { isOver: isLate } = this.getStatus(candidate, settings, exam, before);
+    const { exam, simVersion } = content;
+    const { acts } = submissions;
+    const isLate = now.isOver;
     const newer = update.from > acts.length ? [] : update.acts.slice(acts.length - update.from);
     const open = await this.listOpenLabs(seat.classId, candidate, acts);
     // A reloaded page resends its runs. One that has not changed is not a late submission.
@@ -180,7 +213,8 @@ export class HostedExamService {
       },
       { arrived: this.now(), isLate },
     );
-    return this.getStatus(candidate, settings, exam, await this.getSubmissions(seat.id));
+    const status = this.getStatus(candidate, settings, exam, await this.getSubmissions(seat.id));
+    return { ...status, session: getLiveSessionDetails(settings) };
   }
 
   async getSubmissions(seat: string): Promise<Submissions> {

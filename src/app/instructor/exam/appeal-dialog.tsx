@@ -1,15 +1,15 @@
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { AnswerKeyValidation, ExamSessionOverview, HostedExamResult } from '#exam';
+import type { AnswerKeyValidation, ExamSessionOverview } from '#exam';
 import type { Result } from '#kernel';
-import type { CompiledLevel } from '#levels';
+import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
 import { formatApiError } from '../../api/error-text.ts';
-import { QuestionView } from '../../questions/question.tsx';
+import { validateResponse } from '../../api/use-api-query.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
-import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { useInstructorApi } from '../instructor-api.ts';
-import { LabResultSummary } from './lab-result-summary.tsx';
+import { answerKeyValidationSchema } from './exam-schemas.ts';
+import { SubmittedTask, usePaperReview } from './paper-page.tsx';
 
 /** Shows an appeal with the candidate's answer and the simulator's result, and lets the instructor reply. */
 export function AppealDialog(props: {
@@ -21,14 +21,11 @@ export function AppealDialog(props: {
   readonly onWithdraw: (why: string) => void;
 }) {
   const { t } = useTranslation('class');
-  const api = useInstructorApi();
   const id = useId();
   const [reply, setReply] = useState(props.appeal.answer ?? '');
   const { appeal, name, isWithdrawn, onClose, onAnswer, onWithdraw } = props;
-  const result = useResolvedValue(
-    () => api<HostedExamResult>('GET', `candidates/${appeal.seat}/result`),
-    appeal.seat,
-  );
+  const { data: paper, problem } = usePaperReview(appeal.seat);
+  const task = paper?.sitting.tasks.find((one) => one.id === appeal.task);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     onAnswer(reply);
@@ -37,9 +34,10 @@ export function AppealDialog(props: {
     <ModalDialog title={t('appeal.of', { name })} onClose={onClose} size="wide">
       <div className="appeal-task">
         <blockquote className="appeal-said">{appeal.said}</blockquote>
-        {result === null && <p role="status">{t('appeal.loading')}</p>}
-        {result?.ok === false && <p role="alert">{formatApiError(result.error, t)}</p>}
-        {result?.ok === true && <SubmittedTask result={result.value} task={appeal.task} />}
+        {paper === undefined && problem === null && <p role="status">{t('appeal.loading')}</p>}
+        <ApiErrorNotice problem={problem} />
+        {paper !== undefined && task !== undefined && <SubmittedTask paper={paper} task={task} />}
+        {task?.kind === 'item' && <AnswerKeyCheck id={task.id} />}
       </div>
       <form className="class-form" onSubmit={submit}>
         <label htmlFor={id}>{t('appeal.answer')}</label>
@@ -73,22 +71,6 @@ export function AppealDialog(props: {
   );
 }
 
-/** Shows the task as the candidate submitted it. */
-function SubmittedTask({ result, task: id }: { readonly result: HostedExamResult; readonly task: string }) {
-  const { evidence, items } = result;
-  const task = evidence.sitting.tasks.find((one) => one.id === id);
-  const item = items.find((one) => one.id === id);
-  if (task?.kind === 'item' && item !== undefined)
-    return (
-      <>
-        <QuestionView item={item} answer={task.answer} seed={evidence.sitting.seed} isExplained />
-        <AnswerKeyCheck id={id} />
-      </>
-    );
-  const save = evidence.rooms[id] as { readonly level: CompiledLevel } | undefined;
-  return <LabResultSummary save={save} grade={evidence.result.rooms[id] ?? 0} />;
-}
-
 /** Validates the answer key on request by running each option in the simulator. */
 function AnswerKeyCheck({ id }: { readonly id: string }) {
   const { t } = useTranslation('class');
@@ -97,7 +79,7 @@ function AnswerKeyCheck({ id }: { readonly id: string }) {
   const [validation, setValidation] = useState<Result<AnswerKeyValidation, ApiError> | null>(null);
   const validate = async () => {
     setValidating(true);
-    setValidation(await api<AnswerKeyValidation>('GET', `proofs/${id}`));
+    setValidation(validateResponse(await api('GET', `proofs/${id}`), answerKeyValidationSchema));
     setValidating(false);
   };
   return (

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import type { useExamSession } from './use-exam-session.ts';
+import type { SessionAction } from './use-exam-session.ts';
 
 /** The appeal dialog, loaded on demand with the exam translations that its questions and labs need. */
 const AppealDialog = lazyView(async () => {
@@ -22,7 +22,7 @@ const keyOf = ({ seat, task }: Appeal): string => `${seat} ${task}`;
 export function AppealList(props: {
   readonly classId: string;
   readonly overview: ExamSessionOverview;
-  readonly act: ReturnType<typeof useExamSession>['act'];
+  readonly act: SessionAction;
 }) {
   const { t } = useTranslation('class');
   const { classId, overview: now, act } = props;

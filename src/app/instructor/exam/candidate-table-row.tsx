@@ -8,11 +8,12 @@ export function CandidateTableRow(props: {
   readonly candidate: CandidateRow;
   /** The server's wall-clock time in ms. */
   readonly clock: number;
+  readonly paperHref: string;
   readonly onLate: () => void;
   readonly onExtraTime: () => void;
   readonly onRemove: () => void;
 }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'exam-session']);
   const { candidate: one, clock } = props;
   const { now, name, done, tasks, points, isPassed } = one;
   const state = getCandidateStatus(one, clock);
@@ -48,6 +49,14 @@ export function CandidateTableRow(props: {
       <td>
         <div className="app-row">
           {now.late > 0 && button(t('exam.letCount'), props.onLate, 'primary')}
+          <a
+            className="app-button"
+            data-size="small"
+            href={props.paperHref}
+            aria-label={`${t('exam-session:paper.open')}: ${name}`}
+          >
+            {t('exam-session:paper.open')}
+          </a>
           {!now.isOver && button(t('exam.giveExtra'), props.onExtraTime)}
           {button(t('desk.remove'), props.onRemove, 'quiet')}
         </div>

@@ -1,9 +1,9 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CandidateRow, ExamSessionOverview } from '#exam';
-import { sortCandidatesByUrgency } from '#exam';
-import { selectTranslation } from '#i18n';
-import { formatApiError } from '../../api/error-text.ts';
+import { type CandidateRow, type ExamSessionOverview, isQuiz, sortCandidatesByUrgency } from '#exam';
+import { loadTranslations, selectTranslation } from '#i18n';
+import { lazyView } from '#ui';
+import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
@@ -12,96 +12,128 @@ import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { AppealList } from './appeals.tsx';
 import { CandidateTableRow } from './candidate-table-row.tsx';
-import { downloadExamResults } from './exam-results.ts';
-import { ExtraTimeDialog } from './extra-time-dialog.tsx';
+import { hrefOfExamPage, useExamSubpage } from './exam-subpage.ts';
+import { MINUTES_INPUT, RequestDialog } from './request-dialog.tsx';
 import { ReleaseAnswerReviewButton } from './review-release.tsx';
+import { SessionControls } from './session-controls.tsx';
 import { UnverifiedLabPrompts } from './unverified-labs.tsx';
-import { useExamSession } from './use-exam-session.ts';
+import { type SessionAction, type SessionRequest, useExamSession } from './use-exam-session.ts';
+import './exam-session.css';
 
 const columns = ['name', 'state', 'done', 'left', 'extra', 'result', 'actions'] as const;
 
+const ExamReports = lazyView(async () => {
+  const [reports] = await Promise.all([import('./exam-reports.tsx'), loadTranslations('practice')]);
+  return reports.ExamReports;
+});
+
 /** The instructor's page for an exam session, with the join details and the status of every candidate. */
 export function ExamSessionDashboard({ classId }: { readonly classId: string }) {
-  const { t } = useTranslation('class');
-  const { now, problem, act } = useExamSession(classId);
-  if (now === null && problem === null) return <LoadingScreen />;
-  if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
+  const { t } = useTranslation(['class', 'exam-session']);
+  const { overview, problem, request, act } = useExamSession(classId);
+  const page = useExamSubpage();
+  if (overview === undefined && problem === null) return <LoadingScreen />;
+  if (overview === undefined || problem?.code === 'noClass')
+    return <ClassUnavailablePage problem={problem} />;
+  const session = { classId, overview, request };
+  if (page !== null) return <ExamReports {...session} page={page} />;
+  const { facts, course, candidates } = overview;
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <JoinDetailsHeader
-          title={now.facts.title}
-          pin={now.pin}
-          subject={t('exam.kind')}
-          attendance={t('desk.candidates', { count: now.candidates.length })}
+          title={facts.title}
+          pin={course?.coursePin ?? overview.pin}
+          subject={t(isQuiz(facts.exam) ? 'exam-session:quiz' : 'exam.kind')}
+          attendance={t('desk.candidates', { count: candidates.length })}
         />
-        {problem !== null && (
-          <p className="app-notice" data-kind="error" role="alert">
-            {formatApiError(problem, t)}
-          </p>
+        <ApiErrorNotice problem={problem} />
+        <SessionDetails overview={overview} />
+        <SessionControls {...session} act={act} />
+        {overview.isReviewHeld && (
+          <ReleaseAnswerReviewButton overview={overview} onRelease={() => act(`exams/${classId}/release`)} />
         )}
-        <SessionDetails overview={now} />
-        {now.isReviewHeld && (
-          <ReleaseAnswerReviewButton overview={now} onRelease={() => act(`exams/${classId}/release`)} />
+        {course === undefined && (
+          <AdmissionControls classId={classId} isLocked={overview.isLocked} seats={candidates} />
         )}
-        <AdmissionControls classId={classId} isLocked={now.isLocked} seats={now.candidates} />
         <UnverifiedLabPrompts
-          candidates={now.candidates}
+          candidates={candidates}
           onDecide={(seat, body) => act(`candidates/${seat}/lab`, body)}
         />
-        {now.candidates.length === 0 ? (
-          <p className="app-card class-empty">{t('desk.empty')}</p>
+        {candidates.length === 0 ? (
+          <p className="app-card class-empty">{t(course ? 'exam-session:course.empty' : 'desk.empty')}</p>
         ) : (
-          <Candidates overview={now} act={act} />
+          <Candidates {...session} act={act} />
         )}
-        {now.appeals.length > 0 && <AppealList classId={classId} overview={now} act={act} />}
+        {overview.appeals.length > 0 && <AppealList classId={classId} overview={overview} act={act} />}
+        {overview.session.announcements.length > 0 && <SentAnnouncements overview={overview} />}
         <p className="class-quiet">
-          <a href={hrefOf({ screen: 'trainer', classId: null, view: 'desks' })}>{t('desk.back')}</a>
+          <a
+            href={hrefOf({
+              screen: 'trainer',
+              classId: course?.courseId ?? null,
+              view: course ? 'course' : 'desks',
+            })}
+          >
+            {t(course ? 'exam-session:course.back' : 'desk.back')}
+          </a>
         </p>
       </main>
     </div>
   );
 }
 
-/** Shows the session's settings and the Export CSV button. */
-function SessionDetails({ overview: now }: { readonly overview: ExamSessionOverview }) {
-  const { t, i18n } = useTranslation('class');
-  const { exam, from, until, password } = now.facts;
+/** Shows the session's settings and whether it has closed. */
+function SessionDetails({ overview }: { readonly overview: ExamSessionOverview }) {
+  const { t, i18n } = useTranslation(['class', 'exam-session']);
+  const { exam, from, until, password } = overview.facts;
+  const { sharedExtraMinutes } = overview.session;
   const format = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium', timeStyle: 'short' });
+  const openText = overview.course
+    ? t('exam-session:course.open')
+    : t('exam.window', { from: format.format(from), until: format.format(until) });
   return (
-    <div className="class-tools">
-      <p>
-        <strong>{selectTranslation(exam.text, i18n.language)?.title}</strong> ·{' '}
-        {t('exam.window', { from: format.format(from), until: format.format(until) })}
-        {password !== '' && (
-          <>
-            {' · '}
-            {t('exam.password')}: <strong className="class-time">{password}</strong>
-          </>
-        )}
-      </p>
-      <span className="class-tools-end">
-        <button
-          type="button"
-          className="app-button"
-          data-kind="quiet"
-          onClick={() => downloadExamResults(now, t)}
-        >
-          {t('desk.csv')}
-        </button>
-      </span>
-    </div>
+    <p className="exam-session-details" role="status">
+      <strong>{selectTranslation(exam.text, i18n.language)?.title}</strong> ·{' '}
+      {overview.clock < until ? openText : t('exam-session:close.since', { time: format.format(until) })}
+      {sharedExtraMinutes > 0 && ` · ${t('exam-session:extra.granted', { count: sharedExtraMinutes })}`}
+      {password !== '' && (
+        <>
+          {' · '}
+          {t('exam.password')}: <strong className="class-time">{password}</strong>
+        </>
+      )}
+    </p>
   );
 }
 
-function Candidates({
-  overview: now,
-  act,
-}: {
+function SentAnnouncements({ overview }: { readonly overview: ExamSessionOverview }) {
+  const { t, i18n } = useTranslation('exam-session');
+  return (
+    <section className="exam-appeals" aria-labelledby="announcements">
+      <h2 id="announcements">{t('announce.list')}</h2>
+      <ul className="class-list">
+        {overview.session.announcements.toReversed().map(({ id, at, text }) => (
+          <li key={id} className="app-card">
+            <span className="class-said">{text}</span>
+            <span className="class-quiet">
+              {new Date(at).toLocaleTimeString(i18n.language, { timeStyle: 'short' })}
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+function Candidates(props: {
+  readonly classId: string;
   readonly overview: ExamSessionOverview;
-  readonly act: ReturnType<typeof useExamSession>['act'];
+  readonly request: SessionRequest;
+  readonly act: SessionAction;
 }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'exam-session']);
+  const { classId, overview: now, request, act } = props;
   const [dialog, setDialog] = useState<{
     readonly what: 'extra' | 'remove';
     readonly of: CandidateRow;
@@ -125,6 +157,7 @@ function Candidates({
               key={one.id}
               candidate={one}
               clock={now.clock}
+              paperHref={hrefOfExamPage(classId, { paper: one.id })}
               onLate={() => act(`candidates/${one.id}/late`)}
               onExtraTime={() => setDialog({ what: 'extra', of: one })}
               onRemove={() => setDialog({ what: 'remove', of: one })}
@@ -133,13 +166,14 @@ function Candidates({
         </tbody>
       </table>
       {dialog?.what === 'extra' && (
-        <ExtraTimeDialog
-          candidate={dialog.of}
+        <RequestDialog
+          title={t('exam.extraTitle', { name: dialog.of.name })}
+          label={t('exam.extraMinutes')}
+          hint={t('exam-session:extra.individual')}
+          confirm={t('exam.giveExtra')}
+          input={{ ...MINUTES_INPUT, defaultValue: dialog.of.now.extraMinutes || 15 }}
+          onSend={(minutes) => request(`candidates/${dialog.of.id}/extra`, { minutes: Number(minutes) })}
           onClose={close}
-          onGrant={(minutes) => {
-            close();
-            act(`candidates/${dialog.of.id}/extra`, { minutes });
-          }}
         />
       )}
       {dialog?.what === 'remove' && (

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { ReviewedLab } from '#exam';
 import { formatClock, selectTranslation } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
@@ -9,20 +10,30 @@ const MS_PER_MINUTE = 60_000;
 
 /** Replays a lab and shows its grade, downtime and objectives. */
 export function LabResultSummary(props: {
-  /** Undefined if the candidate did not attempt the lab. */
-  readonly save: { readonly level: CompiledLevel } | undefined;
-  readonly grade: number;
+  readonly lab: ReviewedLab;
+  /** Changes when the lab is reloaded, because a lab in progress may have a newer run. */
+  readonly version: number;
 }) {
   const { t, i18n } = useTranslation('class');
-  const { save, grade } = props;
-  const opened = useResolvedValue(async () => ({ run: save && (await openAnySave(save, () => null)) }), '');
+  const { titles, grade } = props.lab;
+  const save = props.lab.save as { readonly level: CompiledLevel } | undefined;
+  const opened = useResolvedValue(
+    async () => ({ run: save && (await openAnySave(save, () => null)) }),
+    String(props.version),
+  );
   const text = selectTranslation(save?.level.texts ?? {}, i18n.language);
-  if (opened === null) return <p role="status">{t('appeal.loading')}</p>;
-  if (opened.run?.ok !== true) return <p>{t('appeal.noRun')}</p>;
+  const title = <h3>{selectTranslation(titles, i18n.language)}</h3>;
+  if (opened?.run?.ok !== true)
+    return (
+      <section>
+        {title}
+        <p role="status">{t(opened === null ? 'appeal.loading' : 'appeal.noRun')}</p>
+      </section>
+    );
   const report = opened.run.value.report();
   return (
     <section>
-      <h3>{text?.title}</h3>
+      {title}
       <p>
         {t('appeal.run', {
           grade,

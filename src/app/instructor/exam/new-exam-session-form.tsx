@@ -1,21 +1,18 @@
-import { type FormEvent, type InputHTMLAttributes, useEffect, useId, useState } from 'react';
+import { type FormEvent, type InputHTMLAttributes, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ClassRecord } from '#classroom';
 import type { ExamSessionSettings, HostableExam } from '#exam';
 import { selectTranslation } from '#i18n';
+import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
-import { formatApiError } from '../../api/error-text.ts';
+import { classRecordSchema } from '../../api/response-schemas.ts';
+import { validateResponse } from '../../api/use-api-query.ts';
 import { navigate } from '../../routes/use-route.ts';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { formatDateTimeInput } from './date-time-input.ts';
+import { hostableExamsSchema } from './exam-schemas.ts';
 
 const HOUR_MS = 3_600_000;
 const FIVE_MINUTES_MS = 5 * 60_000;
-
-/** Formats a timestamp in local time for a `datetime-local` input. */
-function fieldTime(at: number): string {
-  const local = new Date(at - new Date(at).getTimezoneOffset() * 60_000);
-  return local.toISOString().slice(0, 16);
-}
 
 function readSettings(form: FormData): ExamSessionSettings {
   const text = (name: string) => String(form.get(name) ?? '').trim();
@@ -32,20 +29,15 @@ function readSettings(form: FormData): ExamSessionSettings {
 }
 
 export function NewExamSessionForm() {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'exam-session']);
   const api = useInstructorApi();
   const id = useId();
-  const [exams, setExams] = useState<readonly HostableExam[]>([]);
+  const { data, problem: loadProblem } = useInstructorQuery('exams', hostableExamsSchema);
   const [problem, setProblem] = useState<ApiError | null>(null);
-  useEffect(() => {
-    void api<{ exams: readonly HostableExam[] }>('GET', 'exams').then((response) => {
-      if (response.ok) setExams(response.value.exams);
-      else setProblem(response.error);
-    });
-  }, [api]);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const response = await api<ClassRecord>('POST', 'exams', readSettings(new FormData(event.currentTarget)));
+    const settings = readSettings(new FormData(event.currentTarget));
+    const response = validateResponse(await api('POST', 'exams', settings), classRecordSchema);
     if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'exam' });
     else setProblem(response.error);
   };
@@ -53,12 +45,11 @@ export function NewExamSessionForm() {
     <section aria-labelledby={id} className="app-card class-new">
       <h2 id={id}>{t('exam.new')}</h2>
       <form onSubmit={(event) => void submit(event)}>
-        <Fields exams={exams} />
-        {problem !== null && (
-          <p className="app-notice" data-kind="error" role="alert">
-            {formatApiError(problem, t)}
-          </p>
+        <Fields exams={data?.exams ?? []} />
+        {data === undefined && loadProblem === null && (
+          <p role="status">{t('exam-session:report.loading')}</p>
         )}
+        <ApiErrorNotice problem={loadProblem ?? problem} />
         <button type="submit" className="app-button" data-kind="primary">
           {t('exam.make')}
         </button>
@@ -81,7 +72,7 @@ function Fields({ exams }: { readonly exams: readonly HostableExam[] }) {
     </>
   );
   const dateTimeField = (name: 'from' | 'until', at: number) =>
-    field(name, { type: 'datetime-local', required: true, defaultValue: fieldTime(at) });
+    field(name, { type: 'datetime-local', required: true, defaultValue: formatDateTimeInput(at) });
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(now);
   return (
     <>

@@ -11,7 +11,7 @@ export function ReleaseAnswerReviewButton({
   readonly overview: ExamSessionOverview;
   readonly onRelease: () => void;
 }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'exam-session']);
   const [isConfirming, setConfirming] = useState(false);
   const unfinished = now.candidates.filter((candidate) => !candidate.now.isOver).length;
   return (
@@ -23,7 +23,7 @@ export function ReleaseAnswerReviewButton({
       {isConfirming && (
         <ConfirmDialog
           title={t('review.confirmTitle')}
-          body={t('review.confirmBody', { unfinished })}
+          body={t(now.course ? 'exam-session:course.release' : 'review.confirmBody', { unfinished })}
           confirm={t('review.release')}
           onCancel={() => setConfirming(false)}
           onConfirm={() => {

@@ -1,44 +1,37 @@
-import { useCallback, useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { ExamSessionOverview } from '#exam';
 import type { ApiError } from '../../api/api-request.ts';
-import { useInstructorApi } from '../instructor-api.ts';
+import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
+import { examOverviewSchema } from './exam-schemas.ts';
 
 const POLL_MS = 2000;
 
-/**
- * Polls an exam session. If a request fails, the last data is returned along with the error. `act` sends a
- * request and then refreshes the data.
- */
+/** Sends a request and then reloads the session. Resolves to the error, or to null on success. */
+export type SessionRequest = (
+  path: string,
+  body?: unknown,
+  method?: 'POST' | 'DELETE',
+) => Promise<ApiError | null>;
+
+/** Sends a request whose error is shown on the dashboard. */
+export type SessionAction = (...request: Parameters<SessionRequest>) => void;
+
+/** Polls an exam session. If a request fails, the last data is returned along with the error. */
 export function useExamSession(classId: string): {
-  readonly now: ExamSessionOverview | null;
+  readonly overview: ExamSessionOverview | undefined;
   readonly problem: ApiError | null;
-  readonly act: (path: string, body?: unknown, method?: 'POST' | 'DELETE') => void;
+  readonly request: SessionRequest;
+  readonly act: SessionAction;
 } {
   const api = useInstructorApi();
-  const [now, setNow] = useState<ExamSessionOverview | null>(null);
-  const [problem, setProblem] = useState<ApiError | null>(null);
-  const refresh = useCallback(async () => {
-    const response = await api<ExamSessionOverview>('GET', `exams/${classId}`);
-    if (response.ok) setNow(response.value);
-    setProblem(response.ok ? null : response.error);
-  }, [api, classId]);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    let isActive = true;
-    const poll = async () => {
-      await refresh();
-      if (isActive) timer = setTimeout(() => void poll(), POLL_MS);
-    };
-    void poll();
-    return () => {
-      isActive = false;
-      clearTimeout(timer);
-    };
-  }, [refresh]);
-  const act = (path: string, body: unknown = {}, method: 'POST' | 'DELETE' = 'POST') => {
-    void api(method, path, method === 'POST' ? body : undefined).then((response) =>
-      response.ok ? refresh() : setProblem(response.error),
-    );
+  const { data, problem, refresh } = useInstructorQuery(`exams/${classId}`, examOverviewSchema, POLL_MS);
+  const [actionProblem, setActionProblem] = useState<ApiError | null>(null);
+  const request: SessionRequest = async (path, body = {}, method = 'POST') => {
+    const response = await api(method, path, method === 'POST' ? body : undefined);
+    if (!response.ok) return response.error;
+    await refresh();
+    return null;
   };
-  return { now, problem, act };
+  const act: SessionAction = (...args) => void request(...args).then(setActionProblem);
+  return { overview: data, problem: problem ?? actionProblem, request, act };
 }

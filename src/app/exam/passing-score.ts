@@ -1,0 +1,13 @@
+import { awardsCertificate, type ExamEvidence, type ExamResult, PASS_SCORE } from '#exam';
+import { createStore } from '../store/external-store.ts';
+
+/** The points that are needed to pass. Only a SCORM package changes it, before the game starts. */
+export const passingScore = createStore(PASS_SCORE);
+
+/** Whether a result counts as passed, both on the screen and in the LMS. */
+export const meetsPassingScore = ({ points }: Pick<ExamResult, 'points'>): boolean =>
+  points >= passingScore.get();
+
+/** A lower pass mark does not earn a certificate, because the evidence file records the standard result. */
+export const offersCertificate = (evidence: ExamEvidence): boolean =>
+  awardsCertificate(evidence) && meetsPassingScore(evidence.result);

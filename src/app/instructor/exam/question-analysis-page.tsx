@@ -1,0 +1,128 @@
+import { useTranslation } from 'react-i18next';
+import type { LabStatistics, QuestionStatistics } from '#exam';
+import { formatPercent, selectTranslation } from '#i18n';
+import { useInstructorQuery } from '../instructor-api.ts';
+import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
+import { questionAnalysisSchema } from './exam-schemas.ts';
+
+/** Shows how difficult each question was and which options the candidates chose. */
+export function QuestionAnalysisPage(props: ExamReportProps) {
+  const { t } = useTranslation('exam-session');
+  const query = useInstructorQuery(`exams/${props.classId}/analysis`, questionAnalysisSchema);
+  return (
+    <ExamReportPage {...props} title={t('analysis.title')} query={query}>
+      {({ papers, questions, labs }) => (
+        <>
+          <p role="status">{papers === 0 ? t('analysis.none') : t('analysis.basis', { count: papers })}</p>
+          <ol className="exam-review">
+            {questions.map((one) => (
+              <QuestionCard key={one.item.id} {...one} />
+            ))}
+            {labs.map((one) => (
+              <LabCard key={one.id} {...one} />
+            ))}
+          </ol>
+        </>
+      )}
+    </ExamReportPage>
+  );
+}
+
+function LabCard({ id, titles, graded, meanGrade }: LabStatistics) {
+  const { t, i18n } = useTranslation('exam-session');
+  return (
+    <li className="app-card">
+      <h2>{selectTranslation(titles, i18n.language) ?? id}</h2>
+      <p>{t('analysis.lab', { count: graded, grade: Math.round(meanGrade) })}</p>
+    </li>
+  );
+}
+
+function QuestionCard(statistics: QuestionStatistics) {
+  const { t, i18n } = useTranslation('exam-session');
+  const { item, asked, correct, unanswered, isWithdrawn } = statistics;
+  const text = selectTranslation(item.text, i18n.language);
+  const notes = [
+    t('analysis.correctCount', { correct, asked }),
+    unanswered > 0 && t('analysis.unanswered', { unanswered }),
+    isWithdrawn && t('analysis.withdrawn'),
+  ];
+  return (
+    <li className="app-card">
+      {text?.story !== undefined && <p className="app-eyebrow">{text.story.title}</p>}
+      <h2>{text?.question}</h2>
+      <p>
+        <strong>{t('analysis.difficulty', { share: formatPercent(correct / asked, 0) })}</strong>{' '}
+        <span className="exam-quiet">{notes.filter(Boolean).join(' · ')}</span>
+      </p>
+      <table className="desk-table option-counts">
+        <thead className="u-hidden">
+          <tr>
+            <th scope="col">{t('analysis.option')}</th>
+            <th scope="col">{t('analysis.chosen')}</th>
+          </tr>
+        </thead>
+        {item.kind === 'sequence' || item.kind === 'match' ? (
+          item.options.map(({ id }, row) => <PairingRows key={id} {...statistics} row={row} />)
+        ) : (
+          <tbody>
+            {item.options.map(({ id, isRight }, row) => (
+              <CountRow
+                key={id}
+                label={text?.options[id] ?? id}
+                isKey={isRight}
+                count={statistics.counts[row]?.[0] ?? 0}
+                of={asked}
+              />
+            ))}
+          </tbody>
+        )}
+      </table>
+    </li>
+  );
+}
+
+/** Lists the positions or partners that were chosen for one option. The correct one is always listed. */
+function PairingRows({ item, counts, asked, row }: QuestionStatistics & { readonly row: number }) {
+  const { t, i18n } = useTranslation('exam-session');
+  const text = selectTranslation(item.text, i18n.language);
+  return (
+    <tbody>
+      <tr>
+        <th scope="rowgroup" colSpan={2}>
+          {text?.options[item.options[row]?.id ?? '']}
+        </th>
+      </tr>
+      {item.options.map(({ id }, column) => {
+        const count = counts[row]?.[column] ?? 0;
+        const label = text?.partners?.[id] ?? t('analysis.position', { position: column + 1 });
+        return (
+          (count > 0 || column === row) && (
+            <CountRow key={id} label={label} isKey={column === row} count={count} of={asked} />
+          )
+        );
+      })}
+    </tbody>
+  );
+}
+
+function CountRow(props: {
+  readonly label: string;
+  readonly isKey: boolean;
+  readonly count: number;
+  readonly of: number;
+}) {
+  const { t } = useTranslation('exam-session');
+  const { label, isKey, count, of } = props;
+  return (
+    <tr data-key={isKey}>
+      <th scope="row">
+        {label} {isKey && <strong>{t('analysis.key')}</strong>}
+      </th>
+      <td className="desk-number">
+        {count} ({formatPercent(count / of, 0)})
+        <span className="option-bar" style={{ inlineSize: `${(100 * count) / of}%` }} />
+      </td>
+    </tr>
+  );
+}
