@@ -1,9 +1,18 @@
-import { Command, Option } from 'commander';
+import { Command, InvalidArgumentError, Option } from 'commander';
 import { type CliInvocation, programVersion } from './run-command.ts';
 import type { ScormOptions } from './scorm.ts';
 
 /** The options as Commander parses them. `version` is true if `--version` has no value. */
 type ParsedOptions = Omit<ScormOptions, 'version'> & { readonly version: ScormOptions['version'] | true };
+
+function parsePassMark(text: string): number {
+  const passMark = /^\d{1,3}$/.test(text) ? Number(text) : 0;
+  if (passMark < 1 || passMark > 100)
+    throw new InvalidArgumentError(
+      'Specify a whole number from 1 to 100. For example, 80 requires 800 points.',
+    );
+  return passMark;
+}
 
 export function createScormCliCommand(invocation: CliInvocation): Command {
   return new Command('scorm')
@@ -20,6 +29,11 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
       '--language <code>',
       "package title language (en or de); the game itself uses each trainee's browser language",
       'en',
+    )
+    .option(
+      '--pass-mark <score>',
+      'score from 1 to 100 that passes an exam (default: 70, or 700 points)',
+      parsePassMark,
     )
     .option('--out <file>', 'ZIP file to write (default: <content>-scorm-<version>.zip)')
     .action(async (content: string | undefined, { version, ...options }: ParsedOptions, command: Command) => {

@@ -1,7 +1,7 @@
 import type { LmsPackageConfig } from '#lms';
 
 /** The package metadata that the LMS reads. */
-export interface Manifest extends Pick<LmsPackageConfig, 'version'> {
+export interface Manifest extends Pick<LmsPackageConfig, 'version' | 'passMark'> {
   readonly id: string;
   readonly title: string;
   /** File paths in the package. The first is the launch page. */
@@ -14,19 +14,28 @@ const SCHEMAS = {
   xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2"`,
     version: '1.2',
     type: 'adlcp:scormtype',
+    passMark: (score: number) => `<adlcp:masteryscore>${score}</adlcp:masteryscore>`,
   },
   '2004': {
     names: `xmlns="http://www.imsglobal.org/xsd/imscp_v1p1"
   xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_v1p3"`,
     version: '2004 4th Edition',
     type: 'adlcp:scormType',
+    passMark: (score: number) => `<imsss:sequencing xmlns:imsss="http://www.imsglobal.org/xsd/imsss">
+          <imsss:objectives>
+            <imsss:primaryObjective objectiveID="exam" satisfiedByMeasure="true">
+              <imsss:minNormalizedMeasure>${score / 100}</imsss:minNormalizedMeasure>
+            </imsss:primaryObjective>
+          </imsss:objectives>
+        </imsss:sequencing>`,
   },
 } as const;
 
 /** Generates `imsmanifest.xml` for a package with a single sharable content object (SCO). */
-export function generateManifestXml({ id, title, version, files }: Manifest): string {
+export function generateManifestXml({ id, title, version, files, passMark }: Manifest): string {
   const { names, version: schemaVersion, type } = SCHEMAS[version];
   const [page = ''] = files;
+  const mastery = passMark === undefined ? '' : `\n        ${SCHEMAS[version].passMark(passMark)}`;
   return `<?xml version="1.0" encoding="UTF-8"?>
 <manifest identifier="cluster-room-${id}" version="1"
   ${names}>
@@ -38,7 +47,7 @@ export function generateManifestXml({ id, title, version, files }: Manifest): st
     <organization identifier="organization">
       <title>${escapeXml(title)}</title>
       <item identifier="item" identifierref="game">
-        <title>${escapeXml(title)}</title>
+        <title>${escapeXml(title)}</title>${mastery}
       </item>
     </organization>
   </organizations>

@@ -13,6 +13,7 @@ export interface ScormOptions {
   readonly version: ScormVersion;
   readonly language: string;
   readonly out?: string;
+  readonly passMark?: number;
 }
 
 const PAGE = 'index.html';
@@ -32,8 +33,13 @@ interface Content {
 export function runScormCommand(name: string, options: ScormOptions, output: Output): number {
   const content = findContentByName(name);
   if (!content.ok) return reportUsageError(output, content.error);
-  const { version, language } = options;
+  const { version, language, passMark } = options;
   const { titles, ...config } = content.value;
+  if (passMark !== undefined && config.exam === null)
+    return reportUsageError(output, {
+      message: 'A pass mark applies only to exams. Trainees pass a level by earning a medal.',
+      remedy: 'Remove --pass-mark, or specify an exam ID.',
+    });
   const title = Object.hasOwn(titles, language) ? titles[language] : undefined;
   if (title === undefined)
     return reportUsageError(output, {
@@ -46,7 +52,10 @@ export function runScormCommand(name: string, options: ScormOptions, output: Out
       remedy: 'Run "npm run build" first.',
     });
   const out = resolve(options.out ?? `${name}-scorm-${version}.zip`);
-  const bytes = createPackage({ ...config, version }, { id: name, title });
+  const bytes = createPackage(
+    { ...config, version, ...(passMark !== undefined && { passMark }) },
+    { id: name, title },
+  );
   writeFileSync(out, bytes);
   output.line(`${out}: SCORM ${version}, ${(bytes.length / 1_000_000).toFixed(1)} MB`);
   return exitCodes.ok;
@@ -93,7 +102,7 @@ function createPackage(
   const files = [PAGE, ...paths.filter((path) => path !== PAGE)];
   const bytes = files.map((path) => [path, new Uint8Array(readFileSync(join(DIST_FOLDER, path)))] as const);
   return zipSync({
-    'imsmanifest.xml': encodeUtf8(generateManifestXml({ id, title, version: config.version, files })),
+    'imsmanifest.xml': encodeUtf8(generateManifestXml({ ...config, id, title, files })),
     ...Object.fromEntries(bytes),
     [PAGE]: encodeUtf8(createLaunchPage(config, paths)),
   });

@@ -1,4 +1,5 @@
 export { type CompactRun, expandToRecordedRun, expandToSaveFile, toCompactRun } from './compact-run.ts';
+export { listExamInteractions, type ScormInteraction } from './interactions.ts';
 export type { LmsPackageConfig } from './lms-package.ts';
 export { computePackageResult, type LmsLevelResult } from './package-result.ts';
 export { packValue, unpackValue } from './packed-text.ts';

@@ -6,4 +6,6 @@ export interface LmsPackageConfig {
   /** The IDs of the graded levels. Empty for an exam package. */
   readonly levels: readonly string[];
   readonly exam: string | null;
+  /** The score from 0 to 100 that passes the exam, unless the LMS specifies one. */
+  readonly passMark?: number;
 }

@@ -34,11 +34,16 @@ export interface ScormDialect {
   /** The element that holds `passed` or `failed`. */
   readonly status: string;
   readonly grade: string;
+  /** The element that holds the LMS's pass mark, and the factor that converts it to the range 0 to 100. */
+  readonly passMark: readonly [name: string, factor: number];
   readonly kept: string;
   /** The maximum length of the suspend data. */
   readonly limit: number;
   readonly standing: (standing: ScormResult, sessionMs: number) => Readonly<Record<string, string>>;
-  /** Temporary values that force a resend, for the elements that an LMS may send only when they change. */
+  /**
+   * Temporary values that force a resend, for the elements that an LMS may send only when they change. `n`
+   * stands for the index of an interaction.
+   */
   readonly placeholders: Readonly<Record<string, (value: string) => string>>;
 }
 
@@ -62,6 +67,7 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     credit: 'cmi.core.credit',
     status: 'cmi.core.lesson_status',
     grade: 'cmi.core.score.raw',
+    passMark: ['cmi.student_data.mastery_score', 1],
     kept: 'cmi.suspend_data',
     limit: 4096,
     standing: ({ grade, status }, ms) => ({
@@ -77,6 +83,13 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
       'cmi.core.lesson_status': (status) => (status === 'incomplete' ? 'browsed' : 'incomplete'),
       // A trailing separator is harmless, because readers skip the empty part after it.
       'cmi.suspend_data': (text) => `${text}.`,
+      'cmi.interactions.n.id': (id) => `${id}-`,
+      'cmi.interactions.n.type': () => 'performance',
+      'cmi.interactions.n.correct_responses.0.pattern': () => '-',
+      'cmi.interactions.n.weighting': () => '0',
+      'cmi.interactions.n.student_response': () => '-',
+      'cmi.interactions.n.result': () => 'neutral',
+      'cmi.interactions.n.time': (time) => `${time}.01`,
     },
   },
   '2004': {
@@ -93,6 +106,7 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     credit: 'cmi.credit',
     status: 'cmi.success_status',
     grade: 'cmi.score.raw',
+    passMark: ['cmi.scaled_passing_score', 100],
     kept: 'cmi.suspend_data',
     limit: 64_000,
     standing: ({ grade, status }, ms) => ({

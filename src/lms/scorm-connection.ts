@@ -1,3 +1,4 @@
+import type { ScormInteraction } from './interactions.ts';
 import {
   findScormApi,
   SCORM_DIALECTS,
@@ -13,6 +14,8 @@ const RETRY_DELAYS_MS = [2000, 5000, 15_000, 30_000] as const;
 
 /** The name of a flag set on the API object when the session ends. It survives a reload of the frame. */
 const ENDED = 'clusterRoomEnded';
+
+const INTERACTIONS = 'cmi.interactions';
 
 /** The page functions that the connection depends on. */
 export interface ScormPageEnvironment {
@@ -59,6 +62,8 @@ export class ScormConnection {
   private readonly values = new Map<string, string>();
   /** Elements that have changed since the last confirmed commit. */
   private readonly unconfirmed = new Set<string>();
+  /** The real values of the elements that currently hold a placeholder. */
+  private readonly replaced = new Map<string, string>();
   private needsResend = false;
   private pendingChecks = 0;
   private isClosed = false;
@@ -110,6 +115,32 @@ export class ScormConnection {
   /** Whether a new score or status is waiting for its connection check. */
   get isSending(): boolean {
     return this.unconfirmed.has(this.names.grade) || this.unconfirmed.has(this.names.status);
+  }
+
+  /**
+   * Returns the pass mark from 0 to 100: the LMS's if it has one, and otherwise `fallback`. An LMS applies its
+   * pass mark to the stored score, so with a pass mark, an earlier pass is also evaluated again.
+   */
+  adoptPassMark(fallback: number | undefined): number | undefined {
+    const [name, factor] = this.names.passMark;
+    const fromLms = Number.parseFloat(this.call(this.names.get, name)) * factor;
+    const passMark = Number.isFinite(fromLms) ? Math.min(100, Math.max(0, fromLms)) : fallback;
+    // Allow for floating-point error in a scaled value such as 0.55.
+    if (passMark !== undefined && this.grade < passMark - 1e-6) this.isPassed = false;
+    return passMark;
+  }
+
+  /**
+   * Appends interactions to those in the LMS. The next call to `send` commits them. Returns false if the LMS
+   * does not support interactions, which are optional in SCORM 1.2.
+   */
+  addInteractions(interactions: readonly ScormInteraction[]): boolean {
+    const count = Number.parseInt(this.call(this.names.get, `${INTERACTIONS}._count`), 10);
+    if (Number.isNaN(count) || this.isClosed) return false;
+    for (const [index, interaction] of interactions.entries())
+      for (const [element, value] of Object.entries(interaction))
+        this.set(`${INTERACTIONS}.${count + index}.${element}`, value);
+    return true;
   }
 
   /** Sends the learner's result and suspend data. */
@@ -180,9 +211,13 @@ export class ScormConnection {
 
   private resend(): void {
     this.needsResend = false;
-    for (const [name, placeholder] of Object.entries(this.names.placeholders))
-      if (this.unconfirmed.has(name))
-        this.call(this.names.set, name, placeholder(this.values.get(name) ?? ''));
+    for (const name of this.unconfirmed) {
+      const placeholder = this.names.placeholders[name.replace(/\.\d+\./, '.n.')];
+      const value = this.values.get(name) ?? '';
+      if (placeholder === undefined) continue;
+      this.replaced.set(name, value);
+      this.call(this.names.set, name, placeholder(value));
+    }
     // A hidden tab commits asynchronously, so wait for a round trip before the real values follow.
     this.commit(() => this.flush());
   }
@@ -198,6 +233,8 @@ export class ScormConnection {
 
   /** Sets all elements. Returns whether the LMS accepted the result. */
   private write({ standing, text }: { readonly standing: ScormResult; readonly text: string }): boolean {
+    for (const [name, value] of this.replaced) this.call(this.names.set, name, value);
+    this.replaced.clear();
     const values = this.names.standing(standing, this.host.now() - this.startedAt);
     const accepted = [...Object.entries(values), this.names.stay].map(([name, value]) =>
       this.set(name, value),

@@ -11,6 +11,8 @@ export interface ScormSuspendData {
    * Whether no score has been reported yet. In SCORM 2004, reading a score that was never set is an error.
    */
   readonly isUnscored?: boolean;
+  /** Identifies the exam attempts that have been reported in `cmi.interactions`. */
+  readonly reported?: readonly string[];
   readonly parts: readonly string[];
 }
 
@@ -23,10 +25,11 @@ const UNSCORED = 'u';
  * not fit.
  */
 export function serializeSuspendData(
-  { writer, attempt, isUnscored, parts }: ScormSuspendData,
+  { writer, attempt, isUnscored, reported = [], parts }: ScormSuspendData,
   limit: number,
 ): { readonly text: string; readonly left: readonly string[] } {
-  const header = attempt === undefined ? [writer] : [writer, attempt, isUnscored ? UNSCORED : ''];
+  const header =
+    attempt === undefined ? [writer] : [writer, attempt, isUnscored ? UNSCORED : '', ...reported];
   let text = header.join(HEADER_SEPARATOR);
   const left: string[] = [];
   for (const part of parts) {
@@ -38,6 +41,11 @@ export function serializeSuspendData(
 
 export function parseSuspendData(text: string): ScormSuspendData {
   const [header = '', ...parts] = text.split(SEPARATOR);
-  const [writer = '', attempt, flag] = header.split(HEADER_SEPARATOR);
-  return { writer, ...(attempt !== undefined && { attempt, isUnscored: flag === UNSCORED }), parts };
+  const [writer = '', attempt, flag, ...reported] = header.split(HEADER_SEPARATOR);
+  return {
+    writer,
+    ...(attempt !== undefined && { attempt, isUnscored: flag === UNSCORED }),
+    ...(reported.length > 0 && { reported }),
+    parts,
+  };
 }

@@ -8,6 +8,7 @@ import {
 } from '#lms';
 import { type SaveFile, saveToRecordedRun } from '#session';
 import type { ExamRecord } from '../exam/exam-record.ts';
+import { meetsPassingScore } from '../exam/passing-score.ts';
 import { getLevelProgress, parseProgress } from '../progress/progress.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import type { RunRecord } from '../store/runs.ts';
@@ -72,7 +73,7 @@ export class LmsSyncedRecords {
 
   /** Returns the learner's grade and status for the package. */
   result({ levels, exam }: LmsPackageConfig): ScormResult {
-    if (exam !== null) return examResult(this.records.get(`exam:${exam}`)?.value);
+    if (exam !== null) return examResult(this.pastAttempts(exam));
     const progress = parseProgress(this.records.get('progress')?.value);
     return computePackageResult(
       levels.map((id) => {
@@ -80,6 +81,11 @@ export class LmsSyncedRecords {
         return levelResult(run, getLevelProgress(progress, id).medal);
       }),
     );
+  }
+
+  /** Returns an exam's graded attempts, oldest first. */
+  pastAttempts(exam: string): ExamRecord['past'] {
+    return (this.records.get(`exam:${exam}`)?.value as Partial<ExamRecord> | undefined)?.past ?? [];
   }
 
   private runs(): readonly (readonly [string, SyncedRecord])[] {
@@ -94,11 +100,10 @@ function levelResult(run: RunRecord | undefined, medal: LmsLevelResult['medal'])
   return { medal, objectives, isLost: run?.outcome === 'lost' };
 }
 
-function examResult(value: unknown): ScormResult {
-  const { past = [] } = (value ?? {}) as Partial<ExamRecord>;
+function examResult(past: ExamRecord['past']): ScormResult {
   const best = past.toSorted((a, b) => b.points - a.points)[0];
   if (best === undefined) return { grade: 0, status: 'incomplete' };
-  return { grade: best.points / 10, status: best.isPassed ? 'passed' : 'failed' };
+  return { grade: best.points / 10, status: meetsPassingScore(best) ? 'passed' : 'failed' };
 }
 
 function packedOnce(key: string, record: SyncedRecord): string | null {

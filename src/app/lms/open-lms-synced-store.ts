@@ -5,9 +5,11 @@ import {
   type ScormPageEnvironment,
   serializeSuspendData,
 } from '#lms';
+import { setPassMark } from '../exam/passing-score.ts';
 import { createStore } from '../store/external-store.ts';
 import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
 import { createCrossAttemptStore, openLmsAttempt } from './attempt-store.ts';
+import { InteractionReporter } from './interaction-reporter.ts';
 import { type LmsStatus, lmsStatusStore, updateLmsStatus } from './lms-status.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
@@ -29,11 +31,14 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
   );
   const browser = await openKeyValueStore();
   updateLmsStatus({ line: stateOf(connection), isLong: false, isForeign: false });
+  const { exam, passMark, version } = lmsPackage;
+  if (exam !== null) setPassMark(connection?.adoptPassMark(passMark) ?? passMark);
   if (connection === null) return createCrossAttemptStore(browser, '', lmsPackage);
   const attempt = await openLmsAttempt(browser, connection, lmsPackage);
   const { writer, unreadable } = await importSuspendData(attempt.store, connection.suspendData);
   const records = await LmsSyncedRecords.read(attempt.store, unreadable);
   updateLmsStatus({ isForeign: Object.keys(unreadable).length > 0 });
+  const interactions = new InteractionReporter(connection, attempt.store, version);
   let sentAt = performance.now();
 
   const onStatusChange = () => {
@@ -46,7 +51,7 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
     const result = records.result(lmsPackage);
     const isUnscored = result.grade === 0 && connection.grade === 0;
     const { text, left } = serializeSuspendData(
-      { writer, attempt: attempt.id, isUnscored, parts },
+      { writer, attempt: attempt.id, isUnscored, reported: interactions.reported, parts },
       connection.limit,
     );
     sentAt = performance.now();
@@ -56,24 +61,35 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
     });
   };
 
-  // The store counts as persistent if browser storage works or the LMS can hold the whole run.
-  const isLasting = createStore(true);
-  const updatePersistence = () => isLasting.set(browser.isPersistent.get() || !lmsStatusStore.get().isLong);
-  lmsStatusStore.subscribe(updatePersistence);
-  browser.isPersistent.subscribe(updatePersistence);
+  const reportInteractions = () => {
+    const numbers = exam === null ? [] : records.pastAttempts(exam).map(({ number }) => number);
+    // If the code cannot be loaded while offline, the next change or visit tries again.
+    interactions.report(numbers, send).catch(() => {});
+  };
 
   // Register a new attempt, or deliver what an earlier visit could not.
   const isLastWriter = parseSuspendData(connection.suspendData).writer === writer;
-  if (
-    connection.suspendData === '' ||
-    isLastWriter ||
-    records.result(lmsPackage).grade > connection.recorded.grade
-  )
+  const { grade, status } = records.result(lmsPackage);
+  const isRegraded = exam !== null && status !== 'incomplete' && status !== connection.recorded.status;
+  if (connection.suspendData === '' || isLastWriter || isRegraded || grade > connection.recorded.grade)
     send();
+  reportInteractions();
   watchPage(connection, send);
-  return createPrefixedStore(attempt.store, '', isLasting, (key, value) => {
-    if (records.update(key, value) || performance.now() - sentAt > SEND_EVERY_MS) send();
+  return createPrefixedStore(attempt.store, '', trackPersistence(browser), (key, value) => {
+    const hasChanged = records.update(key, value);
+    if (hasChanged || performance.now() - sentAt > SEND_EVERY_MS) send();
+    if (hasChanged) reportInteractions();
   });
+}
+
+/** The store counts as persistent if browser storage works or the LMS can hold the whole run. */
+function trackPersistence(browser: KeyValueStore): KeyValueStore['isPersistent'] {
+  const isLasting = createStore(true);
+  const update = () => isLasting.set(browser.isPersistent.get() || !lmsStatusStore.get().isLong);
+  lmsStatusStore.subscribe(update);
+  browser.isPersistent.subscribe(update);
+  update();
+  return isLasting;
 }
 
 function stateOf(connection: ScormConnection | null): LmsStatus['line'] {

@@ -14,7 +14,7 @@ export class MockBrowser {
 
   /** Opens a package and returns the game's store. The previous page is abandoned, as in a crash. */
   async open(
-    activity: MoodleActivity,
+    activity: Pick<MoodleActivity, 'player' | 'url' | 'isOffline' | 'version'>,
     content: PackageContent,
     launch: LaunchMode = {},
   ): Promise<stores.KeyValueStore> {

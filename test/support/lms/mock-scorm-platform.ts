@@ -7,6 +7,8 @@ export class MockScormPlatform {
   /** The last successfully committed data. */
   stored: { readonly cmi: Readonly<Record<string, unknown>> } | null = null;
   isDown = false;
+  /** The activity's pass mark, from 0 to 100. */
+  passMark: number | undefined;
   readonly errors: unknown[] = [];
   onCommit = () => {};
   private visits = 0;
@@ -22,6 +24,10 @@ export class MockScormPlatform {
     if (this.stored !== null) api.loadFromJSON(structuredClone(this.stored) as never);
     const core = api instanceof Scorm12API ? api.cmi.core : api.cmi;
     core.entry = this.stored === null ? 'ab-initio' : 'resume';
+    if (this.passMark !== undefined) {
+      if (api instanceof Scorm12API) api.cmi.student_data.mastery_score = String(this.passMark);
+      else api.cmi.scaled_passing_score = (this.passMark / 100).toFixed(3);
+    }
     const originalThrow = api.throwSCORMError.bind(api);
     api.throwSCORMError = (...error: Parameters<typeof originalThrow>) => {
       this.errors.push(error);

@@ -50,7 +50,10 @@ export class MoodleActivity {
     const is12 = this.version === '1.2';
     const values = { ...this.defaults(launch), ...stored };
     const sent = { ...values };
-    const get = (name: string) => values[name] ?? '';
+    const countInteractions = () =>
+      Object.keys(values).filter((name) => /^cmi\.interactions\.\d+\.id$/.test(name)).length;
+    const get = (name: string) =>
+      name === 'cmi.interactions._count' ? String(countInteractions()) : (values[name] ?? '');
     const set = (name: string, value: string) => {
       if (value.length > (is12 ? 4096 : 64_000)) return 'false';
       values[name] = name.startsWith('cmi.core.score') ? String(Number(value)) : value;

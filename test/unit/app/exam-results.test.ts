@@ -63,8 +63,8 @@ it('exports results as CSV and escapes names that look like formulas', () => {
   const t = ((key: string) => key.split('.').at(-1)) as unknown as TFunction<'class'>;
   const text = formatExamResultsCsv({ candidates, clock: CLOCK } as unknown as ExamSessionOverview, t);
   expect(text.trim().split('\r\n')).toEqual([
-    '"name";"state";"done";"extra";"points";"isPassed"',
-    `"'=Anna";"ended";"1 / 16";0;946;"yes"`,
-    '"Bert";"working";"1 / 16";0;"";""',
+    '"name";"state";"done";"extra";"points";"isPassed";"Tasks"',
+    `"'=Anna";"ended";1;0;946;"yes";16`,
+    '"Bert";"working";1;0;"";"";16',
   ]);
 });

@@ -1,0 +1,36 @@
+import { parseSuspendData, type ScormConnection, type ScormVersion } from '#lms';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+
+/** Shortens an evidence ID, because suspend data is scarce. */
+const tagOf = (number: string): string => number.replaceAll('-', '').slice(0, 6);
+
+/**
+ * Reports each graded exam attempt in `cmi.interactions` once. SCORM 1.2 cannot read interactions back, so
+ * the suspend data lists the reported attempts. Both reach the LMS in the same commit.
+ */
+export class InteractionReporter {
+  readonly reported: string[];
+  private readonly connection: ScormConnection;
+  private readonly store: KeyValueStore;
+  private readonly version: ScormVersion;
+
+  constructor(connection: ScormConnection, store: KeyValueStore, version: ScormVersion) {
+    this.connection = connection;
+    this.store = store;
+    this.version = version;
+    this.reported = [...(parseSuspendData(connection.suspendData).reported ?? [])];
+  }
+
+  /** Adds the attempts with these evidence IDs unless the LMS has them, and calls `send` after each. */
+  async report(numbers: readonly string[], send: () => void): Promise<void> {
+    const isNew = (number: string) => this.connection.isGraded && !this.reported.includes(tagOf(number));
+    for (const number of numbers.filter(isNew)) {
+      const { loadInteractions } = await import('./load-interactions.ts');
+      const interactions = await loadInteractions(this.store, this.version, number);
+      // Another call may have reported the attempt in the meantime.
+      if (interactions === null || !isNew(number) || !this.connection.addInteractions(interactions)) continue;
+      this.reported.push(tagOf(number));
+      send();
+    }
+  }
+}
