@@ -78,3 +78,31 @@ it.each([
   await page.context().close();
   lms.close();
 });
+
+it.each(['1.2', '2004'] as const)(
+  'a SCORM %s exam applies its pass mark and reports every question once',
+  async (version) => {
+    const lms = new LmsServer(
+      await buildScormZip('clusters-in-brief', '--version', version, '--pass-mark', '85'),
+      version,
+    );
+    const { page, game } = await openLms(await lms.open());
+    await game.getByText('To reach the passing score of 850, you must earn 83%').waitFor();
+    await game.getByRole('button', { name: 'Start exam' }).click();
+    await game.getByRole('button', { name: 'End exam' }).click();
+    await game.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
+    await game.getByText('The passing score is 850.').waitFor();
+    const interactions = () => Object.values(lms.stored?.cmi['interactions'] ?? {});
+    await expect.poll(interactions).toHaveLength(16);
+    await page.reload();
+    await game.getByRole('heading', { name: 'Previous results' }).waitFor();
+    await game.getByRole('button', { name: 'Start exam' }).click();
+    await game.getByRole('button', { name: 'End exam' }).click();
+    await game.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
+    await expect.poll(interactions).toHaveLength(32);
+    expect(version === '1.2' ? core(lms).lesson_status : lms.stored?.cmi['success_status']).toBe('failed');
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+    lms.close();
+  },
+);

@@ -13,6 +13,9 @@ import { CourseLink } from './course-link.tsx';
 import { useHeadingFocus } from './heading-focus.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
 
+/** A course activity without a due date closes when the course expires, so only a near deadline is shown. */
+const DAY_MS = 24 * 3_600_000;
+
 /** Shows a hosted exam's rules, and enables the start button when the session opens. */
 export function Lobby({ client: held }: { readonly client: HostedExamClient }) {
   const { t, i18n } = useTranslation('exam');
@@ -78,10 +81,16 @@ function Rules({ client }: { readonly client: HostedExamClient }) {
   const { facts, now } = useStore(client.record);
   const formatTime = useDateTimeFormatter();
   const { exam, until, name, coursePin } = facts;
+  const isOpenEnded = coursePin !== undefined && until - now.clock > DAY_MS;
   const extraMinutes = now.extraMinutes + (now.session?.sharedExtraMinutes ?? 0);
   return (
     <ul>
-      <li>{t('held.time', { minutes: exam.minutes, until: formatTime(until) })}</li>
+      <li>
+        {t(isOpenEnded ? 'exam-session:course.time' : 'held.time', {
+          minutes: exam.minutes,
+          until: formatTime(until),
+        })}
+      </li>
       {extraMinutes > 0 && <li>{t('held.extra', { count: extraMinutes })}</li>}
       {coursePin === undefined && <li>{t('held.name', { name })}</li>}
       <li>{t(coursePin === undefined ? 'held.goesOn' : 'exam-session:course.resume')}</li>

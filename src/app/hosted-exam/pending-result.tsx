@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { ExamScore } from '#exam';
+import { type ExamScore, isQuiz } from '#exam';
 import type { ApiError } from '../api/api-request.ts';
 import { activityTextKeys, useDateTimeFormatter } from '../exam/exam-summary.ts';
 import { NoticePage } from '../shell/notice-page.tsx';
@@ -32,15 +32,16 @@ export function PendingResultPage({
   readonly client: HostedExamClient;
   readonly pending: PendingResultState;
 }) {
-  const { t } = useTranslation('exam');
+  const { t } = useTranslation(['exam', 'exam-session']);
   const isOnline = useStore(held.isOnline);
   const formatTime = useDateTimeFormatter();
   const { exam, until, coursePin } = useStore(held.record).facts;
   const keyOf = activityTextKeys(exam);
-  const reason =
-    pending.kind === 'reviewHeld'
+  const heldReason =
+    coursePin === undefined || isQuiz(exam)
       ? keyOf('held.pending.reviewHeld')
-      : (`held.pending.${pending.kind}` as const);
+      : 'exam-session:course.reviewHeld';
+  const reason = pending.kind === 'reviewHeld' ? heldReason : (`held.pending.${pending.kind}` as const);
   return (
     <NoticePage
       tone={isOnline ? 'neutral' : 'warning'}

@@ -58,13 +58,13 @@ it('lists candidates who need attention first, then active and finished candidat
   ]);
 });
 
-it('exports results as CSV and escapes names that look like formulas', () => {
-  const candidates = [row('=Anna', { points: 946, isPassed: true }, { isOver: true }), row('Bert')];
-  const t = ((key: string) => key.split('.').at(-1)) as unknown as TFunction<'class'>;
+it('exports results as CSV and keeps names that look like formulas or numbers as text', () => {
+  const candidates = [row('=Anna', { points: 946, isPassed: true }, { isOver: true }), row('007')];
+  const t = ((key: string) => key.split('.').at(-1)) as unknown as TFunction<['class', 'exam-session']>;
   const text = formatExamResultsCsv({ candidates, clock: CLOCK } as unknown as ExamSessionOverview, t);
   expect(text.trim().split('\r\n')).toEqual([
-    '"name";"state";"done";"extra";"points";"isPassed";"Tasks"',
-    `"'=Anna";"ended";1;0;946;"yes";16`,
-    '"Bert";"working";1;0;"";"";16',
+    '"name","state","done","extra","points","isPassed","tasks"',
+    `"'=Anna","ended",1,0,946,"yes",16`,
+    '"=""007""","working",1,0,"","",16',
   ]);
 });

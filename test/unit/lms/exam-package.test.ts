@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
 import {
   createExamAttempt,
   createExamEvidence,
@@ -17,10 +17,17 @@ import { MockBrowser } from '../../support/lms/mock-browser.ts';
 import { MockScormPlatform } from '../../support/lms/mock-scorm-platform.ts';
 import { MoodleActivity } from '../../support/lms/moodle-activity.ts';
 
+vi.mock('virtual:items', async () => ({
+  stock: (await import('../../../src/cli/questions/read-question-bank.ts')).readQuestionBank(),
+}));
+
 const bank = readQuestionBank();
 const exam = bank.exams.find(({ id }) => id === 'clusters-in-brief') ?? expect.fail();
 const content = { levels: [], exam: exam.id };
-const LOAD = { timeout: 30_000 };
+const LOAD = { timeout: 5000 };
+
+// The package loads this module on demand. Loading it here keeps that time out of the polls below.
+beforeAll(async () => void (await import('../../../src/app/lms/load-interactions.ts')), 60_000);
 
 afterEach(() => {
   vi.restoreAllMocks();
@@ -128,7 +135,9 @@ describe.each(['1.2', '2004'] as const)('SCORM %s', (version) => {
     await home.dispatch('pagehide');
     await office.dispatch('pagehide');
     expect(ids()).toEqual([first, second].flatMap(({ sitting }) => sitting.tasks.map(({ id }) => id)));
-    expect(activity.platform.errors).toEqual([]);
+    // Error 403 is how a SCORM 2004 LMS says that it has no pass mark.
+    const errors = activity.platform.errors.map((error) => (error as unknown[]).slice(0, 2).join(' '));
+    expect(errors.filter((error) => error !== 'cmi.scaled_passing_score 403')).toEqual([]);
   });
 
   // 12 correct answers earn 785 points, and 9 earn 605.

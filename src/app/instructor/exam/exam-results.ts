@@ -1,25 +1,23 @@
 import type { TFunction } from 'i18next';
 import type { ExamSessionOverview } from '#exam';
 import { getCandidateStatus } from '#exam';
-import { t as anyText } from '#i18n';
 import { downloadText } from '../../shell/download.ts';
-import { formatCsv } from '../results.ts';
+import { formatCsv } from '../spreadsheet/csv.ts';
 
 /** Formats an exam session's results as CSV, with one row per candidate. */
 export function formatExamResultsCsv(
   { candidates, clock }: ExamSessionOverview,
-  t: TFunction<'class'>,
+  t: TFunction<['class', 'exam-session']>,
 ): string {
   const head = [
     ...(['name', 'state', 'done', 'extra'] as const).map((column) => t(`exam.col.${column}`)),
     t('exam.points'),
     t('exam.isPassed'),
-    anyText('exam-session:csv.tasks'),
+    t('exam-session:csv.tasks'),
   ];
   const lines = candidates.map((one) => [
     one.name,
     t(`exam.state.${getCandidateStatus({ ...one, isAskedFor: false }, clock)}`),
-    // A spreadsheet would read "1 / 16" as a date, so the number of tasks has its own column.
     one.done,
     one.now.extraMinutes,
     one.points ?? '',
@@ -29,6 +27,9 @@ export function formatExamResultsCsv(
   return formatCsv([head, ...lines]);
 }
 
-export function downloadExamResults(overview: ExamSessionOverview, t: TFunction<'class'>): void {
+export function downloadExamResults(
+  overview: ExamSessionOverview,
+  t: TFunction<['class', 'exam-session']>,
+): void {
   downloadText(`${overview.facts.title}.csv`, formatExamResultsCsv(overview, t));
 }

@@ -24,7 +24,7 @@ interface SessionControlsProps {
 /** The commands that apply to the whole session, and the links to its reports. */
 export function SessionControls(props: SessionControlsProps) {
   const { t } = useTranslation('exam-session');
-  const { t: classText } = useTranslation('class');
+  const { t: classText } = useTranslation(['class', 'exam-session']);
   const { classId, overview } = props;
   const [open, setOpen] = useState<Control | null>(null);
   const button = (control: Control) => (

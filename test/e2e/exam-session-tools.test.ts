@@ -1,0 +1,181 @@
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { afterAll, beforeAll, expect, inject, it } from 'vitest';
+import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { Candidate } from '../support/class/candidate.ts';
+import { CourseClient } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { signInAsInstructor } from '../support/class/pages.ts';
+import { ServerProcess } from '../support/class/server-process.ts';
+import { solvedLab } from '../support/class/solution.ts';
+import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
+
+const { items } = readQuestionBank();
+const folder = mkdtempSync(join(tmpdir(), 'cluster-room-exam-tools-'));
+let server: ServerProcess;
+let api: InstructorClient;
+let desk: Page;
+
+beforeAll(async () => {
+  // Global setup has already built the game files that the server hosts.
+  expect(inject('baseUrl')).not.toBe('');
+  server = new ServerProcess(await findFreePort(), ['--data', folder]);
+  await server.start();
+  api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  desk = await signInAsInstructor(await workerBrowser(), server);
+});
+
+afterAll(async () => {
+  await desk.context().close();
+  await server.kill();
+  rmSync(folder, { recursive: true, force: true });
+});
+
+const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).last().press('Enter');
+const follow = (page: Page, name: string) => page.getByRole('link', { name }).press('Enter');
+
+async function joinAs(name: string, pin: string): Promise<Page> {
+  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  await page.goto(`${server.url}/#/class/${pin}`);
+  await page.getByLabel('Your name').fill(name);
+  await page.keyboard.press('Enter');
+  return page;
+}
+
+/** Opens a dialog with one field and submits a value by keyboard. */
+async function submitDialog(button: string, value: string): Promise<void> {
+  await press(desk, button);
+  await desk.locator('dialog input:focus').fill(value);
+  await desk.keyboard.press('Enter');
+  await desk.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
+it('announces, extends, closes and reopens an exam session', async () => {
+  const { id, pin } = await api.createExamSession({ examId: 'availability' });
+  await desk.goto(`${server.url}/#/trainer/${id}/exam`);
+  const anna = await joinAs('Anna', pin);
+  await submitDialog('Send announcement', 'Phones <b>off</b>, please.');
+  await submitDialog('Extend time for everyone', '12');
+  await anna.getByText('You have been granted 12 extra minutes.').waitFor();
+  await anna.reload();
+  await anna.getByRole('alert').getByText('Phones <b>off</b>, please.').waitFor();
+  expect(await findScreenProblems(anna, 'exam lobby announcement')).toEqual([]);
+  await press(anna, 'Dismiss');
+  await press(anna, 'Start exam');
+  await press(anna, /^Task 26/);
+  await press(anna, 'Start lab');
+  await anna.locator('.play').waitFor();
+  await anna.reload();
+  await press(anna, 'Enter the rack room');
+  await submitDialog(
+    'Send announcement',
+    'The second lab has a typo in its briefing. NODE3 should read NODE2.',
+  );
+  await anna.getByRole('alert').getByText('NODE3 should read NODE2').waitFor();
+  expect(await anna.getByText('Phones').count()).toBe(0);
+  expect(await findScreenProblems(anna, 'exam lab announcement')).toEqual([]);
+  expect(await anna.evaluate('document.documentElement.scrollHeight - innerHeight')).toBeLessThanOrEqual(1);
+  expect(await findScreenProblems(desk, 'exam dashboard')).toEqual([]);
+
+  await press(desk, 'Close session');
+  await desk.getByText('Candidates who are still working: 1.').waitFor();
+  await press(desk, 'Close session');
+  await anna.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
+  const bert = await joinAs('Bert', pin);
+  await bert.getByText('This exam has closed.').waitFor();
+  await press(desk, 'Reopen session');
+  expect(await findScreenProblems(desk, 'exam reopen')).toEqual([]);
+  await desk.getByRole('button', { name: 'Reopen', exact: true }).press('Enter');
+  await bert.getByRole('button', { name: 'Start exam' }).click();
+  await bert.getByText('Task 1 of 27').waitFor();
+  expect((await api.getExamSession(id)).candidates.map(({ now }) => now.isOver)).toEqual([true, false]);
+  expect([anna, bert, desk].flatMap(pageProblems)).toEqual([]);
+  await Promise.all([anna, bert].map((page) => page.context().close()));
+});
+
+it('shows papers, analyzes questions and prints one certificate per page', async () => {
+  const { id, pin } = await api.createExamSession({ examId: 'availability' });
+  const names = ['Anna Müller-Lüdenscheidt', 'Bert', 'Cleo', 'Dora'];
+  for (const [index, name] of names.entries()) {
+    const candidate = await Candidate.start(server.url, pin, name);
+    await candidate.answerAll(1000, items);
+    if (index > 0) await candidate.act(1000, { act: 'goTo', task: 0 }, { act: 'answer', answer: [] });
+    if (index === 0) await candidate.submitLabs((level, seed) => solvedLab(getBuiltInLevel(level), seed));
+    else await candidate.act(1000, { act: 'goTo', task: 1 }, { act: 'answer', answer: ['b', 'a'] });
+    if (index === 1) await candidate.answerAll(1000, items);
+    if (index < 3) await candidate.act(2000, { act: 'finish' });
+  }
+  await desk.goto(`${server.url}/#/trainer/${id}/exam`);
+  await follow(desk, 'View answers: Dora');
+  await desk.getByText('This candidate is still working.').waitFor();
+  await desk.getByText('Not answered').waitFor();
+  await desk.goBack();
+  await follow(desk, 'View answers: Anna');
+  await desk.reload();
+  await desk.getByText('1000 out of 1000 points (passed)').waitFor();
+  await desk.getByText('Score: 100 out of 100 (Gold)').nth(1).waitFor();
+  expect(await findScreenProblems(desk, 'exam paper')).toEqual([]);
+  await follow(desk, 'Back to the session');
+
+  await follow(desk, 'Question analysis');
+  await desk.getByText('The analysis is based on 3 graded submissions.').waitFor();
+  expect(await desk.getByRole('listitem').filter({ hasText: '% correct' }).first().textContent()).toContain(
+    '67% correct',
+  );
+  expect(await findScreenProblems(desk, 'exam analysis')).toEqual([]);
+  await follow(desk, 'Back to the session');
+
+  await follow(desk, 'Certificates');
+  await desk.getByLabel('Training center').fill('Contoso Schulungszentrum Köln');
+  await desk.keyboard.press('Enter');
+  await desk.reload();
+  await desk.getByRole('article').getByText('Contoso Schulungszentrum Köln').nth(1).waitFor();
+  expect(await findScreenProblems(desk, 'exam certificates')).toEqual([]);
+  const passed = (await api.getExamSession(id)).candidates.filter(({ isPassed }) => isPassed).length;
+  for (const [language, format] of [
+    ['de', 'A4'],
+    ['en', 'Letter'],
+  ] as const) {
+    await switchPageLanguage(desk, language);
+    const pictures = process.env['CLUSTER_ROOM_PICTURES'];
+    const pdf = await desk.pdf({
+      format,
+      ...(pictures && { path: join(pictures, `certificates.${language}.pdf`) }),
+    });
+    expect(pdf.toString('latin1').match(/\/Type \/Page\b/g)).toHaveLength(passed);
+  }
+  expect(pageProblems(desk)).toEqual([]);
+});
+
+it('links a quiz to its course and awards no certificate', async () => {
+  const quiz = { quiz: 'Hardware', topics: ['70-223.prepare-hardware'], questions: 3, minutes: 10 };
+  const course = await CourseClient.create(api, [quiz]);
+  const { pin, id } = course.record;
+  const anna = await joinAs('Anna', pin);
+  await anna.getByText('Hardware').first().waitFor();
+  await course.setState(0, 'current');
+  await anna.getByRole('heading', { name: 'Quiz rules' }).waitFor();
+  const back = anna.getByRole('link', { name: 'Back to the course' });
+  expect(await back.getAttribute('href')).toBe(`#/class/${pin}`);
+  expect(await findScreenProblems(anna, 'quiz lobby')).toEqual([]);
+  await press(anna, 'Start quiz');
+  await press(anna, 'End quiz');
+  await press(anna, 'End quiz');
+  await anna.getByRole('heading', { name: 'Answer review' }).waitFor();
+  expect(await back.getAttribute('href')).toBe(`#/class/${pin}`);
+
+  await desk.goto(`${server.url}/#/trainer/${course.activities[0]}/exam`);
+  await desk.getByText(`${pin.slice(0, 3)} ${pin.slice(3)}`).waitFor();
+  expect(await desk.getByText(/admission|Close session|Certificates/).count()).toBe(0);
+  expect(await desk.getByRole('link', { name: 'Back to the course' }).getAttribute('href')).toBe(
+    `#/trainer/${id}/course`,
+  );
+  expect(await findScreenProblems(desk, 'quiz dashboard')).toEqual([]);
+  await anna.context().close();
+});
