@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -19,20 +19,21 @@ const { items } = readQuestionBank();
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-exam-tools-'));
 let server: ServerProcess;
 let api: InstructorClient;
+let browser: Browser;
 let desk: Page;
 
 beforeAll(async () => {
   // Global setup has already built the game files that the server hosts.
   expect(inject('baseUrl')).not.toBe('');
   server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  await server.start();
+  [browser] = await Promise.all([launchBrowser(), server.start()]);
   api = new InstructorClient(server.url);
   await api.signIn(server.password);
-  desk = await signInAsInstructor(await workerBrowser(), server);
+  desk = await signInAsInstructor(browser, server);
 });
 
 afterAll(async () => {
-  await desk.context().close();
+  await browser.close();
   await server.kill();
   rmSync(folder, { recursive: true, force: true });
 });
@@ -41,7 +42,7 @@ const press = (page: Page, name: string | RegExp) => page.getByRole('button', { 
 const follow = (page: Page, name: string) => page.getByRole('link', { name }).press('Enter');
 
 async function joinAs(name: string, pin: string): Promise<Page> {
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  const page = await newPage(browser, { reducedMotion: true });
   await page.goto(`${server.url}/#/class/${pin}`);
   await page.getByLabel('Your name').fill(name);
   await page.keyboard.press('Enter');

@@ -52,7 +52,7 @@ export function getCandidateTimeAllowance(
   };
   let earliest = 0;
   for (const past of history.pastSchedules ?? []) {
-    if (past.replacedAt < begunAt) continue;
+    if (past.replacedAt <= begunAt) continue;
     const allowance = allowanceUnder(past, earliest);
     if (allowance.endsAt + GRACE_MS < past.replacedAt) return allowance;
     earliest = Math.min(allowance.endsAt, past.replacedAt);
