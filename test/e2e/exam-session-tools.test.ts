@@ -73,12 +73,13 @@ it('announces, extends, closes and reopens an exam session', async () => {
   await press(anna, 'Start lab');
   await anna.locator('.play').waitFor();
   await anna.reload();
-  await press(anna, 'Enter the rack room');
+  await anna.getByRole('dialog').getByText('The exam timer keeps running').waitFor();
   await submitDialog(
     'Send announcement',
     'The second lab has a typo in its briefing. NODE3 should read NODE2.',
   );
   await anna.getByRole('alert').getByText('NODE3 should read NODE2').waitFor();
+  await anna.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   expect(await anna.getByText('Phones').count()).toBe(0);
   expect(await findScreenProblems(anna, 'exam lab announcement')).toEqual([]);
   expect(await anna.evaluate('document.documentElement.scrollHeight - innerHeight')).toBeLessThanOrEqual(1);

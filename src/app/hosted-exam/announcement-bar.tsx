@@ -1,53 +1,49 @@
 import { useTranslation } from 'react-i18next';
+import { TopLayer } from '../class/top-layer.tsx';
 import { useStore } from '../store/external-store.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
-
-const HEIGHT_PROPERTY = '--exam-announcements';
-
-/** Publishes the bar's height, so that a lab can fill the rest of the window. */
-function publishHeight(bar: HTMLElement): () => void {
-  const { style } = document.documentElement;
-  const observer = new ResizeObserver(() => style.setProperty(HEIGHT_PROPERTY, `${bar.offsetHeight}px`));
-  observer.observe(bar);
-  return () => {
-    observer.disconnect();
-    style.removeProperty(HEIGHT_PROPERTY);
-  };
-}
 
 /** Shows the instructor's announcements above every exam page until the candidate dismisses them. */
 export function AnnouncementBar({ client }: { readonly client: HostedExamClient }) {
   const { t, i18n } = useTranslation('exam-session');
-  const { now, dismissed = [] } = useStore(client.record);
-  const unread = now.session?.announcements.filter(({ id }) => !dismissed.includes(id)) ?? [];
-  if (unread.length === 0) return null;
-  const dismiss = (id: number) => {
-    void client.dismissAnnouncement(id);
-    document.getElementById('main')?.focus({ preventScroll: true });
+  const { now, dismissed = 0 } = useStore(client.record);
+  const unread = now.session?.announcements.filter(({ id }) => id > dismissed).toReversed() ?? [];
+  const [latest] = unread;
+  if (latest === undefined) return null;
+  const dismiss = (button: HTMLElement) => {
+    if (document.activeElement === button) document.getElementById('main')?.focus({ preventScroll: true });
+    void client.dismissAnnouncements(latest.id);
   };
   return (
-    <section className="exam-announcements" aria-label={t('announce.list')} ref={publishHeight}>
-      {unread.toReversed().map(({ id, at, text }) => (
-        <div key={id}>
-          <p role="alert" id={`announcement-${id}`}>
-            <strong>
-              {t('announce.from', {
-                time: new Date(at).toLocaleTimeString(i18n.language, { timeStyle: 'short' }),
-              })}
-            </strong>{' '}
-            {text}
-          </p>
+    <TopLayer className="class-banner">
+      <section aria-label={t('announce.list')}>
+        <div className="class-banner-row">
+          {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
+          <div className="class-banner-text" role="alert" tabIndex={0}>
+            {unread.map(({ id, at, text }) => (
+              <p key={id}>
+                <strong>
+                  {t('announce.from', {
+                    time: new Date(at).toLocaleTimeString(i18n.language, { timeStyle: 'short' }),
+                  })}
+                </strong>{' '}
+                {text}
+              </p>
+            ))}
+          </div>
           <button
             type="button"
             className="app-button"
             data-size="small"
-            aria-describedby={`announcement-${id}`}
-            onClick={() => dismiss(id)}
+            data-kind="primary"
+            // A click must not take the focus from the field in which the candidate is typing.
+            onMouseDown={(event) => event.preventDefault()}
+            onClick={({ currentTarget }) => dismiss(currentTarget)}
           >
             {t('announce.dismiss')}
           </button>
         </div>
-      ))}
-    </section>
+      </section>
+    </TopLayer>
   );
 }

@@ -175,8 +175,9 @@ export class HostedExamClient {
     await this.record.change((current) => ({ ...current, seen }));
   }
 
-  async dismissAnnouncement(id: number): Promise<void> {
-    await this.record.change((current) => ({ ...current, dismissed: [...(current.dismissed ?? []), id] }));
+  /** Dismisses the announcement with this ID and all earlier ones. */
+  async dismissAnnouncements(dismissed: number): Promise<void> {
+    await this.record.change((current) => ({ ...current, dismissed }));
   }
 
   private async applyStatus(now: CandidateExamStatus): Promise<void> {

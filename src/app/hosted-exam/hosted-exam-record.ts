@@ -18,8 +18,8 @@ export interface HostedExamRecord {
   readonly acts: readonly TimedExamAction[];
   /** The verification code of the last result that the candidate saw. */
   readonly seen: string | null;
-  /** The IDs of the announcements that the candidate has dismissed. */
-  readonly dismissed?: readonly number[];
+  /** The ID of the latest announcement that the candidate has dismissed. */
+  readonly dismissed?: number;
 }
 
 /** An exam's questions and levels, without answer keys or solutions. */

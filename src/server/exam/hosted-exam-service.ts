@@ -52,7 +52,7 @@ interface Submissions {
   readonly arrivals: readonly LabRunReceipt[];
 }
 
-type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name' | 'settings'>;
+type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'> & Partial<Pick<Seat, 'settings'>>;
 
 /** Runs hosted exams: tracks each candidate's time, serves their tasks and records their submissions. */
 export class HostedExamService {
@@ -155,7 +155,7 @@ export class HostedExamService {
   async seat(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
     const { candidate, settings, content, submissions, now } = await this.getProgress(seat);
     const { title, from, until } = settings;
-    const { lab } = seat.settings;
+    const lab = seat.settings?.lab;
     const runs = await this.store.runs(seat.id);
     return {
       facts: {
