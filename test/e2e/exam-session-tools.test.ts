@@ -79,7 +79,7 @@ it('announces, extends, closes and reopens an exam session', async () => {
     'The second lab has a typo in its briefing. NODE3 should read NODE2.',
   );
   await anna.getByRole('alert').getByText('NODE3 should read NODE2').waitFor();
-  await anna.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await anna.keyboard.press('Escape');
   expect(await anna.getByText('Phones').count()).toBe(0);
   expect(await findScreenProblems(anna, 'exam lab announcement')).toEqual([]);
   expect(await anna.evaluate('document.documentElement.scrollHeight - innerHeight')).toBeLessThanOrEqual(1);

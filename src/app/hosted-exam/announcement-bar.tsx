@@ -1,7 +1,19 @@
 import { useTranslation } from 'react-i18next';
-import { TopLayer } from '../class/top-layer.tsx';
 import { useStore } from '../store/external-store.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
+
+const HEIGHT_PROPERTY = '--banner-height';
+
+/** Makes the page and its dialogs leave room for the bar. */
+function reserveHeight(bar: HTMLElement): () => void {
+  const { style } = document.documentElement;
+  const observer = new ResizeObserver(() => style.setProperty(HEIGHT_PROPERTY, `${bar.offsetHeight}px`));
+  observer.observe(bar);
+  return () => {
+    observer.disconnect();
+    style.removeProperty(HEIGHT_PROPERTY);
+  };
+}
 
 /** Shows the instructor's announcements above every exam page until the candidate dismisses them. */
 export function AnnouncementBar({ client }: { readonly client: HostedExamClient }) {
@@ -15,7 +27,7 @@ export function AnnouncementBar({ client }: { readonly client: HostedExamClient 
     void client.dismissAnnouncements(latest.id);
   };
   return (
-    <TopLayer className="class-banner">
+    <div className="class-banner exam-announcements" ref={reserveHeight}>
       <section aria-label={t('announce.list')}>
         <div className="class-banner-row">
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
@@ -44,6 +56,6 @@ export function AnnouncementBar({ client }: { readonly client: HostedExamClient 
           </button>
         </div>
       </section>
-    </TopLayer>
+    </div>
   );
 }
