@@ -87,7 +87,7 @@ it.each(['1.2', '2004'] as const)(
       version,
     );
     const { page, game } = await openLms(await lms.open());
-    await game.getByText('To reach the passing score of 850, you must earn 83%').waitFor();
+    await game.getByText('To reach the passing score of 850, you must earn 82%').waitFor();
     await game.getByRole('button', { name: 'Start exam' }).click();
     await game.getByRole('button', { name: 'End exam' }).click();
     await game.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
