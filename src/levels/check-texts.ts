@@ -2,7 +2,7 @@ import { causeRoles } from '#domain';
 import { FIXES_PLACEHOLDER } from './cause-text.ts';
 import { reportIfUnknownName } from './compile-script.ts';
 import type { ScriptedMistake, UncheckedLevelData } from './compiled-level.ts';
-import type { LevelErrorCollector } from './level-error.ts';
+import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import { selectWrittenTexts } from './level-languages.ts';
 import type { LevelFile } from './level-schema.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
@@ -140,7 +140,14 @@ function checkPlaceholders(
   errors: LevelErrorCollector,
 ): void {
   const ids = listLevelFaults(level).map(({ fault }) => fault.id);
-  for (const [, name = ''] of JSON.stringify(text).matchAll(/\{(?:hit|taker):([^|}]*)/g))
-    if (!ids.includes(name))
-      errors.add(['text', language], 'name.unknown', { name, what: 'fault', known: ids.join(', ') });
+  const check = (value: unknown, path: LevelValuePath): void => {
+    if (typeof value === 'object' && value !== null)
+      for (const [key, item] of Object.entries(value))
+        check(item, [...path, Array.isArray(value) ? Number(key) : key]);
+    else
+      for (const [, name = ''] of String(value).matchAll(/\{(?:hit|taker):([^|}]*)/g))
+        if (!ids.includes(name))
+          errors.add(path, 'name.unknown', { name, what: 'fault', known: ids.join(', ') });
+  };
+  check(text, ['text', language]);
 }

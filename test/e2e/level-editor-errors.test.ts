@@ -36,6 +36,7 @@ const WRONG_INPUTS = [
   ['One-line summary (English)', '   ', 'Fill in this field.'],
   ['Names and addresses (English)', 'MAILCLUS', 'Write each line as a name, a colon, and a value'],
   ['Hint 2: Approach (English)', '', 'Fill in this field.'],
+  ['Display text (German)', '{hit:gone|NODE1}', 'A placeholder in this text refers to the fault “gone”'],
   ['Minimum delay', '9h', 'The start of the time window (9h) is later than its end (90m).'],
   ['Maximum delay', '-5', 'Enter a duration with its unit'],
   ['Device', 'PDU-X', 'The device "PDU-X" was not found.'],

@@ -48,6 +48,8 @@ const EMPTY_LISTS = ['briefing', 'objectives', 'tools', 'steps'] as const;
 function findFormMessage({ file, code, path, params }: LevelError): string | undefined {
   const { cause, min, max, found, meant } = params;
   if (file.startsWith('presets/') && code === 'past.refused') return t('editor:error.preset');
+  if (file.startsWith('text.') && params['what'] === 'fault')
+    return t('editor:error.placeholder', { name: params['name'] });
   if (path.startsWith('plan[') && cause === 'emptyText') return t('editor:error.plan');
   if (path === 'course.skills' || (path === 'course' && params['key'] === 'skills'))
     return t('editor:error.skills');
