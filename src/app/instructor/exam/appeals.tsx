@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamSessionOverview } from '#exam';
 import { loadTranslations } from '#i18n';
@@ -57,20 +57,22 @@ export function AppealList(props: {
         ))}
       </ul>
       {shown !== undefined && (
-        <AppealDialog
-          appeal={shown}
-          name={nameOf(shown)}
-          isWithdrawn={isWithdrawn(shown)}
-          onClose={() => setOpen(null)}
-          onAnswer={(answer) => {
-            act(`candidates/${shown.seat}/answer`, { task: shown.task, answer });
-            setOpen(null);
-          }}
-          onWithdraw={(why) => {
-            act(`exams/${classId}/withdrawn`, { task: shown.task, why });
-            setOpen(null);
-          }}
-        />
+        <Suspense fallback={null}>
+          <AppealDialog
+            appeal={shown}
+            name={nameOf(shown)}
+            isWithdrawn={isWithdrawn(shown)}
+            onClose={() => setOpen(null)}
+            onAnswer={(answer) => {
+              act(`candidates/${shown.seat}/answer`, { task: shown.task, answer });
+              setOpen(null);
+            }}
+            onWithdraw={(why) => {
+              act(`exams/${classId}/withdrawn`, { task: shown.task, why });
+              setOpen(null);
+            }}
+          />
+        </Suspense>
       )}
     </section>
   );

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { Suspense, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type CandidateRow, type ExamSessionOverview, isQuiz, sortCandidatesByUrgency } from '#exam';
 import { loadTranslations, selectTranslation } from '#i18n';
@@ -36,7 +36,13 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
   if (overview === undefined || problem?.code === 'noClass')
     return <ClassUnavailablePage problem={problem} />;
   const session = { classId, overview, request };
-  if (page !== null) return <ExamReports {...session} page={page} />;
+  if (page !== null)
+    // Suspending above the SWR provider would discard its cache.
+    return (
+      <Suspense fallback={<LoadingScreen />}>
+        <ExamReports {...session} page={page} />
+      </Suspense>
+    );
   const { facts, course, candidates } = overview;
   return (
     <div className="app-screen">

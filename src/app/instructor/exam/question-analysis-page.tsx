@@ -5,6 +5,9 @@ import { useInstructorQuery } from '../instructor-api.ts';
 import { ExamReportPage, type ExamReportProps } from './exam-report-page.tsx';
 import { questionAnalysisSchema } from './exam-schemas.ts';
 
+/** Rounds first, because `formatPercent` truncates. */
+const formatShare = (count: number, of: number) => formatPercent(Math.round((100 * count) / of) / 100, 0);
+
 /** Shows how difficult each question was and which options the candidates chose. */
 export function QuestionAnalysisPage(props: ExamReportProps) {
   const { t } = useTranslation('exam-session');
@@ -52,7 +55,7 @@ function QuestionCard(statistics: QuestionStatistics) {
       {text?.story !== undefined && <p className="app-eyebrow">{text.story.title}</p>}
       <h2>{text?.question}</h2>
       <p>
-        <strong>{t('analysis.difficulty', { share: formatPercent(correct / asked, 0) })}</strong>{' '}
+        <strong>{t('analysis.difficulty', { share: formatShare(correct, asked) })}</strong>{' '}
         <span className="exam-quiet">{notes.filter(Boolean).join(' · ')}</span>
       </p>
       <table className="desk-table option-counts">
@@ -120,7 +123,7 @@ function CountRow(props: {
         {label} {isKey && <strong>{t('analysis.key')}</strong>}
       </th>
       <td className="desk-number">
-        {count} ({formatPercent(count / of, 0)})
+        {count} ({formatShare(count, of)})
         <span className="option-bar" style={{ inlineSize: `${(100 * count) / of}%` }} />
       </td>
     </tr>
