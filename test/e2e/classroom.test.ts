@@ -58,7 +58,7 @@ async function createClassAsInstructor(address: string): Promise<Page> {
   await page.goto(`${address}#/trainer`);
   await page.getByLabel('Password').fill('wrong');
   await button(page, 'Sign in').click();
-  await page.getByRole('alert').getByText('The password is incorrect. Try again.').waitFor();
+  await page.getByRole('alert').getByText('password is incorrect. Try again.').waitFor();
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');

@@ -171,6 +171,7 @@ async function activateSeat(
 ): Promise<Omit<ActiveSeat, 'needsBriefing'>> {
   const { storage } = services;
   const receipts = await readMessageReceipts(storage, pin);
+  const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
   const { realTime, ...aids } = seat.settings.options ?? DEFAULT_LAB_OPTIONS;
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
   if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
@@ -200,17 +201,13 @@ async function activateSeat(
     saveRun: withPersonalCopy(services, (record) => save({ run: record })),
   });
   const connection = new DeskConnection(desk, token, browserSocketHost, {
-    onState: (next) => {
-      const isLost = state.get().isUp && !next.isUp;
-      state.set(next);
-      // The server might have restarted and forgotten the instructor's lease on the desk.
-      if (isLost) channel.lend(false);
-    },
+    onState: state.set,
     onEnded: (why) => {
       void closeActiveGame();
       onOver(why);
     },
   });
+  revokeControlWhenOffline(state, channel);
   const stop = syncOnChange(game, desk, connection);
   const close = () => {
     stop();
@@ -222,12 +219,7 @@ async function activateSeat(
     game,
     line: state,
     instructorChannel: channel,
-    inbox: createMessageInbox(
-      channel.messages,
-      memory.restarts,
-      receipts,
-      (next) => void writeMessageReceipts(storage, pin, next),
-    ),
+    inbox: createMessageInbox(channel.messages, memory.restarts, receipts, saveReceipts),
     rename: (name) => apiRequest('POST', 'seat/name', { token, body: { name } }),
     async restart() {
       close();
@@ -236,6 +228,13 @@ async function activateSeat(
     },
     close,
   };
+}
+
+/** Takes back control on a lost connection, because a restarted server has forgotten the instructor's lease. */
+function revokeControlWhenOffline(state: ReadableStore<DeskSyncState>, channel: InstructorChannel): void {
+  state.subscribe(() => {
+    if (!state.get().isUp && (channel.isLent.get() || channel.isWanted.get())) channel.lend(false);
+  });
 }
 
 /** Wraps `save` to also store a finished class run as a personal run, which outlasts the class. */
