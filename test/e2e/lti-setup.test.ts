@@ -1,37 +1,14 @@
 import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { promisify } from 'node:util';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, inject, it } from 'vitest';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { afterAll, expect, it } from 'vitest';
+import { newPage, pageProblems } from '../support/browser.ts';
 import { compiledProgram } from '../support/class/compiled-program.ts';
-import { DEEP_LINKING, LtiPlatform } from '../support/class/lti-platform.ts';
-import { ServerProcess } from '../support/class/server-process.ts';
+import { startLtiSite } from '../support/class/lti-browser.ts';
+import { DEEP_LINKING } from '../support/class/lti-platform.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cluster-room-lti-setup-'));
-let server: ServerProcess;
-let platform: LtiPlatform;
-let browser: Browser;
-
-beforeAll(async () => {
-  // Global setup has already built the game files that the server hosts.
-  expect(inject('baseUrl')).not.toBe('');
-  server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  platform = new LtiPlatform(await findFreePort(), `${server.url}/`);
-  writeFileSync(join(folder, 'lti.json'), JSON.stringify({ address: server.url }));
-  [browser] = await Promise.all([launchBrowser(), server.start(), platform.open()]);
-});
-
-afterAll(async () => {
-  await browser.close();
-  await server.kill();
-  await platform.close();
-  rmSync(folder, { recursive: true, force: true });
-});
+const { folder, server, platform, browser, close } = await startLtiSite(false);
+afterAll(close);
 
 async function run(...args: readonly string[]): Promise<string> {
   const command = [await compiledProgram(), 'class', ...args, '--data', folder];

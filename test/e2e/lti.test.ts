@@ -1,42 +1,18 @@
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import type { Browser } from 'playwright-core';
-import { afterAll, beforeAll, expect, inject, it, onTestFinished } from 'vitest';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
-import { LtiPlatform } from '../support/class/lti-platform.ts';
+import { afterAll, expect, it, onTestFinished } from 'vitest';
+import { newPage, pageProblems } from '../support/browser.ts';
+import { startLtiSite } from '../support/class/lti-browser.ts';
 import { closeBriefing } from '../support/class/pages.ts';
-import { ServerProcess } from '../support/class/server-process.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
 /** The LMS is on a different site from the class server, so the embedded level receives no cookies. */
 const HOST = 'lms.test';
 
-const folder = mkdtempSync(join(tmpdir(), 'cluster-room-lti-'));
-let server: ServerProcess;
-let platform: LtiPlatform;
-let browser: Browser;
-
-beforeAll(async () => {
-  // Global setup has already built the game files that the server hosts.
-  expect(inject('baseUrl')).not.toBe('');
-  server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  platform = new LtiPlatform(await findFreePort(), `${server.url}/`);
-  writeFileSync(join(folder, 'lti.json'), JSON.stringify(platform.settings()));
-  [browser] = await Promise.all([
-    launchBrowser(`--host-resolver-rules=MAP ${HOST} 127.0.0.1`, '--test-third-party-cookie-phaseout'),
-    server.start(),
-    platform.open(),
-  ]);
-});
-
-afterAll(async () => {
-  await browser.close();
-  await server.kill();
-  await platform.close();
-  rmSync(folder, { recursive: true, force: true });
-});
+const { server, platform, browser, close } = await startLtiSite(
+  true,
+  `--host-resolver-rules=MAP ${HOST} 127.0.0.1`,
+  '--test-third-party-cookie-phaseout',
+);
+afterAll(close);
 
 it('an anonymous learner plays in a course frame, chooses a name and keeps their seat after a reload', async () => {
   const page = await newPage(browser);

@@ -2,7 +2,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { LogEntry } from '#classroom';
 import type { ExamSessionSettings } from '#exam';
 import { ms } from '#kernel';
-import { ClassStore, openPostgres, openSqlite } from '#server';
+import { ClassStore, openPostgres, openSqlite, RegistrationStore } from '#server';
 import { buildCandidateInsert, ExamStore } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
@@ -137,6 +137,21 @@ describe.each([
     ]);
     expect([await lti.useNonce('n', 9e12), await lti.useNonce('n', 9e12)]).toEqual([true, false]);
     expect([await lti.useNonce('old', 1), await lti.useNonce('old', 1)]).toEqual([true, true]);
+    expect(await lti.listUnlinkedSeats('c1')).toEqual([{ id: 's1', name: 'Anna', learner: 'l' }]);
+  });
+
+  it.runIf(isAvailable)('stores LTI registrations and single-use invitations', async () => {
+    const registrations = new RegistrationStore(store.database);
+    const url = 'https://a.test/';
+    const platform = { issuer: url, clientId: 'c', deployments: [], login: url, token: url, keys: url };
+    const key = await registrations.createInvitation();
+    const redeem = () => registrations.redeemInvitation(key, () => registrations.save(platform));
+    expect([await redeem(), await redeem()]).toEqual([true, false]);
+    await registrations.save({ ...platform, audience: 'new' });
+    const stored = await registrations.list();
+    expect(stored).toMatchObject([{ platform: { ...platform, audience: 'new' } }]);
+    expect(await registrations.remove(stored[0]?.id ?? '')).toBe(true);
+    expect(await registrations.list()).toEqual([]);
   });
 
   it.runIf(isAvailable)(
