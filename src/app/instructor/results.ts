@@ -4,19 +4,12 @@ import { i18n, selectTranslation } from '#i18n';
 import { downloadText } from '../shell/download.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import { formatElapsedTime } from './elapsed-time.ts';
-import { formatCsv as formatTableCsv } from './spreadsheet/csv.ts';
+import { formatCsv } from './spreadsheet/csv.ts';
 import type { CellValue, Table } from './spreadsheet/table.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
 const minutesOf = (ms: number): number => Math.floor(ms / 60_000);
 const toDate = (wallClockMs: number | null) => (wallClockMs === null ? null : new Date(wallClockMs));
-
-/** Quotes a CSV cell, and escapes text that a spreadsheet would interpret as a formula. */
-export function formatCsvCell(value: string | number): string {
-  if (typeof value === 'number') return String(value);
-  const text = /^[=+\-@\t\r]/.test(value) ? `'${value}` : value;
-  return `"${text.replaceAll('"', '""')}"`;
-}
 
 const COLUMNS = [
   'name',
@@ -77,13 +70,6 @@ export function buildClassResultsTable(snapshot: ClassSnapshot, t: TFunction<'cl
   return [COLUMNS.map((column) => t(`desk.col.${column}`)), ...rows];
 }
 
-/** Formats rows as CSV. The byte order mark makes spreadsheets read it as UTF-8. */
-export function formatCsv(lines: readonly (readonly (string | number)[])[]): string {
-  // Locales with a decimal comma expect semicolons. All numbers here are integers, so one format serves every
-  // locale.
-  return `\ufeff${lines.map((line) => line.map(formatCsvCell).join(';')).join('\r\n')}\r\n`;
-}
-
 export function downloadClassResults(overview: ClassSnapshot, t: TFunction<'class'>): void {
-  downloadText(`${overview.class.settings.title}.csv`, formatTableCsv(buildClassResultsTable(overview, t)));
+  downloadText(`${overview.class.settings.title}.csv`, formatCsv(buildClassResultsTable(overview, t)));
 }
