@@ -5,7 +5,8 @@ import type { HostedExamClient } from './hosted-exam-client.ts';
 const HEIGHT_PROPERTY = '--banner-height';
 
 /** Makes the page and its dialogs leave room for the bar. */
-function reserveHeight(bar: HTMLElement): () => void {
+function reserveHeight(bar: HTMLElement | null): (() => void) | undefined {
+  if (bar === null) return undefined;
   const { style } = document.documentElement;
   const observer = new ResizeObserver(() => style.setProperty(HEIGHT_PROPERTY, `${bar.offsetHeight}px`));
   observer.observe(bar);
