@@ -16,13 +16,13 @@ export function BriefingContent(props: {
   const text = getLocalizedLevelText(level, i18n.language);
   const plan = text !== null && text.plan.length > 0 && (
     <BriefingCard area="plan" title={t('brief.plan')}>
-      <AddressPlanTable plan={text.plan} />
+      <AddressPlanTable plan={text.plan} lang={text.lang} />
     </BriefingCard>
   );
   return (
     <div className="briefing-column">
       {props.isPlanFirst === true && plan}
-      <section className="briefing-text">
+      <section className="briefing-text" lang={text?.lang}>
         {text?.briefing.map((paragraph) => (
           <p key={paragraph}>{paragraph}</p>
         ))}
@@ -46,7 +46,7 @@ export function BriefingTopologyAndObjectives({ level }: { readonly level: Compi
         <TopologyDiagram level={level} />
       </BriefingCard>
       <BriefingCard area="objectives" title={t('brief.objectives')}>
-        <ol className="briefing-objectives">
+        <ol className="briefing-objectives" lang={text?.lang}>
           {level.objectives.map(({ id }) => (
             <li key={id}>{text?.objectives[id]?.title ?? id}</li>
           ))}
@@ -73,7 +73,9 @@ function BriefingCard(props: {
 /** A table of the level's names and addresses. */
 function AddressPlanTable({
   plan,
+  lang,
 }: {
+  readonly lang: string | undefined;
   readonly plan: readonly { readonly label: string; readonly value: string }[];
 }) {
   const { t } = useTranslation('app');
@@ -85,7 +87,7 @@ function AddressPlanTable({
           <th scope="col">{t('brief.planValue')}</th>
         </tr>
       </thead>
-      <tbody>
+      <tbody lang={lang}>
         {plan.map((line) => (
           <tr key={line.label}>
             <th scope="row">{line.label}</th>

@@ -55,7 +55,7 @@ export function RunReview(props: Props) {
         <CaseReview {...props} findings={findings} />
       )}
       <div className="debrief-pair">
-        {!isOpenCase && <TextListCard id="lessons" lines={takeaways} />}
+        {!isOpenCase && <TextListCard id="lessons" lines={takeaways} lang={text?.lang} />}
         <TextListCard id="broken" lines={listUnresolved(props, findings ?? [])} />
       </div>
       {report.outcome !== 'running' && !props.isInClass && (
@@ -101,7 +101,9 @@ function listUnresolved({ world, formatEvent }: Props, findings: readonly CauseF
 function TextListCard({
   id,
   lines,
+  lang,
 }: {
+  readonly lang?: string | undefined;
   readonly id: 'lessons' | 'broken';
   readonly lines: readonly string[];
 }) {
@@ -110,7 +112,7 @@ function TextListCard({
     <section className="app-card debrief-card case-card" aria-labelledby={id}>
       <h2 id={id}>{t(`debrief:${id}.title`)}</h2>
       {id === 'broken' && <p className="app-text">{t('debrief:broken.body')}</p>}
-      <ul className="case-steps">
+      <ul className="case-steps" lang={lang}>
         {[...new Set(lines)].map((line) => (
           <li key={line}>{line}</li>
         ))}

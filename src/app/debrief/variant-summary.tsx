@@ -23,7 +23,7 @@ export function VariantSummaryCard({ variants, text, report, approaches: answers
     <section className="app-card debrief-card" aria-labelledby="case">
       <h2 id="case">{t(describedVariants.length > 0 ? 'case.title' : 'case.costs')}</h2>
       {describedVariants.length > 0 && (
-        <ul className="debrief-lessons">
+        <ul className="debrief-lessons" lang={text?.lang}>
           {describedVariants.map((id) => (
             <li key={id}>{text?.twists?.[id]}</li>
           ))}

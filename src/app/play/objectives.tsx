@@ -38,7 +38,7 @@ export function ObjectivesPanel({
                 {stateSymbols[view.state]}
               </span>
               <span>
-                {text?.objectives[view.id]?.title ?? view.id}
+                <span lang={text?.lang}>{text?.objectives[view.id]?.title ?? view.id}</span>
                 <span className="u-hidden"> ({t(`objectives.${view.state}`)})</span>
               </span>
             </p>
@@ -50,6 +50,7 @@ export function ObjectivesPanel({
                 view={view}
                 hints={text?.objectives[view.id]?.hints ?? []}
                 title={text?.objectives[view.id]?.title ?? view.id}
+                lang={text?.lang}
                 onMore={() => director.revealHint(view.id)}
               />
             )}
@@ -69,6 +70,7 @@ function Hints(props: {
   readonly view: ObjectiveView;
   readonly hints: LevelText['objectives'][string]['hints'];
   readonly title: string;
+  readonly lang: string | undefined;
   readonly onMore: () => void;
 }) {
   const { t } = useTranslation('room');
@@ -95,6 +97,7 @@ function Hints(props: {
             {hints.map((hint, index) => (
               <Hint
                 key={String(hint)}
+                lang={props.lang}
                 stage={index + 1}
                 stageCount={hints.length}
                 text={index < shownCount ? hint : null}
@@ -123,6 +126,7 @@ function Hints(props: {
 
 /** Shows one hint, or a placeholder if it has not been revealed. */
 function Hint(props: {
+  readonly lang: string | undefined;
   readonly stage: number;
   readonly stageCount: number;
   readonly text: string | readonly string[] | null;
@@ -136,9 +140,9 @@ function Hint(props: {
         {t(`objectives.stage.${stageNames[stage - 1] ?? 'steps'}`)}
       </strong>
       {text === null || typeof text === 'string' ? (
-        <span>{text ?? t('objectives.hintNotShown')}</span>
+        <span lang={text === null ? undefined : props.lang}>{text ?? t('objectives.hintNotShown')}</span>
       ) : (
-        <ol className="hint-steps">
+        <ol className="hint-steps" lang={props.lang}>
           {text.map((step, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: two causes can have the same fix
             <li key={index}>{step}</li>

@@ -13,7 +13,7 @@ export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
   const { t, i18n } = useTranslation(['app', 'room']);
   const [settings, change] = useSettings();
   const id = useId();
-  const plan = getLocalizedLevelText(level, i18n.language)?.plan ?? [];
+  const { plan = [], lang } = getLocalizedLevelText(level, i18n.language) ?? {};
   if (plan.length === 0) return null;
   const isOpen = settings.planOpen;
   return (
@@ -46,7 +46,7 @@ export function AddressPlanPanel({ level }: { readonly level: CompiledLevel }) {
           tabIndex={0}
         >
           <p className="plan-lead">{t('room:plan.lead')}</p>
-          <dl className="plan-list">
+          <dl className="plan-list" lang={lang}>
             {plan.map((line) => (
               <div key={line.label}>
                 <dt>{line.label}</dt>

@@ -27,7 +27,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
       ) : view === null ? (
         <p className="goal-title">{t('progress.allMet')}</p>
       ) : (
-        <CurrentObjective view={view} text={text?.objectives[view.id]} />
+        <CurrentObjective view={view} text={text?.objectives[view.id]} lang={text?.lang} />
       )}
     </section>
   );
@@ -36,6 +36,7 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
 function CurrentObjective(props: {
   readonly view: ObjectiveView;
   readonly text: LevelText['objectives'][string] | undefined;
+  readonly lang: string | undefined;
 }) {
   const { t } = useTranslation('room');
   const { view, text } = props;
@@ -50,13 +51,15 @@ function CurrentObjective(props: {
       : formatProgress(next.need, next.progress, translate);
   return (
     <>
-      <p className="goal-title">{text?.title ?? view.id}</p>
+      <p className="goal-title" lang={props.lang}>
+        {text?.title ?? view.id}
+      </p>
       {wanted > 1 && <p className="goal-count">{t('progress.count', { done, wanted })}</p>}
       <p className="goal-next">
         {next !== undefined && (
           <>
             <span className="u-hidden">{t('progress.next')}: </span>
-            <strong>{text?.steps?.[next.id] ?? next.id}</strong>
+            <strong lang={props.lang}>{text?.steps?.[next.id] ?? next.id}</strong>
             {detail !== '' && ' · '}
           </>
         )}
