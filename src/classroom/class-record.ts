@@ -17,6 +17,8 @@ export interface GradingPolicy {
   /** Overrides the course's rule. */
   readonly rule?: GradingRule | undefined;
   readonly dueAt?: number | undefined;
+  /** When the instructor first opened the activity. From then on, it counts toward the total. */
+  readonly openedAt?: number | undefined;
   /** When the instructor closed the activity. Absent while it is open, and before it is first opened. */
   readonly closedAt?: number | undefined;
   /** The number of finished attempts that can be graded. */
@@ -73,7 +75,7 @@ export interface ClassSettings {
   /** Present if the class is a course, which has no level of its own. */
   readonly course?: CourseSettings;
   /** Present if the class is a lab, quiz or exam in a course. Trainees enter it through the course. */
-  readonly lab?: { readonly courseId: string; readonly coursePin: string };
+  readonly parent?: { readonly courseId: string; readonly coursePin: string };
   /** Absent unless the class is a lab in a course. */
   readonly options?: LabOptions;
   readonly grading?: GradingPolicy;

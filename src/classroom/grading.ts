@@ -69,7 +69,7 @@ export const getCountedAttempt = ({ attempts, counted }: GradebookCell): Attempt
 
 /** Whether the instructor has opened the activity at some point. */
 export const isAssigned = ({ state, grading }: CourseActivity): boolean =>
-  state !== 'closed' || grading.closedAt !== undefined;
+  state !== 'closed' || grading.openedAt !== undefined;
 
 /**
  * Returns a trainee's average over the assigned activities, with one decimal place. A missing grade counts as

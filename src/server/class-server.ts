@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
-import type { FastifyInstance } from 'fastify';
+import type { FastifyBaseLogger, FastifyInstance } from 'fastify';
 import { WebSocketServer } from 'ws';
 import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
 import { INSTRUCTOR_PREFIX, restrictToInstructors } from './accounts/access-control.ts';
@@ -29,6 +29,7 @@ import { addLtiRoutes, type LtiOptions } from './lti/lti-routes.ts';
 import { ClassOverviewService } from './overview.ts';
 import { addRetentionRoutes } from './retention-routes.ts';
 import { addTraineeSeatRoutes } from './seat-routes.ts';
+import type { ServerServices } from './services.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
@@ -56,53 +57,15 @@ const CLEANUP_INTERVAL_MS = 10 * 60_000;
 
 /** Creates the class server, which serves the game, the HTTP API and the desks' WebSockets on one port. */
 export async function createClassServer(options: ClassServerOptions): Promise<ClassServer> {
-  const { store, verifier, serveFile, levels, exams: examSource, lti, now = Date.now } = options;
+  const { store, verifier, serveFile, lti } = options;
   const app = createHttpApp(options);
-  const accounts = new InstructorAccounts(store.database);
-  const passwordGuesses = new GuessRateLimiter();
-  const attempts = new AttemptVerifier(store, verifier, app.log);
-  const overview = new ClassOverviewService(store, verifier, attempts);
-  const exams = new HostedExamService(new ExamStore(store.database), now);
-  const key = await loadSigningKey(store);
-  const grader = new ExamGrader(exams, verifier, key, app.log);
-  const courses = await CourseService.open({ store, exams, examSource, levels });
-  const services = {
-    store,
-    accounts,
-    attempts,
-    overview,
-    courses,
-    exams,
-    grader,
-    examSource,
-    levels,
-  };
+  const services = await createServices(options, app.log);
+  const { accounts, attempts } = services;
   app.setNotFoundHandler((request, reply) => {
     reply.hijack();
     serveFile(request.raw, reply.raw);
   });
-  app.get('/class/about', async () => ({ classServer: 1 }));
-  addHealthRoute(app, store.database);
-  addSignInRoutes(app, accounts, passwordGuesses);
-  addTraineeSeatRoutes(app, services);
-  addTraineeCourseRoutes(app, services);
-  addCandidateRoutes(app, store, exams, grader);
-  addCertificateRoutes(app, store, { exams, marks: grader, key });
-  await app.register(
-    async (instructor) => {
-      restrictToInstructors(instructor, accounts, store);
-      addAccountRoutes(instructor, accounts, passwordGuesses);
-      addCommandRoutes(instructor, store);
-      addLevelRoutes(instructor, services);
-      addClassRoutes(instructor, services);
-      addSeatManagementRoutes(instructor, store);
-      addCourseRoutes(instructor, services);
-      addRetentionRoutes(instructor, services);
-      addExamSessionRoutes(instructor, store, exams, grader, examSource);
-    },
-    { prefix: INSTRUCTOR_PREFIX },
-  );
-
+  await addApiRoutes(app, services);
   const password = (await accounts.initialize()) ?? '';
   const stopLti = lti && (await addLtiRoutes(app, services, lti));
 
@@ -136,6 +99,51 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
       await store.database.close();
     },
   };
+}
+
+async function createServices(options: ClassServerOptions, log: FastifyBaseLogger): Promise<ServerServices> {
+  const { store, verifier, levels, exams: examSource, now = Date.now } = options;
+  const attempts = new AttemptVerifier(store, verifier, log);
+  const exams = new HostedExamService(new ExamStore(store.database), now);
+  const signingKey = await loadSigningKey(store);
+  return {
+    store,
+    attempts,
+    exams,
+    examSource,
+    levels,
+    signingKey,
+    accounts: new InstructorAccounts(store.database),
+    overview: new ClassOverviewService(store, verifier, attempts),
+    grader: new ExamGrader(exams, verifier, signingKey, log),
+    courses: await CourseService.open({ store, exams, examSource, levels }),
+  };
+}
+
+async function addApiRoutes(app: FastifyInstance, services: ServerServices): Promise<void> {
+  const { store, accounts, exams, examSource, grader, signingKey: key } = services;
+  const passwordGuesses = new GuessRateLimiter();
+  app.get('/class/about', async () => ({ classServer: 1 }));
+  addHealthRoute(app, store.database);
+  addSignInRoutes(app, accounts, passwordGuesses);
+  addTraineeSeatRoutes(app, services);
+  addTraineeCourseRoutes(app, services);
+  addCandidateRoutes(app, store, exams, grader);
+  addCertificateRoutes(app, store, { exams, marks: grader, key });
+  await app.register(
+    async (instructor) => {
+      restrictToInstructors(instructor, accounts, store);
+      addAccountRoutes(instructor, accounts, passwordGuesses);
+      addCommandRoutes(instructor, store);
+      addLevelRoutes(instructor, services);
+      addClassRoutes(instructor, services);
+      addSeatManagementRoutes(instructor, store);
+      addCourseRoutes(instructor, services);
+      addRetentionRoutes(instructor, services);
+      addExamSessionRoutes(instructor, store, exams, grader, examSource);
+    },
+    { prefix: INSTRUCTOR_PREFIX },
+  );
 }
 
 /** Deletes expired data now and then periodically. Returns the timer. */

@@ -23,7 +23,7 @@ export function addClassRoutes(
 ): void {
   app.get('/classes', async ({ instructor }) => ({
     classes: (await store.classes()).filter(
-      ({ settings }) => settings.lab === undefined && canAccess(instructor, settings),
+      ({ settings }) => settings.parent === undefined && canAccess(instructor, settings),
     ),
     levels: levels.ids(),
     owners: Object.fromEntries(

@@ -15,10 +15,7 @@ export async function getOrCreateClass(
   store: ClassStore,
   id: string,
   level: CompiledLevel,
-  options: Pick<
-    ClassSettings,
-    'title' | 'owner' | 'options' | 'levelId' | 'seeds' | 'clock' | 'lab' | 'keptUntil'
-  >,
+  options: Pick<ClassSettings, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'parent' | 'keptUntil'>,
 ): Promise<ClassRecord> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = JSON.stringify({ ...level, blunders: undefined });

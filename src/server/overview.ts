@@ -2,10 +2,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { AttemptResult, DeskOverview, InjectableFault, Seat } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import type { ClassStore, ReportedDeskState } from './store/class-store.ts';
-import type { PercentageGrade } from './verifier/run-verifier.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
-/** Provides a class's desk overviews, injectable faults and grades, all computed by replaying the logs. */
+/** Provides a class's desk overviews and injectable faults, which are computed by replaying the logs. */
 export class ClassOverviewService {
   private readonly store: ClassStore;
   private readonly verifier: VerifierProcess;
@@ -49,12 +48,6 @@ export class ClassOverviewService {
     const requested = new Set(seats);
     const selected = desks.map(({ id }) => id).filter((id) => requested.size === 0 || requested.has(id));
     return this.verifier.request({ t: 'faults', seats: selected });
-  }
-
-  /** The attempt's grade so far, or null if it cannot be verified. */
-  async grade(seat: Seat, state: ReportedDeskState): Promise<PercentageGrade | null> {
-    const result = (await this.attempts.verifyThrough(seat, state)).at(-1);
-    return result?.score ? { points: result.score.points, isOver: result.row?.outcome !== 'running' } : null;
   }
 }
 

@@ -42,7 +42,7 @@ function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerSer
     const found = await pins.check(request, 'wrongPin', async () => {
       const match = await store.classBy('pin', pin);
       // Trainees enter an activity only through its course, and an LMS course only through the LMS.
-      return match?.settings.lab === undefined && !match?.settings.course?.isLms && match;
+      return match?.settings.parent === undefined && !match?.settings.course?.isLms && match;
     });
     const { id: classId, settings, isLocked } = found;
     if (settings.course !== undefined)
@@ -91,7 +91,7 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
     }
     // Course and exam seats are loaded through separate routes.
     if (seat.settings.course !== undefined) return { isCourse: true };
-    if (seat.settings.exam !== undefined) return { isExam: true };
+    if (seat.settings.exam !== undefined) return { isExam: true, coursePin: seat.settings.parent?.coursePin };
     const state = await store.state(seat.id);
     const run =
       state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);

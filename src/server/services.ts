@@ -4,6 +4,7 @@ import type { CourseService } from './course/course-service.ts';
 import type { ExamSource } from './exam/exam-content.ts';
 import type { ExamGrader } from './exam/exam-grader.ts';
 import type { HostedExamService } from './exam/hosted-exam-service.ts';
+import type { SigningKey } from './exam/signing.ts';
 import type { LevelProvider } from './level-provider.ts';
 import type { ClassOverviewService } from './overview.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -17,6 +18,7 @@ export interface ServerServices {
   readonly courses: CourseService;
   readonly exams: HostedExamService;
   readonly grader: ExamGrader;
+  readonly signingKey: SigningKey;
   readonly examSource: ExamSource;
   readonly levels: LevelProvider;
 }

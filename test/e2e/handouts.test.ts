@@ -1,40 +1,23 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, inject, it } from 'vitest';
-import { launchBrowser, pageProblems } from '../support/browser.ts';
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
+import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { CourseClient } from '../support/class/course.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { signInAsInstructor } from '../support/class/pages.ts';
-import { ServerProcess } from '../support/class/server-process.ts';
 import { writeEightNodeLevel } from '../support/eight-node-level.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { findFreePort } from '../support/serve-built-app.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'cluster-room-handouts-'));
-const customId = basename(writeEightNodeLevel(join(folder, 'levels')));
-let server: ServerProcess;
-let browser: Browser;
-
-beforeAll(async () => {
-  // Global setup has already built the game files that the server hosts.
-  expect(inject('baseUrl')).not.toBe('');
-  server = new ServerProcess(await findFreePort(), ['--data', folder]);
-  [browser] = await Promise.all([launchBrowser(), server.start()]);
-});
-
-afterAll(async () => {
-  await browser.close();
-  await server.kill();
-  rmSync(folder, { recursive: true, force: true });
-});
+const fixture = setUpServerAndBrowser();
+const customId = basename(writeEightNodeLevel(join(fixture.folder, 'levels')));
 
 async function countPrintedPages(page: Page, format: 'A4' | 'Letter'): Promise<number> {
   return (await page.pdf({ format })).toString('latin1').match(/\/Type \/Page\b/g)?.length ?? 0;
 }
 
 it('prints the handouts and instructor notes of a course', async () => {
+  const { server, browser } = fixture;
   const instructor = new InstructorClient(server.url);
   await instructor.signIn(server.password);
   const course = await CourseClient.create(instructor, ['01-first-cluster', '28-the-red-light', customId]);

@@ -30,7 +30,7 @@ export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: A
       <p className="class-line" data-state={state} role="status">
         {t(`strip.${state}`)}
       </p>
-      {open.seat.settings.lab !== undefined && <LabGradingStatus activeSeat={open} />}
+      {open.seat.settings.parent !== undefined && <LabGradingStatus activeSeat={open} />}
       <DisabledAids activeSeat={open} />
       <button
         type="button"
@@ -52,7 +52,7 @@ export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: A
 function CourseLink({ activeSeat: { seat, game } }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
   const { storage } = useServices();
-  const coursePin = seat.settings.lab?.coursePin;
+  const coursePin = seat.settings.parent?.coursePin;
   const labPin = game.home?.screen === 'class' ? game.home.pin : null;
   useEffect(() => {
     if (coursePin !== undefined && labPin !== null) followCourse(storage, coursePin, labPin);

@@ -1,8 +1,8 @@
 import { type RefObject, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { TopLayer } from '../shell/top-layer.tsx';
 import { useStore } from '../store/external-store.ts';
 import type { ActiveSeat } from './open-seat.ts';
-import { TopLayer } from './top-layer.tsx';
 
 const JUMP_KEY = 'F8';
 

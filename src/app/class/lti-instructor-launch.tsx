@@ -3,6 +3,7 @@ import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { apiRequest } from '../api/api-request.ts';
+import { INSTRUCTOR_TOKEN_KEY } from '../api/instructor-token.ts';
 import { validateResponse } from '../api/use-api-query.ts';
 import { hrefOf, type Route } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -10,7 +11,6 @@ import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 
-const INSTRUCTOR_TOKEN_KEY = 'trainer';
 const gradeProblems = ['noColumn', 'gradeHost', 'noToken'] as const;
 const sessionSchema = z.object({ courseId: z.string(), token: z.string() });
 

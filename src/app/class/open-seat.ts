@@ -21,6 +21,7 @@ import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { archiveRun, type RunRecord, writeCurrentRun } from '../store/runs.ts';
+import { followCourse } from './course-access.ts';
 import { createInstructorChannel, type InstructorChannel } from './instructor-channel.ts';
 import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
 import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
@@ -134,14 +135,20 @@ export async function openSeat(
   if (stored === null) return { kind: 'join' };
   const { token } = stored;
   const response = await apiRequest<
-    SeatResponse | { readonly waits: true } | { readonly isExam: true } | { readonly isCourse: true }
+    | SeatResponse
+    | { readonly waits: true }
+    | { readonly isExam: true; readonly coursePin?: string }
+    | { readonly isCourse: true }
   >('GET', 'seat', { token });
   if (!response.ok && response.error.code === 'noSeat') return { kind: 'over', why: 'removed' };
   const known = response.ok ? response.value : null;
   if (known !== null && 'waits' in known) return { kind: 'waits' };
   if (known === null && (await hasHostedExamRecord(services.storage, pin, token)))
     return { kind: 'exam', token };
-  if (known !== null && 'isExam' in known) return { kind: 'exam', token };
+  if (known !== null && 'isExam' in known) {
+    if (known.coursePin !== undefined) followCourse(services.storage, known.coursePin, pin);
+    return { kind: 'exam', token };
+  }
   if (known !== null && 'isCourse' in known) return { kind: 'course', token };
   const found = await restoreLatestRun(stored, known);
   const seat = known?.seat ?? stored.seat;

@@ -1,20 +1,7 @@
 import { useTranslation } from 'react-i18next';
+import { TopLayer } from '../shell/top-layer.tsx';
 import { useStore } from '../store/external-store.ts';
 import type { HostedExamClient } from './hosted-exam-client.ts';
-
-const HEIGHT_PROPERTY = '--banner-height';
-
-/** Makes the page and its dialogs leave room for the bar. */
-function reserveHeight(bar: HTMLElement | null): (() => void) | undefined {
-  if (bar === null) return undefined;
-  const { style } = document.documentElement;
-  const observer = new ResizeObserver(() => style.setProperty(HEIGHT_PROPERTY, `${bar.offsetHeight}px`));
-  observer.observe(bar);
-  return () => {
-    observer.disconnect();
-    style.removeProperty(HEIGHT_PROPERTY);
-  };
-}
 
 /** Shows the instructor's announcements above every exam page until the candidate dismisses them. */
 export function AnnouncementBar({ client }: { readonly client: HostedExamClient }) {
@@ -28,7 +15,7 @@ export function AnnouncementBar({ client }: { readonly client: HostedExamClient 
     void client.dismissAnnouncements(latest.id);
   };
   return (
-    <div className="class-banner exam-announcements" ref={reserveHeight}>
+    <TopLayer className="class-banner exam-announcements">
       <section aria-label={t('announce.list')}>
         <div className="class-banner-row">
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
@@ -57,6 +44,6 @@ export function AnnouncementBar({ client }: { readonly client: HostedExamClient 
           </button>
         </div>
       </section>
-    </div>
+    </TopLayer>
   );
 }

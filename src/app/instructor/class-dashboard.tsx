@@ -20,14 +20,14 @@ export function ClassDashboard({
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const seats = now.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
-  const { lab } = now.class.settings;
+  const { parent } = now.class.settings;
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
         <ClassHeader snapshot={now} />
         <ApiErrorNotice problem={problem} />
         <ClassToolbar snapshot={now} seats={seats} />
-        {lab === undefined && (
+        {parent === undefined && (
           <AdmissionControls
             classId={now.class.id}
             isLocked={now.class.isLocked === true}
@@ -43,11 +43,11 @@ export function ClassDashboard({
           <a
             href={hrefOf({
               screen: 'trainer',
-              classId: lab?.courseId ?? null,
-              view: lab ? 'course' : 'desks',
+              classId: parent?.courseId ?? null,
+              view: parent ? 'course' : 'desks',
             })}
           >
-            {t(lab ? 'course.overview' : 'desk.back')}
+            {t(parent ? 'course.overview' : 'desk.back')}
           </a>
         </p>
       </main>

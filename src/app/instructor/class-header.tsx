@@ -48,7 +48,7 @@ export function ClassHeader({ snapshot }: { readonly snapshot: ClassSnapshot }) 
   return (
     <JoinDetailsHeader
       title={settings.title}
-      pin={settings.lab?.coursePin ?? pin}
+      pin={settings.parent?.coursePin ?? pin}
       subject={selectTranslation(settings.levelTitles, i18n.language) ?? settings.levelId}
       attendance={t('desk.seats', { count: snapshot.desks.length })}
     />

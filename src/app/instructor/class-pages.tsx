@@ -1,4 +1,3 @@
-import { Suspense } from 'react';
 import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../routes/route.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -6,7 +5,8 @@ import { ClassDashboard } from './class-dashboard.tsx';
 import { ClassDebrief } from './class-debrief.tsx';
 import { ClassUnavailablePage } from './class-unavailable-page.tsx';
 import { CourseDashboard } from './course/course-dashboard.tsx';
-import { NEW_COURSE_ID, NewCoursePage } from './course/new-course-page.tsx';
+import { NewCoursePage } from './course/new-course-page.tsx';
+import { NEW_COURSE_ID } from './course/plan-draft.ts';
 import { ExamSessionDashboard } from './exam/exam-session-dashboard.tsx';
 import { ProjectorView } from './projector.tsx';
 import { useClassSnapshot } from './use-class.ts';
@@ -25,13 +25,7 @@ export function ClassViewRouter({
   if (view === 'exam') return <ExamSessionDashboard classId={classId} />;
   if (view === 'course')
     return classId === NEW_COURSE_ID ? <NewCoursePage /> : <CourseDashboard courseId={classId} />;
-  if (view === 'handout' || view === 'notes')
-    // Suspending above the SWR provider would discard its cache while the page still needs it.
-    return (
-      <Suspense fallback={<LoadingScreen />}>
-        <HandoutPage classId={classId} view={view} />
-      </Suspense>
-    );
+  if (view === 'handout' || view === 'notes') return <HandoutPage classId={classId} view={view} />;
   if (typeof view === 'string') return <WholeClass classId={classId} view={view} />;
   const seatProps = { classId, seatId: view.seat };
   return view.isPast ? (

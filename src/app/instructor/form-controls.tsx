@@ -1,5 +1,6 @@
 import { type ComponentProps, type FormEvent, type ReactNode, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { MAX_DISPLAY_NAME_LENGTH } from '#classroom';
 import type { Result } from '#kernel';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
@@ -97,3 +98,8 @@ export function FormDialog(props: {
     </ModalDialog>
   );
 }
+
+/** A required field for the name of a class, quiz or account. */
+export const NameField = (props: ComponentProps<typeof Field>) => (
+  <Field required pattern=".*\S.*" maxLength={MAX_DISPLAY_NAME_LENGTH} {...props} />
+);

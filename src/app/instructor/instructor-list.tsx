@@ -1,12 +1,11 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
-import { MAX_DISPLAY_NAME_LENGTH } from '#classroom';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import { validateResponse } from '../api/use-api-query.ts';
 import { RowButton } from '../class/activity-item.tsx';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
-import { Field, FormDialog, SmallButton } from './form-controls.tsx';
+import { FormDialog, NameField, SmallButton } from './form-controls.tsx';
 import { useChanges, useInstructorQuery } from './instructor-api.ts';
 
 const instructorSchema = z.object({ id: z.string(), name: z.string() });
@@ -43,22 +42,7 @@ export function InstructorList() {
       <ApiErrorNotice problem={problem ?? (dialog === null ? failure : null)} />
       <ul className="class-list">
         {data?.instructors.map((one) => (
-          <li key={one.id} className="app-card">
-            <strong>{one.name}</strong>
-            <div className="app-row">
-              <RowButton
-                label={t('accounts.reset')}
-                subject={one.name}
-                onClick={() => setDialog({ ...one, action: 'reset' })}
-              />
-              <RowButton
-                label={t('accounts.remove')}
-                subject={one.name}
-                kind="quiet"
-                onClick={() => setDialog({ ...one, action: 'remove' })}
-              />
-            </div>
-          </li>
+          <InstructorItem key={one.id} name={one.name} onAction={(action) => setDialog({ ...one, action })} />
         ))}
       </ul>
       <div role="status">
@@ -78,14 +62,7 @@ export function InstructorList() {
           onSubmit={(form) => issuePassword('instructors', { name: form.get('name') })}
           onClose={() => setDialog(null)}
         >
-          <Field
-            label={t('accounts.userName')}
-            name="name"
-            required
-            pattern=".*\S.*"
-            maxLength={MAX_DISPLAY_NAME_LENGTH}
-            autoComplete="off"
-          />
+          <NameField label={t('accounts.userName')} name="name" autoComplete="off" />
         </FormDialog>
       )}
       {dialog !== null && dialog !== 'add' && (
@@ -98,5 +75,29 @@ export function InstructorList() {
         />
       )}
     </section>
+  );
+}
+
+function InstructorItem({
+  name,
+  onAction,
+}: {
+  readonly name: string;
+  readonly onAction: (action: Pending['action']) => void;
+}) {
+  const { t } = useTranslation('courses');
+  return (
+    <li className="app-card">
+      <strong>{name}</strong>
+      <div className="app-row">
+        <RowButton label={t('accounts.reset')} subject={name} onClick={() => onAction('reset')} />
+        <RowButton
+          label={t('accounts.remove')}
+          subject={name}
+          kind="quiet"
+          onClick={() => onAction('remove')}
+        />
+      </div>
+    </li>
   );
 }

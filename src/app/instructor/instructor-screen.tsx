@@ -1,9 +1,10 @@
-import { type FormEvent, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
+import { type FormEvent, Suspense, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SWRConfig } from 'swr';
 import { ADMINISTRATOR_NAME } from '#classroom';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
+import { INSTRUCTOR_TOKEN_KEY } from '../api/instructor-token.ts';
 import type { InstructorSubroute } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -15,7 +16,6 @@ import { InstructorHomePage } from './instructor-home-page.tsx';
 import '../class/class.css';
 import './instructor.css';
 
-const KEY = 'trainer';
 /** Discards cached responses at sign-out, so that the next instructor on this computer cannot see them. */
 const SESSION_CACHE = { provider: () => new Map() };
 
@@ -28,12 +28,15 @@ export function InstructorScreen({
   readonly view: InstructorSubroute;
 }) {
   const { storage } = useServices();
-  const storedToken = useResolvedValue(async () => String((await storage.read(KEY)) ?? ''), KEY);
+  const storedToken = useResolvedValue(
+    async () => String((await storage.read(INSTRUCTOR_TOKEN_KEY)) ?? ''),
+    INSTRUCTOR_TOKEN_KEY,
+  );
   const [newToken, setNewToken] = useState<string | null>(null);
   const token = newToken ?? storedToken;
   const setToken = useCallback(
     (next: string) => {
-      void (next === '' ? storage.remove(KEY) : storage.write(KEY, next));
+      void (next === '' ? storage.remove(INSTRUCTOR_TOKEN_KEY) : storage.write(INSTRUCTOR_TOKEN_KEY, next));
       setNewToken(next);
     },
     [storage],
@@ -44,11 +47,14 @@ export function InstructorScreen({
   return (
     <InstructorApiProvider value={api}>
       <SWRConfig value={SESSION_CACHE}>
-        {classId === null ? (
-          <InstructorHomePage onToken={setToken} />
-        ) : (
-          <ClassViewRouter key={classId} classId={classId} view={view} />
-        )}
+        {/* Suspending above the provider would discard its cache while the page still needs it. */}
+        <Suspense fallback={<LoadingScreen />}>
+          {classId === null ? (
+            <InstructorHomePage onToken={setToken} />
+          ) : (
+            <ClassViewRouter key={classId} classId={classId} view={view} />
+          )}
+        </Suspense>
       </SWRConfig>
     </InstructorApiProvider>
   );

@@ -1,14 +1,14 @@
 import { levelIndex } from 'virtual:levels';
 import { type FormEvent, useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClassRecord, MAX_DISPLAY_NAME_LENGTH } from '#classroom';
+import type { ClassRecord } from '#classroom';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { catalogSchema } from './course/instructor-schemas.ts';
-import { Choice, Field } from './form-controls.tsx';
+import { Choice, NameField } from './form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from './instructor-api.ts';
 import { groupLevelChoices, useLevelChoices } from './level-choices.ts';
 
@@ -36,13 +36,7 @@ export function NewClassForm() {
     <section aria-labelledby={`${id}-title`} className="app-card class-new">
       <h2 id={`${id}-title`}>{t('trainer.newClass')}</h2>
       <form onSubmit={(event) => void submit(event)}>
-        <Field
-          label={t('trainer.name')}
-          name="title"
-          required
-          maxLength={MAX_DISPLAY_NAME_LENGTH}
-          defaultValue={today}
-        />
+        <NameField label={t('trainer.name')} name="title" defaultValue={today} />
         <label htmlFor={id}>{t('trainer.level')}</label>
         <select
           id={id}
@@ -64,29 +58,39 @@ export function NewClassForm() {
         <p id={`${id}-facts`} className="class-quiet">
           {chosen?.facts.join(' · ')}
         </p>
-        <fieldset>
-          <legend>{t('trainer.seeds')}</legend>
-          <Choice type="radio" name="seeds" value="same" defaultChecked>
-            {t('trainer.seedsSame')}
-          </Choice>
-          <Choice type="radio" name="seeds" value="own">
-            {t('trainer.seedsOwn')}
-          </Choice>
-        </fieldset>
-        <fieldset>
-          <legend>{t('trainer.clock')}</legend>
-          <Choice type="radio" name="clock" value="own" defaultChecked>
-            {t('trainer.clockOwn')}
-          </Choice>
-          <Choice type="radio" name="clock" value="class">
-            {t('trainer.clockClass')}
-          </Choice>
-        </fieldset>
+        <RadioGroup
+          name="seeds"
+          legend={t('trainer.seeds')}
+          labels={{ same: t('trainer.seedsSame'), own: t('trainer.seedsOwn') }}
+        />
+        <RadioGroup
+          name="clock"
+          legend={t('trainer.clock')}
+          labels={{ own: t('trainer.clockOwn'), class: t('trainer.clockClass') }}
+        />
         <ApiErrorNotice problem={problem ?? catalog.problem} />
         <button type="submit" className="app-button" data-kind="primary">
           {t('trainer.make')}
         </button>
       </form>
     </section>
+  );
+}
+
+/** Option buttons with their labels by value. The first one is selected at first. */
+function RadioGroup(props: {
+  readonly name: string;
+  readonly legend: string;
+  readonly labels: Readonly<Record<string, string>>;
+}) {
+  return (
+    <fieldset>
+      <legend>{props.legend}</legend>
+      {Object.entries(props.labels).map(([value, label], index) => (
+        <Choice key={value} type="radio" name={props.name} value={value} defaultChecked={index === 0}>
+          {label}
+        </Choice>
+      ))}
+    </fieldset>
   );
 }

@@ -1,8 +1,6 @@
 import { z } from 'zod/mini';
-import { createUnreadableYamlFile, parseYaml, type YamlFile } from '#authoring';
 import { createTextLineSchema, type InstructorCommandBody, MAX_TEXT_LENGTH } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
-import { decodeText, findSizeError, yamlLimits } from '#files';
 import {
   type CompiledLevel,
   durationPattern,
@@ -14,6 +12,7 @@ import {
 } from '#levels';
 import { isRecord } from '../store/parse.ts';
 import { FaultTargetChecker, type LessonErrorCollectors } from './lesson-targets.ts';
+import { parseYamlUpload } from './yaml-upload.ts';
 
 type LessonCommand = Omit<InstructorCommandBody, 'id'>;
 
@@ -43,7 +42,7 @@ const durationSchema = z.string().check(z.regex(durationPattern, 'duration'));
  * a message, a fault, or both.
  */
 export async function readLesson(source: File, level: CompiledLevel): Promise<LessonParseResult> {
-  const file = await parseFile(source);
+  const file = await parseYamlUpload(source);
   if (file.problems.length > 0) return { orders: [], errors: file.problems, warnings: [] };
   const locate = ([, ...path]: LevelValuePath) => file.locate(path);
   const report = { errors: new LevelErrorCollector(locate), warnings: new LevelErrorCollector(locate) };
@@ -56,15 +55,6 @@ export async function readLesson(source: File, level: CompiledLevel): Promise<Le
     errors,
     warnings: [...file.warnings, ...report.warnings.list],
   };
-}
-
-async function parseFile(file: File): Promise<YamlFile> {
-  const tooLarge = findSizeError(file.size, yamlLimits);
-  if (tooLarge !== null) return createUnreadableYamlFile(file.name, tooLarge);
-  const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-  return text.ok
-    ? parseYaml(text.value, file.name, 'mixed')
-    : createUnreadableYamlFile(file.name, text.error);
 }
 
 function readStep(

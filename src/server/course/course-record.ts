@@ -31,7 +31,7 @@ export function describeActivity(
   { course }: ClassSettings,
   { id, pin, isLocked, settings }: ClassRecord,
 ): CourseActivity {
-  const { levelId, levelTitles, exam, quiz, grading = {}, schedule, options, lab } = settings;
+  const { levelId, levelTitles, exam, quiz, grading = {}, schedule, options, parent } = settings;
   const openState = id === course?.current?.id ? 'current' : 'open';
   return {
     id,
@@ -40,7 +40,7 @@ export function describeActivity(
     levelId,
     titles: levelTitles,
     // Outside a course, the lock only prevents new trainees from joining.
-    state: isLocked && lab !== undefined ? 'closed' : openState,
+    state: isLocked && parent !== undefined ? 'closed' : openState,
     grading: { ...grading, rule: grading.rule ?? course?.rule ?? 'best' },
     settings: { ...schedule, ...options, attempts: grading.attemptLimit, dueAt: grading.dueAt },
   };

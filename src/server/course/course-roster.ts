@@ -80,7 +80,7 @@ export class CourseRoster {
    */
   async enter(trainee: Seat, activityId: string): Promise<{ readonly pin: string; readonly token: string }> {
     const activity = await this.store.classBy('id', activityId);
-    if (activity?.settings.lab?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
+    if (activity?.settings.parent?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
     const id = hashToken(`${activityId} ${trainee.id}`);
     if ((await this.store.seatBy('id', id)) === null) {
       if (activity.isLocked) throw new HttpError(403, 'labClosed');

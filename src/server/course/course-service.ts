@@ -97,7 +97,11 @@ export class CourseService {
     await updateClassSettings(store.database, id, (stored) => {
       const updated = { ...stored, ...(settings && toClassSettings(stored, settings)) };
       if (state === undefined || (state === 'closed' && wasClosed)) return updated;
-      return { ...updated, grading: { ...updated.grading, closedAt: state === 'closed' ? now : undefined } };
+      const times = {
+        openedAt: stored.grading?.openedAt ?? now,
+        closedAt: state === 'closed' ? now : undefined,
+      };
+      return { ...updated, grading: { ...updated.grading, ...times } };
     });
     if (state !== undefined || settings !== undefined) await this.syncExamWindow(course, id);
     if (state !== undefined) await store.setLocked(id, state === 'closed');

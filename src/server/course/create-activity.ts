@@ -59,7 +59,7 @@ export async function createActivity(
   const keptUntil = getExpiryTime(course);
   const common = {
     keptUntil,
-    lab: { courseId: course.id, coursePin: course.pin },
+    parent: { courseId: course.id, coursePin: course.pin },
     ...(owner === undefined ? {} : { owner }),
   };
   if ('lab' in planned) {

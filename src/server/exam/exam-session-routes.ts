@@ -94,7 +94,7 @@ function addSessionControls(app: FastifyInstance, store: ClassStore, exams: Host
       return {};
     });
   const setClosingTime = ({ id, settings }: ClassRecord, until: number) => {
-    if (settings.lab !== undefined) throw new HttpError(409, 'controlledByCourse');
+    if (settings.parent !== undefined) throw new HttpError(409, 'controlledByCourse');
     return exams.setClosingTime(id, until);
   };
 

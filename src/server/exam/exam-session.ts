@@ -23,7 +23,7 @@ export async function createExamSession(
   {
     id = newId(),
     ...membership
-  }: { readonly id?: string } & Pick<ClassSettings, 'owner' | 'lab' | 'keptUntil'>,
+  }: { readonly id?: string } & Pick<ClassSettings, 'owner' | 'parent' | 'keptUntil'>,
 ): Promise<ClassRecord> {
   if (request.until <= request.from || request.until <= exams.now()) throw new HttpError(400, 'wrongWindow');
   const paper = collectExamSessionContent(source, request.examId);

@@ -117,7 +117,7 @@ export class ExamStore {
   /** Keeps a session until at least the given time. A session in a course expires with the course. */
   extendRetention(classId: string, keptUntil: number): Promise<void> {
     return this.changeSettingsColumn<ClassSettings>('classes', classId, (settings) =>
-      settings.lab === undefined && keptUntil > (settings.exam?.keptUntil ?? 0)
+      settings.parent === undefined && keptUntil > (settings.exam?.keptUntil ?? 0)
         ? { ...settings, exam: { ...settings.exam, keptUntil } }
         : settings,
     );

@@ -155,7 +155,7 @@ export class HostedExamService {
   async seat(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
     const { candidate, settings, content, submissions, now } = await this.getProgress(seat);
     const { title, from, until } = settings;
-    const lab = seat.settings?.lab;
+    const lab = seat.settings?.parent;
     const runs = await this.store.runs(seat.id);
     return {
       facts: {

@@ -27,12 +27,6 @@ export interface LogUpdate extends Omit<ExpectedRunParameters, 'level'> {
 
 export type VerificationSummary = Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults' | 'mistakes'>;
 
-/** A run's grade, from 0 to 100. */
-export interface PercentageGrade {
-  readonly points: number;
-  readonly isOver: boolean;
-}
-
 /** Replays class runs, and keeps unfinished ones in memory so that each entry is replayed only once. */
 export class RunVerifier {
   private readonly levels = new Map<string, CompiledLevel>();

@@ -7,10 +7,14 @@ import { launchBrowser } from '../browser.ts';
 import { findFreePort } from '../serve-built-app.ts';
 import { ServerProcess } from './server-process.ts';
 
-/** Runs a class server and a browser for the tests in a file. The fields are set before the first test. */
-export function setUpServerAndBrowser(): { readonly server: ServerProcess; readonly browser: Browser } {
-  const fixture = {} as { server: ServerProcess; browser: Browser };
+/** Runs a class server and a browser for the tests in a file. They are available from the first test on. */
+export function setUpServerAndBrowser(): {
+  readonly folder: string;
+  readonly server: ServerProcess;
+  readonly browser: Browser;
+} {
   const folder = mkdtempSync(join(tmpdir(), 'cluster-room-class-'));
+  const fixture = { folder } as { folder: string; server: ServerProcess; browser: Browser };
   beforeAll(async () => {
     // Global setup has already built the game files that the server hosts.
     expect(inject('baseUrl')).not.toBe('');

@@ -44,7 +44,7 @@ export function ActivitySettingsDialog(props: {
 }) {
   const { t } = useTranslation('courses');
   const { name, kind, settings } = props.activity;
-  const { day, start, minutes, dueAt, attempts } = settings;
+  const { day, start, minutes, dueAt } = settings;
   const due = dueAt === undefined ? '' : toWallClock(new Date(dueAt)).toISOString().slice(0, 16);
   const isQuiz = kind === 'quiz';
   return (
@@ -85,31 +85,32 @@ export function ActivitySettingsDialog(props: {
           defaultValue={due}
         />
       )}
-      {kind === 'lab' && (
-        <>
-          <Field
-            label={t('settings.attempts')}
-            hint={t('settings.attemptsHint')}
-            name="attempts"
-            type="number"
-            min={1}
-            max={MAX_ATTEMPT_LIMIT}
-            defaultValue={attempts}
-          />
-          <fieldset>
-            <legend>{t('settings.options')}</legend>
-            {LAB_OPTIONS.map((option) => (
-              <Choice
-                key={option}
-                name={option}
-                defaultChecked={settings[option] ?? DEFAULT_LAB_OPTIONS[option]}
-              >
-                {t(`settings.${option}`)}
-              </Choice>
-            ))}
-          </fieldset>
-        </>
-      )}
+      {kind === 'lab' && <LabFields settings={settings} />}
     </FormDialog>
+  );
+}
+
+function LabFields({ settings }: { readonly settings: ActivitySettings }) {
+  const { t } = useTranslation('courses');
+  return (
+    <>
+      <Field
+        label={t('settings.attempts')}
+        hint={t('settings.attemptsHint')}
+        name="attempts"
+        type="number"
+        min={1}
+        max={MAX_ATTEMPT_LIMIT}
+        defaultValue={settings.attempts}
+      />
+      <fieldset>
+        <legend>{t('settings.options')}</legend>
+        {LAB_OPTIONS.map((option) => (
+          <Choice key={option} name={option} defaultChecked={settings[option] ?? DEFAULT_LAB_OPTIONS[option]}>
+            {t(`settings.${option}`)}
+          </Choice>
+        ))}
+      </fieldset>
+    </>
   );
 }

@@ -4,14 +4,13 @@ import {
   ACTIVITY_MINUTES,
   type ActivityKind,
   type CourseCatalog,
-  MAX_DISPLAY_NAME_LENGTH,
   MAX_QUIZ_QUESTIONS,
   type PlannedActivity,
 } from '#classroom';
 import { selectTranslation } from '#i18n';
 import type { Result } from '#kernel';
 import type { ApiError } from '../../api/api-request.ts';
-import { Choice, Field, FormDialog, SmallButton } from '../form-controls.tsx';
+import { Choice, Field, FormDialog, NameField, SmallButton } from '../form-controls.tsx';
 import { groupLevelChoices, useLevelChoices } from '../level-choices.ts';
 
 interface AddActivityProps {
@@ -117,13 +116,7 @@ function QuizDialog({ catalog, onAdd, onClose }: DialogProps) {
       onClose={onClose}
     >
       <div className="form-columns">
-        <Field
-          label={t('add.title')}
-          name="title"
-          required
-          pattern=".*\S.*"
-          maxLength={MAX_DISPLAY_NAME_LENGTH}
-        />
+        <NameField label={t('add.title')} name="title" />
         <Field
           label={t('add.questions')}
           name="questions"

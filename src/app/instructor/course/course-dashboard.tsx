@@ -1,12 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import {
-  type ClassRecord,
-  type CoursePlan,
-  coursePlanSchema,
-  type Gradebook,
-  MAX_DISPLAY_NAME_LENGTH,
-} from '#classroom';
+import { type ClassRecord, type CoursePlan, coursePlanSchema, type Gradebook } from '#classroom';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import { validateResponse } from '../../api/use-api-query.ts';
 import { hrefOf } from '../../routes/route.ts';
@@ -16,7 +10,7 @@ import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { AdmissionControls } from '../admission.tsx';
 import { JoinDetailsHeader } from '../class-header.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
-import { Field, FormDialog, SmallButton } from '../form-controls.tsx';
+import { FormDialog, NameField, SmallButton } from '../form-controls.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { ExpiryWarning, formatExpiry, RetentionButtons } from '../retention/retention-controls.tsx';
 import { ActivitySection } from './activity-section.tsx';
@@ -145,14 +139,7 @@ function CourseTools({ course, send }: { readonly course: ClassRecord; readonly 
           onSubmit={(form) => send('POST', `courses/${id}`, { title: form.get('title') })}
           onClose={() => setRenaming(false)}
         >
-          <Field
-            label={t('plan.name')}
-            name="title"
-            required
-            pattern=".*\S.*"
-            maxLength={MAX_DISPLAY_NAME_LENGTH}
-            defaultValue={settings.title}
-          />
+          <NameField label={t('plan.name')} name="title" defaultValue={settings.title} />
         </FormDialog>
       )}
     </div>

@@ -12,6 +12,7 @@ import {
 import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { AttemptsDialog } from '../attempts-dialog.tsx';
+import { hrefOfExamPage } from '../exam/exam-subpage.ts';
 import { sortByName } from './gradebook-export.ts';
 
 interface GradebookTableProps extends Pick<Gradebook, 'activities' | 'rows'> {
@@ -120,13 +121,12 @@ function Cell({
   if (cell === null) return result;
   const subject = <span className="u-hidden"> {name}</span>;
   if (cell.attempts.length === 0) {
-    const view = activity.kind === 'lab' ? { seat: cell.seat } : 'exam';
+    const href =
+      activity.kind === 'lab'
+        ? hrefOf({ screen: 'trainer', classId: activity.id, view: { seat: cell.seat } })
+        : hrefOfExamPage(activity.id, { paper: cell.seat });
     return (
-      <a
-        className="app-button"
-        data-size="small"
-        href={hrefOf({ screen: 'trainer', classId: activity.id, view })}
-      >
+      <a className="app-button" data-size="small" href={href}>
         {result}
         {subject}
       </a>

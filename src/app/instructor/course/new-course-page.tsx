@@ -1,12 +1,6 @@
 import { type FormEvent, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import {
-  type ClassRecord,
-  type CourseCatalog,
-  type CoursePlan,
-  MAX_DISPLAY_NAME_LENGTH,
-  MAX_RETENTION_DAYS,
-} from '#classroom';
+import { type ClassRecord, type CourseCatalog, type CoursePlan, MAX_RETENTION_DAYS } from '#classroom';
 import type { LevelError } from '#levels';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
@@ -18,7 +12,7 @@ import { downloadText } from '../../shell/download.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { FileProblemList } from '../file-problem-list.tsx';
-import { Field, SmallButton } from '../form-controls.tsx';
+import { Field, NameField, SmallButton } from '../form-controls.tsx';
 import { useInstructorApi, useInstructorQuery } from '../instructor-api.ts';
 import { useLevelChoices } from '../level-choices.ts';
 import { importPlan } from './import-plan.ts';
@@ -27,8 +21,6 @@ import { EMPTY_PLAN, storeDraft, usePlanDraft } from './plan-draft.ts';
 import { PlanEditor } from './plan-editor.tsx';
 import { formatPlanFile, listBuiltInPlans } from './plan-file.ts';
 import { withLocalLevel } from './upload-levels.ts';
-
-export { NEW_COURSE_ID } from './plan-draft.ts';
 
 const DEFAULT_KEPT_DAYS = 180;
 
@@ -140,11 +132,8 @@ function CreateForm({
   return (
     <form className="app-card class-form course-card" onSubmit={(event) => void submit(event)}>
       <div className="form-columns">
-        <Field
+        <NameField
           label={t('plan.name')}
-          required
-          pattern=".*\S.*"
-          maxLength={MAX_DISPLAY_NAME_LENGTH}
           value={plan.title}
           onChange={({ target }) => onTitle(target.value)}
         />

@@ -1,0 +1,124 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ActivityUpdate, Gradebook } from '#classroom';
+import { ActivityItem, RowButton } from '../../class/activity-item.tsx';
+import { listSettingTexts, type NamedActivity } from '../../class/activity-text.ts';
+import { hrefOf } from '../../routes/route.ts';
+import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
+import type { SendChange } from '../instructor-api.ts';
+import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
+import { ArrangeButtons } from './plan-editor.tsx';
+
+interface RowProps {
+  readonly gradebook: Gradebook;
+  readonly send: SendChange;
+  readonly activity: NamedActivity;
+  readonly index: number;
+}
+
+const pathOf = ({ gradebook, activity }: RowProps): string =>
+  `courses/${gradebook.course.id}/activities/${activity.id}`;
+
+/** An activity on the course dashboard, with its status and its controls. */
+export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isArranging: boolean }) {
+  const { t } = useTranslation('courses');
+  const { gradebook, activity, index } = props;
+  const { id, name, kind, state, settings, grading } = activity;
+  const isLms = gradebook.course.settings.course?.isLms === true;
+  const done = gradebook.rows.filter(({ cells }) => cells[index]?.percent != null).length;
+  const facts = [
+    isLms ? t(`ruleNote.lms.${kind === 'lab' ? grading.rule : 'exam'}`) : t(`state.${state}`),
+    ...listSettingTexts(settings),
+    t('facts.graded', { done, all: gradebook.rows.length }),
+  ];
+  return (
+    <ActivityItem name={name} state={state} facts={facts}>
+      {isArranging ? (
+        <ArrangeControls {...props} />
+      ) : (
+        <>
+          {!isLms && <RunControls {...props} />}
+          <a
+            className="app-button"
+            data-size="small"
+            aria-label={`${t('activities.dashboard')}: ${name}`}
+            href={hrefOf({ screen: 'trainer', classId: id, view: kind === 'lab' ? 'desks' : 'exam' })}
+          >
+            {t('activities.dashboard')}
+          </a>
+        </>
+      )}
+    </ActivityItem>
+  );
+}
+
+function RunControls(props: RowProps) {
+  const { t } = useTranslation('courses');
+  const { gradebook, activity, index, send } = props;
+  const { name, state } = activity;
+  const [dialog, setDialog] = useState<'settings' | 'close' | null>(null);
+  const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
+  const working = gradebook.rows.filter(({ cells }) => cells[index]?.exam === 'running').length;
+  const toggled = state === 'closed' ? 'open' : 'closed';
+  const toggle = () =>
+    toggled === 'closed' && working > 0 ? setDialog('close') : void update({ state: toggled });
+  return (
+    <>
+      <RowButton
+        label={t('action.current')}
+        subject={name}
+        onClick={() => void update({ state: 'current' })}
+      />
+      <RowButton label={t(`action.${toggled}`)} subject={name} onClick={toggle} />
+      <RowButton label={t('activities.settings')} subject={name} onClick={() => setDialog('settings')} />
+      {dialog === 'settings' && (
+        <ActivitySettingsDialog
+          activity={activity}
+          isInCourse
+          onSave={(settings) => update({ settings })}
+          onClose={() => setDialog(null)}
+        />
+      )}
+      {dialog === 'close' && (
+        <ConfirmDialog
+          title={t('activities.closeTitle', { name })}
+          body={t('activities.closeBody', { working })}
+          confirm={t('action.closed')}
+          onConfirm={() => void update({ state: 'closed' }).then(() => setDialog(null))}
+          onCancel={() => setDialog(null)}
+        />
+      )}
+    </>
+  );
+}
+
+function ArrangeControls(props: RowProps) {
+  const { t } = useTranslation('courses');
+  const {
+    gradebook,
+    activity: { name },
+    index,
+    send,
+  } = props;
+  const [isRemoving, setRemoving] = useState(false);
+  return (
+    <>
+      <ArrangeButtons
+        name={name}
+        index={index}
+        count={gradebook.activities.length}
+        onMove={(position) => void send('POST', pathOf(props), { position })}
+        onRemove={() => setRemoving(true)}
+      />
+      {isRemoving && (
+        <ConfirmDialog
+          title={t('activities.removeTitle', { name })}
+          body={t('activities.removeBody')}
+          confirm={t('remove')}
+          onConfirm={() => void send('DELETE', pathOf(props)).then(() => setRemoving(false))}
+          onCancel={() => setRemoving(false)}
+        />
+      )}
+    </>
+  );
+}
