@@ -48,5 +48,5 @@ lessons:
     Ressourcen des Mailservers EVS1 in der Reihenfolge ihrer Abhängigkeiten.
   - >-
     Ein Failover gelingt nur, wenn der Standbyserver läuft, mit dem Netzwerk verbunden ist und auf die
-    gemeinsamen Datenträger zugreifen kann. In den folgenden Leveln erfahren Sie mehr über diese
-    Voraussetzungen.
+    gemeinsamen Datenträger zugreifen kann.
+    Fehlt eine dieser Voraussetzungen, bleibt der E-Mail-Server offline.

@@ -44,4 +44,4 @@ lessons:
     of the mail server, EVS1, in dependency order.
   - >-
     Failover works only if the standby server has power, a network connection, and access to the shared disks.
-    Later levels cover these requirements in detail.
+    If one of these is missing, the mail server stays offline.

@@ -8,6 +8,16 @@ export const id = z.string().check(z.regex(/^[\w-]{1,64}$/));
 export const count = z.int().check(z.nonnegative());
 export const hash = z.string().check(z.regex(/^[0-9a-f]{16}$/));
 
+/** Returns the form in which names are compared. It ignores differences that depend on the keyboard. */
+export const toNameKey = (name: string): string =>
+  name
+    .normalize()
+    .toLowerCase()
+    .replace(/[’‘´`ʼ]/g, "'")
+    .replace(/\p{Pd}/gu, '-')
+    .replace(/\s+/g, ' ')
+    .trim();
+
 /** Creates a schema for a nonempty line of user input without control characters. */
 export const createTextLineSchema = (maxLength: number) =>
   z

@@ -74,13 +74,13 @@ export interface CourseProgress extends Pick<Gradebook, 'activities'> {
 
 /** The mistakes and exam objectives that a course's results point to. */
 export interface CourseReview {
-  /** `trainees` made the mistake in a finished attempt, out of the `finishers` of that lab. */
+  /** `trainees` made the mistake, out of the `participants` who started that lab. */
   readonly mistakes: readonly {
     readonly activity: string;
-    readonly kind: Mistake['kind'];
+    readonly kind: Mistake['kind'] | 'unfinished';
     readonly titles: Titles;
     readonly trainees: number;
-    readonly finishers: number;
+    readonly participants: number;
   }[];
   /** The percentage of correct answers to the quiz and exam questions on each objective. */
   readonly topics: readonly {

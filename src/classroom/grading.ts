@@ -67,6 +67,11 @@ export function selectCountedAttempt(
 export const getCountedAttempt = ({ attempts, counted }: GradebookCell): AttemptResult | undefined =>
   attempts.find(({ attempt }) => attempt === counted);
 
+/** Whether a trainee has started an activity but has not finished any attempt. */
+export const isUnfinished = (cell: GradebookCell | null | undefined): boolean =>
+  cell != null &&
+  (cell.exam === undefined ? !cell.attempts.some(isFinishedAttempt) : cell.exam === 'running');
+
 /** Whether the instructor has opened the activity at some point. */
 export const isAssigned = ({ state, grading }: CourseActivity): boolean =>
   state !== 'closed' || grading.openedAt !== undefined;

@@ -13,7 +13,7 @@ export {
   rankDesks,
   sortDesksByUrgency,
 } from './desk-status.ts';
-export { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH } from './fields.ts';
+export { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH, toNameKey } from './fields.ts';
 export type * from './gradebook.ts';
 export * from './grading.ts';
 export { LogReplayer } from './log-replayer.ts';

@@ -7,6 +7,7 @@ import {
   findExamEvidenceMismatches,
   formatCertificateNumber,
   hasValidChecksum,
+  isQuiz,
   type QuestionBank,
   wasDrawnFromBank,
 } from '#exam';
@@ -124,7 +125,9 @@ function summaryLines(evidenceFile: ExamEvidence, questionBank: QuestionBank): r
     ...examSessionLines(evidenceFile),
     ...(wasDrawnFromBank(evidenceFile, questionBank)
       ? []
-      : ['The task selection was not verified because this release has a different question bank.']),
+      : [
+          `The task selection was not verified because ${isQuiz(evidenceFile.exam) ? 'an instructor chose the topics of this quiz' : 'this release has a different question bank'}.`,
+        ]),
   ];
 }
 

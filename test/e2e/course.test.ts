@@ -115,7 +115,7 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   expect(grades).toContain(`"'${NAME}",33.3,100,0,""\r\n"Jörg",0,"","",""`);
   const attempts = String(await downloadWith(button(instructor, 'Export attempts as CSV')));
   expect(attempts).toMatch(
-    /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,"Gold"/,
+    /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,100,"Gold"/,
   );
   const archive = unzipSync(await downloadWith(button(instructor, /^Download archive/)));
   expect(Object.keys(archive)).toEqual([

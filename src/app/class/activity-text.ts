@@ -49,12 +49,17 @@ export function listSettingTexts(settings: ActivitySettings): readonly string[] 
 }
 
 /** Explains why a cell has no grade. */
-export function formatMissingGrade({ grading }: CourseActivity, cell: GradebookCell | null): string {
+export function formatMissingGrade({ grading, state }: CourseActivity, cell: GradebookCell | null): string {
   if (cell === null) return t('courses:status.notStarted');
   const [reason] = findUngradedAttempts(cell.attempts, grading).values();
   if (reason !== undefined) return t(`courses:ungraded.${reason}`);
   const isUnverified =
     cell.exam === 'unverified' ||
     cell.attempts.some(({ attempt, doubt }) => attempt === cell.attempt && doubt !== null);
-  return t(`class:attempts.status.${isUnverified ? 'unverified' : 'running'}`);
+  if (isUnverified) return t('class:attempts.status.unverified');
+  return t(
+    state === 'closed' && cell.exam === undefined
+      ? 'courses:status.unfinished'
+      : 'class:attempts.status.running',
+  );
 }

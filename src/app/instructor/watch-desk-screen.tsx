@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskView } from '#classroom';
-import { loadTranslations } from '#i18n';
+import { loadTranslations, selectTranslation } from '#i18n';
 import type { Result } from '#kernel';
-import { consoleIds } from '#levels';
+import { type CompiledLevel, consoleIds } from '#levels';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
@@ -112,6 +112,7 @@ function WatchPanel(props: {
     <section className="side-part class-strip" aria-label={t('follow.title', { name })}>
       <h2 className="app-eyebrow">{t('follow.title', { name })}</h2>
       <TraineeScreen view={useStore(followed.view)} />
+      <RunVariants level={followed.game.session.level} />
       <p role="status">{controlStatus !== 'own' && t(`follow.${controlStatus}`, { name })}</p>
       {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
       <ApiErrorNotice problem={problem} />
@@ -127,6 +128,24 @@ function WatchPanel(props: {
         <DashboardLink classId={classId} size="small" />
       </div>
     </section>
+  );
+}
+
+/** Lists the variants that the trainee's seed selected. They are hidden at first, because they give away a case. */
+function RunVariants({ level: { drawn = [], texts } }: { readonly level: CompiledLevel }) {
+  const { t, i18n } = useTranslation('class');
+  const text = selectTranslation(texts, i18n.language);
+  const variants = drawn.flatMap((id) => text?.twists?.[id] ?? []);
+  if (variants.length === 0) return null;
+  return (
+    <details>
+      <summary>{t('follow.variants')}</summary>
+      <ul lang={text?.lang}>
+        {variants.map((variant) => (
+          <li key={variant}>{variant}</li>
+        ))}
+      </ul>
+    </details>
   );
 }
 

@@ -14,7 +14,8 @@ export function createCourseAdmission(roster: CourseRoster) {
   const codes = new GuessRateLimiter();
 
   const admitWithoutCode = async (course: ClassRecord, name: string): Promise<string> => {
-    const token = course.isLocked ? null : await roster.enroll(course.id, name);
+    const isNew = (await roster.findTraineeId(course.id, name)) === null;
+    const token = course.isLocked || !isNew ? null : await roster.enroll(course.id, name);
     if (token !== null) return token;
     const traineeId = await roster.findTraineeId(course.id, name);
     if (traineeId === null) throw new HttpError(403, 'notOnRoster');

@@ -27,11 +27,15 @@ export async function loadActivities(
   return classes.filter((one) => one !== null);
 }
 
+/** Whether an activity has not been opened yet or has been closed. An LMS's activities are always open. */
+export const isClosed = ({ parent, grading }: ClassSettings): boolean =>
+  parent !== undefined && (grading?.openedAt === undefined || grading.closedAt !== undefined);
+
 export function describeActivity(
   { course }: ClassSettings,
-  { id, pin, isLocked, settings }: ClassRecord,
+  { id, pin, settings }: ClassRecord,
 ): CourseActivity {
-  const { levelId, levelTitles, exam, quiz, grading = {}, schedule, options, parent } = settings;
+  const { levelId, levelTitles, exam, quiz, grading = {}, schedule, options } = settings;
   const openState = id === course?.current?.id ? 'current' : 'open';
   return {
     id,
@@ -39,8 +43,7 @@ export function describeActivity(
     pin,
     levelId,
     titles: levelTitles,
-    // Outside a course, the lock only prevents new trainees from joining.
-    state: isLocked && parent !== undefined ? 'closed' : openState,
+    state: isClosed(settings) ? 'closed' : openState,
     grading: { ...grading, rule: grading.rule ?? course?.rule ?? 'best' },
     settings: { ...schedule, ...options, attempts: grading.attemptLimit, dueAt: grading.dueAt },
   };

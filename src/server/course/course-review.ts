@@ -50,18 +50,22 @@ async function countMistakes(
       found.set(key, entry);
       entry.trainees.add(finisher);
     }
-  if (found.size === 0) return [];
+  const common = { activity: id, participants: records.length };
+  const waiting = records.length - finishers.length;
+  const unfinished =
+    waiting === 0 ? [] : [{ ...common, kind: 'unfinished', titles: {}, trainees: waiting } as const];
+  if (found.size === 0) return unfinished;
   const level = JSON.parse(
     (await services.store.level(getLevelStorageKey(settings))) ?? 'null',
   ) as CompiledLevel | null;
   const texts = Object.entries(level?.texts ?? {});
-  return [...found.values()].map(({ mistake, trainees }) => ({
-    activity: id,
+  const made = [...found.values()].map(({ mistake, trainees }) => ({
+    ...common,
     kind: mistake.kind,
     titles: Object.fromEntries(texts.map(([language, text]) => [language, nameSubject(mistake, text)])),
     trainees: trainees.size,
-    finishers: finishers.length,
   }));
+  return [...unfinished, ...made];
 }
 
 function nameSubject({ kind, id }: Mistake, { objectives, causes, twists }: LevelText): string {

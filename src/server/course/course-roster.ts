@@ -1,11 +1,12 @@
 import { randomInt } from 'node:crypto';
-import { type ClassRecord, MAX_DISPLAY_NAME_LENGTH, type Seat } from '#classroom';
+import { type ClassRecord, MAX_DISPLAY_NAME_LENGTH, type Seat, toNameKey } from '#classroom';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
 import { HttpError } from '../requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { buildInserts, type Statement } from '../store/sql.ts';
 import { buildActivitySeatInsert, listActivitySeats } from './activity-seats.ts';
+import { isClosed } from './course-record.ts';
 
 /** The join time of a trainee who is on the roster but has not joined yet. */
 const NOT_JOINED = 0;
@@ -54,10 +55,13 @@ export class CourseRoster {
 
   /** Adds trainees who have not joined yet. Names that are already in the course are skipped. */
   async add(courseId: string, names: readonly string[]): Promise<void> {
-    const rows = names.map((name) => {
-      const id = newId();
-      return [id, courseId, name, name.toLowerCase(), hashToken(this.tokenOf(id)), 0, NOT_JOINED];
-    });
+    const known = new Set((await this.list(courseId)).map(({ name }) => toNameKey(name)));
+    const rows = names
+      .filter((name) => !known.has(toNameKey(name)))
+      .map((name) => {
+        const id = newId();
+        return [id, courseId, name, name.toLowerCase(), hashToken(this.tokenOf(id)), 0, NOT_JOINED];
+      });
     const columns = ['id', 'class', 'name', 'called', 'token', 'seed', 'joined'];
     await this.store.database.transaction(buildInserts('seats', columns, rows, 'on conflict do nothing'));
   }
@@ -69,9 +73,17 @@ export class CourseRoster {
   }
 
   async findTraineeId(courseId: string, name: string): Promise<string | null> {
-    const query = 'select id from seats where class = $1 and called = $2';
-    const [row] = await this.store.database.all(query, courseId, name.toLowerCase());
-    return row === undefined ? null : String(row['id']);
+    const key = toNameKey(name);
+    return (await this.list(courseId)).find((trainee) => toNameKey(trainee.name) === key)?.id ?? null;
+  }
+
+  /** Renames a trainee in the course and its activities. Returns false if another trainee has the name. */
+  async rename({ id, classId }: Seat, name: string): Promise<boolean> {
+    if (((await this.findTraineeId(classId, name)) ?? id) !== id) return false;
+    const update = `update seats set name = $2, called = $3
+      where id = $1 or id in (select seat from activity_seats where trainee = $1)`;
+    await this.store.database.all(update, id, name, name.toLowerCase());
+    return true;
   }
 
   /**
@@ -83,7 +95,7 @@ export class CourseRoster {
     if (activity?.settings.parent?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
     const id = hashToken(`${activityId} ${trainee.id}`);
     if ((await this.store.seatBy('id', id)) === null) {
-      if (activity.isLocked) throw new HttpError(403, 'labClosed');
+      if (isClosed(activity.settings) || activity.isLocked) throw new HttpError(403, 'labClosed');
       const enrollment = activity.settings.exam && this.exams.enrollment({ id, seed: 0 }, 'own');
       const related = [buildActivitySeatInsert(id, trainee.id), ...(enrollment ? [enrollment] : [])];
       await this.addSeat({ id, classId: activityId, name: trainee.name }, related);

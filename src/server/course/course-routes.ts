@@ -8,6 +8,7 @@ import {
   plannedActivitySchema,
   rosterRequestSchema,
   type Seat,
+  seatNameRequestSchema,
 } from '#classroom';
 import { ownedBy } from '../accounts/access-control.ts';
 import { getTitlesByLanguage } from '../new-class.ts';
@@ -63,6 +64,15 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
   app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
     const { id } = await getEditable(params.id);
     await courses.roster.add(id, parseRequest(rosterRequestSchema, body).names);
+    return {};
+  });
+
+  app.post<ById>('/seats/:id/name', async ({ params, body }) => {
+    const trainee = await store.seatBy('id', params.id);
+    if (trainee?.settings.course === undefined) throw new HttpError(404, 'noSeat');
+    await getEditable(trainee.classId);
+    if (!(await courses.roster.rename(trainee, parseRequest(seatNameRequestSchema, body).name)))
+      throw new HttpError(409, 'nameTaken');
     return {};
   });
 

@@ -16,7 +16,7 @@ import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { updateClassSettings } from '../store/update-settings.ts';
 import { disconnectClass } from './activity-seats.ts';
-import { type Course, isCourse, updateCourseSettings } from './course-record.ts';
+import { type Course, isClosed, isCourse, updateCourseSettings } from './course-record.ts';
 import { CourseRoster } from './course-roster.ts';
 import { type ActivitySources, createActivity, toClassSettings } from './create-activity.ts';
 
@@ -91,7 +91,7 @@ export class CourseService {
     id: string,
     { state, settings, position }: ActivityUpdate,
   ): Promise<void> {
-    const { isLocked: wasClosed } = await this.getActivity(course, id);
+    const wasClosed = isClosed((await this.getActivity(course, id)).settings);
     const { store, sources } = this;
     const now = sources.exams.now();
     await updateClassSettings(store.database, id, (stored) => {
@@ -104,7 +104,8 @@ export class CourseService {
       return { ...updated, grading: { ...updated.grading, ...times } };
     });
     if (state !== undefined || settings !== undefined) await this.syncExamWindow(course, id);
-    if (state !== undefined) await store.setLocked(id, state === 'closed');
+    // Releasing an exam's review locks admission until the exam is closed and opened again.
+    if (wasClosed && state !== undefined && state !== 'closed') await store.setLocked(id, false);
     await updateCourseSettings(store, course.id, ({ activities, current }) => ({
       ...(state !== undefined && current?.id === id ? { current: null } : {}),
       ...(state === 'current' ? { current: { id, since: now } } : {}),

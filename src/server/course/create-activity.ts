@@ -83,7 +83,6 @@ export async function createActivity(
     const request = { title, examId, password: '', draw: 'own', holdReview: !isQuiz, ...window } as const;
     await createExamSession(store, exams, source, request, { id, ...common });
   }
-  await store.setLocked(id, true);
   await updateClassSettings(store.database, id, (settings) => ({
     ...toClassSettings(settings, planned),
     ...('quiz' in planned ? { quiz: { topics: planned.topics, questions: planned.questions } } : {}),

@@ -47,7 +47,7 @@ export async function getExamSessionOverview(
   store: ClassStore,
   exams: HostedExamService,
   grader: ExamGrader,
-  { id, pin, isLocked, settings: { lab } }: ClassRecord,
+  { id, pin, isLocked, settings: { parent } }: ClassRecord,
 ): Promise<ExamSessionOverview> {
   const [settings, { exam, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
   const [seats, requested, records] = await Promise.all([
@@ -84,7 +84,7 @@ export async function getExamSessionOverview(
     facts: { title, exam, from, until, password, draw },
     session: getLiveSessionDetails(settings),
     pin,
-    ...(lab && { course: lab }),
+    ...(parent && { course: parent }),
     clock: exams.now(),
     candidates,
     isLocked: isLocked === true,

@@ -55,13 +55,14 @@ describe('levels plugin', () => {
     await expect(load('constructor')).rejects.toThrow('Unknown level "constructor"');
   });
 
-  it('exports the compiled level without its validation-only data', async () => {
+  it('exports the compiled level without its validation-only data or the metadata that the index has', async () => {
     const { level } = await evaluateModule(
       generateLevelModule(compileLevelToJson('levels/01-first-cluster')),
     );
-    const { blunders, ...playable } = getFirstLevel();
+    const { blunders, course, ...playable } = getFirstLevel();
     expect(level).toEqual(playable);
     expect(blunders.length).toBeGreaterThan(0);
+    expect(course).toBeDefined();
   });
 
   it('reports the file, line, column and remedy for an invalid level', () => {

@@ -3,6 +3,7 @@ import { gradeRun } from '#exam';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import {
   InProcessVerifier,
@@ -64,6 +65,22 @@ describe('joining a course', () => {
     await join('Cleo', rows.find(({ name }) => name === 'Cleo')?.code);
     expect(await outcomeOf(join('Cleo'))).toBe('401 needsCode');
     expect((await anna.progress()).trainee.name).toBe('Anna');
+  });
+
+  it('matches a name that is typed on another keyboard, and keeps the grades when it is corrected', async () => {
+    await server.trainer.request('POST', `${course.path}/roster`, { names: ['Pat O’Brien', 'Bert'] });
+    const pat = await join("pat  o'brien");
+    await course.setState(1, 'open');
+    await playAttempt(pat, 1, true);
+    const { id, code } = (await pat.progress()).trainee;
+    const rename = (name: string) =>
+      outcomeOf(server.trainer.request('POST', `trainer/seats/${id}/name`, { name }));
+    expect([await rename('BERT'), await rename('Patricia O’Brien')]).toEqual(['409 nameTaken', 'ok']);
+    expect((await (await join("Patricia O'Brien", code)).progress()).trainee.total).toBe(100);
+    expect((await course.gradebook()).rows).toHaveLength(2);
+    expect(await server.trainer.desks(course.activities[1] ?? '')).toMatchObject([
+      { name: 'Patricia O’Brien' },
+    ]);
   });
 
   it('admits a trainee only to the open labs of their own course', async () => {
@@ -215,16 +232,24 @@ describe('quizzes and exams', () => {
       exam: { points, isPassed: false },
       percent: points / 10,
     });
+    const idle = await DeskClient.open(
+      server.url,
+      (await (await join('Cleo')).enter(course.activities[1])).token,
+    );
+    idle.simulateActivity(1000);
+    await expect.poll(() => server.store.state(idle.seat.id)).not.toBeNull();
+    idle.close();
     const { topics, mistakes } = await course.review();
     expect(topics).toMatchObject([
       { id: '70-284.protocols', percent: 0, answers: 3 },
       { id: '70-284.storage', percent: 100, answers: 3 },
     ]);
-    expect(mistakes.map(({ kind, trainees, finishers }) => [kind, trainees, finishers])).toContainEqual([
-      'unmetObjective',
-      1,
-      2,
-    ]);
+    expect(mistakes.map(({ kind, trainees, participants }) => [kind, trainees, participants])).toEqual(
+      expect.arrayContaining([
+        ['unmetObjective', 1, 3],
+        ['unfinished', 1, 3],
+      ]),
+    );
     expect(mistakes.every(({ trainees, titles }) => trainees === 1 && titles['de'] !== titles['en'])).toBe(
       true,
     );
@@ -243,6 +268,19 @@ describe('quizzes and exams', () => {
     expect(await outcomeOf(candidate.result())).toBe('ok');
     const entries = [anna, bert].map((trainee) => outcomeOf(trainee.enter(course.activities[2])));
     expect(await Promise.all(entries)).toEqual(['ok', '403 labClosed']);
+  });
+
+  it('keeps a released exam open and in the total, but admits nobody else', async () => {
+    const [anna, bert] = [await join('Anna'), await join('Bert')];
+    await course.setState(2, 'open');
+    await (await begin(anna, 2)).act(2000, { act: 'finish' });
+    await server.trainer.request('POST', `trainer/exams/${course.activities[2]}/release`, {});
+    await course.setState(2, 'current');
+    expect(await anna.progress()).toMatchObject({
+      activities: [{}, {}, { state: 'current' }],
+      trainee: { total: 0 },
+    });
+    expect(await outcomeOf(bert.enter(course.activities[2]))).toBe('403 labClosed');
   });
 
   it.each([

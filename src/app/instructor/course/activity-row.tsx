@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ActivityUpdate, Gradebook } from '#classroom';
+import { type ActivityUpdate, type Gradebook, isUnfinished } from '#classroom';
 import { ActivityItem, RowButton } from '../../class/activity-item.tsx';
 import { listSettingTexts, type NamedActivity } from '../../class/activity-text.ts';
 import { hrefOf } from '../../routes/route.ts';
@@ -58,7 +58,7 @@ function RunControls(props: RowProps) {
   const { name, state } = activity;
   const [dialog, setDialog] = useState<'settings' | 'close' | null>(null);
   const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
-  const working = gradebook.rows.filter(({ cells }) => cells[index]?.exam === 'running').length;
+  const working = gradebook.rows.filter(({ cells }) => isUnfinished(cells[index])).length;
   const toggled = state === 'closed' ? 'open' : 'closed';
   const toggle = () =>
     toggled === 'closed' && working > 0 ? setDialog('close') : void update({ state: toggled });
@@ -82,7 +82,7 @@ function RunControls(props: RowProps) {
       {dialog === 'close' && (
         <ConfirmDialog
           title={t('activities.closeTitle', { name })}
-          body={t('activities.closeBody', { working })}
+          body={t(activity.kind === 'lab' ? 'activities.closeLabBody' : 'activities.closeBody', { working })}
           confirm={t('action.closed')}
           onConfirm={() => void update({ state: 'closed' }).then(() => setDialog(null))}
           onCancel={() => setDialog(null)}

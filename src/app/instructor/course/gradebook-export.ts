@@ -23,6 +23,7 @@ const ATTEMPT_COLUMNS = [
   'status',
   'graded',
   'points',
+  'maximum',
   'medal',
   'lost',
   'time',
@@ -48,7 +49,7 @@ export function buildGradeTable({ activities, rows }: Results): Table {
   ];
 }
 
-/** Returns one row per attempt that has ended. */
+/** Returns one row per attempt. */
 export function buildAttemptTable({ activities, rows }: Results): Table {
   const named = withNames(activities);
   const attempts = sortByName(rows).flatMap(({ name, cells }) =>
@@ -69,10 +70,10 @@ function describeCell({ grading }: NamedActivity, cell: GradebookCell | null): r
   if (typeof cell.exam === 'object') {
     const { points, isPassed, endedAt } = cell.exam;
     const status = t(isPassed ? 'courses:status.passed' : 'courses:status.failed');
-    return [{ attempt: 1, date: new Date(endedAt), status, graded: t('courses:yes'), points }];
+    return [{ attempt: 1, date: new Date(endedAt), status, graded: t('courses:yes'), points, maximum: 1000 }];
   }
   const ungraded = findUngradedAttempts(cell.attempts, grading);
-  return cell.attempts.map((result) => {
+  const ended = cell.attempts.map((result) => {
     const { attempt, endedAt, hints } = result;
     const reason = ungraded.get(attempt);
     const graded = t(attempt === cell.counted ? 'courses:yes' : 'courses:no');
@@ -85,6 +86,9 @@ function describeCell({ grading }: NamedActivity, cell: GradebookCell | null): r
       ...describeScore(result),
     };
   });
+  const isOpen = cell.attempts.every(({ attempt }) => attempt !== cell.attempt);
+  const open = { attempt: cell.attempt, status: t('courses:status.unfinished'), graded: t('courses:no') };
+  return isOpen ? [...ended, open] : ended;
 }
 
 function describeScore(result: AttemptResult): AttemptRow {
@@ -93,6 +97,7 @@ function describeScore(result: AttemptResult): AttemptRow {
   const toMinutes = (ms: number) => Math.round((ms / USER_MS_PER_MINUTE) * 100) / 100;
   return {
     points: score.points,
+    maximum: 100,
     medal: t(`app:medal.${score.medal}`),
     lost: toMinutes(row.lostUserMs),
     time: toMinutes(row.now),

@@ -1,4 +1,3 @@
-import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Gradebook, gradingRules } from '#classroom';
 import { download, downloadText } from '../../shell/download.ts';
@@ -21,7 +20,6 @@ export function GradebookSection({
     id,
     settings: { title, course },
   } = gradebook.course;
-  const remove = useCallback((trainee: string) => void send('DELETE', `seats/${trainee}`), [send]);
   return (
     <>
       <h2 id="gradebook" tabIndex={-1}>
@@ -61,7 +59,7 @@ export function GradebookSection({
           }
         />
       </div>
-      <GradebookTable activities={gradebook.activities} rows={gradebook.rows} onRemove={remove} />
+      <GradebookTable activities={gradebook.activities} rows={gradebook.rows} send={send} />
       <p className="class-quiet">{t('gradebook.totalHint')}</p>
     </>
   );

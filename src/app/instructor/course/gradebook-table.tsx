@@ -13,18 +13,16 @@ import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { AttemptsDialog } from '../attempts-dialog.tsx';
 import { hrefOfExamPage } from '../exam/exam-subpage.ts';
+import { FormDialog, NameField } from '../form-controls.tsx';
+import type { SendChange } from '../instructor-api.ts';
 import { sortByName } from './gradebook-export.ts';
 
 interface GradebookTableProps extends Pick<Gradebook, 'activities' | 'rows'> {
-  readonly onRemove: (traineeId: string) => void;
+  readonly send: SendChange;
 }
 
 /** Lists the trainees' results by activity. A cell opens its attempts, and each attempt opens its replay. */
-export const GradebookTable = memo(function GradebookTable({
-  activities,
-  rows,
-  onRemove,
-}: GradebookTableProps) {
+export const GradebookTable = memo(function GradebookTable({ activities, rows, send }: GradebookTableProps) {
   const { t } = useTranslation(['courses', 'class']);
   const [removing, setRemoving] = useState<GradebookRow | null>(null);
   if (rows.length === 0) return <p className="app-card class-empty">{t('gradebook.empty')}</p>;
@@ -48,7 +46,13 @@ export const GradebookTable = memo(function GradebookTable({
         </thead>
         <tbody>
           {sortByName(rows).map((row) => (
-            <TraineeRow key={row.id} row={row} activities={named} onRemove={() => setRemoving(row)} />
+            <TraineeRow
+              key={row.id}
+              row={row}
+              activities={named}
+              send={send}
+              onRemove={() => setRemoving(row)}
+            />
           ))}
         </tbody>
       </table>
@@ -59,7 +63,7 @@ export const GradebookTable = memo(function GradebookTable({
           confirm={t('remove')}
           onConfirm={() => {
             setRemoving(null);
-            onRemove(removing.id);
+            void send('DELETE', `seats/${removing.id}`);
           }}
           onCancel={() => setRemoving(null)}
         />
@@ -71,6 +75,7 @@ export const GradebookTable = memo(function GradebookTable({
 function TraineeRow(props: {
   readonly row: GradebookRow;
   readonly activities: readonly NamedActivity[];
+  readonly send: SendChange;
   readonly onRemove: () => void;
 }) {
   const { t } = useTranslation('courses');
@@ -100,9 +105,41 @@ function TraineeRow(props: {
         </td>
       )}
       <td>
+        {code !== '' && <RenameButton row={props.row} send={props.send} />}
         <RowButton label={t('remove')} subject={name} kind="quiet" onClick={props.onRemove} />
       </td>
     </tr>
+  );
+}
+
+function RenameButton({
+  row: { id, name },
+  send,
+}: {
+  readonly row: GradebookRow;
+  readonly send: SendChange;
+}) {
+  const { t } = useTranslation('courses');
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <RowButton label={t('gradebook.rename')} subject={name} kind="quiet" onClick={() => setOpen(true)} />
+      {isOpen && (
+        <FormDialog
+          title={t('gradebook.rename')}
+          submit={t('save')}
+          onSubmit={(form) => send('POST', `seats/${id}/name`, { name: form.get('name') })}
+          onClose={() => setOpen(false)}
+        >
+          <NameField
+            label={t('column.name')}
+            hint={t('gradebook.renameHint')}
+            name="name"
+            defaultValue={name}
+          />
+        </FormDialog>
+      )}
+    </>
   );
 }
 

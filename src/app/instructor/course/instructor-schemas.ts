@@ -22,10 +22,17 @@ export const reviewSchema: ResponseSchema<CourseReview> = z.object({
   mistakes: z.array(
     z.object({
       activity: id,
-      kind: z.enum(['unmetObjective', 'unfixedCause', 'wrongDiagnosis', 'ownOutage', 'dataLoss']),
+      kind: z.enum([
+        'unmetObjective',
+        'unfixedCause',
+        'wrongDiagnosis',
+        'ownOutage',
+        'dataLoss',
+        'unfinished',
+      ]),
       titles,
       trainees: z.number(),
-      finishers: z.number(),
+      participants: z.number(),
     }),
   ),
   topics: z.array(z.object({ id, titles, percent: z.number(), answers: z.number() })),

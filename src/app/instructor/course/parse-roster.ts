@@ -1,5 +1,5 @@
 import Papa from 'papaparse';
-import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_ROSTER_SIZE } from '#classroom';
+import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, MAX_ROSTER_SIZE, toNameKey } from '#classroom';
 import { err, ok, type Result } from '#kernel';
 
 /** The size limit for a roster, in bytes for a file and in characters for pasted text. */
@@ -91,8 +91,8 @@ export function parseRoster(text: string): Result<readonly string[], RosterError
     if (TOTAL.test(name)) continue;
     if (!nameSchema.safeParse(name).success || !/[\p{L}\p{N}]/u.test(name))
       return err({ code: 'badName', row: index + 1 });
-    if (names.has(name.toLowerCase())) return err({ code: 'duplicate', row: index + 1, name });
-    names.set(name.toLowerCase(), name);
+    if (names.has(toNameKey(name))) return err({ code: 'duplicate', row: index + 1, name });
+    names.set(toNameKey(name), name);
     if (names.size > MAX_ROSTER_SIZE) return err({ code: 'tooMany' });
   }
   return names.size === 0 ? err({ code: 'empty' }) : ok([...names.values()]);

@@ -37,10 +37,10 @@ export function ReviewSection({ gradebook }: { readonly gradebook: Gradebook }) 
   }));
   const mistakes = data?.mistakes
     .slice(0, MAX_MISTAKES)
-    .map(({ activity, kind, titles, trainees, finishers }) => ({
+    .map(({ activity, kind, titles, trainees, participants }) => ({
       label: t(`review.mistake.${kind}`, { subject: selectTranslation(titles, i18n.language) ?? '' }),
-      detail: t('review.trainees', { trainees, count: finishers, lab: names.get(activity) ?? '' }),
-      percent: Math.round((100 * trainees) / finishers),
+      detail: t('review.trainees', { trainees, count: participants, lab: names.get(activity) ?? '' }),
+      percent: Math.round((100 * trainees) / participants),
     }));
   return (
     <>

@@ -1,6 +1,6 @@
 import { type FormEvent, useId, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type Gradebook, MAX_DISPLAY_NAME_LENGTH, MAX_ROSTER_SIZE } from '#classroom';
+import { type Gradebook, MAX_DISPLAY_NAME_LENGTH, MAX_ROSTER_SIZE, toNameKey } from '#classroom';
 import { decodeText } from '#files';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
@@ -20,9 +20,9 @@ export function RosterDialog(props: {
   const [fileError, setFileError] = useState<RosterError | null>(null);
   const [problem, setProblem] = useState<ApiError | null>(null);
   const parsed = useMemo(() => parseRoster(text), [text]);
-  const known = new Set(props.gradebook.rows.map(({ name }) => name.toLowerCase()));
+  const known = new Set(props.gradebook.rows.map(({ name }) => toNameKey(name)));
   const all = parsed.ok && fileError === null ? parsed.value : [];
-  const names = all.filter((name) => !known.has(name.toLowerCase()));
+  const names = all.filter((name) => !known.has(toNameKey(name)));
   const error = fileError ?? (parsed.ok || text === '' ? null : parsed.error);
   const read = async (file: File | undefined) => {
     if (file === undefined) return;

@@ -49,11 +49,16 @@ function Causes({ level, text }: Props) {
   const { t } = useTranslation('handout');
   const groups = listCauseGroups(level, text);
   if (groups.length === 0) return null;
+  const fixedGroups = groups.findIndex(({ draw }) => draw !== null);
   return (
     <SheetSection title={t('causes.title')} canSplit>
-      {groups.map(({ draw, variants, causes }) => (
+      {groups.map(({ draw, variants, causes }, index) => (
         <div key={causes[0]?.id}>
-          <h4>{draw === null ? t('causes.always') : t('causes.pool', { count: draw, variants })}</h4>
+          <h4>
+            {draw === null
+              ? t('causes.always')
+              : t('causes.pool', { count: draw, variants, group: index + 1 - fixedGroups })}
+          </h4>
           {causes.map(({ id, role, summary, clues, fix }) => (
             <div key={id} className="handout-cause">
               <p>
