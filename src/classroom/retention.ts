@@ -22,11 +22,15 @@ export const getExpiryTime = ({ created, settings }: ClassRecord): number =>
 export const isExpiring = (record: ClassRecord, now: number): boolean =>
   getExpiryTime(record) - now < WARNING_PERIOD_MS;
 
+/** Returns the wall-clock time by which a class is deleted even if its owner is never warned. */
+export const getLatestDeletionTime = (record: ClassRecord): number =>
+  getExpiryTime(record) + MAX_POSTPONEMENT_MS;
+
 /** Returns the wall-clock time at which a class is deleted, which is postponed until its owner has had notice. */
 export function getDeletionTime(record: ClassRecord): number {
   const expiry = getExpiryTime(record);
   const endOfNotice = (record.settings.warnedAt ?? Number.POSITIVE_INFINITY) + NOTICE_MS;
-  return Math.min(Math.max(expiry, endOfNotice), expiry + MAX_POSTPONEMENT_MS);
+  return Math.min(Math.max(expiry, endOfNotice), getLatestDeletionTime(record));
 }
 
 /** Omits the activities of courses, which are listed, kept and deleted with their course. */

@@ -14,6 +14,8 @@ const IDLE_MS = 15 * 60_000;
 
 interface SeatCache {
   readonly levelKey: string;
+  /** A removed seat can be created again with the same ID, but it then has a new seed. */
+  readonly seed: number;
   /** The results of attempts that have ended, by attempt number. */
   readonly ended: Map<number, AttemptResult>;
   /** The desk state that the verifier process last replayed, and its result. */
@@ -69,13 +71,15 @@ export class AttemptVerifier {
     for (const key of this.levels.keys()) if (!used.has(key)) evict(this.levels, key);
   }
 
-  private cacheOf({ id, settings }: Seat): SeatCache {
+  private cacheOf({ id, seed, settings }: Seat): SeatCache {
     if (this.generation !== this.verifier.generation) {
       this.generation = this.verifier.generation;
       this.levels.clear();
       this.seats.clear();
     }
+    if (this.seats.get(id)?.seed !== seed) this.seats.delete(id);
     const cache = this.seats.get(id) ?? {
+      seed,
       levelKey: getLevelStorageKey(settings),
       ended: new Map(),
       latest: null,

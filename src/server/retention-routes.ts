@@ -14,7 +14,7 @@ const keepUntil =
   });
 
 /** Adds the routes that control when a class, course or exam session is deleted. */
-export function addRetentionRoutes(app: FastifyInstance, { store }: ServerServices): void {
+export function addRetentionRoutes(app: FastifyInstance, { store, courses }: ServerServices): void {
   const classOf = async (id: string) => {
     const found = await store.classBy('id', id);
     if (found === null) throw new HttpError(404, 'noClass');
@@ -26,6 +26,8 @@ export function addRetentionRoutes(app: FastifyInstance, { store }: ServerServic
     const keptUntil = Date.now() + parseRequest(retentionRequestSchema, body).keptDays * DAY_MS;
     for (const one of [...(settings.course?.activities ?? []), id])
       await updateClassSettings(store.database, one, keepUntil(keptUntil));
+    for (const activity of settings.course?.activities ?? [])
+      await courses.syncExamWindow(await courses.get(id), activity);
     return {};
   });
 

@@ -77,8 +77,11 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
     const { name } = parseRequest(seatNameRequestSchema, request.body);
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
     if (seat === null) throw new HttpError(404, 'noSeat');
-    if (!isPlaceholderName(seat.name) || !(await store.renameSeat(seat, name)))
+    // In a course that is joined by PIN, only the instructor can change a name.
+    const isInCourse = (seat.settings.parent ?? seat.settings.course) !== undefined;
+    if (isInCourse || !isPlaceholderName(seat.name) || !(await store.renameSeat(seat, name)))
       throw new HttpError(409, 'nameTaken');
+    await services.courses.roster.adoptLmsName(seat.id, name);
     return {};
   });
 

@@ -86,6 +86,12 @@ interface RestoredRun {
   readonly run: StoredSeat['run'];
 }
 
+/** Drops the local run if the instructor removed the seat and it was then created again with a new seed. */
+const withoutRemovedRun = (stored: StoredSeat, response: SeatResponse | null): StoredSeat =>
+  response === null || (stored.seat ?? response.seat).seed === response.seat.seed
+    ? stored
+    : { ...stored, ...INITIAL_DESK_STATE, run: null };
+
 /**
  * Restores the local run, or the server's copy if it is further along because the trainee used another
  * browser.
@@ -150,7 +156,7 @@ export async function openSeat(
     return { kind: 'exam', token };
   }
   if (known !== null && 'isCourse' in known) return { kind: 'course', token };
-  const found = await restoreLatestRun(stored, known);
+  const found = await restoreLatestRun(withoutRemovedRun(stored, known), known);
   const seat = known?.seat ?? stored.seat;
   if (found === null || seat === null) return { kind: 'noServer' };
   // Store the current lab options, so that they also apply if the next visit is offline.

@@ -24,7 +24,7 @@ export const ownedBy = (instructor: string): Pick<ClassSettings, 'owner'> =>
 type Guard = (request: FastifyRequest) => Promise<void>;
 
 /** The access rule for each collection of routes, by the first segment of its path. */
-function createGuards(store: ClassStore): Readonly<Record<string, Guard>> {
+function createGuards(accounts: InstructorAccounts, store: ClassStore): Readonly<Record<string, Guard>> {
   const ownerOnly =
     (code: string, find: (id: string) => Promise<{ readonly settings: ClassSettings } | null>): Guard =>
     async ({ instructor, params }) => {
@@ -32,7 +32,12 @@ function createGuards(store: ClassStore): Readonly<Record<string, Guard>> {
       const found = id === undefined ? null : await find(id);
       if (found !== null && !canAccess(instructor, found.settings)) throw new HttpError(404, code);
     };
-  const classOwner = ownerOnly('noClass', (id) => store.classBy('id', id));
+  const ownsClass = ownerOnly('noClass', (id) => store.classBy('id', id));
+  const classOwner: Guard = async (request) => {
+    const isCreation = request.method === 'POST' && !request.routeOptions.url?.includes(':id');
+    if (isCreation && !(await accounts.exists(request.instructor))) throw new HttpError(409, 'managedByLms');
+    await ownsClass(request);
+  };
   const seatOwner = ownerOnly('noSeat', (id) => store.seatBy('id', id));
   const anyInstructor: Guard = async () => {};
   return {
@@ -59,7 +64,7 @@ function createGuards(store: ClassStore): Readonly<Record<string, Guard>> {
  * rate limit, because tokens cannot be guessed.
  */
 export function restrictToInstructors(app: FastifyInstance, accounts: InstructorAccounts, store: ClassStore) {
-  const guards = createGuards(store);
+  const guards = createGuards(accounts, store);
   const guardOf = (url = ''): Guard => {
     const guard = guards[url.slice(INSTRUCTOR_PREFIX.length).split('/')[1] ?? ''];
     if (guard === undefined) throw new Error(`The route ${url} has no access rule`);

@@ -49,6 +49,11 @@ export class InstructorAccounts {
     return rows.map((row) => ({ id: String(row['id']), name: String(row['name']) }));
   }
 
+  /** Whether a session's owner has an account, which a teacher who signed in through an LMS does not. */
+  async exists(id: string): Promise<boolean> {
+    return (await this.passwordHashOf(id)) !== null;
+  }
+
   /** Returns the ID of the account with this user name, in any letter case, or null. */
   async findId(name: string): Promise<string | null> {
     const login = toLogin(name);

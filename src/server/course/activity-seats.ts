@@ -14,10 +14,10 @@ export const buildActivitySeatInsert = (seat: string, trainee: string): Statemen
   values: [seat, trainee],
 });
 
-/** Lists the seats in one activity, or those of one trainee. */
+/** Lists the links of one activity, trainee or seat. */
 export async function listActivitySeats(
   database: Database,
-  column: 'class' | 'trainee',
+  column: 'class' | 'trainee' | 'seat',
   value: string,
 ): Promise<readonly ActivitySeat[]> {
   const rows = await database.all(`select * from activity_seats where ${column} = $1`, value);

@@ -1,5 +1,12 @@
 import { randomInt } from 'node:crypto';
-import { type ClassRecord, MAX_DISPLAY_NAME_LENGTH, type Seat, toNameKey } from '#classroom';
+import {
+  type ClassRecord,
+  isPlaceholderName,
+  MAX_DISPLAY_NAME_LENGTH,
+  placeholderName,
+  type Seat,
+  toNameKey,
+} from '#classroom';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
 import { HttpError } from '../requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
@@ -15,6 +22,12 @@ export interface Trainee {
   readonly id: string;
   readonly name: string;
   readonly hasJoined: boolean;
+}
+
+/** Tells the second and later trainees with the same name apart. */
+function numberName(name: string, number: number): string {
+  const suffix = number === 1 ? '' : ` ${number}`;
+  return name.slice(0, MAX_DISPLAY_NAME_LENGTH - suffix.length) + suffix;
 }
 
 /** Manages the trainees of courses, their credentials and their seats in activities. */
@@ -98,7 +111,8 @@ export class CourseRoster {
       if (isClosed(activity.settings) || activity.isLocked) throw new HttpError(403, 'labClosed');
       const enrollment = activity.settings.exam && this.exams.enrollment({ id, seed: 0 }, 'own');
       const related = [buildActivitySeatInsert(id, trainee.id), ...(enrollment ? [enrollment] : [])];
-      await this.addSeat({ id, classId: activityId, name: trainee.name }, related);
+      if (!(await this.addSeat({ id, classId: activityId, name: trainee.name }, related)))
+        throw new HttpError(409, 'nameTaken');
     }
     return { pin: activity.pin, token: this.tokenOf(id) };
   }
@@ -117,12 +131,23 @@ export class CourseRoster {
   async linkLmsSeat(course: ClassRecord, learner: string, seat: Pick<Seat, 'id' | 'name'>): Promise<void> {
     const id = hashToken(JSON.stringify([course.id, learner]));
     for (let number = 1; (await this.store.seatBy('id', id)) === null; number++) {
-      const suffix = number === 1 ? '' : ` ${number}`;
-      const name = seat.name.slice(0, MAX_DISPLAY_NAME_LENGTH - suffix.length) + suffix;
+      const name = isPlaceholderName(seat.name)
+        ? placeholderName((await this.list(course.id)).length + number)
+        : numberName(seat.name, number);
       await this.addSeat({ id, classId: course.id, name });
       if ((await this.store.classBy('id', course.id)) === null) throw new HttpError(404, 'noClass');
     }
     await this.store.database.transaction([buildActivitySeatInsert(seat.id, id)]);
+  }
+
+  /** Gives an anonymous LMS learner's gradebook row the name that they chose in an activity. */
+  async adoptLmsName(seatId: string, name: string): Promise<void> {
+    const [link] = await listActivitySeats(this.store.database, 'seat', seatId);
+    const trainee = link === undefined ? null : await this.store.seatBy('id', link.trainee);
+    if (trainee === null || !isPlaceholderName(trainee.name)) return;
+    const candidates = (await this.list(trainee.classId)).length;
+    for (let number = 1; number <= candidates; number++)
+      if (await this.store.renameSeat(trainee, numberName(name, number))) return;
   }
 
   private addSeat(

@@ -5,6 +5,7 @@ import {
   DAY_MS,
   type GradingRule,
   getExpiryTime,
+  getLatestDeletionTime,
   MAX_COURSE_ACTIVITIES,
   type NewCourseRequest,
   type PlannedActivity,
@@ -169,11 +170,11 @@ export class CourseService {
     return found;
   }
 
-  /** Makes a quiz or exam close when the instructor closes it or when it is due. */
-  private async syncExamWindow(course: Course, id: string): Promise<void> {
-    const { exam, grading = {} } = (await this.getActivity(course, id)).settings;
-    if (exam === undefined) return;
-    const ends = [grading.closedAt, grading.dueAt, getExpiryTime(course)].filter(
+  /** Makes a quiz or exam close when the instructor closes it, when it is due or when its course is deleted. */
+  async syncExamWindow(course: Course, id: string): Promise<void> {
+    const { exam, parent, grading = {} } = (await this.getActivity(course, id)).settings;
+    if (exam === undefined || parent === undefined) return;
+    const ends = [grading.closedAt, grading.dueAt, getLatestDeletionTime(course)].filter(
       (time) => time !== undefined,
     );
     const until = Math.min(...ends);

@@ -3,6 +3,7 @@ import {
   type ClassSettings,
   DEFAULT_LAB_OPTIONS,
   getExpiryTime,
+  getLatestDeletionTime,
   type InstructorCommandBody,
   type PlannedActivity,
   type PlannedLab,
@@ -79,7 +80,7 @@ export async function createActivity(
       ? { ...examSource, getQuestionBank: () => buildQuizBank(examSource.getQuestionBank(''), planned) }
       : examSource;
     const examId = isQuiz ? QUIZ_EXAM_ID : planned.exam;
-    const window = { from: exams.now(), until: keptUntil, keptDays: 0 };
+    const window = { from: exams.now(), until: getLatestDeletionTime(course), keptDays: 0 };
     const request = { title, examId, password: '', draw: 'own', holdReview: !isQuiz, ...window } as const;
     await createExamSession(store, exams, source, request, { id, ...common });
   }

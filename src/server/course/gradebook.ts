@@ -23,13 +23,12 @@ export async function buildGradebook(services: ServerServices, record: ClassReco
   const { store, courses } = services;
   const activities = await listActivities(services, record);
   const trainees = await courses.roster.list(record.id);
-  const names = new Map(trainees.map(({ id, name }) => [id, name]));
   const columns: Column[] = [];
   for (const activity of activities) {
     const seats = isCourse(record)
       ? await listActivitySeats(store.database, 'class', activity.id)
       : trainees.map(({ id }) => ({ seat: id, classId: record.id, trainee: id }));
-    columns.push(await readColumn(services, activity, seats, names));
+    columns.push(await readColumn(services, activity, seats));
   }
   const rows = trainees.map((trainee) => buildRow(services, record, trainee, activities, columns));
   return { course: record, activities, rows };
@@ -43,14 +42,12 @@ export async function buildCourseProgress(
 ): Promise<CourseProgress> {
   const activities = await listActivities(services, course);
   const seats = await listActivitySeats(services.store.database, 'trainee', id);
-  const names = new Map([[id, name]]);
   const columns = await Promise.all(
     activities.map((one) =>
       readColumn(
         services,
         one,
         seats.filter(({ classId }) => classId === one.id),
-        names,
       ),
     ),
   );
@@ -81,7 +78,6 @@ async function readColumn(
   services: ServerServices,
   activity: CourseActivity,
   seats: readonly ActivitySeat[],
-  names: ReadonlyMap<string, string>,
 ): Promise<Column> {
   const column = new Map<string, GradebookCell | null>();
   const [first, second] = seats;
@@ -91,12 +87,7 @@ async function readColumn(
       ? readLabRecords(services, 'seat', first.seat)
       : readLabRecords(services, 'class', activity.id));
     for (const { seat, trainee } of seats) column.set(trainee, toLabCell(activity, seat, records.get(seat)));
-  } else
-    for (const { seat, classId, trainee } of seats)
-      column.set(
-        trainee,
-        await readExamCell(services, { id: seat, classId, name: names.get(trainee) ?? '' }),
-      );
+  } else for (const { seat, trainee } of seats) column.set(trainee, await readExamCell(services, seat));
   return column;
 }
 
@@ -111,10 +102,12 @@ function toLabCell(
 }
 
 async function readExamCell(
-  { exams, grader }: ServerServices,
-  seat: Pick<Seat, 'id' | 'classId' | 'name'>,
+  { store, exams, grader }: ServerServices,
+  seatId: string,
 ): Promise<GradebookCell | null> {
-  if ((await exams.store.candidate(seat.id))?.begunAt == null) return null;
+  const hasBegun = (await exams.store.candidate(seatId))?.begunAt != null;
+  const seat = hasBegun ? await store.seatBy('id', seatId) : null;
+  if (seat === null) return null;
   const { result, unverified } = await grader.gradingOf(seat);
   const cell = { seat: seat.id, attempts: [], attempt: 1, counted: null };
   if (result === null)

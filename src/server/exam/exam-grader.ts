@@ -122,7 +122,8 @@ export class ExamGrader {
     const submission = await this.submissionOf(seat);
     if (submission === null) return { result: null, unverified: [] };
     const previous = await this.exams.store.result(seat.id);
-    if (previous?.basis === submission.basis)
+    const isRenamed = previous?.evidence.version === 2 && previous.evidence.held.candidate !== seat.name;
+    if (previous?.basis === submission.basis && !isRenamed)
       return { result: previous, unverified: undecided(omittedLabs(previous.evidence), submission) };
     const failure = this.failures.get(seat.id);
     if (failure?.basis === submission.basis) return { result: previous, unverified: failure.unverified };

@@ -32,8 +32,8 @@ import {
 
 /** Seeds are unsigned 32-bit numbers. */
 const SEED_RANGE = 2 ** 32;
-/** The number of exam sessions whose content is cached. Others are reloaded from the database. */
-const CACHE_SIZE = 8;
+/** How long an exam session's content stays in memory after its last use. */
+const CACHE_IDLE_MS = 5 * 60_000;
 /** The number of announcements that are kept. Every sync response contains all of them. */
 const MAX_ANNOUNCEMENTS = 20;
 const DAY_MS = 24 * 3_600_000;
@@ -58,7 +58,10 @@ type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'> & Partial<Pick<Seat, 'sett
 export class HostedExamService {
   readonly store: ExamStore;
   readonly now: () => number;
-  private readonly contentCache = new Map<string, Promise<ExamSessionContent>>();
+  private readonly contentCache = new Map<
+    string,
+    { readonly content: Promise<ExamSessionContent>; readonly usedAt: number }
+  >();
 
   /** @param now returns the authoritative wall-clock time in ms */
   constructor(store: ExamStore, now: () => number) {
@@ -67,14 +70,22 @@ export class HostedExamService {
   }
 
   getContent(classId: string): Promise<ExamSessionContent> {
-    const known = this.contentCache.get(classId);
-    if (known !== undefined) return known;
-    const read = this.store.paper(classId).then((body) => JSON.parse(body) as ExamSessionContent);
-    read.catch(() => this.contentCache.delete(classId));
-    this.contentCache.set(classId, read);
-    const [oldest = ''] = this.contentCache.keys();
-    if (this.contentCache.size > CACHE_SIZE) this.contentCache.delete(oldest);
-    return read;
+    const usedAt = Date.now();
+    const content = this.contentCache.get(classId)?.content ?? this.readContent(classId);
+    // Reinserting keeps the entries in the order of their last use.
+    this.contentCache.delete(classId);
+    this.contentCache.set(classId, { content, usedAt });
+    for (const [id, entry] of this.contentCache) {
+      if (usedAt - entry.usedAt < CACHE_IDLE_MS) break;
+      this.contentCache.delete(id);
+    }
+    return content;
+  }
+
+  private readContent(classId: string): Promise<ExamSessionContent> {
+    const content = this.store.paper(classId).then((body) => JSON.parse(body) as ExamSessionContent);
+    content.catch(() => this.contentCache.delete(classId));
+    return content;
   }
 
   async settings(classId: string): Promise<StoredExamSettings> {

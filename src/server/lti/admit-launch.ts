@@ -1,13 +1,12 @@
 import type { FastifyInstance } from 'fastify';
 import type { ClassRecord, GradingRule } from '#classroom';
 import { getBearerToken, HttpError } from '../requests.ts';
-import { hashToken, newId } from '../secrets.ts';
+import { newId } from '../secrets.ts';
 import { assignLtiSeat, deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
 import type { GradePassback } from './grade-passback.ts';
 import { findGradePassbackProblem } from './grade-setup.ts';
-import { getLinkRule, getOrCreateLinkClass } from './link-class.ts';
+import { deriveLmsCourseId, getLinkRule, getOrCreateLinkClass } from './link-class.ts';
 import type { LtiContext } from './lti-context.ts';
-import { getRegistrationId } from './platforms.ts';
 import { Tickets } from './tickets.ts';
 import type { LinkLaunch } from './verify-launch.ts';
 
@@ -20,17 +19,15 @@ const SIGN_IN_LIFETIME_MS = 5 * 60_000;
  */
 async function updateGradebook(
   { services: { courses }, lti }: LtiContext,
-  { client, deployment, context: lmsCourse }: LinkLaunch,
+  launch: LinkLaunch,
   activity: ClassRecord,
   rule: GradingRule,
 ): Promise<string | null> {
-  if (lmsCourse === null) return null;
-  const id = hashToken(
-    JSON.stringify(['course', getRegistrationId(client.platform), deployment, lmsCourse.id]),
-  );
-  const title = sanitizeName(lmsCourse.title ?? '') || activity.settings.title;
+  const id = deriveLmsCourseId(launch);
+  if (id === null) return null;
+  const title = sanitizeName(launch.context?.title ?? '') || activity.settings.title;
   const course = await courses.getOrCreateLmsCourse(id, title);
-  // If a platform shares one link among courses, the others must not gain access to its results.
+  // This course must not gain access to a class that another course owns.
   if ((activity.settings.owner ?? id) !== id) return id;
   await courses.attachActivity(course, activity, rule);
   for (const { learner, ...seat } of await lti.listUnlinkedSeats(activity.id))

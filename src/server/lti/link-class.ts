@@ -3,7 +3,7 @@ import { createExamSession } from '../exam/exam-session.ts';
 import { getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { hashToken, newPassword } from '../secrets.ts';
-import { sanitizeName } from './assign-seat.ts';
+import { deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
 import type { LtiContext } from './lti-context.ts';
 import { getRegistrationId } from './platforms.ts';
 import { LaunchError, type LinkLaunch } from './verify-launch.ts';
@@ -30,8 +30,18 @@ export async function getOrCreateLinkClass(context: LtiContext, launch: LinkLaun
   const { level = '', exam = '' } = custom;
   const isExam = level === '' && exam !== '';
   const content = isExam ? ['exam', exam] : [level];
-  const id = hashToken(JSON.stringify([getRegistrationId(client.platform), deployment, link.id, ...content]));
-  const existing = await context.services.store.classBy('id', id);
+  const { store } = context.services;
+  const key = [getRegistrationId(client.platform), deployment, link.id, ...content];
+  const first = await store.classBy('id', hashToken(JSON.stringify(key)));
+  const courseId = deriveLmsCourseId(launch);
+  // If a platform shares one link among courses, each further course gets its own class. Existing seats stay.
+  const isForeign =
+    first !== null &&
+    courseId !== null &&
+    (first.settings.owner ?? courseId) !== courseId &&
+    (await store.seatBy('id', deriveLtiSeatId(first, launch))) === null;
+  const id = hashToken(JSON.stringify(isForeign ? [...key, courseId] : key));
+  const existing = await store.classBy('id', id);
   return existing ?? (isExam ? createExam(context, id, exam, launch) : createLab(context, id, level, launch));
 }
 
@@ -79,3 +89,8 @@ async function createExam(
     );
   }
 }
+
+/** Returns the ID of the course that mirrors the launch's LMS course, or null if the launch names none. */
+export const deriveLmsCourseId = ({ client, deployment, context }: LinkLaunch): string | null =>
+  context &&
+  hashToken(JSON.stringify(['course', getRegistrationId(client.platform), deployment, context.id]));

@@ -17,6 +17,7 @@ interface LaunchOptions {
   readonly custom?: object;
   readonly course?: string;
   readonly link?: string;
+  readonly name?: string;
 }
 
 /** Returns an attempt with these points, or one that failed verification if `run` is null. */
@@ -75,7 +76,7 @@ export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = tr
     const endpoint = column === '' ? {} : { lineitem: `${host}/items/${column}?type=3` };
     const claims = {
       sub,
-      name: sub,
+      name: options.name ?? sub,
       [`${CLAIM}roles`]: roles,
       'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': endpoint,
       ...(custom && { [`${CLAIM}custom`]: custom }),

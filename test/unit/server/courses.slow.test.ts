@@ -134,6 +134,15 @@ describe('the gradebook', () => {
     expect(replays).not.toHaveBeenCalled();
   });
 
+  it('forgets the attempts of a seat that was removed from a lab', async () => {
+    const anna = await join('Anna');
+    await course.setState(1, 'open');
+    await playAttempt(anna, 1, false);
+    await server.trainer.request('DELETE', `trainer/seats/${(await anna.progress()).trainee.cells[1]?.seat}`);
+    await playAttempt(anna, 1, true);
+    expect((await anna.progress()).trainee.total).toBe(100);
+  });
+
   it('verifies an attempt whose result was not stored', async () => {
     const anna = await join('Anna');
     await course.setState(1, 'open');
@@ -250,9 +259,10 @@ describe('quizzes and exams', () => {
         ['unfinished', 1, 3],
       ]),
     );
-    expect(mistakes.every(({ trainees, titles }) => trainees === 1 && titles['de'] !== titles['en'])).toBe(
-      true,
-    );
+    expect(mistakes.find(({ kind }) => kind === 'unmetObjective')?.titles).toEqual({
+      en: 'Restore redundancy',
+      de: 'Redundanz wiederherstellen',
+    });
   });
 
   it('never moves a trainee out of an exam, and withholds its review until it is closed', async () => {
@@ -268,6 +278,29 @@ describe('quizzes and exams', () => {
     expect(await outcomeOf(candidate.result())).toBe('ok');
     const entries = [anna, bert].map((trainee) => outcomeOf(trainee.enter(course.activities[2])));
     expect(await Promise.all(entries)).toEqual(['ok', '403 labClosed']);
+  });
+
+  it('keeps an open exam open for as long as its course is kept', async () => {
+    await course.setState(2, 'open');
+    await server.trainer.request('POST', `trainer/classes/${course.record.id}/retention`, { keptDays: 1000 });
+    const { facts } = await server.trainer.getExamSession(course.activities[2] ?? '');
+    expect(facts.until).toBeGreaterThan(Date.now() + 1000 * DAY_MS);
+  });
+
+  it('lets only the instructor rename a trainee, and then reissues their result', async () => {
+    const trainee = await join('#1');
+    await course.setState(0, 'open');
+    const candidate = await begin(trainee, 0);
+    await candidate.act(2000, { act: 'finish' });
+    const before = await candidate.result();
+    expect(await outcomeOf(candidate.request('POST', 'seat/name', { name: 'Bert' }))).toBe('409 nameTaken');
+    await server.trainer.request('POST', `trainer/seats/${(await trainee.progress()).trainee.id}/name`, {
+      name: 'Ada',
+    });
+    const after = await candidate.result();
+    expect(after.evidence).toMatchObject({ held: { candidate: 'Ada' }, result: before.evidence.result });
+    await course.gradebook();
+    expect((await candidate.result()).code).toBe(after.code);
   });
 
   it('keeps a released exam open and in the total, but admits nobody else', async () => {

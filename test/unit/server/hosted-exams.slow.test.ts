@@ -157,7 +157,10 @@ it("ends a late starter's exam when the session closes, unless they have extra t
 it('counts late answers if the instructor accepts them, and marks the earlier certificate as changed', async () => {
   const { id, pin } = await createExamSession();
   const anna = await joinAndStart(pin, 'Anna');
-  await anna.answerAll(MINUTE, questionBank.items.slice(0, 250));
+  await anna.answerAll(
+    MINUTE,
+    questionBank.items.filter(({ objective }) => objective !== '70-223.prepare-hardware'),
+  );
   now += 21 * MINUTE;
   const before = await anna.result();
   await anna.answerAll(15 * MINUTE, questionBank.items);

@@ -40,12 +40,26 @@ it("an instructor sees their course's links and learners, and no other course", 
   expect(await outcomeOf(a.client.request('GET', 'trainer/instructors'))).toBe('403 notAdministrator');
 });
 
-it('a link that two courses share stays in the gradebook of the first', async () => {
+it('a link that two courses share keeps their learners apart', async () => {
   const { launch, signIn } = await setUp();
   await launch('ada', { course: 'a', link: 'shared' });
-  const b = await signIn({ course: 'b', link: 'shared' });
-  expect(await b.gradebook()).toMatchObject({ activities: [], rows: [] });
-  expect(await outcomeOf(b.gradebook(b.activityId))).toBe('404 noClass');
+  await launch('bob', { course: 'b', link: 'shared' });
+  const [a, b] = [
+    await signIn({ course: 'a', link: 'shared' }),
+    await signIn({ course: 'b', link: 'shared' }),
+  ];
+  expect((await a.gradebook()).rows).toMatchObject([{ name: 'ada' }]);
+  expect((await b.gradebook()).rows).toMatchObject([{ name: 'bob' }]);
+  expect(await outcomeOf(b.gradebook(a.activityId))).toBe('404 noClass');
+});
+
+it('the name that an anonymous learner chooses appears in the gradebook', async () => {
+  const { launch, signIn, server } = await setUp();
+  const { seat = '' } = await launch('ada', { course: 'a', name: '' });
+  await launch('bob', { course: 'a', link: 'other', name: '' });
+  await new InstructorClient(server.url).setToken(seat).request('POST', 'seat/name', { name: 'Ada' });
+  const { rows } = await (await signIn({ course: 'a' })).gradebook();
+  expect(rows.map(({ name }) => name).sort()).toEqual(['#2', 'Ada']);
 });
 
 it('learners who launched before their link had a course appear in its gradebook', async () => {

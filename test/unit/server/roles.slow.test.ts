@@ -216,6 +216,13 @@ describe('instructor accounts', () => {
     expect(await titlesFor(lmsTeacher)).toEqual([]);
   });
 
+  it('are required for creating a class, a course or an exam session', async () => {
+    for (const kind of ['classes', 'courses', 'exams'])
+      expect((await send({ method: 'POST', url: '' }, `/class/trainer/${kind}`, lmsTeacher)).text).toContain(
+        'managedByLms',
+      );
+  });
+
   it('have unique names and their own passwords, and a reset or removal ends only their sessions', async () => {
     for (const name of ['victoria', ' Admin'])
       expect(await outcomeOf(server.trainer.addInstructor(name))).toBe('409 userNameTaken');
