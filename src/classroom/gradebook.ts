@@ -35,6 +35,8 @@ export interface GradebookCell {
   readonly attempts: readonly AttemptResult[];
   /** The number of the latest attempt, which may be in progress. */
   readonly attempt: number;
+  /** Present while a connected trainee is asking for help in a lab. */
+  readonly isHandRaised?: true;
   /** The number of the graded attempt at a lab. */
   readonly counted: number | null;
   /** The result of a quiz or exam. `unverified` means that a lab in it awaits the instructor's decision. */

@@ -30,6 +30,9 @@ async function createCourse(): Promise<Page> {
   await tabAndPress(page.getByRole('link', { name: 'New course' }));
   await press(page, 'Exchange clusters in one day');
   await expectClean(page, 'new course');
+  await press(page, /^Move up: Lab 2/);
+  await page.getByText('Scheduled before the previous activity').waitFor();
+  await press(page, 'Undo');
   await press(page, 'Undo');
   await press(page, 'Add labs');
   for (const name of [/^28 ·/, /^00 ·/]) await tabAndPress(page.getByRole('checkbox', { name }), 'Space');
@@ -79,6 +82,8 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
 
   await press(instructor, /^Start next: Lab 1/);
   await trainee.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await button(trainee, /hand/i).click();
+  await instructor.getByText(`Hand raised: ${NAME}`).waitFor();
   await trainee.getByRole('link', { name: 'Course overview' }).click();
   // The trainee finishes the lab on another computer.
   const elsewhere = await CourseTrainee.join(server.url, pin, NAME, code);

@@ -7,6 +7,8 @@ export function ActivityItem(props: {
   readonly name: string;
   readonly facts: readonly string[];
   readonly state?: ActivityState;
+  /** Something that needs the instructor's attention. */
+  readonly alert?: string | undefined;
   readonly children: ReactNode;
 }) {
   return (
@@ -14,6 +16,9 @@ export function ActivityItem(props: {
       <div>
         <strong>{props.name}</strong>
         <p className="class-quiet">{props.facts.join(' · ')}</p>
+        <p className="course-alert" aria-live="polite">
+          {props.alert}
+        </p>
       </div>
       <div className="app-row">{props.children}</div>
     </li>

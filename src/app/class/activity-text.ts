@@ -48,6 +48,16 @@ export function listSettingTexts(settings: ActivitySettings): readonly string[] 
   ].filter((text) => typeof text === 'string');
 }
 
+/** Returns a warning if an activity is scheduled earlier than the one that precedes it in the list. */
+export function describeOrderProblem(
+  previous: ActivitySettings | undefined,
+  { day = 1, start }: ActivitySettings,
+): string | undefined {
+  if (previous?.start === undefined || start === undefined) return undefined;
+  const order = day - (previous.day ?? 1) || start.localeCompare(previous.start);
+  return order < 0 ? t('courses:facts.tooEarly') : undefined;
+}
+
 /** Explains why a cell has no grade. */
 export function formatMissingGrade({ grading, state }: CourseActivity, cell: GradebookCell | null): string {
   if (cell === null) return t('courses:status.notStarted');

@@ -16,14 +16,18 @@ export function AttemptsDialog(props: {
   readonly noteOf?: (attempt: number) => string;
   readonly onClose: () => void;
 }) {
-  const { t } = useTranslation('class');
+  const { t } = useTranslation(['class', 'courses']);
   const { classId, desk, onClose } = props;
   return (
     <ModalDialog title={t('attempts.title', { name: desk.name })} onClose={onClose}>
       <ul className="class-list">
         {desk.attempts.map((result) => {
           const { attempt, row, score, faults, hints, endedAt } = result;
-          const facts = [endedAt && formatDateTime(endedAt), props.noteOf?.(attempt)].filter(Boolean);
+          const facts = [
+            endedAt && formatDateTime(endedAt),
+            props.noteOf?.(attempt),
+            row?.helped && t('courses:gradebook.helped', { count: row.helped }),
+          ].filter(Boolean);
           const diagnosis = formatDiagnosis(result);
           return (
             <li key={attempt} className="app-card">

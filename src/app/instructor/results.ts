@@ -71,5 +71,10 @@ export function buildClassResultsTable(snapshot: ClassSnapshot, t: TFunction<'cl
 }
 
 export function downloadClassResults(overview: ClassSnapshot, t: TFunction<'class'>): void {
-  downloadText(`${overview.class.settings.title}.csv`, formatCsv(buildClassResultsTable(overview, t)));
+  const { title, levelId, parent } = overview.class.settings;
+  // All labs in a course have the course's title.
+  downloadText(
+    `${parent === undefined ? title : `${title} - ${levelId}`}.csv`,
+    formatCsv(buildClassResultsTable(overview, t)),
+  );
 }

@@ -179,11 +179,14 @@ export function SeatDebrief({
   if (replayed === null) return <LoadingScreen />;
   if (!replayed.ok) return <NoSeat problem={replayed.error} classId={classId} />;
   const { session, log } = replayed.value;
+  const courseId = attempt === undefined ? undefined : log.seat.settings.parent?.courseId;
+  const classView = attempt === undefined ? 'debrief' : 'desks';
+  const view = courseId === undefined ? classView : 'course';
   const back = (
     <a
       className="app-button"
       data-kind="primary"
-      href={hrefOf({ screen: 'trainer', classId, view: attempt === undefined ? 'debrief' : 'desks' })}
+      href={hrefOf({ screen: 'trainer', classId: courseId ?? classId, view })}
     >
       {t(attempt === undefined ? 'follow.toAll' : 'attempts.back', { name: log.seat.name, attempt })}
     </a>

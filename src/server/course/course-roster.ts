@@ -90,9 +90,15 @@ export class CourseRoster {
     return (await this.list(courseId)).find((trainee) => toNameKey(trainee.name) === key)?.id ?? null;
   }
 
-  /** Renames a trainee in the course and its activities. Returns false if another trainee has the name. */
+  /**
+   * Renames a trainee in the course and its activities. An unused roster entry with the name is replaced.
+   * Returns false if another trainee has joined with the name.
+   */
   async rename({ id, classId }: Seat, name: string): Promise<boolean> {
-    if (((await this.findTraineeId(classId, name)) ?? id) !== id) return false;
+    const key = toNameKey(name);
+    const other = (await this.list(classId)).find((one) => one.id !== id && toNameKey(one.name) === key);
+    if (other?.hasJoined) return false;
+    if (other !== undefined) await this.store.removeSeat(other.id);
     const update = `update seats set name = $2, called = $3
       where id = $1 or id in (select seat from activity_seats where trainee = $1)`;
     await this.store.database.all(update, id, name, name.toLowerCase());

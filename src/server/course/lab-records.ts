@@ -8,7 +8,11 @@ export interface LabRecord {
   readonly attempt: number;
   /** The attempts that have ended, oldest first. */
   readonly attempts: readonly AttemptResult[];
+  readonly isHandRaised?: true;
 }
+
+/** A connected desk reports its status every 10 seconds. */
+const CONNECTED_MS = 30_000;
 
 /**
  * Reads the records of one seat or of a whole lab, by seat ID. A seat without any progress is omitted. An
@@ -35,12 +39,14 @@ export async function readLabRecords(
     const id = String(row['seat']);
     const state = JSON.parse(String(row['body'])) as ReportedDeskState;
     const { attempt, isFinished = false } = state;
+    const isAsking = state.isHandRaised && Date.now() - state.heard < CONNECTED_MS;
+    const status = { attempt, ...(isAsking ? { isHandRaised: true as const } : {}) };
     const attempts = stored.get(id) ?? [];
     const isIncomplete = attempts.length < Number(row['past']) + Number(isFinished);
     const seat = isIncomplete ? await store.seatBy('id', id) : null;
-    if (seat === null) return [id, { attempt, attempts }];
+    if (seat === null) return [id, { ...status, attempts }];
     const verified = await verifier.verifyThrough(seat, state);
-    return [id, { attempt, attempts: verified.filter((one) => one.attempt < attempt || isFinished) }];
+    return [id, { ...status, attempts: verified.filter((one) => one.attempt < attempt || isFinished) }];
   });
   return new Map(await Promise.all(records));
 }

@@ -68,7 +68,10 @@ describe('joining a course', () => {
   });
 
   it('matches a name that is typed on another keyboard, and keeps the grades when it is corrected', async () => {
-    await server.trainer.request('POST', `${course.path}/roster`, { names: ['Pat O’Brien', 'Bert'] });
+    await server.trainer.request('POST', `${course.path}/roster`, {
+      names: ['Pat O’Brien', 'Patricia O’Brien'],
+    });
+    await join('Bert');
     const pat = await join("pat  o'brien");
     await course.setState(1, 'open');
     await playAttempt(pat, 1, true);

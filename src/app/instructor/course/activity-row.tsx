@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ActivityUpdate, type Gradebook, isUnfinished } from '#classroom';
 import { ActivityItem, RowButton } from '../../class/activity-item.tsx';
-import { listSettingTexts, type NamedActivity } from '../../class/activity-text.ts';
+import { describeOrderProblem, listSettingTexts, type NamedActivity } from '../../class/activity-text.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import type { SendChange } from '../instructor-api.ts';
@@ -26,13 +26,20 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
   const { id, name, kind, state, settings, grading } = activity;
   const isLms = gradebook.course.settings.course?.isLms === true;
   const done = gradebook.rows.filter(({ cells }) => cells[index]?.percent != null).length;
+  const asking = gradebook.rows.filter(({ cells }) => cells[index]?.isHandRaised).map((row) => row.name);
   const facts = [
     isLms ? t(`ruleNote.lms.${kind === 'lab' ? grading.rule : 'exam'}`) : t(`state.${state}`),
     ...listSettingTexts(settings),
     t('facts.graded', { done, all: gradebook.rows.length }),
   ];
+  const warning = describeOrderProblem(gradebook.activities[index - 1]?.settings, settings);
   return (
-    <ActivityItem name={name} state={state} facts={facts}>
+    <ActivityItem
+      name={name}
+      state={state}
+      facts={facts}
+      alert={asking.length > 0 ? t('facts.hands', { names: asking.join(', ') }) : warning}
+    >
       {isArranging ? (
         <ArrangeControls {...props} />
       ) : (

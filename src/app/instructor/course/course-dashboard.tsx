@@ -1,6 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClassRecord, type CoursePlan, coursePlanSchema, type Gradebook } from '#classroom';
+import {
+  type ClassRecord,
+  type CoursePlan,
+  coursePlanSchema,
+  type Gradebook,
+  MAX_DISPLAY_NAME_LENGTH,
+} from '#classroom';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import { validateResponse } from '../../api/use-api-query.ts';
 import { hrefOf } from '../../routes/route.ts';
@@ -108,7 +114,10 @@ function CourseTools({ course, send }: { readonly course: ClassRecord; readonly 
     if (response.ok) action(response.value);
   };
   const copy = (plan: CoursePlan) => {
-    storeDraft(plan);
+    storeDraft({
+      ...plan,
+      title: t('tools.copyName', { title: plan.title }).slice(0, MAX_DISPLAY_NAME_LENGTH),
+    });
     navigate(NEW_COURSE_ROUTE);
   };
   const link = (label: string, classId: string | null, view: 'desks' | 'handout' | 'notes') => (

@@ -29,6 +29,7 @@ const ATTEMPT_COLUMNS = [
   'time',
   'diagnosis',
   'hints',
+  'helped',
 ] as const;
 type AttemptRow = Partial<Record<(typeof ATTEMPT_COLUMNS)[number], CellValue>>;
 
@@ -102,6 +103,7 @@ function describeScore(result: AttemptResult): AttemptRow {
     lost: toMinutes(row.lostUserMs),
     time: toMinutes(row.now),
     diagnosis: formatDiagnosisGrade(result),
+    helped: row.helped,
   };
 }
 

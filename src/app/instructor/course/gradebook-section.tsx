@@ -50,7 +50,9 @@ export function GradebookSection({
         />
         <SmallButton
           label={t('export.grades')}
-          onClick={() => downloadText(`${title}.csv`, formatCsv(buildGradeTable(gradebook)))}
+          onClick={() =>
+            downloadText(`${title} - ${t('sheet.grades')}.csv`, formatCsv(buildGradeTable(gradebook)))
+          }
         />
         <SmallButton
           label={t('export.attempts')}

@@ -79,7 +79,7 @@ function PlanSources({
     if (plan.ok) onPlan(plan.value);
   };
   return (
-    <section className="app-card class-form course-card" aria-labelledby={id}>
+    <section className="app-card class-form course-panel" aria-labelledby={id}>
       <h2 id={id}>{t('plan.title')}</h2>
       <p className="class-quiet">{t('plan.hint')}</p>
       <div className="app-row">
@@ -130,7 +130,7 @@ function CreateForm({
   const isEmpty = plan.activities.length === 0;
   const title = plan.title.trim() || t('kind');
   return (
-    <form className="app-card class-form course-card" onSubmit={(event) => void submit(event)}>
+    <form className="app-card class-form course-panel" onSubmit={(event) => void submit(event)}>
       <div className="form-columns">
         <NameField
           label={t('plan.name')}

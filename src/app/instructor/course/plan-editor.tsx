@@ -8,7 +8,7 @@ import {
 } from '#classroom';
 import { err, ok } from '#kernel';
 import { ActivityItem, RowButton } from '../../class/activity-item.tsx';
-import { listSettingTexts, withNames } from '../../class/activity-text.ts';
+import { describeOrderProblem, listSettingTexts, withNames } from '../../class/activity-text.ts';
 import { useLevelChoices } from '../level-choices.ts';
 import { ActivitySettingsDialog } from './activity-settings-dialog.tsx';
 import { AddActivityButtons } from './add-activity.tsx';
@@ -87,7 +87,12 @@ export function PlanEditor(props: PlanEditorProps) {
         {rows.map(({ planned, name, settings, facts }, index) => {
           const others = activities.toSpliced(index, 1);
           return (
-            <ActivityItem key={keyOf(planned)} name={name} facts={[...listSettingTexts(settings), ...facts]}>
+            <ActivityItem
+              key={keyOf(planned)}
+              name={name}
+              facts={[...listSettingTexts(settings), ...facts]}
+              alert={describeOrderProblem(rows[index - 1]?.settings, settings)}
+            >
               <RowButton label={t('activities.settings')} subject={name} onClick={() => setEditing(index)} />
               <ArrangeButtons
                 name={name}

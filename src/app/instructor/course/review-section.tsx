@@ -67,7 +67,7 @@ function BarList({
   const note =
     bars === undefined ? t('loading') : t(`review.${kind}.${bars.length === 0 ? 'none' : 'about'}`);
   return (
-    <div className="app-card course-card course-bars" data-kind={kind}>
+    <div className="app-card course-panel course-bars" data-kind={kind}>
       <h3>{t(`review.${kind}.title`)}</h3>
       <p className="class-quiet">{note}</p>
       <ul>
