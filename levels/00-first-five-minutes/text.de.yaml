@@ -49,4 +49,4 @@ lessons:
   - >-
     Ein Failover gelingt nur, wenn der Standbyserver läuft, mit dem Netzwerk verbunden ist und auf die
     gemeinsamen Datenträger zugreifen kann.
-    Fehlt eine dieser Voraussetzungen, bleibt der E-Mail-Server offline.
+    Fehlt eine dieser Voraussetzungen, bleibt der Mailserver offline.
