@@ -29,9 +29,11 @@ export const examSchema = z.strictObject({
   text: z.record(z.string(), z.strictObject({ title: name, lead: name })),
 });
 
+export const QUIZ_EXAM_ID = 'quiz';
+
 export type Exam = z.output<typeof examSchema>;
 
 export const getTimeLimitMs = ({ minutes }: Pick<Exam, 'minutes'>): number => minutes * 60_000;
 
 /** Whether an exam is a course quiz. A quiz has only questions and awards no certificate. */
-export const isQuiz = ({ id }: Pick<Exam, 'id'>): boolean => id === 'quiz';
+export const isQuiz = ({ id }: Pick<Exam, 'id'>): boolean => id === QUIZ_EXAM_ID;

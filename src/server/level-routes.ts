@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import { type ClassRecord, getLevelStorageKey } from '#classroom';
 import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
 import { canAccess } from './accounts/access-control.ts';
+import { loadActivities } from './course/course-record.ts';
 import { type ById, HttpError } from './requests.ts';
 import type { ServerServices } from './services.ts';
 
@@ -35,8 +36,7 @@ export function addLevelRoutes(app: FastifyInstance, services: ServerServices): 
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
     const { title, course } = found.settings;
-    const members = course && (await Promise.all(course.activities.map((id) => store.classBy('id', id))));
-    const labs = (members ?? [found]).flatMap((lab) => (lab && lab.settings.exam === undefined ? lab : []));
+    const labs = (await loadActivities(store, found)).filter(({ settings }) => settings.exam === undefined);
     const levels = [];
     for (const lab of labs) levels.push(await loadClassLevel(services, lab, query.faultyRuns !== undefined));
     return { title, isCourse: course !== undefined, levels };

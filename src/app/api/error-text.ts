@@ -11,6 +11,7 @@ const codes = [
   'needsPassword',
   'examNotOpen',
   'examClosed',
+  'examEnded',
   'wrongWindow',
   'noExam',
   'noCertificate',

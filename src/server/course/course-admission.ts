@@ -14,10 +14,11 @@ export function createCourseAdmission(roster: CourseRoster) {
   const codes = new GuessRateLimiter();
 
   const admitWithoutCode = async (course: ClassRecord, name: string): Promise<string> => {
-    const isNew = (await roster.findTraineeId(course.id, name)) === null;
-    const token = course.isLocked || !isNew ? null : await roster.enroll(course.id, name);
+    const knownId = await roster.findTraineeId(course.id, name);
+    const token = course.isLocked || knownId !== null ? null : await roster.enroll(course.id, name);
     if (token !== null) return token;
-    const traineeId = await roster.findTraineeId(course.id, name);
+    // Another request may have enrolled the same name in the meantime.
+    const traineeId = knownId ?? (await roster.findTraineeId(course.id, name));
     if (traineeId === null) throw new HttpError(403, 'notOnRoster');
     if (!(await roster.claim(traineeId))) throw new HttpError(401, 'needsCode');
     return roster.tokenOf(traineeId);

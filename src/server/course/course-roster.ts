@@ -128,7 +128,7 @@ export class CourseRoster {
     const { exams } = this;
     for (const { seat, classId } of await listActivitySeats(this.store.database, 'trainee', traineeId)) {
       if ((await exams.store.candidate(seat))?.begunAt == null) continue;
-      if (!(await exams.seat({ id: seat, classId, name: '' })).now.isOver) return true;
+      if (!(await exams.getProgress({ id: seat, classId })).now.isOver) return true;
     }
     return false;
   }

@@ -9,7 +9,6 @@ import {
   MAX_COURSE_ACTIVITIES,
   type NewCourseRequest,
   type PlannedActivity,
-  type Seat,
 } from '#classroom';
 import { addClassWithNewPin } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
@@ -20,8 +19,6 @@ import { disconnectClass } from './activity-seats.ts';
 import { type Course, isClosed, isCourse, updateCourseSettings } from './course-record.ts';
 import { CourseRoster } from './course-roster.ts';
 import { type ActivitySources, createActivity, toClassSettings } from './create-activity.ts';
-
-export type { Course };
 
 const LMS_RETENTION_MS = 365 * DAY_MS;
 const LMS_RETENTION_AFTER_LAUNCH_MS = 30 * DAY_MS;
@@ -77,8 +74,8 @@ export class CourseService {
   ) {
     if (rule !== undefined) await updateCourseSettings(this.store, id, () => ({ rule }));
     if (title === undefined) return;
-    const renamed = settings.course.isLms ? [id] : [id, ...settings.course.activities];
-    for (const one of renamed) await updateClassSettings(this.store.database, one, () => ({ title }));
+    for (const one of [id, ...settings.course.activities])
+      await updateClassSettings(this.store.database, one, () => ({ title }));
   }
 
   async addActivity(course: Course, planned: PlannedActivity): Promise<void> {
@@ -152,10 +149,6 @@ export class CourseService {
       ...(exam && { exam: { ...exam, keptUntil } }),
     }));
     await this.append(course.id, id);
-  }
-
-  linkLmsSeat(course: Course, learner: string, seat: Pick<Seat, 'id' | 'name'>): Promise<void> {
-    return this.roster.linkLmsSeat(course, learner, seat);
   }
 
   private append(courseId: string, id: string): Promise<void> {

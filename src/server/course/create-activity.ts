@@ -9,6 +9,7 @@ import {
   type PlannedLab,
 } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
+import { QUIZ_EXAM_ID } from '#exam';
 import type { ExamSource } from '../exam/exam-content.ts';
 import { createExamSession } from '../exam/exam-session.ts';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
@@ -19,7 +20,7 @@ import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { updateClassSettings } from '../store/update-settings.ts';
 import type { Course } from './course-record.ts';
-import { buildQuizBank, QUIZ_EXAM_ID } from './quiz.ts';
+import { buildQuizBank } from './quiz.ts';
 
 export interface ActivitySources {
   readonly store: ClassStore;

@@ -1,8 +1,7 @@
 import type { PlannedQuiz } from '#classroom';
-import type { Exam, QuestionBank } from '#exam';
+import { type Exam, QUIZ_EXAM_ID, type QuestionBank } from '#exam';
 import { HttpError } from '../requests.ts';
 
-export const QUIZ_EXAM_ID = 'quiz';
 const PASS_SHARE = 0.65;
 
 /** Returns the questions on an exam objective that can be asked without their case study. */

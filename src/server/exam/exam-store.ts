@@ -1,4 +1,3 @@
-import type { ClassSettings } from '#classroom';
 import type {
   Appeal,
   ExamEvidence,
@@ -12,6 +11,7 @@ import type {
   WithdrawnTask,
 } from '#exam';
 import { buildInserts, type Database, type SqlRow, type Statement } from '../store/sql.ts';
+import { updateClassSettings, updateSettingsColumn } from '../store/update-settings.ts';
 
 /** A candidate's enrollment and timing. Their actions are stored separately. */
 export interface CandidateRecord {
@@ -111,37 +111,16 @@ export class ExamStore {
   }
 
   changeSettings(classId: string, change: (settings: StoredExamSettings) => StoredExamSettings) {
-    return this.changeSettingsColumn('exams', classId, change);
+    return updateSettingsColumn(this.database, 'exams', classId, change);
   }
 
   /** Keeps a session until at least the given time. A session in a course expires with the course. */
   extendRetention(classId: string, keptUntil: number): Promise<void> {
-    return this.changeSettingsColumn<ClassSettings>('classes', classId, (settings) =>
+    return updateClassSettings(this.database, classId, (settings) =>
       settings.parent === undefined && keptUntil > (settings.exam?.keptUntil ?? 0)
         ? { ...settings, exam: { ...settings.exam, keptUntil } }
         : settings,
     );
-  }
-
-  /** Updates a JSON column, and retries if another request changed it in the meantime. */
-  private async changeSettingsColumn<Settings>(
-    table: 'exams' | 'classes',
-    classId: string,
-    change: (settings: Settings) => Settings,
-  ): Promise<void> {
-    const key = table === 'exams' ? 'class' : 'id';
-    for (;;) {
-      const [row] = await this.database.all(`select settings from ${table} where ${key} = $1`, classId);
-      if (row === undefined) return;
-      const before = text(row, 'settings');
-      const updated = await this.database.all(
-        `update ${table} set settings = $3 where ${key} = $1 and settings = $2 returning ${key}`,
-        classId,
-        before,
-        JSON.stringify(change(JSON.parse(before) as Settings)),
-      );
-      if (updated.length === 1) return;
-    }
   }
 
   /** Locks admission before releasing the review, so that nobody can join after reading the answers. */

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import type { Seat } from '#classroom';
+import { DAY_MS } from '#classroom';
 import {
   applyExamActions,
   type CandidateExamStatus,
@@ -36,7 +37,6 @@ const SEED_RANGE = 2 ** 32;
 const CACHE_IDLE_MS = 5 * 60_000;
 /** The number of announcements that are kept. Every sync response contains all of them. */
 const MAX_ANNOUNCEMENTS = 20;
-const DAY_MS = 24 * 3_600_000;
 
 /** Returns when the results of a session that closes at `until` expire. */
 export const getRetentionEnd = (until: number, keptDays: number): number => until + keptDays * DAY_MS;
@@ -166,7 +166,7 @@ export class HostedExamService {
   async seat(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
     const { candidate, settings, content, submissions, now } = await this.getProgress(seat);
     const { title, from, until } = settings;
-    const lab = seat.settings?.parent;
+    const parent = seat.settings?.parent;
     const runs = await this.store.runs(seat.id);
     return {
       facts: {
@@ -175,7 +175,7 @@ export class HostedExamService {
         exam: content.exam,
         from,
         until,
-        ...(lab && { coursePin: lab.coursePin }),
+        ...(parent && { coursePin: parent.coursePin }),
       },
       now: { ...now, session: getLiveSessionDetails(settings) },
       paper: candidate.begunAt === null ? null : await this.getCandidatePaper(seat.classId, candidate),

@@ -31,7 +31,7 @@ async function updateGradebook(
   if ((activity.settings.owner ?? id) !== id) return id;
   await courses.attachActivity(course, activity, rule);
   for (const { learner, ...seat } of await lti.listUnlinkedSeats(activity.id))
-    await courses.linkLmsSeat(course, learner, seat);
+    await courses.roster.linkLmsSeat(course, learner, seat);
   return id;
 }
 

@@ -1,4 +1,4 @@
-import { type ClassRecord, type GradingRule, gradingRules } from '#classroom';
+import { type ClassRecord, DAY_MS, type GradingRule, gradingRules } from '#classroom';
 import { createExamSession } from '../exam/exam-session.ts';
 import { getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
@@ -72,7 +72,7 @@ async function createExam(
     title: sanitizeName(link.title ?? '') || examId,
     examId,
     from,
-    until: from + EXAM_DAYS * 24 * 3_600_000,
+    until: from + EXAM_DAYS * DAY_MS,
     // The PIN appears in the URL. Without a password, a learner could preview the exam under another name.
     password: newPassword(),
     draw: 'own' as const,

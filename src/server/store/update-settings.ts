@@ -2,21 +2,33 @@ import type { ClassSettings } from '#classroom';
 import type { Database } from './sql.ts';
 
 /**
- * Changes a class's settings, and does nothing if the class does not exist. If another request changes them
- * first, `change` is called again with the new settings.
+ * Changes the JSON settings of a class or an exam session, and does nothing if it does not exist. If another
+ * request changes them first, `change` is called again with the new settings.
  */
-export async function updateClassSettings(
+export async function updateSettingsColumn<Settings>(
+  database: Database,
+  table: 'classes' | 'exams',
+  classId: string,
+  change: (settings: Settings) => Settings,
+): Promise<void> {
+  const key = table === 'exams' ? 'class' : 'id';
+  for (;;) {
+    const [row] = await database.all(`select settings from ${table} where ${key} = $1`, classId);
+    if (row === undefined) return;
+    const stored = String(row['settings']);
+    const updated = JSON.stringify(change(JSON.parse(stored) as Settings));
+    const update = `update ${table} set settings = $3 where ${key} = $1 and settings = $2 returning ${key}`;
+    if (updated === stored || (await database.all(update, classId, stored, updated)).length === 1) return;
+  }
+}
+
+/** Merges the result of `change` into a class's settings. */
+export const updateClassSettings = (
   database: Database,
   id: string,
   change: (settings: ClassSettings) => Partial<ClassSettings>,
-): Promise<void> {
-  for (;;) {
-    const [row] = await database.all('select settings from classes where id = $1', id);
-    if (row === undefined) return;
-    const stored = String(row['settings']);
-    const settings = JSON.parse(stored) as ClassSettings;
-    const updated = JSON.stringify({ ...settings, ...change(settings) });
-    const update = 'update classes set settings = $3 where id = $1 and settings = $2 returning id';
-    if (updated === stored || (await database.all(update, id, stored, updated)).length === 1) return;
-  }
-}
+): Promise<void> =>
+  updateSettingsColumn<ClassSettings>(database, 'classes', id, (settings) => ({
+    ...settings,
+    ...change(settings),
+  }));

@@ -9,8 +9,8 @@ import {
 } from '#classroom';
 import type { Result } from '#kernel';
 import type { ApiError } from '../../api/api-request.ts';
+import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
-import { toWallClock } from '../spreadsheet/table.ts';
 
 const LAB_OPTIONS = ['hints', 'coach', 'clusterView', 'realTime'] as const;
 
@@ -45,7 +45,7 @@ export function ActivitySettingsDialog(props: {
   const { t } = useTranslation('courses');
   const { name, kind, settings } = props.activity;
   const { day, start, minutes, dueAt } = settings;
-  const due = dueAt === undefined ? '' : toWallClock(new Date(dueAt)).toISOString().slice(0, 16);
+  const due = dueAt === undefined ? '' : formatDateTimeInput(dueAt);
   const isQuiz = kind === 'quiz';
   return (
     <FormDialog

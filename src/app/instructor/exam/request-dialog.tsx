@@ -1,8 +1,7 @@
-import { type FormEvent, type InputHTMLAttributes, useId, useState } from 'react';
-import { useTranslation } from 'react-i18next';
-import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
+import type { InputHTMLAttributes } from 'react';
+import { err, ok } from '#kernel';
 import type { ApiError } from '../../api/api-request.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { Field, FormDialog } from '../form-controls.tsx';
 
 export const MINUTES_INPUT = { type: 'number', min: 0, max: 600 } as const;
 
@@ -16,50 +15,20 @@ export function RequestDialog(props: {
   readonly onSend: (value: string) => Promise<ApiError | null>;
   readonly onClose: () => void;
 }) {
-  const { t } = useTranslation(['exam-session', 'app']);
-  const id = useId();
-  const [isSending, setSending] = useState(false);
-  const [problem, setProblem] = useState<ApiError | null>(null);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    if (isSending) return;
-    setSending(true);
-    const error = await props.onSend(String(new FormData(event.currentTarget).get('value')));
-    setSending(false);
-    setProblem(error);
-    if (error === null) props.onClose();
+  const send = async (form: FormData) => {
+    const error = await props.onSend(String(form.get('value')));
+    return error === null ? ok(null) : err(error);
   };
   return (
-    <ModalDialog title={props.title} onClose={props.onClose}>
-      <form className="class-form" onSubmit={(event) => void submit(event)}>
-        <label htmlFor={id}>{props.label}</label>
-        <input
-          id={id}
-          name="value"
-          required
-          autoComplete="off"
-          aria-describedby={`${id}-hint`}
-          {...props.input}
-        />
-        <p className="class-quiet" id={`${id}-hint`}>
-          {props.hint}
-        </p>
-        {problem?.code === 'examEnded' ? (
-          <p className="app-notice" data-kind="error" role="alert">
-            {t('extra.ended')}
-          </p>
-        ) : (
-          <ApiErrorNotice problem={problem} />
-        )}
-        <div className="app-row app-dialog-actions">
-          <button type="button" className="app-button" onClick={props.onClose}>
-            {t('app:shell.cancel')}
-          </button>
-          <button type="submit" className="app-button" data-kind="primary" aria-disabled={isSending}>
-            {props.confirm}
-          </button>
-        </div>
-      </form>
-    </ModalDialog>
+    <FormDialog title={props.title} submit={props.confirm} onSubmit={send} onClose={props.onClose}>
+      <Field
+        label={props.label}
+        hint={props.hint}
+        name="value"
+        required
+        autoComplete="off"
+        {...props.input}
+      />
+    </FormDialog>
   );
 }
