@@ -335,7 +335,7 @@ items:
         options:
           resource: Für die Ressource das neue Netzwerk und die Maske 255.255.128.0 wählen.
           role: Die Rolle des neuen Clusternetzwerks auf reinen Clientzugriff festlegen.
-          reboot: Beide Knoten neu starten, damit die Ressource das neue Subnetz erkennt.
+          reboot: Beide Knoten neu starten, damit der Cluster das neue Subnetz erkennt.
           address: Die Adresse der Ressource in 10.1.0.60 ändern.
         why:
           resource: Eine IP-Adressressource behält Netzwerk und Maske. Beide müssen zum Subnetz der Knoten passen.

@@ -416,8 +416,8 @@ items:
           Operators use it to predict which other resources go offline when they take one resource offline in Cluster
           Administrator.
 
-          You need to update the runbook. What is the state of the Information Store and SMTP resources after
-          you take each resource offline?
+          You need to update the runbook. All resources are online, and you take only one of them offline. For
+          each resource listed, what is the resulting state of the Information Store and SMTP resources?
         options:
           store: Information Store
           smtp: SMTP virtual server
@@ -442,8 +442,8 @@ items:
           Exchange 2000. Die Operatoren schlagen darin nach, welche Ressourcen ebenfalls offline gehen, wenn in der
           Clusterverwaltung eine Ressource offline geschaltet wird.
 
-          Sie müssen das Handbuch aktualisieren. Welchen Status haben Informationsspeicher und SMTP, nachdem
-          Sie die jeweilige Ressource offline geschaltet haben?
+          Sie müssen das Handbuch aktualisieren. Alle Ressourcen sind online, und Sie schalten nur eine davon
+          offline. Welchen Status haben Informationsspeicher und SMTP danach jeweils?
         options:
           store: Informationsspeicher
           smtp: Virtueller SMTP-Server

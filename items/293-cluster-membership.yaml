@@ -2,17 +2,18 @@ items:
   - id: 293-spare-server-for-third-node
     point: node-edition
     objective: 70-293.recover-nodes
-    cites: [L-45, L-1, L-2]
+    cites: [L-45, L-1, L-46]
     handbook: requirements
     given:
       nodes: [CORE1, CORE2]
+      computers: [{ name: SPARE4, domain: false }]
       editions:
         CORE1: datacenter
         CORE2: datacenter
         SPARE1: standard
         SPARE2: enterprise
         SPARE3: datacenter
-        SPARE4: web
+        SPARE4: datacenter
     exhibit: { kind: command, node: CORE1, run: [cluster node, 'systeminfo | find "Edition"'] }
     goal:
       - within: { time: 10m, expect: { node: CORE1, state: Up } }
@@ -21,50 +22,50 @@ items:
       - { id: standard, do: [{ add: SPARE1 }, { wait: 10m }] }
       - { id: enterprise, do: [{ add: SPARE2 }, { wait: 10m }] }
       - { id: datacenter, right: true, do: [{ add: SPARE3 }, { wait: 10m }] }
-      - { id: web, do: [{ add: SPARE4 }, { wait: 10m }] }
+      - { id: workgroup, do: [{ add: SPARE4 }, { wait: 10m }] }
     text:
       en:
         question: >-
           A utility company wants to add a third node to the Windows Server 2003 cluster shown in the exhibit.
           Both existing nodes were installed from the same image. Four spare 32-bit servers with the same
-          hardware as the nodes are joined to the domain and connected to the storage.
+          hardware as the nodes are connected to the storage.
 
-          You need to extend the cluster in a supported configuration without reinstalling Windows on any
-          server. Which server should you add?
+          You need to extend the cluster in a supported configuration without reinstalling or reconfiguring
+          Windows on any server. Which server should you add?
         exhibit: "Command output on CORE1"
         options:
-          standard: "SPARE1, which runs Standard Edition"
-          enterprise: "SPARE2, which runs Enterprise Edition"
-          datacenter: "SPARE3, which runs Datacenter Edition"
-          web: "SPARE4, which runs Web Edition"
+          standard: "SPARE1, a domain member that runs Standard Edition"
+          enterprise: "SPARE2, a domain member that runs Enterprise Edition"
+          datacenter: "SPARE3, a domain member that runs Datacenter Edition"
+          workgroup: "SPARE4, a stand-alone server that runs Datacenter Edition"
         why:
           standard: "Standard Edition does not include the Cluster service."
           enterprise: >-
             Enterprise Edition supports clustering, but the existing nodes run Datacenter Edition, and all
             nodes must run the same edition.
           datacenter: "This server runs the same edition as the existing nodes."
-          web: "Web Edition supports Network Load Balancing, but not server clusters."
+          workgroup: "The edition matches, but a node must belong to the same domain as the other nodes."
       de:
         question: >-
           Ein Energieversorger will seinen Windows Server 2003-Cluster (siehe Abbildung) um einen dritten
           Knoten erweitern. Beide Knoten wurden mit demselben Abbild installiert. Vier baugleiche
-          32-Bit-Reserveserver sind Domänenmitglieder und an den Speicher angeschlossen.
+          32-Bit-Reserveserver sind an den Speicher angeschlossen.
 
           Sie müssen den Cluster in einer unterstützten Konfiguration erweitern, ohne Windows auf einem Server
-          neu zu installieren. Welchen Server fügen Sie hinzu?
+          neu zu installieren oder umzukonfigurieren. Welchen Server fügen Sie hinzu?
         exhibit: "Befehlsausgabe auf CORE1"
         options:
-          standard: "SPARE1 mit der Standard Edition"
-          enterprise: "SPARE2 mit der Enterprise Edition"
-          datacenter: "SPARE3 mit der Datacenter Edition"
-          web: "SPARE4 mit der Web Edition"
+          standard: "SPARE1, ein Domänenmitglied mit der Standard Edition"
+          enterprise: "SPARE2, ein Domänenmitglied mit der Enterprise Edition"
+          datacenter: "SPARE3, ein Domänenmitglied mit der Datacenter Edition"
+          workgroup: "SPARE4, ein eigenständiger Server mit der Datacenter Edition"
         why:
           standard: "Die Standard Edition enthält keinen Clusterdienst."
           enterprise: >-
             Die Enterprise Edition ist clusterfähig. Auf den Knoten läuft aber die Datacenter Edition, und
             alle Knoten benötigen dieselbe Edition.
           datacenter: "Auf diesem Server läuft dieselbe Edition wie auf den vorhandenen Knoten."
-          web: "Die Web Edition unterstützt den Netzwerklastenausgleich, aber keine Servercluster."
+          workgroup: "Die Edition passt, aber ein Knoten muss derselben Domäne angehören wie die übrigen Knoten."
 
   - id: 293-analysis-stops-at-quorum
     objective: 70-293.recover-nodes

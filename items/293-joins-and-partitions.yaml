@@ -60,7 +60,7 @@ items:
           Clusters erhalten. Wie gehen Sie vor?
         exhibit: "Befehlsausgabe auf FIN2"
         options:
-          local: "svc-cluster in die lokale Gruppe Administratoren aufnehmen."
+          local: "svc-cluster in die lokale Gruppe Administrators aufnehmen."
           domain: "svc-cluster in die Gruppe Domänen-Admins aufnehmen."
           right: "svc-cluster auf FIN2 das Recht „Debuggen von Programmen“ erteilen."
           password: "Das Kennwort von svc-cluster mit cluster /changepass ändern."
