@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { ExamObjective } from '#exam';
+import type { ExamObjective, QuestionBank } from '#exam';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { levelsRoot, listBuiltInLevelIds, loadLevel } from '../load-level.ts';
@@ -21,7 +21,7 @@ import {
   missesTarget,
 } from './quality/bank-statistics.ts';
 import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
-import { readQuestionBank, toExamQuestion } from './read-question-bank.ts';
+import { toExamQuestion } from './read-question-bank.ts';
 import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
@@ -40,6 +40,12 @@ export interface ValidateQuestionsOptions {
 
 type SelectedQuestion = LocatedQuestion & { readonly origin: QuestionOrigin };
 type ReadResult<T> = Result<T, readonly LevelError[]>;
+
+interface Banks {
+  readonly builtIn: QuestionBank;
+  /** The data folder's exams and everything that they draw from, or null without a data folder. */
+  readonly custom: QuestionBank | null;
+}
 
 /** Progress is reported after this many questions. */
 const PROGRESS_STEP = 100;
@@ -70,10 +76,9 @@ export function runValidateQuestionsCommand(
       message: `The question "${only}" was not found.`,
       remedy: 'Set --only to the ID of an existing question.',
     });
-  const isAll = files.length === 0 && only === undefined;
   // Validating the answer keys is slow, so errors in the files are reported first.
-  const fileErrors = isAll ? findExamAndLevelErrors(objectives.value, questions, data) : [];
-  if (fileErrors.length > 0) return reportLevelErrors(output, fileErrors);
+  const banks = files.length === 0 && only === undefined ? readBanks(questions, data) : ok(null);
+  if (!banks.ok) return reportLevelErrors(output, banks.error);
   const findings = checkQuestions(questions, options, output);
   if (!findings.ok) return reportLevelErrors(output, findings.error);
   const collect = (part: keyof QuestionFindings) => findings.value.flatMap((found) => found[part]);
@@ -81,7 +86,7 @@ export function runValidateQuestionsCommand(
   const explanation = options.explain === true ? collect('explanation') : [];
   for (const line of [...explanation, ...keyErrors, ...qualityErrors, ...collect('warnings')])
     output.line(line);
-  const missed = isAll ? reportBank(objectives.value, questions, data, output) : 0;
+  const missed = banks.value === null ? 0 : reportBank(banks.value, questions, data, output);
   if (files.length > 0 && only === undefined)
     for (const line of formatStatistics([...measureShares(questions), ...measureBlindScores(questions)]))
       output.line(line);
@@ -131,7 +136,7 @@ function checkQuestions(
 
 /** Prints the coverage of the objectives and the built-in bank's statistics. Returns the missed targets. */
 function reportBank(
-  objectives: readonly ExamObjective[],
+  { builtIn, custom }: Banks,
   questions: readonly SelectedQuestion[],
   data: string | undefined,
   output: Output,
@@ -144,23 +149,18 @@ function reportBank(
   ];
   const inUse = [...active, ...from('custom')].map(({ item }) => item);
   const studies = new Set(active.flatMap(({ item }) => item.study?.id ?? []));
-  const statistics = [
-    ...measureShares(active),
-    ...measureBlindScores(active),
-    ...measureExams(readQuestionBank()),
-  ];
+  const statistics = [...measureShares(active), ...measureBlindScores(active), ...measureExams(builtIn)];
   for (const line of [
-    ...formatObjectiveCoverageTable(objectives, inUse, levels),
+    ...formatObjectiveCoverageTable((custom ?? builtIn).objectives, inUse, levels),
     `Built-in questions: ${active.length} active, ${from('retired').length} retired. Case studies: ${studies.size}.`,
     ...formatStatistics(statistics),
-    ...(data === undefined ? [] : listRetiredQuestionWarnings(data)),
+    ...(custom === null ? [] : listRetiredQuestionWarnings(custom)),
   ])
     output.line(line);
   return statistics.filter(missesTarget).length;
 }
 
-function listRetiredQuestionWarnings(folder: string): readonly string[] {
-  const { exams = [], items = [] } = readCustomExamContent(readQuestionBank(), folder).stock ?? {};
+function listRetiredQuestionWarnings({ exams, items }: QuestionBank): readonly string[] {
   return exams
     .filter((exam) => selectRetiredQuestionsFor(exam, items).length > 0)
     .map(
@@ -169,24 +169,23 @@ function listRetiredQuestionWarnings(folder: string): readonly string[] {
     );
 }
 
-function findExamAndLevelErrors(
-  objectives: readonly ExamObjective[],
-  questions: readonly SelectedQuestion[],
-  data: string | undefined,
-): readonly LevelError[] {
+/** Builds the question banks. Fails if an exam or a custom level is invalid. */
+function readBanks(questions: readonly SelectedQuestion[], data: string | undefined): ReadResult<Banks> {
+  const objectives = readExamObjectives();
+  if (!objectives.ok) return objectives;
   const items = questions.filter(({ origin }) => origin === 'active').map(toExamQuestion);
-  const exams = readBuiltInExams({ objectives, items, rooms: listBuiltInLabs() });
-  if (!exams.ok) return exams.error;
-  return data === undefined ? [] : customErrors(data);
-}
-
-function customErrors(folder: string): readonly LevelError[] {
-  const { errors, skipped } = readCustomExamContent(readQuestionBank(), folder);
-  const levelErrors = listNonConflictingCustomLevelFolders(folder).flatMap((path) => {
+  const content = { objectives: objectives.value, items, rooms: listBuiltInLabs() };
+  const exams = readBuiltInExams(content);
+  if (!exams.ok) return exams;
+  const builtIn = { ...content, exams: exams.value };
+  if (data === undefined) return ok({ builtIn, custom: null });
+  const { stock, errors, skipped } = readCustomExamContent(builtIn, data);
+  const levelErrors = listNonConflictingCustomLevelFolders(data).flatMap((path) => {
     const level = loadLevel(path);
     return !level.ok && level.error.kind === 'level' ? level.error.errors : [];
   });
-  return [...levelErrors, ...errors, ...skipped];
+  const allErrors = [...levelErrors, ...errors, ...skipped];
+  return allErrors.length > 0 ? err(allErrors) : ok({ builtIn, custom: stock });
 }
 
 /** Reads the built-in exam objectives and any custom ones in the data folder. */

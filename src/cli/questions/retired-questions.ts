@@ -46,8 +46,10 @@ export const selectRetiredQuestionsFor = (
   [...new Set(tasks.map(({ objective }) => objective))].flatMap((objective) => {
     const isCandidate = (item: ExamQuestion) => item.objective === objective && item.study === undefined;
     const requested = Math.max(...tasks.map((task) => (task.objective === objective ? task.items : 0)));
+    const missing = requested - active.filter(isCandidate).length;
+    if (missing <= 0) return [];
     return readRetiredQuestions()
       .filter(isCandidate)
       .toSorted((a, b) => b.options.length - a.options.length)
-      .slice(0, Math.max(0, requested - active.filter(isCandidate).length));
+      .slice(0, missing);
   });
