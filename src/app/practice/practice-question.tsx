@@ -1,7 +1,7 @@
-import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type Answer, type ExamQuestion, isCorrectAnswer } from '#exam';
-import { QuestionView } from '../questions/question.tsx';
+import { QuestionForm } from './question-form.tsx';
 
 interface PracticeQuestionViewProps {
   readonly item: ExamQuestion;
@@ -20,46 +20,24 @@ export function PracticeQuestionView(props: PracticeQuestionViewProps) {
   const [chosen, setChosen] = useState<Answer>([]);
   const isAnswered = answered.length > 0;
   const answer = isAnswered ? answered : chosen;
-  const heading = useRef<HTMLHeadingElement>(null);
-  const button = useRef<HTMLButtonElement>(null);
-  // Move focus so that the trainee can continue by pressing Enter.
-  useEffect(() => {
-    if (isAnswered) button.current?.focus();
-    else heading.current?.focus();
-  }, [isAnswered]);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    if (isAnswered) onNext();
-    else if (chosen.length > 0) onAnswer(chosen);
-  };
   return (
     <div className="app-screen">
       <main className="app-page practice" id="main" tabIndex={-1}>
-        <form className="app-card practice-question" onSubmit={submit}>
-          <QuestionView
-            item={item}
-            answer={answer}
-            seed={seed}
-            heading={heading}
-            {...(isAnswered ? {} : { onAnswer: setChosen })}
-            isExplained={isAnswered}
-          />
-          <p role="status">{isAnswered && t(isCorrectAnswer(item, answer) ? 'wasRight' : 'wasWrong')}</p>
-          <div className="app-row">
-            <button
-              ref={button}
-              type="submit"
-              className="app-button"
-              data-kind="primary"
-              disabled={answer.length === 0}
-            >
-              {t(isAnswered ? 'next' : 'answer')}
-            </button>
-            <button type="button" className="app-button" data-kind="quiet" onClick={onEnd}>
-              {t('end')}
-            </button>
-          </div>
-        </form>
+        <QuestionForm
+          name={t('title')}
+          item={item}
+          seed={seed}
+          answer={answer}
+          isGraded={isAnswered}
+          feedback={t(isCorrectAnswer(item, answer) ? 'wasRight' : 'wasWrong')}
+          submitLabel={t(isAnswered ? 'next' : 'answer')}
+          onChoose={setChosen}
+          onSubmit={() => (isAnswered ? onNext() : onAnswer(chosen))}
+        >
+          <button type="button" className="app-button" data-kind="quiet" onClick={onEnd}>
+            {t('end')}
+          </button>
+        </QuestionForm>
       </main>
     </div>
   );

@@ -1,6 +1,5 @@
-import { type FormEvent, useEffect, useRef, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isCompleteAnswer } from '#exam';
 import {
   countDisplayedQuestions,
   countGradedQuestions,
@@ -8,10 +7,9 @@ import {
   type QuizAction,
   type QuizKind,
 } from '../progress/quiz.ts';
-import { QuestionView } from '../questions/question.tsx';
 import { PRACTICE_ROUTE } from '../routes/study-routes.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
-import { ErrorBoundary } from '../shell/error-boundary.tsx';
+import { QuestionForm } from './question-form.tsx';
 import { useRevealedKey } from './study-hooks.ts';
 import { RouteButton } from './study-page.tsx';
 import { type GradedQuestion, gradeQuiz } from './study-plan.ts';
@@ -46,7 +44,7 @@ export function QuizRunner({ stores, kind, quiz }: QuizRunnerProps) {
           <p>{position}</p>
           <progress aria-label={position} value={quiz.submitted} max={quiz.questions.length} />
         </header>
-        {question && <QuestionForm key={question.id} kind={kind} quiz={quiz} question={question} act={act} />}
+        {question && <QuizQuestion key={question.id} kind={kind} quiz={quiz} question={question} act={act} />}
         <div className="app-row">
           <button
             type="button"
@@ -73,7 +71,7 @@ export function QuizRunner({ stores, kind, quiz }: QuizRunnerProps) {
   );
 }
 
-function QuestionForm(
+function QuizQuestion(
   props: Omit<QuizRunnerProps, 'stores'> & {
     readonly question: GradedQuestion;
     readonly act: (action: QuizAction) => void;
@@ -83,52 +81,29 @@ function QuestionForm(
   const { kind, quiz, question, act } = props;
   const { item, answer, outcome } = question;
   const isGraded = quiz.current < countGradedQuestions(quiz);
-  const canContinue = isGraded || isCompleteAnswer(item, answer);
   const advanceKey = quiz.current + 1 < quiz.questions.length ? 'practice:next' : (`${kind}.finish` as const);
-  const heading = useRef<HTMLHeadingElement>(null);
-  const submitButton = useRef<HTMLButtonElement>(null);
-  useEffect(() => {
-    if (!isGraded) window.scrollTo(0, 0);
-    (isGraded ? submitButton : heading).current?.focus();
-  }, [isGraded]);
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
-    if (canContinue) act({ act: isGraded ? 'next' : 'submit' });
-  };
   return (
-    <form className="app-card practice-question" onSubmit={submit}>
-      <ErrorBoundary name={t('review.question', { number: quiz.current + 1 })}>
-        <QuestionView
-          item={item}
-          answer={answer}
-          seed={quiz.seed}
-          heading={heading}
-          isExplained={isGraded}
-          {...(isGraded ? {} : { onAnswer: (chosen) => act({ act: 'choose', answer: chosen }) })}
-        />
-      </ErrorBoundary>
-      {quiz.feedback === 'each' && <p role="status">{isGraded && t(feedbackKeys[outcome])}</p>}
-      <div className="app-row">
-        <button
-          ref={submitButton}
-          type="submit"
-          className="app-button"
-          data-kind="primary"
-          disabled={!canContinue}
-        >
-          {t(quiz.feedback === 'each' && !isGraded ? 'practice:answer' : advanceKey)}
+    <QuestionForm
+      name={t('review.question', { number: quiz.current + 1 })}
+      item={item}
+      seed={quiz.seed}
+      answer={answer}
+      isGraded={isGraded}
+      feedback={quiz.feedback === 'each' ? t(feedbackKeys[outcome]) : null}
+      submitLabel={t(quiz.feedback === 'each' && !isGraded ? 'practice:answer' : advanceKey)}
+      onChoose={(chosen) => act({ act: 'choose', answer: chosen })}
+      onSubmit={() => act({ act: isGraded ? 'next' : 'submit' })}
+    >
+      {!isGraded && (
+        <button type="button" className="app-button" onClick={() => act({ act: 'skip' })}>
+          {t('run.skip')}
         </button>
-        {!isGraded && (
-          <button type="button" className="app-button" onClick={() => act({ act: 'skip' })}>
-            {t('run.skip')}
-          </button>
-        )}
-        {quiz.feedback === 'end' && quiz.current > 0 && (
-          <button type="button" className="app-button" data-kind="quiet" onClick={() => act({ act: 'back' })}>
-            {t('run.back')}
-          </button>
-        )}
-      </div>
-    </form>
+      )}
+      {quiz.feedback === 'end' && quiz.current > 0 && (
+        <button type="button" className="app-button" data-kind="quiet" onClick={() => act({ act: 'back' })}>
+          {t('run.back')}
+        </button>
+      )}
+    </QuestionForm>
   );
 }
