@@ -52,6 +52,7 @@ export type ActivityCode =
   | 'nlbMissing'
   | 'nlbConverging'
   | 'nlbDraining'
+  | 'nlbIdle'
   | 'alone'
   | 'idle';
 
@@ -87,7 +88,7 @@ export function getActivity(world: World, model: ClusterViewModel): Activity {
   if (urgent !== null && urgent.code !== 'undetectable') return urgent;
   const waiting = getNlbActivity(model) ?? urgent;
   if (waiting !== null) return waiting;
-  if (model.status === 'noCluster') return activity('noCluster');
+  if (model.status === 'noCluster') return activity(model.nlb === null ? 'noCluster' : 'nlbIdle');
   if (joining.length > 0) return activity('joining', { nodes: listNames(joining) });
   return members.length > 1 ? activity('idle') : activity('alone', { node: listNames(members) });
 }

@@ -39,7 +39,7 @@ function projectDisk(world: World, disk: Disk, showsPaths: boolean): SharedDiskV
     id: disk.id,
     number: disk.number,
     path: volumeAccessPath(world, disk),
-    label: disk.volume?.label ?? '',
+    label: disk.volume === null || disk.volume.label === disk.volume.letter ? '' : disk.volume.label,
     state,
     reservedBy: isReserved ? (world.entities.group[resource.group]?.owner ?? null) : null,
     isReachable: showsPaths ? rows(world, 'node').some(({ id }) => hasStoragePath(world, id, disk.id)) : null,
