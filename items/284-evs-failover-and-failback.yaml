@@ -316,7 +316,7 @@ items:
 
   - id: 284-undersized-third-node
     objective: 70-284.run-clusters
-    cites: [R-53, P-13, N-7]
+    cites: [R-52, R-53, P-13, N-7]
     handbook: owners
     given:
       nodes: [NODE1, NODE2, NODE3]

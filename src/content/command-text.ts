@@ -97,7 +97,10 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   removeFromGroup: ({ account, group }, _, translate) =>
     `${localizeBuiltInName(account, translate)}, ${localizeBuiltInName(group, translate)}`,
   setUserRight: ({ node, account }, _, translate) => `${node}, ${localizeBuiltInName(account, translate)}`,
-  delegateExchange: ({ account }, _, translate) => localizeBuiltInName(account, translate),
+  delegateExchange: ({ account, role }, _, translate) =>
+    role === 'none'
+      ? localizeBuiltInName(account, translate)
+      : joinWithArrow(localizeBuiltInName(account, translate), translate(`values:exchangeRole.${role}`, {})),
   createCluster: ({ cluster, node }) => `${cluster} (${node})`,
   addNode: ({ node }) => node,
   pauseNode: ({ node }) => node,

@@ -42,6 +42,7 @@ it('the review shows the source and handbook page, and plays both answers by key
     .waitFor();
   await dialog.getByRole('slider').press('End');
   await dialog.getByText('The simulation confirms this answer.').waitFor();
+  await dialog.getByText(/Last action: \w/).waitFor();
   await dialog.getByRole('button', { name: 'Play again' }).press('Enter');
   await expect.poll(() => dialog.getByRole('slider').inputValue(), { timeout: 10_000 }).toMatch(/^[1-3]$/);
   await page.keyboard.press('Escape');

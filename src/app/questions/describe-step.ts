@@ -11,7 +11,8 @@ export function describeStep(step: ScenarioStep, commands: readonly Command[], t
   const { run, wait, within, always, never, create, at, clock } = step;
   if (run !== undefined)
     return typeof run === 'string' ? run : [run.line, run.on].filter(Boolean).join(' · ');
-  const span = wait ?? within?.time ?? always?.for ?? never?.for;
+  if (within !== undefined) return t('try.waitUpTo', { duration: formatDuration(timeSpanToMs(within.time)) });
+  const span = wait ?? always?.for ?? never?.for;
   if (span !== undefined) return t('try.wait', { duration: formatDuration(timeSpanToMs(span)) });
   if (at !== undefined) return t('try.until', { duration: formatDuration(timeSpanToMs(at)) });
   if (clock !== undefined) return t('try.clock', { clock });
@@ -22,7 +23,7 @@ export function describeStep(step: ScenarioStep, commands: readonly Command[], t
   return commands.map(commandLabel).join('; ');
 }
 
-function commandLabel(command: Command): string {
+export function commandLabel(command: Command): string {
   if (command.type !== 'injectFault' && command.type !== 'healFault')
     return describeCommand(command, translate);
   const targetLabel = faultTargetName(command.target, (port) => formatPortLabel(port, translate));

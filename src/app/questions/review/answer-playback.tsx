@@ -39,13 +39,19 @@ export function AnswerPlayback({ item, answer }: { readonly item: ExamQuestion; 
   const track = tracks[index];
   const recording = useMemo(() => track && recordTrial(lab, steps, track.trial), [lab, steps, track]);
   const text = selectTranslation(item.text, i18n.language);
-  const describe = ({ options: [first = '', ...others] }: AnswerTrial) =>
+  const describe = ({ options: [first = '', ...others] }: Pick<AnswerTrial, 'options'>) =>
     item.kind === 'match'
       ? `${text?.options[first]} → ${text?.partners?.[others[0] ?? '']}`
       : [first, ...others].map((id) => text?.options[id]).join(item.kind === 'sequence' ? ' → ' : ' + ');
   // The explanations of the options in an ordering question describe the correct order.
-  const explained = item.kind === 'match' ? track?.trial.options.slice(0, 1) : track?.trial.options;
-  const explanation = item.kind === 'sequence' ? '' : (explained ?? []).map((id) => text?.why[id]).join(' ');
+  const played = item.kind === 'sequence' ? [] : (track?.trial.options ?? []);
+  const subjectOf = (id: string): string => {
+    if (item.kind === 'match') return t('review.correctMatch', { match: describe({ options: [id, id] }) });
+    return played.length > 1 ? (text?.options[id] ?? '') : '';
+  };
+  const explanations = played
+    .slice(0, item.kind === 'match' ? 1 : undefined)
+    .map((id) => ({ subject: subjectOf(id), text: text?.why[id] ?? '' }));
   return (
     <div className="playback">
       <fieldset className="playback-tracks">
@@ -60,7 +66,7 @@ export function AnswerPlayback({ item, answer }: { readonly item: ExamQuestion; 
         ))}
       </fieldset>
       {recording !== undefined && (
-        <RecordingPlayer key={index} session={session} recording={recording} explanation={explanation} />
+        <RecordingPlayer key={index} session={session} recording={recording} explanations={explanations} />
       )}
     </div>
   );

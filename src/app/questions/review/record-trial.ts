@@ -23,7 +23,9 @@ export interface Recording {
   readonly frames: readonly RecordedFrame[];
   readonly hasSucceeded: boolean;
   /** The rejection that ended the trial, if there was one. */
-  readonly rejection: Extract<Verdict, { ok: false }> | null;
+  readonly rejection: (Extract<Verdict, { ok: false }> & { readonly command: Command }) | null;
+  /** The last command that was accepted, whose effect the display may not show. */
+  readonly lastAction: Command | null;
 }
 
 /** A check can end on the first change of state, so the recording continues to show the consequences. */
@@ -37,6 +39,7 @@ export function recordTrial(lab: ScenarioLab, scenario: readonly unknown[], tria
   const frames: RecordedFrame[] = [{ world: target.world(), during: null }];
   let during: RecordedStep | null = null;
   let rejection: Recording['rejection'] = null;
+  let lastAction: Command | null = null;
   let limit = 0;
   const capture = (isForced = false) => {
     const [world, last] = [target.world(), frames.at(-1)];
@@ -48,7 +51,8 @@ export function recordTrial(lab: ScenarioLab, scenario: readonly unknown[], tria
     submit(command) {
       const verdict = target.submit(command);
       during?.commands.push(command);
-      if (!verdict.ok) rejection = verdict;
+      if (verdict.ok) lastAction = command;
+      else rejection = { ...verdict, command };
       return verdict;
     },
     advanceTo(at) {
@@ -66,8 +70,10 @@ export function recordTrial(lab: ScenarioLab, scenario: readonly unknown[], tria
       return failure === null;
     });
   const hasSucceeded = run(scenario, 'scenario') && run(trial.actions, 'answer') && run(trial.checks, 'test');
-  const ending = { hasSucceeded, rejection: hasSucceeded ? null : rejection };
+  const ending = { hasSucceeded, lastAction, rejection: hasSucceeded ? null : rejection };
   [during, limit] = [{ step: {}, part: 'test', commands: [] }, frames.length + MAX_FRAMES_PER_STEP];
   simulateUntil(stage, target.world().now + AFTERMATH_MS, () => false);
+  // The outcome replaces the last frame's caption, so that frame must not be the only one of a step.
+  frames.push({ world: target.world(), during });
   return { frames, ...ending };
 }

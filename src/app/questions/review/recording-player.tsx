@@ -8,7 +8,7 @@ import { isMotionReduced } from '#ui';
 import { ClusterDisplay } from '../../cluster-view/cluster-display.tsx';
 import { createFrozenSession } from '../../debrief/frozen-session.ts';
 import { formatSimulatedClock } from '../../play/clock-text.ts';
-import { describeStep } from '../describe-step.ts';
+import { commandLabel, describeStep } from '../describe-step.ts';
 import type { RecordedFrame, Recording } from './record-trial.ts';
 
 /** A frame that starts a new step stays long enough for its caption to be read. */
@@ -19,7 +19,7 @@ interface RecordingPlayerProps {
   readonly session: Session;
   readonly recording: Recording;
   /** Explains the outcome, because the cluster view does not show every reason that an answer fails. */
-  readonly explanation: string;
+  readonly explanations: readonly { readonly subject: string; readonly text: string }[];
 }
 
 /** Plays a recorded trial in the cluster view, with controls to pause and seek. */
@@ -63,9 +63,9 @@ export function RecordingPlayer(props: RecordingPlayerProps) {
         />
         <time>{clock}</time>
       </div>
-      <p className="playback-caption" role="status">
+      <div className="playback-caption" role="status">
         {position === last ? <Outcome {...props} /> : <Caption during={frame?.during ?? null} />}
-      </p>
+      </div>
       <ClusterDisplay session={frozen.session} disclosure={fullDisclosure} scene={null} />
     </>
   );
@@ -81,13 +81,27 @@ function Caption({ during }: Pick<RecordedFrame, 'during'>) {
   );
 }
 
-function Outcome({ recording: { hasSucceeded, rejection }, explanation }: RecordingPlayerProps) {
+function Outcome({ recording: { hasSucceeded, rejection, lastAction }, explanations }: RecordingPlayerProps) {
   const { t } = useTranslation('practice');
   return (
     <>
-      <strong>{t(hasSucceeded ? 'review.succeeded' : 'review.failed')}</strong>{' '}
-      {rejection !== null && t('review.rejected', { reason: describeReason(rejection, translate) })}{' '}
-      {explanation}
+      <p>
+        <strong>{t(hasSucceeded ? 'review.succeeded' : 'review.failed')}</strong>{' '}
+        {rejection === null
+          ? hasSucceeded &&
+            lastAction !== null &&
+            t('review.lastAction', { action: commandLabel(lastAction) })
+          : t('review.rejected', {
+              action: commandLabel(rejection.command),
+              reason: describeReason(rejection, translate),
+            })}
+      </p>
+      {explanations.map(({ subject, text }) => (
+        <p key={subject}>
+          {subject !== '' && <em>{subject}</em>}
+          {text}
+        </p>
+      ))}
     </>
   );
 }
