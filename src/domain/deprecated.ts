@@ -165,6 +165,12 @@ export { /** @deprecated */ advanceWorldTo as drainUntil } from './engine/engine
 export { /** @deprecated */ currentRulesMigrationPlan as currentRules } from './engine/migrations.ts';
 export { /** @deprecated */ addSourceComputerToCommand as atDesk } from './engine/source-computer.ts';
 export { /** @deprecated */ validateCommand as queryCommand } from './engine/validate-command.ts';
+export {
+  /** @deprecated */
+  freeDiskSpaceMb as freeMb,
+  /** @deprecated */
+  requiredDiskSizeMb as diskSizeFor,
+} from './exchange/free-space.ts';
 export { /** @deprecated */ maintenanceScriptIds as maintenanceScripts } from './goexchange/scripts.ts';
 export {
   /** @deprecated */
@@ -197,12 +203,6 @@ export {
   /** @deprecated */
   MAX_CLUSTER_LOG_LINES as CLUSTER_LOG_LINES,
 } from './records/cluster-log.ts';
-export {
-  /** @deprecated */
-  freeDiskSpaceMb as freeMb,
-  /** @deprecated */
-  requiredDiskSizeMb as diskSizeFor,
-} from './records/free-space.ts';
 export { /** @deprecated */ listNicLoads as connectionLoads } from './records/system-load.ts';
 export { /** @deprecated */ listWindowsEvents as windowsEvents } from './records/windows-events.ts';
 export { /** @deprecated */ listFailoverTests as triesOf } from './run/failover-tests.ts';

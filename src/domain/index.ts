@@ -43,6 +43,7 @@ export type * from './engine/world-setup.ts';
 export { clientKinds } from './exchange/client-kinds.ts';
 export type * from './exchange/client-shares.ts';
 export type { StoreRefFields } from './exchange/commands/exchange-support.ts';
+export type * from './exchange/databases/world.ts';
 export type * from './exchange/world.ts';
 export type * from './goexchange/world.ts';
 export type { DeviceSetup } from './hardware/device-setup.ts';

@@ -1,10 +1,11 @@
 import type { ServerRole } from '../windows/directory-roles.ts';
+import type { DatabaseEventDataByType } from './database-event-types.ts';
 
 /**
  * Maps each event type to its payload. Payloads use names instead of IDs because they appear in messages.
  * Numbers in parentheses are Windows event IDs.
  */
-export interface DomainEventDataByType {
+export interface DomainEventDataByType extends DatabaseEventDataByType {
   'cable.connected': { from: string; to: string; cableKind: string };
   'cable.disconnected': { from: string; to: string; cableKind: string };
   'device.placed': { device: string; model: string; rack: string; unit: number };

@@ -1,3 +1,4 @@
+import { databaseReasonCodes } from './database-reasons.ts';
 import { goExchangeReasonCodes } from './goexchange-reasons.ts';
 import { storageReasonCodes } from './storage-reasons.ts';
 
@@ -326,6 +327,7 @@ export const reasonCodes = [
   'exchange.lastFullAdministrator',
   'exchange.alreadyDelegated',
   ...storageReasonCodes,
+  ...databaseReasonCodes,
   ...goExchangeReasonCodes,
   // faults
   'fault.noTarget',

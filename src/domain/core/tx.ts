@@ -271,10 +271,10 @@ export class Tx {
   }
 
   /**
-   * Queues a fault injection with its own root cause. It runs before other events with the same timestamp.
+   * Queues an event that has its own root cause, such as a fault. It runs before other events with the same timestamp.
    */
-  scheduleInjection(to: string, event: QueuedEvent, delayMs: number, cause: Cause): void {
-    this.push(to, event, delayMs, queuePriorities.injection, undefined, cause);
+  scheduleInjection(to: string, event: QueuedEvent, delayMs: number, cause: Cause, timerId?: string): void {
+    this.push(to, event, delayMs, queuePriorities.injection, timerId, cause);
   }
 
   /** Cancels a scheduled event. */

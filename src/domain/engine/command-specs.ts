@@ -79,6 +79,7 @@ import { setServiceStartType } from '../exchange/commands/set-service-start-type
 import { setStorageGroupPaths } from '../exchange/commands/set-storage-group-paths.ts';
 import { setStorePath } from '../exchange/commands/set-store-path.ts';
 import { upgradeVirtualServer } from '../exchange/commands/upgrade-virtual-server.ts';
+import { databaseCommands } from '../exchange/databases/commands/database-commands.ts';
 import { createMaintenanceJob } from '../goexchange/commands/create-maintenance-job.ts';
 import { deleteMaintenanceJob } from '../goexchange/commands/delete-maintenance-job.ts';
 import { installGoExchange } from '../goexchange/commands/install-goexchange.ts';
@@ -253,6 +254,7 @@ export const commandSpecs = {
   createMailboxStore,
   mountStore,
   dismountStore,
+  ...databaseCommands,
   setStorageGroupPaths,
   setStorePath,
   moveMailboxes,

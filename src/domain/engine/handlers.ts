@@ -21,6 +21,11 @@ import { finishPrepareForest } from '../exchange/commands/prepare-forest.ts';
 import { finishRemoveExchange } from '../exchange/commands/remove-exchange.ts';
 import { finishRepairVolume } from '../exchange/commands/repair-volume.ts';
 import { finishMoveDatabase } from '../exchange/database-moves.ts';
+import { finishBackUpStores } from '../exchange/databases/backups.ts';
+import { finishDatabaseTool } from '../exchange/databases/database-tools.ts';
+import { finishMergeMailboxes } from '../exchange/databases/mailbox-merges.ts';
+import { finishRestoreStore } from '../exchange/databases/restores.ts';
+import { handleDatabaseTimer } from '../exchange/databases/settle-databases.ts';
 import { tickDirectoryOutage } from '../exchange/directory-outage.ts';
 import { advanceMailboxMove, finishMoveMailboxes } from '../exchange/mailbox-moves.ts';
 import { finishMoveReplicas } from '../exchange/role-changes.ts';
@@ -62,6 +67,10 @@ const finishers: { readonly [K in JobKind]: (tx: Tx, job: JobOf<K>) => string | 
   moveMailboxes: finishMoveMailboxes,
   moveDatabase: finishMoveDatabase,
   moveReplicas: finishMoveReplicas,
+  backUpStores: finishBackUpStores,
+  restoreStore: finishRestoreStore,
+  databaseTool: finishDatabaseTool,
+  mergeMailboxes: finishMergeMailboxes,
 };
 
 /**
@@ -128,6 +137,7 @@ export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
   directory: tickDirectoryOutage,
   loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
   nlb: handleNlbTimer,
+  databases: handleDatabaseTimer,
   goexchange: handleGoExchangeTimer,
   goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
 };

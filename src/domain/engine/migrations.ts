@@ -1,4 +1,5 @@
 import type { World } from '../core/world.ts';
+import { withFullLogDrive } from '../exchange/databases/disk-space.ts';
 import { withNamedServicesInstalled } from '../windows/installed-services.ts';
 import { simVersion } from './engine.ts';
 
@@ -50,12 +51,24 @@ function migrateToVersion10(old: OldWorld): OldWorld {
   return computerObjects.length === 0 ? old : { ...old, directory: { ...directory, computerObjects } };
 }
 
+/** Version 10 marked a log drive as full without any logs on it. Version 11 derives that from the logs. */
+function withLogsOnFullDrives(old: OldWorld): OldWorld {
+  const world = old as unknown as World;
+  const servers = Object.values(world.entities.evs).map((evs) => {
+    const storageGroups = evs.storageGroups.map((group) =>
+      group.halted === true ? withFullLogDrive(world, evs, group) : group,
+    );
+    return [evs.id, { ...evs, storageGroups }];
+  });
+  return { ...old, entities: { ...world.entities, evs: Object.fromEntries(servers) } };
+}
+
 /**
  * Version 11 requires the service of a Generic Service resource to be installed. A migrated run has no
  * `incident`, so it ends as it would have.
  */
 function migrateToVersion11(old: OldWorld): OldWorld {
-  return withNamedServicesInstalled(old, [old.entities, old.goal]);
+  return withNamedServicesInstalled(withLogsOnFullDrives(old), [old.entities, old.goal]);
 }
 
 /** The rules version and migrations of this build. */

@@ -1,12 +1,14 @@
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { EMPTY_MAILBOX_WEIGHT_PERCENT } from './client-kinds.ts';
 import {
   type ClientUserCounts,
   computeClientUserCounts,
   sumAffectedUsers,
   sumWeightedUsers,
 } from './clients.ts';
+import { countEmptyMailboxes } from './databases/database-files.ts';
 import { countUsersUnableToLogOn } from './directory-outage.ts';
 import { isDiskIoStalled } from './disk-stalls.ts';
 import { mailServiceState } from './mail-state.ts';
@@ -38,6 +40,15 @@ export function countAffectedEvsUsers(world: World, evs: EvsId): number {
 /** Counts the affected users of an EVS, weighted by how much service each one has lost. */
 export function countWeightedAffectedEvsUsers(world: World, evs: EvsId): number {
   return sumWeightedUsers(world, evs, getClientUserCounts(world, evs));
+}
+
+/** Returns the weighted count of the users who can reach their mailboxes but find them empty (D-63). */
+export function countWeightedEmptyMailboxUsers(world: World, evs: EvsId): number {
+  const row = world.entities.evs[evs];
+  const empty = row === undefined ? 0 : countEmptyMailboxes(row);
+  if (row === undefined || empty === 0) return 0;
+  const served = Math.min(empty, row.users - countAffectedEvsUsers(world, evs));
+  return Math.ceil((served * EMPTY_MAILBOX_WEIGHT_PERCENT) / 100);
 }
 
 /** Whether mailbox moves are the only reason that mailboxes are unavailable. This is not a server outage. */

@@ -37,5 +37,8 @@ export const downtimeWeightPercentByClient: Readonly<Record<ClientKind, number>>
   imap4: 100,
 };
 
+/** The downtime weight, in percent, of a user who has an empty mailbox during dial-tone recovery (D-63). */
+export const EMPTY_MAILBOX_WEIGHT_PERCENT = 30;
+
 /** The downtime weight, in percent, of a user whose inbound mail is delayed [SIM]. */
 export const DELAYED_MAIL_WEIGHT_PERCENT = 10;

@@ -1,9 +1,12 @@
+import type { EvsId } from '../core/ids.ts';
 import type { Reason } from '../core/reasons.ts';
 import { findEvsByName, findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { startJob } from '../windows/jobs.ts';
 import type { JobOf } from '../windows/world.ts';
+import { transferLogFiles } from './databases/log-transfers.ts';
+import { freeSpaceAtPathMb } from './free-space.ts';
 import { mailServiceState } from './mail-state.ts';
 import { patchStorageGroup, patchStore } from './store-updates.ts';
 import { databaseMb, driveLetterOfPath, findStorageGroupByName } from './stores.ts';
@@ -46,6 +49,19 @@ function withNewLogs(group: StorageGroup, { logPath, systemPath }: NewPaths): St
   return halted === true && isSameDrive ? { ...next, halted } : next;
 }
 
+/** Leaves the committed logs in the old folder if the new drive is too small for them [SIM]. */
+function leaveLogsThatDoNotFit(tx: Tx, id: EvsId, before: StorageGroup): void {
+  const evs = tx.get('evs', id);
+  const group = findStorageGroupByName(evs, before.name);
+  if (
+    group?.logs === undefined ||
+    group.logPath === before.logPath ||
+    freeSpaceAtPathMb(tx.world, group.logPath) > 0
+  )
+    return;
+  transferLogFiles(tx, evs, group, [{ path: group.logPath }, { path: before.logPath }], 'committed');
+}
+
 declare module '../windows/world.ts' {
   interface JobPayloads {
     moveDatabase: NewPaths;
@@ -63,6 +79,7 @@ export function finishMoveDatabase(tx: Tx, job: JobOf<'moveDatabase'>): string |
   if (store !== undefined && database !== undefined)
     patchStore(tx, evs, paths.storageGroup, store, (one) => ({ ...one, database }));
   else patchStorageGroup(tx, evs, paths.storageGroup, (one) => withNewLogs(one, paths));
+  leaveLogsThatDoNotFit(tx, evs.id, group);
   const path = database ?? paths.logPath ?? '';
   tx.emit('database.moved', evs.id, { server: evs.name, store: store ?? group.name, path });
   return null;

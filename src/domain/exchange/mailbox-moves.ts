@@ -3,8 +3,11 @@ import type { JobId } from '../core/ids.ts';
 import { findEvsByName, findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { JobOf } from '../windows/world.ts';
+import { getMailCompleteness } from './databases/database-files.ts';
+import { updateGroup } from './databases/tracking.ts';
+import { withLogsWritten } from './databases/transaction-logs.ts';
 import { patchStore } from './store-updates.ts';
-import { findStoreByName, getDismountReason } from './stores.ts';
+import { findStorageGroupByName, findStoreByName, getDismountReason, MAILBOX_MB } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
 /** On average, one in this many mailboxes contains corrupted items [SIM]. */
@@ -153,12 +156,20 @@ function moveOneMailbox(tx: Tx, state: MoveState): MoveState {
   }
   changeSource(tx, state, store.mailboxes - 1, corrupt);
   const to = findEvsByName(tx.world, state.toServer);
-  if (to !== undefined)
-    patchStore(tx, to, state.toStorageGroup, state.toStore, (one) => ({
-      ...one,
-      mailboxes: one.mailboxes + 1,
-    }));
+  if (to !== undefined) receiveMailbox(tx, to, state, getMailCompleteness(store, tx.world.now) === 'all');
   return { ...state, known, moved: state.moved + 1, skippedItems: state.skippedItems + items };
+}
+
+/** Adds a mailbox to the target store, which writes all of its contents to the logs (D-6). */
+function receiveMailbox(tx: Tx, to: ExchangeVirtualServer, move: Move, isComplete: boolean): void {
+  const isTracked = findStorageGroupByName(to, move.toStorageGroup)?.logs !== undefined;
+  if (isTracked || !isComplete)
+    updateGroup(tx, to.id, move.toStorageGroup, (group) => withLogsWritten(tx.world, group, MAILBOX_MB));
+  patchStore(tx, tx.get('evs', to.id), move.toStorageGroup, move.toStore, (one) => ({
+    ...one,
+    mailboxes: one.mailboxes + 1,
+    ...(isComplete || one.file === undefined ? {} : { file: { ...one.file, itemsDiscarded: true } }),
+  }));
 }
 
 function drawCorruptItems(tx: Tx, { name }: ExchangeVirtualServer): number {

@@ -1,5 +1,5 @@
 import type { Tx } from '../core/tx.ts';
-import { countMailboxes, databaseMb, findStoreByName } from './stores.ts';
+import { countMailboxes, databaseMb, findStorageGroupByName, findStoreByName } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
 /** The default names of a server's storage groups. */
@@ -60,12 +60,17 @@ export function patchStorageGroup(
   name: string,
   change: (group: StorageGroup) => StorageGroup,
 ): void {
-  const found = evs.storageGroups.find((group) => group.name.toLowerCase() === name.toLowerCase());
-  putStorageGroups(
-    tx,
-    evs,
-    evs.storageGroups.map((group) => (group === found ? change(group) : group)),
-  );
+  const found = findStorageGroupByName(evs, name);
+  mapStorageGroups(tx, evs, (group) => (group === found ? change(group) : group));
+}
+
+function mapStorageGroups(
+  tx: Tx,
+  evs: ExchangeVirtualServer,
+  change: (group: StorageGroup) => StorageGroup,
+): void {
+  putStorageGroups(tx, evs, evs.storageGroups.map(change));
+  if (evs.recoveryGroup !== undefined) tx.patch('evs', evs.id, { recoveryGroup: change(evs.recoveryGroup) });
 }
 
 /** Adds a dismounted store to a storage group and emits `store.created`. */
@@ -87,14 +92,10 @@ export function patchStores(
   stores: readonly MessageStore[],
   change: (store: MessageStore) => MessageStore,
 ): void {
-  putStorageGroups(
-    tx,
-    evs,
-    evs.storageGroups.map((group) => ({
-      ...group,
-      stores: group.stores.map((store) => (stores.includes(store) ? change(store) : store)),
-    })),
-  );
+  mapStorageGroups(tx, evs, (group) => ({
+    ...group,
+    stores: group.stores.map((store) => (stores.includes(store) ? change(store) : store)),
+  }));
 }
 
 /** Applies `change` to the named store, if it exists. */

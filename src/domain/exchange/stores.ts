@@ -22,8 +22,20 @@ export interface StoreWithStorageGroup {
   readonly store: MessageStore;
 }
 
+export const RECOVERY_GROUP_NAME = 'Recovery Storage Group';
+
+/** Lists a server's storage groups, including its recovery storage group. */
+export const listAllStorageGroups = ({
+  storageGroups,
+  recoveryGroup,
+}: ExchangeVirtualServer): readonly StorageGroup[] =>
+  recoveryGroup === undefined ? storageGroups : [...storageGroups, recoveryGroup];
+
+export const isRecoveryGroup = (evs: ExchangeVirtualServer, { name }: StorageGroup): boolean =>
+  evs.recoveryGroup?.name === name;
+
 export function findStorageGroupByName(evs: ExchangeVirtualServer, name: string): StorageGroup | undefined {
-  return evs.storageGroups.find((group) => sameName(group.name, name));
+  return listAllStorageGroups(evs).find((group) => sameName(group.name, name));
 }
 
 export function findStoreByName(
@@ -36,7 +48,20 @@ export function findStoreByName(
   return group === undefined || store === undefined ? undefined : { group, store };
 }
 
-/** Lists all stores on a server, in storage group order. */
+/** Lists a server's stores, including those in its recovery storage group. */
+export const listAllStores = (evs: ExchangeVirtualServer): readonly StoreWithStorageGroup[] =>
+  listAllStorageGroups(evs).flatMap((group) => group.stores.map((store) => ({ group, store })));
+
+/** Returns the store that a store in the recovery storage group is a copy of. Any other store is its own original. */
+export const findOriginalStore = (
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): StoreWithStorageGroup | undefined =>
+  isRecoveryGroup(evs, placed.group)
+    ? findStoreByName(evs, evs.recoveryGroup?.recovers ?? '', placed.store.name)
+    : placed;
+
+/** Lists the stores that serve users, in storage group order. */
 export function storesOf(evs: ExchangeVirtualServer): readonly StoreWithStorageGroup[] {
   return evs.storageGroups.flatMap((group) => group.stores.map((store) => ({ group, store })));
 }
@@ -73,7 +98,7 @@ function databaseJob(
 }
 
 /** Returns the reason that the store would be dismounted even if its server were up, or null. */
-function storeLevelDismountReason(
+export function getStoreDismountReason(
   world: World,
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
@@ -94,13 +119,13 @@ export function getDismountReason(
 ): DismountReason | null {
   return mailServiceState(world, evs.id) === 'down'
     ? 'serverDown'
-    : storeLevelDismountReason(world, evs, placed);
+    : getStoreDismountReason(world, evs, placed);
 }
 
 /** Counts the mailboxes in stores that are dismounted for a reason other than a server outage (F-19, L-6). */
 export function countDismountedMailboxes(world: World, evs: ExchangeVirtualServer): number {
   return storesOf(evs)
-    .filter((placed) => placed.store.mailboxes > 0 && storeLevelDismountReason(world, evs, placed) !== null)
+    .filter((placed) => placed.store.mailboxes > 0 && getStoreDismountReason(world, evs, placed) !== null)
     .reduce((sum, { store }) => sum + store.mailboxes, 0);
 }
 
@@ -119,7 +144,7 @@ export function countMailboxesInTransit(world: World, evs: ExchangeVirtualServer
       payload.onTheWay &&
       placed !== undefined &&
       placed.store.mailboxes > 0 &&
-      storeLevelDismountReason(world, evs, placed) === null
+      getStoreDismountReason(world, evs, placed) === null
     );
   }).length;
 }
@@ -151,9 +176,12 @@ export function isStorageGroupBeingMoved(
   );
 }
 
-/** Returns the database size in MB. Each mailbox adds 40 MB, based on the reference server in F-50 [SIM]. */
+/** The size of a mailbox, based on the reference server in F-50 [SIM]. */
+export const MAILBOX_MB = 40;
+
+/** Returns the size of a store's `.edb` and `.stm` files in MB. */
 export function databaseMb({ mailboxes, extraMb = 0 }: Pick<MessageStore, 'mailboxes' | 'extraMb'>): number {
-  return 8 + Math.max(0, mailboxes * 40 + extraMb);
+  return 8 + Math.max(0, mailboxes * MAILBOX_MB + extraMb);
 }
 
 /**

@@ -96,7 +96,7 @@ export function provisionEvs(tx: Tx, attendant: Resource, group: Group, networkN
 
 function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string): void {
   const id = `evs:${name}` as const;
-  const { users, storageGroups, storeMb } = mailboxesFor(tx.world, name);
+  const { users, storageGroups, storeMb, logsFromMs } = mailboxesFor(tx.world, name);
   clearAbandonedMailboxes(tx);
   tx.put('evs', id, {
     id,
@@ -115,6 +115,8 @@ function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string)
     ),
     inServiceSince: null,
   });
+  if (logsFromMs !== undefined)
+    tx.schedule('databases', { type: 'TRACK', evs: id }, Math.max(0, logsFromMs - tx.world.now));
   tx.emit('evs.created', id, { evs: name, group: group.name });
 }
 

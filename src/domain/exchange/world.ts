@@ -1,8 +1,9 @@
 import type { SimTime } from '#kernel';
 import type { EvsId, NodeId } from '../core/ids.ts';
+import type { LogStream, ServerDatabaseFields, StoreDatabaseFields } from './databases/world.ts';
 
 /** A mailbox or public folder database (L-7). */
-export interface MessageStore {
+export interface MessageStore extends StoreDatabaseFields {
   /** The store name, which is unique within its storage group. */
   readonly name: string;
   readonly storeKind: 'mailbox' | 'public';
@@ -12,7 +13,7 @@ export interface MessageStore {
   readonly mailboxes: number;
   /** Whether the store was dismounted or has never been mounted. */
   readonly dismounted?: boolean;
-  /** Whether the files were erased with their volume. The next mount creates empty files. */
+  /** Whether the files were moved, deleted or erased with their volume. The next mount creates empty files. */
   readonly filesMissing?: boolean;
   /**
    * The number of corrupted items in each mailbox that an earlier move skipped. These mailboxes are moved
@@ -34,8 +35,8 @@ export interface MessageStore {
   /** The size of the partial file left by a defragmentation that lost disk access (GX-48). */
   readonly halfFileMb?: number;
   /**
-   * Whether an interrupted error correction damaged the database. It cannot be mounted until a correction
-   * completes (GX-48).
+   * Whether the database is unusable, for example after an interrupted repair (D-83, GX-48). It cannot be
+   * mounted until it is repaired or restored.
    */
   readonly damaged?: boolean;
 }
@@ -49,6 +50,10 @@ export interface StorageGroup {
   /** The folder for the checkpoint file and the temporary database. */
   readonly systemPath: string;
   readonly stores: readonly MessageStore[];
+  /** The log sequence. Absent until the simulation tracks the group (ADR 0019). */
+  readonly logs?: LogStream;
+  /** Whether committed logs are dropped without a backup (D-5). */
+  readonly circularLogging?: true;
   /**
    * Whether the log drive is full. All databases in the group are then offline, although the Information
    * Store resource stays online (F-19).
@@ -82,10 +87,12 @@ export interface InitialMailboxLayout {
   readonly storageGroups: number;
   /** The size of each mailbox store. Defaults to the standard size for its number of mailboxes. */
   readonly storeMb?: number;
+  /** The time from which logs accumulate. Without it, they do so from the first backup or database fault. */
+  readonly logsFromMs?: number;
 }
 
 /** An Exchange Virtual Server (EVS) as it is registered in the Exchange organization (E-1, E-2). */
-export interface ExchangeVirtualServer {
+export interface ExchangeVirtualServer extends ServerDatabaseFields {
   readonly id: EvsId;
   /** The network name that Outlook clients connect to. */
   readonly name: string;
@@ -97,6 +104,8 @@ export interface ExchangeVirtualServer {
   readonly users: number;
   /** The storage groups in creation order, which is also the mount order (L-5). */
   readonly storageGroups: readonly StorageGroup[];
+  /** The recovery storage group (D-50). `recovers` names the storage group that its stores come from. */
+  readonly recoveryGroup?: StorageGroup & { readonly recovers?: string };
   /** Protocol settings. Absent until one is changed. */
   readonly protocols?: Readonly<Partial<Record<MailProtocol, ProtocolSettings>>>;
   /** Whether MTA monitoring has been turned off. It is on by default for every server (E-72). */

@@ -1,4 +1,10 @@
 import { hours, type SimTime } from '#kernel';
+import {
+  withDefragmentedDatabase,
+  withNewSignature,
+  withPagesRepaired,
+  withPartialCopy,
+} from '../exchange/databases/database-files.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import type { MessageStore } from '../exchange/world.ts';
 import type { MaintenancePass, MaintenancePhase, StoreReport } from './world.ts';
@@ -8,12 +14,6 @@ export interface StoreWithReport {
   readonly store: MessageStore;
   readonly report: StoreReport;
 }
-
-/**
- * Returns the unused space in a database: 15% of its size, unless it is empty or has been defragmented [SIM].
- */
-export const unusedDatabaseMb = (store: MessageStore): number =>
-  store.defragmented === true || store.mailboxes === 0 ? 0 : Math.trunc((databaseMb(store) * 15) / 100);
 
 /**
  * Counts the errors in a database: one per GB per month since its last correction, for up to three months.
@@ -40,22 +40,26 @@ function withPasses(report: StoreReport, phase: MaintenancePhase, errors: number
 
 /** The changes that each phase applies to a store and its report when the phase completes. */
 export const phaseEffects: Readonly<
-  Partial<Record<MaintenancePhase, (before: StoreWithReport, now: SimTime) => StoreWithReport>>
+  Partial<
+    Record<
+      MaintenancePhase,
+      (before: StoreWithReport, now: SimTime, signature: () => number) => StoreWithReport
+    >
+  >
 > = {
   diagnose: ({ store, report }, now) => ({
     store,
     report: withPasses(report, 'diagnose', errorsIn(store, now)),
   }),
   correct({ store, report }, now) {
-    const { damaged: _damaged, ...repaired } = store;
     return {
-      store: { ...repaired, correctedAt: now },
+      store: { ...withPagesRepaired(store), correctedAt: now },
       report: withPasses(report, 'correct', errorsIn(store, now)),
     };
   },
   // GX-30: The new file replaces the old one only when the phase completes.
-  defragment({ store: { halfFileMb: _half, ...old }, report }) {
-    const store = { ...old, defragmented: true, extraMb: (old.extraMb ?? 0) - unusedDatabaseMb(old) };
+  defragment({ store: old, report }, _now, signature) {
+    const store = withNewSignature(withDefragmentedDatabase(old), signature()); // GX-38
     return { store, report: { ...report, afterMb: databaseMb(store) } };
   },
   // GX-31: Rebuilding the database exposes more errors.
@@ -70,8 +74,7 @@ export const phaseEffects: Readonly<
  * `fraction` is the progress from 0 to 1.
  */
 export function withPartialDefragFile({ store, report }: StoreWithReport, fraction: number): StoreWithReport {
-  const halfFileMb = Math.ceil((databaseMb(store) - unusedDatabaseMb(store)) * fraction);
-  return { store: { ...store, halfFileMb }, report: { ...report, left: 'halfFile' } };
+  return { store: withPartialCopy(store, fraction), report: { ...report, left: 'halfFile' } };
 }
 
 /**

@@ -1,10 +1,11 @@
 import { resourceState } from '../cluster/states.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { findFileProblem } from '../exchange/databases/mounting.ts';
 import { findInformationStore, ownsMta } from '../exchange/exchange-resources.ts';
+import { freeDiskSpaceMb } from '../exchange/free-space.ts';
 import { databaseMb, isStorageGroupBeingMoved, storesOf } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../exchange/world.ts';
-import { freeDiskSpaceMb } from '../records/free-space.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import {
@@ -50,7 +51,9 @@ export function findMaintenanceBlocker(
   if (stores.length < names.length) return 'storeGone';
   if (
     storesOf(evs).some(
-      ({ group, store }) => stores.includes(store) && isStorageGroupBeingMoved(world, evs, group),
+      (placed) =>
+        stores.includes(placed.store) &&
+        (isStorageGroupBeingMoved(world, evs, placed.group) || findFileProblem(world, evs, placed) !== null),
     )
   )
     return 'storeBusy';

@@ -2,6 +2,7 @@ import { assertDefined } from '../core/checks.ts';
 import type { NodeId } from '../core/ids.ts';
 import { findEvsByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
+import { unusedDatabaseMb } from '../exchange/databases/database-files.ts';
 import { patchStores } from '../exchange/store-updates.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
@@ -21,7 +22,6 @@ import {
 import {
   phaseEffects,
   type StoreWithReport,
-  unusedDatabaseMb,
   withDamagedStore,
   withPartialDefragFile,
 } from './phase-effects.ts';
@@ -132,7 +132,8 @@ export function finishMaintenancePhase(tx: Tx, node: ComputerNode): void {
   const next = phases[phases.findIndex((one) => one.phase === phase) + 1];
   if (problem === null && phase === 'services') lockStores(tx, node);
   const work = phaseEffects[phase];
-  if (work !== undefined) updateLockedStores(tx, node.id, (before) => work(before, tx.world.now));
+  if (work !== undefined)
+    updateLockedStores(tx, node.id, (before) => work(before, tx.world.now, () => tx.nextNumber()));
   if (problem !== null || next === undefined) endMaintenance(tx, node.id, problem ?? 'completed');
   else patchRun(tx, node.id, { phase: next.phase });
 }

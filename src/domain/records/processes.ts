@@ -6,6 +6,7 @@ import type { NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
+import { getToolProgram } from '../exchange/databases/database-tools.ts';
 import { serverLoadParameters } from '../exchange/load-model.ts';
 import { isIisInstalled } from '../windows/components.ts';
 import { runningJobs } from '../windows/computers.ts';
@@ -92,6 +93,14 @@ const windowsProgram = (image: string, kb: number, fields: Partial<Program> = {}
   ...fields,
 });
 
+const databaseProgram = (name: ReturnType<typeof getToolProgram>): Program =>
+  windowsProgram(`${name}.exe`, 88_000, {
+    user: 'administrator',
+    runs: ({ jobs }) =>
+      jobs.some((job) => job.jobKind === 'databaseTool' && getToolProgram(job.payload.tool) === name),
+    cpu: () => cpuJob.databaseTool,
+  });
+
 /** Defines a program that runs on any node hosting a resource of the given type (E-6). */
 const clusteredProgram = (
   image: string,
@@ -118,7 +127,12 @@ const setupKinds: readonly Job['jobKind'][] = [
 ];
 
 /** Jobs performed by Windows Backup. */
-const backupKinds: readonly Job['jobKind'][] = ['backUpNode', 'restoreSystemState'];
+const backupKinds: readonly Job['jobKind'][] = [
+  'backUpStores',
+  'restoreStore',
+  'backUpNode',
+  'restoreSystemState',
+];
 
 /** Programs in startup order. A program's index determines its process ID. Sizes are simulated [SIM]. */
 const programs: readonly Program[] = [
@@ -184,6 +198,8 @@ const programs: readonly Program[] = [
     cpu: (facts) => jobCpu(facts, backupKinds),
   }),
   windowsProgram('spoolsv.exe', 5_100),
+  databaseProgram('eseutil'),
+  databaseProgram('isinteg'),
 ];
 
 /**

@@ -95,14 +95,20 @@ export function generateRoutineEvents(
   return found;
 }
 
-/** Returns a predicate that tests whether the node hosted an Exchange Virtual Server at a given time. */
+/** Returns a predicate that tests whether the node hosted an untracked Exchange Virtual Server at a given time. */
 function createEvsHostingCheck(world: World, node: string): (at: SimTime) => boolean {
-  const groups = new Set(rows(world, 'evs').map(({ group }) => world.entities.group[group]?.name));
+  const servers = rows(world, 'evs').map(({ group, storageGroups }) => ({
+    group: world.entities.group[group]?.name,
+    // A tracked server logs its real backups and maintenance.
+    until: Math.min(...storageGroups.map(({ logs }) => logs?.trackedSince ?? Number.POSITIVE_INFINITY)),
+  }));
+  const groups = new Set(servers.map(({ group }) => group));
   const changes = world.events.flatMap(({ type, at, data }) =>
     type === 'group.online' && groups.has(data.group) ? [{ at, ...data }] : [],
   );
   return (at) =>
-    [...groups].some(
-      (group) => changes.findLast((one) => one.group === group && one.at <= at)?.node === node,
+    servers.some(
+      ({ group, until }) =>
+        at < until && changes.findLast((one) => one.group === group && one.at <= at)?.node === node,
     );
 }

@@ -35,6 +35,8 @@ const controlManager = { source: 'Service Control Manager', log: 'System' } as c
 const dsAccess = { source: 'MSExchangeDSAccess', log: 'Application' } as const;
 const security = { source: 'Security', log: 'Security', level: 'successAudit' } as const;
 const store = { source: 'MSExchangeIS', log: 'Application' } as const;
+const ese = { source: 'ESE', log: 'Application', loggedOn: 'node' } as const;
+const ntBackup = { source: 'NTBackup', log: 'Application', loggedOn: 'on' } as const;
 const wlbs = { source: 'WLBS', log: 'System', level: 'information' } as const;
 const information = { level: 'information' } as const;
 const warning = { level: 'warning' } as const;
@@ -46,6 +48,9 @@ const serviceStateChange = { eventId: 7036, ...controlManager, ...information, .
 
 const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean =>
   rights.split(',').includes('logOnAsService');
+
+const isFullBackup = ({ backupType }: { readonly backupType: string }): boolean =>
+  backupType === 'normal' || backupType === 'copy';
 
 /** A failed logon (1069), a missing group membership (5) or a missing privilege (1314). */
 export function missingRightsStatus(data: LogData<'service.rightsMissing'>): number {
@@ -244,6 +249,55 @@ const catalog = {
   'exchange.installed': [
     { eventId: 1000, source: 'Exchange Server Setup', log: 'Application', ...information, ...onNode }, // [SIM]
   ],
+  // Backups and databases
+  'storeBackup.started': [
+    { eventId: 8000, ...ntBackup, ...information }, // D-25
+    { eventId: 210, ...ese, ...information, when: isFullBackup }, // D-26
+  ],
+  'storeBackup.completed': [
+    { eventId: 213, ...ese, ...information, when: isFullBackup }, // D-26
+    { eventId: 8001, ...ntBackup, ...information }, // D-25
+    { eventId: 8019, ...ntBackup, ...information }, // D-25
+  ],
+  'storeBackup.failed': [
+    { eventId: 8001, ...ntBackup, ...error }, // D-25
+    { eventId: 8019, ...ntBackup, ...error }, // D-25
+  ],
+  'storeBackup.storeFailed': [{ eventId: 8012, ...ntBackup, ...error }], // [GK]
+  'database.restored': [{ eventId: 8003, ...ntBackup, ...information }], // [GK]
+  'logs.truncated': [{ eventId: 224, ...ese, ...information }], // D-28
+  'logs.notTruncated': [{ eventId: 225, ...ese, ...information }], // D-28
+  'logs.replayed': [
+    { eventId: 300, ...ese, ...information }, // D-75
+    { eventId: 301, ...ese, ...information }, // D-75, as one entry for all logs [SIM]
+    { eventId: 302, ...ese, ...information }, // D-75
+  ],
+  'logs.quarantined': [{ eventId: 51, source: 'VirusScanner', log: 'Application', ...warning, ...onNode }], // [SIM]
+  'logs.missing': [
+    { eventId: 455, ...ese, ...error, status: 2 }, // K-7
+    { eventId: 9518, ...store, ...error, ...onNode }, // K-7
+  ],
+  'logs.gapFound': [
+    { eventId: 452, ...ese, ...error }, // D-42
+    { eventId: 454, ...ese, ...error }, // D-42
+    { eventId: 9518, ...store, ...error, ...onNode }, // D-42
+  ],
+  'database.badPage': [{ eventId: 474, ...ese, ...error }], // D-14
+  'database.damaged': [
+    { eventId: 447, ...ese, ...error }, // [GK]
+    { eventId: 9519, ...store, ...error, ...onNode }, // V-77
+  ],
+  'database.driveFull': [
+    { eventId: 482, ...ese, ...error, status: 112 }, // D-70; the ID is [GK]
+    { eventId: 9519, ...store, ...error, ...onNode, status: 112 }, // V-77
+  ],
+  'database.notMounted': [{ eventId: 9519, ...store, ...error, ...onNode }], // V-77
+  'database.defragStarted': [{ eventId: 700, ...ese, ...information }], // D-99
+  'database.defragFinished': [
+    { eventId: 701, ...ese, ...information }, // D-99
+    { eventId: 1221, ...store, source: 'MSExchangeIS Mailbox Store', ...information, ...onNode }, // D-71
+  ],
+  'volume.nearlyFull': [{ eventId: 2013, source: 'Srv', log: 'System', ...warning, ...onNode }], // H-16
   // Network Load Balancing
   'nlb.hostControlled': [
     { eventId: 5, ...wlbs, ...onNode, when: (data) => data.action === 'start' }, // J-19

@@ -42,8 +42,17 @@ export type FaultTarget =
   | { readonly kind: 'disk'; readonly letter: string }
   | { readonly kind: 'resource'; readonly resource: string; readonly seenBy?: 'looksAlive' | 'isAlive' }
   | { readonly kind: 'network'; readonly network: string; readonly between?: readonly (readonly string[])[] }
-  /** An EVS. For the `replay` fault, `takesMs` is the time needed to replay its transaction logs. */
-  | { readonly kind: 'evs'; readonly evs: string; readonly takesMs?: number }
+  /** An EVS. Database faults affect its first mailbox store, unless `storageGroup` or `store` selects another. */
+  | {
+      readonly kind: 'evs';
+      readonly evs: string;
+      readonly storageGroup?: string;
+      readonly store?: string;
+      /** For the `replay` fault, the time needed to replay the transaction logs. */
+      readonly takesMs?: number;
+      /** For the `mailLoop` fault, the amount of logs that it writes. */
+      readonly writesMb?: number;
+    }
   /** A cluster-wide target that needs no name: the quorum, DNS or Active Directory. */
   | { readonly kind: 'cluster' };
 

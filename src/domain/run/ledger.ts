@@ -39,6 +39,8 @@ export interface OngoingOutage {
   readonly users: number;
   /** The weighted user count. Defaults to `users`. */
   readonly counted?: number;
+  /** Whether some of the weighted users have empty mailboxes (D-63). */
+  readonly hasEmptyMailboxes?: true;
   /** The start of the whole outage, including its earlier intervals. */
   readonly began: SimTime;
   /** Whether the downtime is due only to planned mailbox moves rather than a server outage. */
@@ -54,6 +56,6 @@ export interface Ledger {
   readonly riskSince: SimTime | null;
   /** The current risks. During an outage, this holds the risks from before the outage. */
   readonly riskReasons: readonly RiskReason[];
-  /** Set if delivered mail has been permanently lost. */
+  /** Set if an untracked store, which has no backup, has lost its database. See also `hasLostMail`. */
   readonly dataLoss?: boolean;
 }

@@ -36,6 +36,20 @@ export type Predicate =
   | { readonly kind: 'storesMaintained'; readonly evs: string }
   /** Recurring jobs would maintain all stores that contain mailboxes, given the EVS's current node. */
   | { readonly kind: 'maintenancePlanned'; readonly evs: string }
+  /** Every store has a full backup and an unbroken log sequence since then (D-40). */
+  | { readonly kind: 'storesBackedUp'; readonly evs: string }
+  /** Scheduled normal backups cover every store. */
+  | { readonly kind: 'backupsScheduled'; readonly evs: string }
+  /** A restored database is mounted in the recovery storage group (D-50). */
+  | { readonly kind: 'restoreMounted'; readonly evs: string }
+  /** The EVS has no recovery storage group that would receive a restore (D-54). */
+  | { readonly kind: 'noRecoveryGroup'; readonly evs: string }
+  /** Every store is mounted and free of errors. */
+  | { readonly kind: 'storesHealthy'; readonly evs: string }
+  /** Every mailbox is mounted and contains all of its mail. */
+  | { readonly kind: 'mailRecovered'; readonly evs: string }
+  /** At least half of each log drive is free. */
+  | { readonly kind: 'logSpaceFree'; readonly evs: string }
   /** Monitoring and Status shows the EVS as available (E-72). */
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 

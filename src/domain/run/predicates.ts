@@ -5,6 +5,14 @@ import type { NodeId } from '../core/ids.ts';
 import { findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
+import {
+  areBackupsScheduled,
+  areStoresBackedUp,
+  areStoresHealthy,
+  hasLogSpace,
+  isRestoreMounted,
+  listMailLosses,
+} from '../exchange/databases/recovery-status.ts';
 import { getEvsMonitoringStatus } from '../exchange/exchange-servers.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import {
@@ -14,6 +22,7 @@ import {
   type StoreWithStorageGroup,
   storesOf,
 } from '../exchange/stores.ts';
+import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
@@ -44,6 +53,14 @@ function isGroupStable(world: World, group: Group): boolean {
   );
   return !mayMove && !isGroupBusy(world, group.id) && groupState(world, group) === 'Online';
 }
+
+/** Builds the evaluator of a predicate about one EVS. It is false if the EVS does not exist. */
+const onServer =
+  (holds: (world: World, evs: ExchangeVirtualServer) => boolean) =>
+  (world: World, { evs }: { readonly evs: string }): boolean => {
+    const row = findEvsByName(world, evs);
+    return row !== undefined && holds(world, row);
+  };
 
 /**
  * The evaluator for each predicate kind. Evaluators test the resulting state, not the steps that led to it.
@@ -101,18 +118,20 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
       placed.store.storeKind === 'mailbox' && getDismountReason(world, row, placed) === null;
     return storesOf(row).some((placed) => !logsShareDatabaseDisk(placed.group) && isMounted(placed));
   },
-  storesMaintained: (world, { evs }) => {
-    const row = findEvsByName(world, evs);
-    return row !== undefined && areAllMailboxStoresMaintained(row);
-  },
-  maintenancePlanned: (world, { evs }) => {
-    const row = findEvsByName(world, evs);
-    return row !== undefined && hasWorkingRecurringMaintenance(world, row);
-  },
-  serverAvailable: (world, { evs }) => {
-    const row = findEvsByName(world, evs);
-    return row !== undefined && getEvsMonitoringStatus(world, row).state === 'available';
-  },
+  storesMaintained: onServer((_, evs) => areAllMailboxStoresMaintained(evs)),
+  maintenancePlanned: onServer(hasWorkingRecurringMaintenance),
+  serverAvailable: onServer((world, evs) => getEvsMonitoringStatus(world, evs).state === 'available'),
+  storesBackedUp: onServer(areStoresBackedUp),
+  backupsScheduled: onServer((_, evs) => areBackupsScheduled(evs)),
+  restoreMounted: onServer((_, evs) => isRestoreMounted(evs)),
+  noRecoveryGroup: onServer((_, evs) => evs.recoveryGroup === undefined),
+  storesHealthy: onServer(areStoresHealthy),
+  mailRecovered: onServer(
+    (world, evs) =>
+      countDismountedMailboxes(world, evs) === 0 &&
+      !listMailLosses(world).some(({ server }) => server === evs.name),
+  ),
+  logSpaceFree: onServer(hasLogSpace),
   redundancyRestored: (world) =>
     listScoredEvss(world).length > 0 &&
     allMailboxesAvailable(world) &&

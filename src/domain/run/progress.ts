@@ -130,6 +130,13 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   separateStorageGroup: allOrNothing,
   serverAvailable: allOrNothing,
   storesMaintained: allOrNothing,
+  storesBackedUp: allOrNothing,
+  backupsScheduled: allOrNothing,
+  restoreMounted: allOrNothing,
+  noRecoveryGroup: allOrNothing,
+  storesHealthy: allOrNothing,
+  mailRecovered: allOrNothing,
+  logSpaceFree: allOrNothing,
   maintenancePlanned: allOrNothing,
   cabled: (world, condition) => ({
     parts: listCablingProgress(world, condition),

@@ -10,6 +10,7 @@ import {
   lostUserMsForEvs,
   timeAtRiskMs,
 } from '../exchange/availability.ts';
+import { hasLostMail } from '../exchange/databases/recovery-status.ts';
 import { gradeDiagnosis } from './incident/diagnosis.ts';
 import { listUnfixedRequiredCauseIds } from './incident/incident-state.ts';
 import type { DowntimeCauseRow, Medal, ScoreReport, SlaCreditBand } from './score-report.ts';
@@ -52,7 +53,7 @@ function medalOf(
   { floorUserMs: unavoidableLoss, margins }: ScoringParameters,
 ): Medal {
   if (world.goal.outcome !== 'won') return 'none';
-  if (unavoidableLoss === null || world.ledger.dataLoss === true) return 'bronze';
+  if (unavoidableLoss === null || hasLostMail(world)) return 'bronze';
   const { percent, graceUserMs } = margins ?? { percent: medalLimits, graceUserMs: grace };
   const earns = (medal: 'gold' | 'silver') =>
     lost * 100 <= unavoidableLoss * (100 + percent[medal]) + graceUserMs[medal] * 100;
@@ -130,7 +131,7 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     availability,
     slaBand: getSlaCreditBand(availability),
     timeAtRiskMs: timeAtRiskMs(world),
-    dataLoss: world.ledger.dataLoss === true,
+    dataLoss: hasLostMail(world),
     causes: listDowntimeRows(world).map(({ evs: _evs, ...row }) => row),
     objectives: world.goal.objectives.map(({ id, metAt }) => ({ id, metAtMs: metAt })),
     floorUserMs: input.floorUserMs,

@@ -5,6 +5,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import {
+  countWeightedEmptyMailboxUsers,
   getClientUserCounts,
   getLossWeightedUserCount,
   isAffectedOnlyByMailboxMoves,
@@ -98,10 +99,15 @@ function nextAttribution(
 }
 
 /** Returns the number of affected users, and the weighted count if it differs. */
-function currentImpact(world: World, evs: EvsId): { readonly users: number; readonly counted?: number } {
+function currentImpact(
+  world: World,
+  evs: EvsId,
+): Pick<OngoingOutage, 'users' | 'counted' | 'hasEmptyMailboxes'> {
   const clients = getClientUserCounts(world, evs);
   const users = sumAffectedUsers(clients);
-  const counted = sumWeightedUsers(world, evs, clients);
+  const empty = countWeightedEmptyMailboxUsers(world, evs);
+  const counted = sumWeightedUsers(world, evs, clients) + empty;
+  if (empty > 0) return { users, counted, hasEmptyMailboxes: true };
   return counted === users ? { users } : { users, counted };
 }
 
@@ -109,7 +115,7 @@ type Impact = ReturnType<typeof currentImpact>;
 
 function closeInterval(evs: EvsId, open: OngoingOutage, world: World): DowntimeEntry[] {
   if (open.from === world.now) return [];
-  const { from, began: _began, moving: _moving, ...rest } = open;
+  const { from, began: _began, moving: _moving, hasEmptyMailboxes: _empty, ...rest } = open;
   return [{ evs, from, to: world.now, ...rest }];
 }
 
@@ -125,7 +131,7 @@ function beginOutage(tx: Tx, evs: EvsId, impact: Impact): void {
     ...(moving ? { moving } : {}),
   };
   tx.setLedger({ ...world.ledger, open: { ...world.ledger.open, [evs]: loss } });
-  if (moving) return;
+  if (moving || (impact.users === 0 && impact.hasEmptyMailboxes === true)) return;
   if (getLossWeightedUserCount(impact) > 0 && impact.users === 0)
     tx.emit('mail.waits', evs, { evs: tx.get('evs', evs).name }, 'warning');
   else emitUsersLost(tx, evs, impact.users);
@@ -145,7 +151,7 @@ function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): 
   )
     return;
   const { world } = tx;
-  const { counted: _before, ...rest } = open;
+  const { counted: _before, hasEmptyMailboxes: _empty, ...rest } = open;
   const next = { ...rest, from: world.now, cause, kind, ...impact };
   tx.setLedger({
     ...world.ledger,
@@ -164,7 +170,7 @@ function endOutage(tx: Tx, evs: EvsId, open: OngoingOutage): void {
     entries: [...world.ledger.entries, ...closeInterval(evs, open, world)],
     open: rest,
   });
-  if (open.moving === true) return;
+  if (open.moving === true || (open.users === 0 && open.hasEmptyMailboxes === true)) return;
   if (open.counted !== undefined && open.users === 0)
     tx.emit('mail.flows', evs, { evs: tx.get('evs', evs).name });
   else emitUsersRestored(tx, evs, open);

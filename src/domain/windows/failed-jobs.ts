@@ -8,7 +8,11 @@ export function failRunningJobs(tx: Tx, node: ComputerNode): void {
 }
 
 /** Aborts a job without applying its result. */
-export function failJob(tx: Tx, job: Job, reason: 'computerStopped' | 'cancelled' | 'diskNotFound'): void {
+export function failJob(
+  tx: Tx,
+  job: Job,
+  reason: 'computerStopped' | 'cancelled' | 'diskNotFound' | 'storeStopped',
+): void {
   tx.patch('job', job.id, { state: 'failed' });
   const queue = tx.world.queue.filter((item) => item.to !== 'jobs' || item.event.job !== job.id);
   tx.world = { ...tx.world, queue };

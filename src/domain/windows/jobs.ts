@@ -11,7 +11,7 @@ export function startJob<K extends JobKind>(
   durationMs: number,
   steps: readonly JobStep[],
   payload: JobPayloads[K],
-): void {
+): JobId {
   const { now } = tx.world;
   const id: JobId = `job:${tx.nextNumber()}`;
   const stepMs = Math.trunc(durationMs / steps.length);
@@ -27,4 +27,5 @@ export function startJob<K extends JobKind>(
   } as Job);
   tx.schedule('jobs', { type: 'JOB_DONE', job: id }, durationMs);
   tx.emit('job.started', id, { job: id, jobKind, node: tx.get('node', node).name });
+  return id;
 }

@@ -259,12 +259,14 @@ export type JobStep =
   | 'backup.shadowCopy'
   | 'backup.systemState'
   | 'backup.systemFiles'
+  | 'backup.stores'
   | 'backup.verify'
   | 'restore.prepare'
   | 'restore.formatDisk'
   | 'restore.copyFiles'
   | 'restore.readMedia'
   | 'restore.systemState'
+  | 'restore.replayLogs'
   | 'restore.finish'
   | 'reinstall.prepare'
   | 'reinstall.formatDisk'
@@ -274,6 +276,8 @@ export type JobStep =
   | 'mailboxes.move'
   | 'database.dismount'
   | 'database.copy'
+  | 'database.process'
+  | 'mailboxes.merge'
   | 'replicas.copy'
   | 'replicas.remove';
 

@@ -15,10 +15,12 @@ export interface CancelBackup {
 function runningBackup(world: World, name: string): Job | undefined {
   const node = findNodeByName(world, name);
   if (node === undefined) return undefined;
-  return runningJobs(world, node).find(({ jobKind }) => jobKind === 'backUpNode');
+  return runningJobs(world, node).find(({ jobKind }) =>
+    ['backUpNode', 'backUpStores', 'restoreStore'].includes(jobKind),
+  );
 }
 
-/** Cancels a running backup and discards the data written so far. */
+/** Cancels a running backup or store restore. The data written so far is unusable. */
 export const cancelBackup: CommandSpec<CancelBackup> = {
   type: 'cancelBackup',
   schema: () => singleNameCommandSchema('node'),

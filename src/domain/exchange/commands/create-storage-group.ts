@@ -3,6 +3,7 @@ import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
+import { isServerTracked, updateGroup } from '../databases/tracking.ts';
 import { canMountAnotherStorageGroup } from '../storage-groups.ts';
 import { putStorageGroups } from '../store-updates.ts';
 import { countStorageGroupsAfterFailover, findStorageGroupByName, MAX_STORAGE_GROUPS } from '../stores.ts';
@@ -64,6 +65,7 @@ export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
     const surplus = canMountAnotherStorageGroup(tx.world, evs) ? {} : { surplus: true };
     const group = { name: storageGroup.trim(), logPath, systemPath, stores: [], ...surplus };
     putStorageGroups(tx, evs, [...evs.storageGroups, group]);
+    if (isServerTracked(evs)) updateGroup(tx, evs.id, group.name);
     tx.emit('storageGroup.created', evs.id, { server: evs.name, storageGroup: group.name });
   },
 };

@@ -23,7 +23,7 @@ export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
   query(world, { node, server, storageGroup }) {
     const verdict = runChecks([
       () => checkServerManageable(world, node, server),
-      () => checkStorageGroupExists(world, server, storageGroup),
+      () => checkStorageGroupExists(world, server, storageGroup, 'anyGroup'),
       () => {
         const stores = getStorageGroupByName(world, server, storageGroup).stores.length;
         return rejectIf(stores > 0, 'storageGroup.notEmpty', { storageGroup, stores });
@@ -36,11 +36,14 @@ export const deleteStorageGroup: CommandSpec<DeleteStorageGroup> = {
   execute(tx, { server, storageGroup }) {
     const evs = getEvsByName(tx.world, server);
     const deleted = getStorageGroupByName(tx.world, server, storageGroup);
-    putStorageGroups(
-      tx,
-      evs,
-      evs.storageGroups.filter((group) => group !== deleted),
-    );
+    const { recoveryGroup, ...withoutRecoveryGroup } = evs;
+    if (deleted === recoveryGroup) tx.put('evs', evs.id, withoutRecoveryGroup);
+    else
+      putStorageGroups(
+        tx,
+        evs,
+        evs.storageGroups.filter((group) => group !== deleted),
+      );
     tx.emit('storageGroup.deleted', evs.id, {
       server: evs.name,
       storageGroup: deleted.name,

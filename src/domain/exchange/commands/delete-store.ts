@@ -56,7 +56,7 @@ export const deleteStore: CommandSpec<DeleteStore> = {
     const { node, server, storageGroup, store } = command;
     const known = runChecks([
       () => checkServerManageable(world, node, server),
-      () => checkStoreExists(world, server, storageGroup, store),
+      () => checkStoreExists(world, server, storageGroup, store, 'anyGroup'),
     ]);
     if (!known.ok) return known;
     const placed = getStoreByName(world, server, storageGroup, store);

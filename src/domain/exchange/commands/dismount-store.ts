@@ -27,7 +27,7 @@ export const dismountStore: CommandSpec<DismountStore> = {
   query(world, { node, server, storageGroup, store }) {
     const known = runChecks([
       () => checkServerManageable(world, node, server),
-      () => checkStoreExists(world, server, storageGroup, store),
+      () => checkStoreExists(world, server, storageGroup, store, 'anyGroup'),
     ]);
     if (!known.ok) return known;
     const placed = getStoreByName(world, server, storageGroup, store);

@@ -11,16 +11,21 @@ import {
   driveLetterOfPath,
   findStorageGroupByName,
   findStoreByName,
+  isRecoveryGroup,
   listAllowedDataDriveLetters,
+  listAllStores,
   type StoreWithStorageGroup,
-  storesOf,
 } from '../stores.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
 
-/** Identifies a storage group in a command. `node` is the computer that runs Exchange System Manager. */
-export interface StorageGroupRefFields {
+/** Identifies a server in a command. `node` is the computer on which the administrator is working. */
+export interface ServerRefFields {
   readonly node: string;
   readonly server: string;
+}
+
+/** Identifies a storage group in a command. */
+export interface StorageGroupRefFields extends ServerRefFields {
   readonly storageGroup: string;
 }
 
@@ -31,12 +36,10 @@ export interface StoreRefFields extends StorageGroupRefFields {
 
 const nonEmptyString = z.string().check(z.minLength(1));
 
+/** The schema shape for `ServerRefFields`. */
+export const serverRefSchemaFields = { node: nonEmptyString, server: nonEmptyString };
 /** The schema shape for `StorageGroupRefFields`. */
-export const storageGroupRefSchemaFields = {
-  node: nonEmptyString,
-  server: nonEmptyString,
-  storageGroup: nonEmptyString,
-};
+export const storageGroupRefSchemaFields = { ...serverRefSchemaFields, storageGroup: nonEmptyString };
 /** The schema shape for `StoreRefFields`. */
 export const storeRefSchemaFields = { ...storageGroupRefSchemaFields, store: nonEmptyString };
 
@@ -64,9 +67,20 @@ export function checkServerManageable(world: World, node: string, server: string
 export const getEvsByName = (world: World, name: string): ExchangeVirtualServer =>
   assertDefined(findEvsByName(world, name));
 
-export function checkStorageGroupExists(world: World, server: string, storageGroup: string): CheckResult {
-  const found = findStorageGroupByName(getEvsByName(world, server), storageGroup);
-  return rejectIf(found === undefined, 'storageGroup.unknown', { server, storageGroup });
+/** Most commands do not apply to a recovery storage group (D-52). `anyGroup` accepts one. */
+type GroupScope = 'production' | 'anyGroup';
+
+export function checkStorageGroupExists(
+  world: World,
+  server: string,
+  storageGroup: string,
+  scope: GroupScope = 'production',
+): CheckResult {
+  const evs = getEvsByName(world, server);
+  const found = findStorageGroupByName(evs, storageGroup);
+  return found === undefined
+    ? rejectIf(true, 'storageGroup.unknown', { server, storageGroup })
+    : rejectIf(scope === 'production' && isRecoveryGroup(evs, found), 'recoveryGroup.notSupported');
 }
 
 /** Returns the storage group named in a validated command. Throws if it does not exist. */
@@ -79,9 +93,10 @@ export function checkStoreExists(
   server: string,
   storageGroup: string,
   store: string,
+  scope?: GroupScope,
 ): CheckResult {
   return (
-    checkStorageGroupExists(world, server, storageGroup) ??
+    checkStorageGroupExists(world, server, storageGroup, scope) ??
     rejectIf(
       findStoreByName(getEvsByName(world, server), storageGroup, store) === undefined,
       'store.unknown',
@@ -138,7 +153,7 @@ export function checkDatabasePath(
   database: string,
   self: StoreWithStorageGroup['store'] | null,
 ): CheckResult {
-  const other = storesOf(getEvsByName(world, server)).find(
+  const other = listAllStores(getEvsByName(world, server)).find(
     ({ store }) => store !== self && sameName(store.database, database),
   );
   return (
@@ -148,8 +163,12 @@ export function checkDatabasePath(
   );
 }
 
-/** Rejects the command if GOexchange is maintaining any of these stores (GX-28). */
+/** Rejects the command if GOexchange (GX-28), a restore or a database tool is using any of these stores. */
 export function checkStoresNotInMaintenance(stores: readonly StoreWithStorageGroup['store'][]): CheckResult {
   const locked = stores.find(({ maintainedBy }) => maintainedBy !== undefined);
-  return rejectIf(locked !== undefined, 'store.inMaintenance', { store: locked?.name ?? '' });
+  const busy = stores.find(({ operation }) => operation !== undefined);
+  return (
+    rejectIf(locked !== undefined, 'store.inMaintenance', { store: locked?.name ?? '' }) ??
+    rejectIf(busy !== undefined, 'database.inUse', { store: busy?.name ?? '' })
+  );
 }

@@ -3,6 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
+import { createEmptyDatabase, findFileProblem } from '../databases/mounting.ts';
 import { canMountAnotherStorageGroup } from '../storage-groups.ts';
 import { findUnresolvedStorePath } from '../store-paths.ts';
 import { patchStorageGroup } from '../store-updates.ts';
@@ -25,13 +26,14 @@ function query(world: World, command: MountStore): Verdict {
   const { node, server, storageGroup, store } = command;
   const known = runChecks([
     () => checkServerManageable(world, node, server),
-    () => checkStoreExists(world, server, storageGroup, store),
+    () => checkStoreExists(world, server, storageGroup, store, 'anyGroup'),
   ]);
   if (!known.ok) return known;
   const evs = getEvsByName(world, server);
   const placed = getStoreByName(world, server, storageGroup, store);
   const problem = getDismountReason(world, evs, placed);
   const path = findUnresolvedStorePath(world, placed.group, placed.store);
+  const fileProblem = findFileProblem(world, evs, placed);
   const isFull = problem === 'nodeFull' && !canMountAnotherStorageGroup(world, evs);
   const verdict = runChecks([
     () => rejectIf(problem === null, 'store.alreadyMounted', { store }),
@@ -40,6 +42,7 @@ function query(world: World, command: MountStore): Verdict {
     () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
     () => checkStoresNotInMaintenance([placed.store]),
     () => rejectIf(problem === 'damaged', 'store.damaged', { store }),
+    () => (fileProblem === null ? null : rejectIf(true, fileProblem.reason, fileProblem.params)),
     () => rejectIf(path !== null, 'store.pathLost', { store, path: path ?? '' }),
     () => rejectIf(isFull, 'storageGroup.nodeFull', { storageGroup, limit: MAX_STORAGE_GROUPS }), // L-6
   ]);
@@ -58,12 +61,14 @@ export const mountStore: CommandSpec<MountStore> = {
   place: 'Exchange System Manager ▸ store ▸ Mount Store',
   query,
   execute(tx, { server, storageGroup, store }) {
+    const placed = getStoreByName(tx.world, server, storageGroup, store);
+    if (placed.store.filesMissing === true && placed.group.logs !== undefined)
+      createEmptyDatabase(tx, getEvsByName(tx.world, server), placed);
     const evs = getEvsByName(tx.world, server);
-    const target = getStoreByName(tx.world, server, storageGroup, store).store;
     patchStorageGroup(tx, evs, storageGroup, ({ surplus: _surplus, ...group }) => ({
       ...group,
       stores: group.stores.map((one) => {
-        if (one !== target) return one;
+        if (one.name !== placed.store.name) return one;
         const { dismounted: _dismounted, filesMissing: _missing, ...mounted } = one;
         return mounted;
       }),

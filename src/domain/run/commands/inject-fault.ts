@@ -39,6 +39,9 @@ export const faultOnTargetSchema = z.strictObject({
     z.strictObject({
       kind: z.literal('evs'),
       evs: text,
+      storageGroup: z.optional(text),
+      store: z.optional(text),
+      writesMb: z.optional(z.int().check(z.positive(), z.lte(10_485_760))),
       takesMs: z.optional(z.int().check(z.nonnegative())),
     }),
     z.strictObject({ kind: z.literal('cluster') }),

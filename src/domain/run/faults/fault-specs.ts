@@ -1,6 +1,7 @@
 import type { World } from '../../core/world.ts';
 import type { FaultKind, FaultTarget } from '../goal.ts';
 import { computerFaults } from './computer-faults.ts';
+import { databaseFaults } from './database-faults.ts';
 import { directoryFaults } from './directory-faults.ts';
 import { diskFaults } from './disk-faults.ts';
 import type { FaultSpec } from './fault-spec.ts';
@@ -19,6 +20,7 @@ export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
   ...networkFaults,
   ...resourceFaults,
   ...directoryFaults,
+  ...databaseFaults,
   ...storeFaults,
   ...quorumFaults,
 };

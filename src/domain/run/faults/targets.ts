@@ -9,9 +9,12 @@ import {
   findNetworkByName,
   findNodeByName,
   findResourceByName,
+  sameName,
 } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
+import { type StoreWithStorageGroup, storesOf } from '../../exchange/stores.ts';
+import type { ExchangeVirtualServer } from '../../exchange/world.ts';
 import type { FaultTarget } from '../goal.ts';
 
 /** Returns the node ID for a resolved target name. */
@@ -32,6 +35,19 @@ function ownerOfFirstEvs(world: World): Named {
   return evs === undefined ? null : ownerOf(world, world.entities.group[evs.group]);
 }
 
+/** Lists the stores that match a target's `storageGroup` and `store`. */
+export function listTargetStores(
+  evs: ExchangeVirtualServer,
+  target: FaultTarget,
+): readonly StoreWithStorageGroup[] {
+  if (target.kind !== 'evs') return [];
+  return storesOf(evs).filter(
+    ({ group, store }) =>
+      sameName(group.name, target.storageGroup ?? group.name) &&
+      sameName(store.name, target.store ?? store.name),
+  );
+}
+
 /**
  * The resolver for each target kind. A node can be identified by its original name in the level, even after
  * it is renamed.
@@ -47,7 +63,11 @@ const resolvers: {
   disk: (world, { letter }) => (findDiskByLetter(world, letter) === undefined ? null : { name: letter }),
   resource: (world, { resource }) => findResourceByName(world, resource),
   network: (world, { network }) => findNetworkByName(world, network),
-  evs: (world, { evs }) => findEvsByName(world, evs),
+  evs(world, target) {
+    const evs = findEvsByName(world, target.evs);
+    const namesStore = (target.storageGroup ?? target.store) !== undefined;
+    return evs !== undefined && namesStore && listTargetStores(evs, target).length === 0 ? null : evs;
+  },
   cluster: (world) => world.cluster,
 };
 

@@ -36,6 +36,11 @@ export const causeKinds = [
   'exchangeMissing',
   'storeDismounted',
   'logReplay',
+  'backupFailure',
+  'databaseCorruption',
+  'logFileMissing',
+  'mailLoop',
+  'recoveryStorageGroup',
   'nlbStopped',
   'sslWithoutCertificate',
 ] as const;

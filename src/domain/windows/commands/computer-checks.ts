@@ -17,10 +17,12 @@ export function checkNodeRunning(world: World, name: string): CheckResult {
   );
 }
 
-/** Checks that no job, such as a wizard or Setup, is running on the computer. */
+/** Checks that no job, such as a wizard or Setup, is running on the computer. A backup of the stores is no obstacle. */
 export function checkNoRunningJob(world: World, name: string): CheckResult {
   const node = findNodeByName(world, name);
-  return rejectIf(node !== undefined && runningJobs(world, node).length > 0, 'job.running', { node: name });
+  const isBusy =
+    node !== undefined && runningJobs(world, node).some(({ jobKind }) => jobKind !== 'backUpStores');
+  return rejectIf(isBusy, 'job.running', { node: name });
 }
 
 /** Checks that a NetBIOS name consists of 1 to 15 letters, digits and hyphens (L-54). */

@@ -1,0 +1,71 @@
+import type { SimTime } from '#kernel';
+import type { World } from '../../core/world.ts';
+import type { StoreWithStorageGroup } from '../stores.ts';
+import type { ExchangeVirtualServer } from '../world.ts';
+import { subtractRanges } from './ranges.ts';
+import { getCurrentLog, getLogStream, listLogFiles } from './transaction-logs.ts';
+import type { BackedUpStore, StoreBackup, StoreBackupType } from './world.ts';
+
+export const storeBackupTypes = ['normal', 'copy', 'incremental', 'differential'] as const;
+
+/** Whether the type saves the databases. The other types save only logs (D-21 to D-24). */
+export const savesDatabases = (type: StoreBackupType): boolean => type === 'normal' || type === 'copy';
+
+/** Whether the type deletes committed logs (D-21, D-23). */
+export const truncatesLogs = (type: StoreBackupType): boolean => type === 'normal' || type === 'incremental';
+
+export function getBackupState({ endedAt, stores }: StoreBackup): 'running' | 'completed' | 'errors' {
+  if (endedAt === undefined) return 'running';
+  return stores.some(({ problem }) => problem !== undefined) ? 'errors' : 'completed';
+}
+
+/** Returns what a backup has saved of a store, if anything. */
+export const findSavedStore = (
+  backup: StoreBackup,
+  { group, store }: StoreWithStorageGroup,
+): BackedUpStore['saved'] =>
+  backup.stores.find((one) => one.storageGroup === group.name && one.store === store.name)?.saved;
+
+/** Returns the end of a store's latest backup of a type. Copy backups do not count as full backups (D-22). */
+export function findLastBackupTime(
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+  type: StoreBackupType = 'normal',
+): SimTime | null {
+  const found = evs.backups?.findLast(
+    (one) => one.backupType === type && findSavedStore(one, placed) !== undefined,
+  );
+  return found?.endedAt ?? null;
+}
+
+/**
+ * Returns the last log that a full backup of the present database and its incremental backups have saved, or
+ * null if there is no such backup.
+ */
+export function findLastBackedUpLog(
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): number | null {
+  const logSignature = getLogStream(world, placed.group).signature;
+  const chain = (evs.backups ?? []).flatMap((backup) => {
+    const saved = truncatesLogs(backup.backupType) ? findSavedStore(backup, placed) : undefined;
+    const matches = saved?.signature === placed.store.file?.signature && saved?.logSignature === logSignature;
+    return matches ? [saved] : [];
+  });
+  return chain.some(({ image }) => image !== undefined) ? (chain.at(-1)?.logs[1] ?? null) : null;
+}
+
+/** Whether the backups and the logs on disk would restore a store to its present state (D-40). */
+export function canRollForward(
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): boolean {
+  const last = findLastBackedUpLog(world, evs, placed);
+  if (last === null || placed.group.circularLogging === true) return false;
+  return (
+    subtractRanges([[last + 1, getCurrentLog(world, placed.group)]], listLogFiles(world, placed.group))
+      .length === 0
+  );
+}

@@ -1,0 +1,82 @@
+import { z } from 'zod/mini';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
+import type { CommandSpec } from '../../../core/command-spec.ts';
+import type { World } from '../../../core/world.ts';
+import {
+  checkDatabasePath,
+  checkServerManageable,
+  checkStoreExists,
+  getEvsByName,
+  getStoreByName,
+  type StoreRefFields,
+  storeRefSchemaFields,
+} from '../../commands/exchange-support.ts';
+import { findStoreByName, RECOVERY_GROUP_NAME } from '../../stores.ts';
+import type { MessageStore } from '../../world.ts';
+import { updateGroup } from '../tracking.ts';
+
+/** Adds a store to the recovery storage group. `storageGroup` and `store` name the original. */
+export interface AddToRecovery extends StoreRefFields {
+  readonly type: 'addToRecovery';
+  /** The path of the recovered `.edb` file. Defaults to the original name in the group's system folder. */
+  readonly database?: string;
+}
+
+function getDatabasePath(world: World, { server, storageGroup, store, database }: AddToRecovery): string {
+  const { systemPath } = assertDefined(getEvsByName(world, server).recoveryGroup);
+  return (
+    database ??
+    getStoreByName(world, server, storageGroup, store).store.database.replace(/^.*(?=\\)/, () => systemPath)
+  );
+}
+
+/** The group takes mailbox stores from one storage group at a time (D-51). */
+function checkStoreEligible(world: World, { server, storageGroup, store }: AddToRecovery): CheckResult {
+  const evs = getEvsByName(world, server);
+  const original = getStoreByName(world, server, storageGroup, store);
+  const { stores = [], recovers = '' } = evs.recoveryGroup ?? {};
+  return (
+    rejectIf(evs.recoveryGroup === undefined, 'recoveryGroup.missing', { server }) ??
+    rejectIf(original.store.storeKind === 'public', 'recoveryGroup.publicStore') ??
+    rejectIf(stores.length > 0 && recovers !== original.group.name, 'recoveryGroup.otherGroup', {
+      storageGroup: recovers,
+    }) ??
+    rejectIf(findStoreByName(evs, RECOVERY_GROUP_NAME, store) !== undefined, 'name.taken', { name: store })
+  );
+}
+
+export const addToRecovery: CommandSpec<AddToRecovery> = {
+  type: 'addToRecovery',
+  schema: () => z.strictObject({ ...storeRefSchemaFields, database: z.optional(z.string()) }),
+  place: 'Exchange System Manager ▸ Recovery Storage Group ▸ Add Database to Recover',
+  query: (world, command) =>
+    runChecks([
+      () => checkServerManageable(world, command.node, command.server),
+      () => checkStoreExists(world, command.server, command.storageGroup, command.store),
+      () => checkStoreEligible(world, command),
+      () => checkDatabasePath(world, command.server, getDatabasePath(world, command), null),
+    ]),
+  execute(tx, command) {
+    const evs = getEvsByName(tx.world, command.server);
+    const original = getStoreByName(tx.world, command.server, command.storageGroup, command.store);
+    const store: MessageStore = {
+      name: original.store.name,
+      storeKind: 'mailbox',
+      database: getDatabasePath(tx.world, command),
+      mailboxes: 0,
+      dismounted: true,
+      filesMissing: true,
+      canBeOverwritten: true,
+    };
+    updateGroup(tx, evs.id, RECOVERY_GROUP_NAME, (group) => ({
+      ...group,
+      recovers: original.group.name,
+      stores: [...group.stores, store],
+    }));
+    tx.emit('store.created', evs.id, {
+      server: evs.name,
+      storageGroup: RECOVERY_GROUP_NAME,
+      store: store.name,
+    });
+  },
+};

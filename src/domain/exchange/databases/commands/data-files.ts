@@ -1,0 +1,117 @@
+import { z } from 'zod/mini';
+import { type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
+import type { CommandSpec } from '../../../core/command-spec.ts';
+import { sameName } from '../../../core/tables.ts';
+import type { Tx } from '../../../core/tx.ts';
+import type { World } from '../../../core/world.ts';
+import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
+import {
+  getEvsByName,
+  type ServerRefFields,
+  serverRefSchemaFields,
+} from '../../commands/exchange-support.ts';
+import { isStorageGroupBeingMoved, listAllStores } from '../../stores.ts';
+import { getDatabaseFile, toDatabaseImage, withDatabase, withoutDatabase } from '../database-files.ts';
+import { isAtLocation, locateFile, looseFileMb, replaceLooseFile } from '../loose-files.ts';
+import { isStoreRunning } from '../store-host.ts';
+import { updateStore } from '../tracking.ts';
+import type { LooseFile } from '../world.ts';
+import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
+
+/** Identifies a file on a server's disks. The path of an `.edb` file also stands for its `.stm` file (D-1). */
+interface DataFileFields extends ServerRefFields {
+  readonly path: string;
+}
+
+export interface DeleteDataFile extends DataFileFields {
+  readonly type: 'deleteDataFile';
+}
+
+export interface MoveDataFile extends DataFileFields {
+  readonly type: 'moveDataFile';
+  /** The full path that the file receives. */
+  readonly destination: string;
+}
+
+/** Returns the file at a path, if there is one, and the store that expects its database there. */
+function resolve(world: World, { node, server }: ServerRefFields, path: string) {
+  const evs = getEvsByName(world, server);
+  const location = locateFile(getNodeByName(world, node).name, path);
+  const placed = listAllStores(evs).find(({ store }) => sameName(store.database, path));
+  const database = placed === undefined ? undefined : getDatabaseFile(world, evs, placed);
+  const file: LooseFile | undefined =
+    placed === undefined || database === undefined
+      ? evs.looseFiles?.find((one) => one.kind !== 'logs' && isAtLocation(one, location))
+      : { kind: 'database', path, writtenAt: world.now, image: toDatabaseImage(placed.store, database) };
+  return { evs, location, placed, file };
+}
+
+function checkSource(world: World, fields: DataFileFields): CheckResult {
+  const { node, path } = fields;
+  const unreachable = checkComputerAndServer(world, fields) ?? checkPathReachable(world, node, path);
+  if (unreachable !== null) return unreachable;
+  const { evs, placed, file } = resolve(world, fields, path);
+  const isLocked =
+    placed !== undefined &&
+    (isStoreRunning(world, evs, placed) ||
+      isStorageGroupBeingMoved(world, evs, placed.group) ||
+      (placed.store.operation ?? placed.store.maintainedBy) !== undefined);
+  return (
+    rejectIf(file === undefined, 'file.notFound', { path }) ?? rejectIf(isLocked, 'file.inUse', { path })
+  );
+}
+
+function removeFile(tx: Tx, fields: DataFileFields): void {
+  const { evs, placed, file } = resolve(tx.world, fields, fields.path);
+  if (placed === undefined) replaceLooseFile(tx, evs, file, undefined);
+  else updateStore(tx, evs.id, placed, withoutDatabase);
+}
+
+export const deleteDataFile: CommandSpec<DeleteDataFile> = {
+  type: 'deleteDataFile',
+  schema: () => z.strictObject({ ...serverRefSchemaFields, path: z.string() }),
+  place: 'Command Prompt',
+  prompt: 'del <path>',
+  query: (world, command) => runChecks([() => checkSource(world, command)]),
+  execute(tx, command) {
+    removeFile(tx, command);
+    tx.emit('file.deleted', getEvsByName(tx.world, command.server).id, { path: command.path }, 'warning');
+  },
+};
+
+/**
+ * Moves or renames a file, which takes no time [SIM]. Moving a store's database away prepares dial-tone
+ * recovery (D-60), and moving another one into its place swaps them (D-62).
+ */
+export const moveDataFile: CommandSpec<MoveDataFile> = {
+  type: 'moveDataFile',
+  schema: () => z.strictObject({ ...serverRefSchemaFields, path: z.string(), destination: z.string() }),
+  place: 'Command Prompt',
+  prompt: 'move <path> <path>',
+  query(world, command) {
+    const known = runChecks([() => checkSource(world, command)]);
+    const file = known.ok ? resolve(world, command, command.path).file : undefined;
+    if (file === undefined) return known;
+    const { node, path, destination } = command;
+    const target = resolve(world, command, destination);
+    const store = target.placed?.store.name;
+    const belongsThere = store === undefined || (file.kind === 'database' && file.image.store === store);
+    return runChecks([
+      () => checkDestination(world, node, destination, looseFileMb(file), path),
+      () => rejectIf(target.file !== undefined, 'file.exists', { path: destination }),
+      () => rejectIf(!belongsThere, 'database.otherStore', { path, store: store ?? '' }),
+    ]);
+  },
+  execute(tx, command) {
+    const { path, destination } = command;
+    const { file } = resolve(tx.world, command, path);
+    if (file === undefined) return;
+    removeFile(tx, command);
+    const { evs, placed, location } = resolve(tx.world, command, destination);
+    const { node: _node, ...moved } = file;
+    if (placed !== undefined && file.kind === 'database')
+      updateStore(tx, evs.id, placed, (store) => withDatabase(store, file.image));
+    else replaceLooseFile(tx, evs, undefined, { ...moved, ...location });
+    tx.emit('file.moved', evs.id, { path, destination });
+  },
+};

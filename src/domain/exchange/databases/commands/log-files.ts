@@ -1,0 +1,122 @@
+import { z } from 'zod/mini';
+import { type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
+import type { CommandSpec } from '../../../core/command-spec.ts';
+import type { World } from '../../../core/world.ts';
+import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
+import {
+  checkStorageGroupExists,
+  getEvsByName,
+  getStorageGroupByName,
+  type StorageGroupRefFields,
+  storageGroupRefSchemaFields,
+} from '../../commands/exchange-support.ts';
+import { isStorageGroupBeingMoved } from '../../stores.ts';
+import {
+  addLogFiles,
+  isLogFolder,
+  type LogSelection,
+  removeLogFiles,
+  selectLogFiles,
+} from '../log-transfers.ts';
+import { isAtLocation, locateFile } from '../loose-files.ts';
+import { countInRanges } from '../ranges.ts';
+import { getLogStream, LOG_FILE_MB } from '../transaction-logs.ts';
+import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
+
+/** Selects log files of a storage group. `node` is the computer on which the command is typed. */
+interface LogFileFields extends StorageGroupRefFields {
+  /** The folder that contains the files. Defaults to the storage group's log folder. */
+  readonly folder?: string;
+  readonly logs: LogSelection;
+}
+
+export interface DeleteLogFiles extends LogFileFields {
+  readonly type: 'deleteLogFiles';
+}
+
+export interface MoveLogFiles extends LogFileFields {
+  readonly type: 'moveLogFiles';
+  /** The folder that receives the files. */
+  readonly destination: string;
+  readonly copy?: boolean;
+}
+
+function logFileSchemaFields() {
+  const generation = z.int().check(z.positive());
+  const ranges = z.array(z.tuple([generation, generation])).check(z.maxLength(1000));
+  return {
+    ...storageGroupRefSchemaFields,
+    folder: z.optional(z.string()),
+    logs: z.union([z.enum(['committed', 'all']), ranges]),
+  };
+}
+
+function resolve(world: World, { node, server, storageGroup, folder, logs }: LogFileFields) {
+  const [evs, group] = [getEvsByName(world, server), getStorageGroupByName(world, server, storageGroup)];
+  const locate = (path: string) => locateFile(getNodeByName(world, node).name, path);
+  const source = locate(folder ?? group.logPath);
+  const files = selectLogFiles(world, evs, group, source, logs);
+  const data = { server: evs.name, storageGroup: group.name, logs: countInRanges(files.logs) };
+  return { evs, group, locate, source, files, data };
+}
+
+function checkSource(world: World, fields: LogFileFields): CheckResult {
+  const unknown =
+    checkComputerAndServer(world, fields) ??
+    checkStorageGroupExists(world, fields.server, fields.storageGroup, 'anyGroup');
+  if (unknown !== null) return unknown;
+  const { evs, group, source, files } = resolve(world, fields);
+  return (
+    checkPathReachable(world, fields.node, source.path) ??
+    rejectIf(isStorageGroupBeingMoved(world, evs, group), 'store.beingMoved', { store: group.name }) ??
+    rejectIf(files.logs.length === 0, 'logs.noneSelected', { folder: source.path })
+  );
+}
+
+/** Deletes transaction logs. As in Windows, nothing checks whether a database still needs them (D-69). */
+export const deleteLogFiles: CommandSpec<DeleteLogFiles> = {
+  type: 'deleteLogFiles',
+  schema: () => z.strictObject(logFileSchemaFields()),
+  place: 'Command Prompt',
+  prompt: 'del <folder>\\E00*.log',
+  query: (world, command) => runChecks([() => checkSource(world, command)]),
+  execute(tx, command) {
+    const { evs, group, source, files, data } = resolve(tx.world, command);
+    removeLogFiles(tx, evs, group, source, files);
+    tx.emit('logs.deleted', evs.id, { ...data, path: source.path }, 'warning');
+  },
+};
+
+/** Moves or copies transaction logs into or out of the log folder (D-67, K-7). It takes no time [SIM]. */
+export const moveLogFiles: CommandSpec<MoveLogFiles> = {
+  type: 'moveLogFiles',
+  schema: () =>
+    z.strictObject({ ...logFileSchemaFields(), destination: z.string(), copy: z.optional(z.boolean()) }),
+  place: 'Command Prompt',
+  prompt: 'move <folder>\\E00*.log <folder>',
+  query(world, command) {
+    const known = runChecks([() => checkSource(world, command)]);
+    if (!known.ok) return known;
+    const { node, destination, copy } = command;
+    const { group, locate, source, files, data } = resolve(world, command);
+    const isOtherSequence = files.signature !== getLogStream(world, group).signature;
+    return runChecks([
+      () => rejectIf(isAtLocation(source, locate(destination)), 'path.unchanged'),
+      () =>
+        checkDestination(
+          world,
+          node,
+          destination,
+          data.logs * LOG_FILE_MB,
+          copy === true ? undefined : source.path,
+        ),
+      () => rejectIf(isOtherSequence && isLogFolder(group, locate(destination)), 'logs.otherSequence'),
+    ]);
+  },
+  execute(tx, command) {
+    const { evs, group, locate, source, files, data } = resolve(tx.world, command);
+    if (command.copy !== true) removeLogFiles(tx, evs, group, source, files);
+    addLogFiles(tx, evs, group, locate(command.destination), files);
+    tx.emit('logs.transferred', evs.id, { ...data, path: command.destination });
+  },
+};

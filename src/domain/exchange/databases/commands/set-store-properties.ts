@@ -1,0 +1,37 @@
+import { z } from 'zod/mini';
+import { runChecks } from '../../../core/checks.ts';
+import type { CommandSpec } from '../../../core/command-spec.ts';
+import {
+  checkServerManageable,
+  checkStoreExists,
+  getEvsByName,
+  type StoreRefFields,
+  storeRefSchemaFields,
+} from '../../commands/exchange-support.ts';
+import { patchStore } from '../../store-updates.ts';
+
+export interface SetStoreProperties extends StoreRefFields {
+  readonly type: 'setStoreProperties';
+  /** The "This database can be overwritten by a restore" check box (D-36). */
+  readonly canBeOverwritten: boolean;
+}
+
+export const setStoreProperties: CommandSpec<SetStoreProperties> = {
+  type: 'setStoreProperties',
+  schema: () => z.strictObject({ ...storeRefSchemaFields, canBeOverwritten: z.boolean() }),
+  place: 'Exchange System Manager ▸ store ▸ Properties ▸ Database',
+  query: (world, { node, server, storageGroup, store }) =>
+    runChecks([
+      () => checkServerManageable(world, node, server),
+      () => checkStoreExists(world, server, storageGroup, store, 'anyGroup'),
+    ]),
+  execute(tx, { server, storageGroup, store, canBeOverwritten }) {
+    patchStore(
+      tx,
+      getEvsByName(tx.world, server),
+      storageGroup,
+      store,
+      ({ canBeOverwritten: _old, ...rest }) => (canBeOverwritten ? { ...rest, canBeOverwritten } : rest),
+    );
+  },
+};

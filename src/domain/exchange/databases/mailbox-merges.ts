@@ -1,0 +1,69 @@
+import { hours, minutes } from '#kernel';
+import type { Tx } from '../../core/tx.ts';
+import type { JobOf } from '../../windows/world.ts';
+import { databaseMb, findOriginalStore } from '../stores.ts';
+import type { MessageStore } from '../world.ts';
+import { isDialToneDatabase, withDatabaseSize } from './database-files.ts';
+import { describeStore } from './mounting.ts';
+import { type StoreJobFields, unlockDatabase } from './operations.ts';
+import { intersectRanges } from './ranges.ts';
+import { updateGroup, updateStore } from './tracking.ts';
+import { withLogsWritten } from './transaction-logs.ts';
+import type { DatabaseFile } from './world.ts';
+
+/** Merging copies one message at a time, at the speed of a mailbox-level backup (D-20) [SIM]. */
+const MERGE_MB_PER_HOUR = 6 * 1024;
+/** Merged messages lose single-instance storage, so they need more space than before (D-62) [SIM]. */
+const MERGE_GROWTH = 1.2;
+
+declare module '../../windows/world.ts' {
+  interface JobPayloads {
+    /** Identifies the source, which is a store in the recovery storage group. */
+    mergeMailboxes: StoreJobFields;
+  }
+}
+
+export const estimateMergeMs = (source: MessageStore): number =>
+  minutes(2) + Math.ceil((databaseMb(source) * hours(1)) / MERGE_MB_PER_HOUR);
+
+/** Returns the amount that a merge adds to the target database and to its logs. Duplicates are skipped. */
+export const mergedMb = (source: MessageStore, target: MessageStore): number =>
+  isDialToneDatabase(source.file) === isDialToneDatabase(target.file)
+    ? 0
+    : Math.ceil(databaseMb(source) * MERGE_GROWTH);
+
+/** Returns the target database, which now lacks only the mail that both databases lack. */
+function mergeFiles(
+  source: DatabaseFile,
+  { mailGaps = [], itemsDiscarded, ...target }: DatabaseFile,
+): DatabaseFile {
+  const gaps = intersectRanges(mailGaps, [
+    ...(source.mailGaps ?? []),
+    [source.currentAt, Number.MAX_SAFE_INTEGER],
+  ]);
+  const lacksItems = [source.itemsDiscarded, itemsDiscarded].includes(true);
+  const hasIntactCopy = [source, { ...target, mailGaps, ...(itemsDiscarded && { itemsDiscarded }) }].some(
+    (file) => file.itemsDiscarded !== true && !isDialToneDatabase(file),
+  );
+  return {
+    ...target,
+    ...(gaps.length === 0 ? {} : { mailGaps: gaps }),
+    ...(lacksItems && !hasIntactCopy ? { itemsDiscarded: true } : {}),
+  };
+}
+
+/** Copies the mail from a recovered database into the mailboxes of the original store (D-56, D-62). */
+export function finishMergeMailboxes(tx: Tx, { payload }: JobOf<'mergeMailboxes'>): string | null {
+  const source = unlockDatabase(tx, payload);
+  const target = source === undefined ? undefined : findOriginalStore(source.evs, source);
+  if (source?.store.file === undefined || target?.store.file === undefined) return 'exchange.serverGone';
+  const { evs } = source;
+  const addedMb = mergedMb(source.store, target.store);
+  const file = mergeFiles(source.store.file, target.store.file);
+  updateStore(tx, evs.id, target, (store) =>
+    withDatabaseSize({ ...store, file }, databaseMb(store) + addedMb),
+  );
+  updateGroup(tx, evs.id, target.group.name, (group) => withLogsWritten(tx.world, group, addedMb));
+  tx.emit('database.merged', evs.id, describeStore(tx.world, evs, target));
+  return null;
+}

@@ -1,0 +1,49 @@
+import { hours } from '#kernel';
+import type { EvsId } from '../../core/ids.ts';
+import { msUntilTimeOfDay } from '../../core/time-of-day.ts';
+import type { Tx } from '../../core/tx.ts';
+import { storesOf } from '../stores.ts';
+import type { ExchangeVirtualServer } from '../world.ts';
+import { isDatabaseOpen, unusedDatabaseMb } from './database-files.ts';
+import { describeStore } from './mounting.ts';
+
+/** Online defragmentation runs within the default maintenance window of 00:00 to 05:00 (D-99) [SIM]. */
+const START_TIME = '01:00';
+const DURATION_MS = hours(3);
+
+const timerOf = (id: EvsId): string => `maintenance:${id}`;
+
+/** Queues the next night's online defragmentation, unless it is already queued or running. */
+export function queueOnlineMaintenance(tx: Tx, id: EvsId): void {
+  if (tx.world.queue.some(({ timerId }) => timerId === timerOf(id))) return;
+  const delayMs = msUntilTimeOfDay(tx.world, START_TIME) || hours(24);
+  tx.scheduleInjection(
+    'databases',
+    { type: 'BEGIN_MAINTENANCE', evs: id },
+    delayMs,
+    { kind: 'start' },
+    timerOf(id),
+  );
+}
+
+export function beginOnlineMaintenance(tx: Tx, evs: ExchangeVirtualServer): void {
+  for (const placed of storesOf(evs).filter(({ store }) => isDatabaseOpen(store)))
+    tx.emit('database.defragStarted', evs.id, describeStore(tx.world, evs, placed), 'debug');
+  tx.schedule('databases', { type: 'END_MAINTENANCE', evs: evs.id }, DURATION_MS, timerOf(evs.id));
+}
+
+/** Completes the pass for each store that was neither backed up (D-16) nor dismounted (D-101) during it. */
+export function endOnlineMaintenance(tx: Tx, evs: ExchangeVirtualServer): void {
+  const startedAt = tx.world.now - DURATION_MS;
+  const backedUp = (evs.backups ?? []).flatMap(({ endedAt = tx.world.now, stores }) =>
+    endedAt > startedAt ? stores.map(({ storageGroup }) => storageGroup) : [],
+  );
+  for (const placed of storesOf(evs)) {
+    const { group, store } = placed;
+    const wasDismounted = store.usage?.some(({ at }) => at > startedAt) === true;
+    if (!isDatabaseOpen(store) || wasDismounted || backedUp.includes(group.name)) continue;
+    const data = { ...describeStore(tx.world, evs, placed), megabytes: unusedDatabaseMb(store) };
+    tx.emit('database.defragFinished', evs.id, data, 'debug');
+  }
+  queueOnlineMaintenance(tx, evs.id);
+}

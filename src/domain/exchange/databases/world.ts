@@ -1,0 +1,183 @@
+import type { SimTime } from '#kernel';
+import type { Cause } from '../../core/domain-event.ts';
+import type { JobId } from '../../core/ids.ts';
+
+/** An inclusive range of log generations or of timestamps. Lists of ranges are sorted and never overlap. */
+export type Range = readonly [first: number, last: number];
+
+/** A storage group's transaction log sequence (D-1, D-2). Its length is computed from the clock. */
+export interface LogStream {
+  /** Identifies the sequence. Deleting every log starts a new sequence. */
+  readonly signature: number;
+  /** The time from which the simulation accounts for the group's logs. */
+  readonly trackedSince: SimTime;
+  /** The amount written to the sequence up to `updatedAt`. */
+  readonly writtenKb: number;
+  readonly updatedAt: SimTime;
+  /** The number of mailboxes that have been writing since `updatedAt`. */
+  readonly writers: number;
+  /** Additional traffic from a mail loop (D-7). */
+  readonly flood?: { readonly kbPerHour: number; readonly until: SimTime; readonly cause: Cause };
+  /** The generations that are no longer in the log folder. */
+  readonly removed: readonly Range[];
+}
+
+/** Transaction logs that were read from one backup. */
+export interface RestoredLogs {
+  readonly logs: Range;
+  /** The time at which the last of these logs was closed. */
+  readonly closedAt: SimTime;
+}
+
+/** The state of a database, which is an `.edb` file and its `.stm` file (D-1). It moves with the files. */
+export interface DatabaseFile {
+  /** Logs replay only into the database that wrote them. A repair or defragmentation changes it (D-81). */
+  readonly signature: number;
+  /** While the database is mounted, the log generation that was current when it was mounted. */
+  readonly openedAtLog?: number;
+  /** The time up to which the database has received mail. Not updated while it is mounted. */
+  readonly currentAt: SimTime;
+  /** The logs that a database in the Dirty Shutdown state requires (D-74). */
+  readonly requiredLogs?: { readonly signature: number; readonly logs: Range };
+  /** The contents of `restore.env`, if the database was restored and still needs hard recovery (D-38). */
+  readonly pendingRestore?: {
+    readonly folder: string;
+    readonly logSignature: number;
+    readonly sets: readonly [RestoredLogs, ...RestoredLogs[]];
+  };
+  /** The periods whose mail the database lacks. */
+  readonly mailGaps?: readonly Range[];
+  /** Whether individual items are missing, for example after a repair (D-77). */
+  readonly itemsDiscarded?: true;
+  /** Whether a page fails its checksum (D-93). */
+  readonly badPage?: true;
+  /** The number of table-level errors that `isinteg` can fix (D-80, D-82). */
+  readonly logicalErrors?: number;
+}
+
+/** The last time that a database served a store's mailboxes, and its position in the log sequence. */
+export interface DatabaseUsage {
+  readonly signature: number;
+  readonly logSignature: number;
+  readonly log: number;
+  readonly at: SimTime;
+}
+
+/** The fields of a store that describe its database. */
+export interface StoreDatabaseFields {
+  /** Absent if the storage group is not tracked, or if the files are missing. */
+  readonly file?: DatabaseFile;
+  /** The databases that the store has used, oldest first. */
+  readonly usage?: readonly DatabaseUsage[];
+  /** The "This database can be overwritten by a restore" setting (D-36). */
+  readonly canBeOverwritten?: true;
+  /** The restore, repair or merge that is using the database. */
+  readonly operation?: JobId;
+  /** Whether the database could not grow. It needs free space before it can be mounted (D-70). */
+  readonly needsSpace?: true;
+}
+
+/** A database outside its store, such as a copy on tape. */
+export interface DatabaseImage {
+  /** The store that the database belongs to. */
+  readonly store: string;
+  readonly sizeMb: number;
+  readonly file: DatabaseFile;
+  readonly damaged?: true;
+}
+
+/** A file that no store or storage group is using, such as a log that was moved out of its folder. */
+export type LooseFile = {
+  /** The folder for logs, and the full path for the other kinds. */
+  readonly path: string;
+  /** The computer whose drive C holds the file. Absent for shared disks and network shares. */
+  readonly node?: string;
+  readonly writtenAt: SimTime;
+} & (
+  | {
+      readonly kind: 'logs';
+      readonly storageGroup: string;
+      readonly signature: number;
+      readonly logs: readonly Range[];
+    }
+  | { readonly kind: 'database'; readonly image: DatabaseImage }
+  | { readonly kind: 'other'; readonly sizeMb: number }
+);
+
+/** The type of an online backup (D-21 to D-24). */
+export type StoreBackupType = 'normal' | 'copy' | 'incremental' | 'differential';
+
+/** Selects what to back up and where. An omitted list selects everything. */
+export interface BackupSelection {
+  readonly backupType: StoreBackupType;
+  readonly storageGroups?: readonly string[];
+  readonly stores?: readonly string[];
+  /** A `.bkf` file on the archive share. Defaults to tape. */
+  readonly media?: string;
+}
+
+/** The reason that a backup did not save a store. */
+export type BackupProblem =
+  | 'dismounted'
+  | 'badPage'
+  | 'noFullBackup'
+  | 'logGap'
+  | 'circularLogging'
+  | 'media'
+  | 'interrupted';
+
+/** A store that was selected for a backup. */
+export interface BackedUpStore {
+  readonly storageGroup: string;
+  readonly store: string;
+  /** Absent if the store was saved or is still being saved. */
+  readonly problem?: BackupProblem;
+  /** Present once the store has been saved. Only normal and copy backups have an image. */
+  readonly saved?: {
+    readonly signature: number;
+    readonly logSignature: number;
+    readonly logs: Range;
+    readonly image?: DatabaseImage;
+  };
+}
+
+/** A running or finished online backup. */
+export interface StoreBackup {
+  /** A per-server sequence number, starting at 1. */
+  readonly number: number;
+  readonly backupType: StoreBackupType;
+  /** `Tape` or a file path. */
+  readonly media: string;
+  /** The computer that runs Backup. */
+  readonly node: string;
+  readonly job: JobId;
+  readonly startedAt: SimTime;
+  /** Absent while the backup is running. */
+  readonly endedAt?: SimTime;
+  readonly stores: readonly BackedUpStore[];
+}
+
+/** A scheduled task that starts a backup. */
+export interface BackupSchedule extends BackupSelection {
+  readonly name: string;
+  /** The computer on which the task was created. */
+  readonly node: string;
+  /** The start time in `HH:MM` format. */
+  readonly time: string;
+  /** The days of the week, where 0 is Monday. Defaults to every day. */
+  readonly days?: readonly number[];
+  /** Whether the task runs on whichever node hosts the server, instead of only on `node`. */
+  readonly followsServer?: boolean;
+}
+
+/** The fields of a server that describe its backups and files. Each is absent until it is needed. */
+export interface ServerDatabaseFields {
+  /** The backups that are still retained, oldest first. */
+  readonly backups?: readonly StoreBackup[];
+  readonly backupSchedules?: readonly BackupSchedule[];
+  readonly looseFiles?: readonly LooseFile[];
+  /** Whether the tape drive that backs up this server has failed. */
+  readonly tapeFailed?: true;
+  /** The numbers of the disks whose low free space has been reported (H-16). */
+  readonly lowSpaceDisks?: readonly number[];
+}
