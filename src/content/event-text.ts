@@ -82,6 +82,10 @@ function topState(path: string): string {
 const jobReasons: Readonly<Record<string, keyof Resources['values']['jobReason']>> = {
   computerStopped: 'computerStopped',
   cancelled: 'cancelled',
+  storeStopped: 'storeStopped',
+  backupErrors: 'backupErrors',
+  logGap: 'logGap',
+  databaseCorrupt: 'databaseCorrupt',
   mountHostGone: 'mountHostGone',
   diskNotFound: 'diskNotFound',
   diskHeldByCluster: 'diskHeldByCluster',

@@ -20,6 +20,8 @@ const tones = {
   'users.connected': 'good',
   'users.lost': 'alarm',
   'users.restored': 'good',
+  'users.mailMissing': 'warning',
+  'volume.nearlyFull': 'warning',
   'node.removed': 'alarm',
   'node.joined': 'good',
   'node.couldNotJoinOrForm': 'alarm',

@@ -21,6 +21,6 @@ export function faultTargetName(target: FaultTarget, portName: (id: string) => s
     case 'network':
       return target.network;
     case 'evs':
-      return target.evs;
+      return [target.evs, target.store ?? target.storageGroup].filter(Boolean).join(', ');
   }
 }

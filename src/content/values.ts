@@ -1,7 +1,9 @@
 import type {
   BackupKind,
+  BackupProblem,
   CableKind,
   CommandOf,
+  DatabaseTool,
   DowntimeKind,
   ExchangeRole,
   FaultKind,
@@ -9,6 +11,7 @@ import type {
   MaintenanceResult,
   RiskReason,
   ServerRole,
+  StoreBackupType,
   UserRight,
   WindowsComponent,
   WindowsEdition,
@@ -28,6 +31,9 @@ type RequiredValueKey =
   | `windowsEdition.${WindowsEdition}`
   | `windowsComponent.${WindowsComponent}`
   | `backupKind.${BackupKind}`
+  | `backupType.${StoreBackupType}`
+  | `backupProblem.${BackupProblem}`
+  | `databaseTool.${DatabaseTool}`
   | `userRight.${UserRight | 'administrator'}`
   | `exchangeRole.${ExchangeRole | 'none'}`
   | `serverRole.${ServerRole}`
@@ -48,6 +54,9 @@ const sectionByField: Readonly<Record<string, string>> = {
   model: 'model',
   card: 'card',
   backupKind: 'backupKind',
+  backupType: 'backupType',
+  backupProblem: 'backupProblem',
+  tool: 'databaseTool',
   media: 'media',
   right: 'userRight',
   rights: 'userRight',
@@ -66,6 +75,9 @@ const completeSections = [
   'windowsEdition',
   'windowsComponent',
   'backupKind',
+  'backupType',
+  'backupProblem',
+  'databaseTool',
   'userRight',
   'exchangeRole',
   'serverRole',

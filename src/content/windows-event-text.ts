@@ -1,4 +1,5 @@
 import type { Resources, Translate } from '#i18n';
+import { localizeEnumValue } from './values.ts';
 
 type EventId = keyof Resources['windows-events']['event'] & string;
 
@@ -104,6 +105,23 @@ const translatedEventIds = {
   24: 1,
   28: 1,
   44: 1,
+  8000: 1,
+  8001: 1,
+  8019: 1,
+  8012: 1,
+  8003: 1,
+  225: 1,
+  300: 1,
+  301: 1,
+  302: 1,
+  51: 1,
+  455: 1,
+  452: 1,
+  454: 1,
+  474: 1,
+  447: 1,
+  482: 1,
+  2013: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */
@@ -133,8 +151,15 @@ const variants: readonly (WindowsEventSelector & { readonly to?: string; readonl
   { eventId: 7036, type: 'service.stopped', text: 'clusterServiceStopped' },
   { eventId: 7036, type: 'resource.stateChanged', to: 'online', text: 'serviceStarted' },
   { eventId: 7036, type: 'resource.stateChanged', to: 'offline', text: 'serviceStopped' },
+  { eventId: 9518, type: 'logs.missing', text: 'storageGroupLogs' },
+  { eventId: 9518, type: 'logs.gapFound', text: 'storageGroupLogs' },
+  { eventId: 9519, type: 'database.damaged', text: 'storeNotStarted' },
+  { eventId: 9519, type: 'database.driveFull', text: 'storeNotStarted' },
+  { eventId: 9519, type: 'database.notMounted', text: 'storeNotStarted' },
   { eventId: 9523, type: 'exchange.remounted', text: 'storageGroupMounted' },
 ];
+
+const toParam = (value: string | number | boolean) => (typeof value === 'boolean' ? String(value) : value);
 
 /** Localizes a Windows event using its params. Returns null if the event ID has no text. */
 export function describeWindowsEvent(
@@ -148,7 +173,7 @@ export function describeWindowsEvent(
   const params = Object.fromEntries(
     Object.entries(event.params).map(([key, value]) => [
       key,
-      typeof value === 'boolean' ? String(value) : value,
+      key === 'backupProblem' ? localizeEnumValue(key, String(value), translate) : toParam(value),
     ]),
   );
   const keyPrefix = getKeyPrefix(event, params.to);

@@ -23,6 +23,7 @@ import { type LevelError, LevelErrorCollector, type SourceLocator } from './leve
 import { levelHashOf } from './level-hash.ts';
 import { withFallbackTexts } from './level-languages.ts';
 import { type LevelFile, levelSchema } from './level-schema.ts';
+import { toMailboxLayouts } from './mailbox-layouts.ts';
 import { normalizeNameCase } from './normalize-name-case.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
 import { faultyRunsSchema, scriptSchema } from './script-schema.ts';
@@ -134,7 +135,7 @@ export function toSetup(level: LevelFile): WorldSetup {
     ...(level.goexchange === undefined ? {} : { boughtLicences: level.goexchange }),
     accounts: level.accounts,
     mailUsers: level.mailUsers,
-    ...(level.mailboxes === undefined ? {} : { mailboxes: level.mailboxes }),
+    ...(level.mailboxes === undefined ? {} : { mailboxes: toMailboxLayouts(level.mailboxes) }),
     ...(level.clients === undefined ? {} : { clients: level.clients }),
     ...(level.frontEnds === undefined ? {} : { frontEnds: level.frontEnds }),
     objectives: level.objectives.map(({ id, need, after }) => ({ id, predicate: need, after })),

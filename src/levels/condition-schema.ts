@@ -50,6 +50,13 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('serverAvailable'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('storesMaintained'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('maintenancePlanned'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('storesBackedUp'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('backupsScheduled'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('restoreMounted'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('noRecoveryGroup'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('storesHealthy'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('mailRecovered'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('logSpaceFree'), evs: evsNameSchema }),
 ]);
 
 /** A condition for a checklist step: any objective condition, or a prerequisite such as cabling. */
@@ -95,6 +102,13 @@ export const objectiveConditionKinds = [
   'serverAvailable',
   'storesMaintained',
   'maintenancePlanned',
+  'storesBackedUp',
+  'backupsScheduled',
+  'restoreMounted',
+  'noRecoveryGroup',
+  'storesHealthy',
+  'mailRecovered',
+  'logSpaceFree',
 ] as const;
 
 /** The condition kinds that only checklist steps can use. */

@@ -41,6 +41,14 @@ const targets = {
   evs: z.strictObject({
     kind: z.literal('evs'),
     evs: evsNameSchema,
+    storageGroup: z
+      .string()
+      .min(1)
+      .max(64)
+      .optional()
+      .describe('The storage group that a database fault affects.'),
+    store: z.string().min(1).max(64).optional().describe('The store that a database fault affects.'),
+    writesMb: z.int().min(1).max(10_485_760).optional().describe('The logs that a mail loop writes, in MB.'),
     takes: durationSchema
       .optional()
       .describe('The time required to replay the outstanding transaction logs.'),
@@ -65,5 +73,5 @@ export const faultTargetSchema = z.discriminatedUnion(
 export function toFaultTarget(target: z.output<typeof faultTargetSchema>): FaultTarget {
   if (target.kind !== 'evs') return target as FaultTarget;
   const { takes, ...evs } = target;
-  return takes === undefined ? evs : { ...evs, takesMs: durationToMs(takes) };
+  return (takes === undefined ? evs : { ...evs, takesMs: durationToMs(takes) }) as FaultTarget;
 }

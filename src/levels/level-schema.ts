@@ -153,7 +153,16 @@ export const levelSchema = z.strictObject({
   mailboxes: z
     .record(
       z.string().min(1).max(15),
-      z.strictObject({ users: z.int().min(0).max(100_000), storageGroups: z.int().min(1).max(4).default(1) }),
+      z.strictObject({
+        users: z.int().min(0).max(100_000),
+        storageGroups: z.int().min(1).max(4).default(1),
+        storeSize: size
+          .optional()
+          .describe('The size of each mailbox store. By default, each mailbox takes 40 MB.'),
+        logsSince: durationSchema
+          .optional()
+          .describe('How long before the start the transaction logs begin to accumulate.'),
+      }),
     )
     .optional()
     .describe(

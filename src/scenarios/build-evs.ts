@@ -1,4 +1,10 @@
-import { findGroupByName, listGroupResources } from '#domain';
+import {
+  findEvsByName,
+  findGroupByName,
+  getHostName,
+  listAllowedDataDriveLetters,
+  listGroupResources,
+} from '#domain';
 import { type LabBuilder, systemAttendantParameters } from './lab-builder.ts';
 import { groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type { GivenEvs } from './scenario-schema.ts';
@@ -38,10 +44,11 @@ export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
     dependsOn: [resourceName('IP')],
     parameters: { networkName: name },
   });
-  builder.addResource(name, { name: resourceName('Disk'), type: 'Physical Disk', ...owners });
+  const disks = (evs.logDrive === undefined ? ['Disk'] : ['Disk', 'Logs']).map(resourceName);
+  for (const disk of disks) builder.addResource(name, { name: disk, type: 'Physical Disk', ...owners });
   builder.submitWhenAllowed({ type: 'onlineGroup', group: name });
   builder.awaitState(resourceName('Name'), 'Online');
-  builder.awaitState(resourceName('Disk'), 'Online');
+  for (const disk of disks) builder.awaitState(disk, 'Online');
   builder.submitWhenAllowed({
     type: 'createResource',
     resource: resourceName('SA'),
@@ -50,7 +57,7 @@ export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
     group: name,
     separateMonitor: false,
     possibleOwners: possibleOwners ?? [],
-    dependsOn: [resourceName('Name'), resourceName('Disk')],
+    dependsOn: [resourceName('Name'), ...disks],
     parameters: systemAttendantParameters(builder.world, [resourceName('Disk')]),
   });
   const group = findGroupByName(builder.world, name);
@@ -64,4 +71,30 @@ export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
       });
   }
   builder.submitWhenAllowed({ type: 'onlineGroup', group: name });
+}
+
+/** Applies `logDrive` and `circularLogging` to the storage groups of an EVS that is online. */
+export function configureLogs(
+  builder: LabBuilder,
+  { name: server, logDrive, circularLogging }: GivenEvs,
+): void {
+  const evs = findEvsByName(builder.world, server);
+  if (evs === undefined || (logDrive ?? circularLogging) === undefined) return;
+  builder.awaitOnline(server);
+  const node = getHostName(builder.world, evs);
+  const letter = listAllowedDataDriveLetters(builder.world, evs).at(-1) ?? '';
+  for (const { name: storageGroup, logPath: oldPath, systemPath } of evs.storageGroups) {
+    const group = { node, server, storageGroup };
+    if (logDrive !== undefined) {
+      builder.submitWhenAllowed({
+        type: 'setStorageGroupPaths',
+        ...group,
+        logPath: letter + oldPath.slice(1),
+        systemPath,
+      });
+      builder.waitForJobs(node);
+    }
+    if (circularLogging === true)
+      builder.submitWhenAllowed({ type: 'setStorageGroupProperties', ...group, circularLogging });
+  }
 }

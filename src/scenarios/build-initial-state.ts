@@ -8,7 +8,7 @@ import {
 } from '#domain';
 import { err, ms, ok, type Result } from '#kernel';
 import { type ScriptTarget, worldToScriptTarget } from '#session';
-import { buildEvs } from './build-evs.ts';
+import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
 import {
@@ -18,7 +18,7 @@ import {
   type LabInventory,
 } from './lab-setup.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
-import { groupPropertiesCommand, omitUndefined, scriptResourceCommand } from './properties.ts';
+import { groupPropertiesCommand, scriptResourceCommand } from './properties.ts';
 import type {
   GivenEvs,
   GivenGroup,
@@ -30,7 +30,7 @@ import type {
 } from './scenario-schema.ts';
 import { expandNameShorthand, expandNumberedGroups, sortByDependencies } from './shorthand.ts';
 import { stepToCommands } from './step-commands.ts';
-import { computeStoreAndDiskSizes } from './store-sizes.ts';
+import { planEvsStorage } from './store-sizes.ts';
 
 /** A simulated environment in a scenario's initial state, at time 0. */
 export interface ScenarioLab {
@@ -58,6 +58,7 @@ export function buildInitialLab(
     for (const evs of given.evs ?? []) {
       buildEvs(builder, evs);
       builder.awaitOnline(evs.name);
+      configureLogs(builder, evs);
     }
     setStates(builder, given, groups);
     if (given.nlb !== undefined) buildNlb(builder, given.nlb);
@@ -120,7 +121,10 @@ function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>):
   ];
   const quorum = typeof given.quorum === 'string' ? { kind: given.quorum } : given.quorum;
   const kind = quorum?.kind ?? 'disk';
-  const ownDisks = resources.filter(needsNewDisk).length + evs.length;
+  const ownDisks =
+    resources.filter(needsNewDisk).length +
+    evs.length +
+    evs.filter(({ logDrive }) => logDrive !== undefined).length;
   const forDtc = evs.length > 0 && kind !== 'disk' ? 1 : 0;
   return {
     nodes: listComputerNames({ given, steps }),
@@ -159,22 +163,17 @@ function storesPlan(
   evs: readonly GivenEvs[],
   clusterDisks: number,
 ): Pick<LabInventory, 'mailboxes' | 'disksMb'> {
-  const all: readonly ScenarioStep[] = [...(given.longAgo ?? []), ...steps];
-  const isMaintained = all.some((step) => (step.colleague?.step ?? step).install !== undefined);
-  const sizes = evs.map((one) => computeStoreAndDiskSizes(one, isMaintained));
+  const plans = evs.map((one) => [one.name, planEvsStorage(one, { given, steps })] as const);
   const ofGroups = (given.groups ?? [])
     .flatMap(expandNumberedGroups)
     .flatMap(({ resources = [] }) => resources);
   const first = clusterDisks + ofGroups.filter(needsNewDisk).length + 1;
   return {
-    mailboxes: Object.fromEntries(
-      evs.map(({ name, users = 500, storageGroups = 1 }, index) => [
-        name,
-        { users, storageGroups, ...omitUndefined({ storeMb: sizes[index]?.storeMb }) },
-      ]),
-    ),
+    mailboxes: Object.fromEntries(plans.map(([name, { layout }]) => [name, layout])),
     disksMb: Object.fromEntries(
-      sizes.flatMap((size, index) => (size === null ? [] : [[first + index, size.diskMb]])),
+      plans
+        .flatMap(([, { disksMb }]) => disksMb)
+        .flatMap((mb, index) => (mb === undefined ? [] : [[first + index, mb]])),
     ),
   };
 }

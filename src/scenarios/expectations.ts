@@ -7,8 +7,6 @@ import {
   findNetworkByName,
   findNodeByName,
   findResourceByName,
-  findStoreByName,
-  getDismountReason,
   getEvsMonitoringStatus,
   groupState,
   interfaceState,
@@ -25,6 +23,12 @@ import {
   type WindowsEvent,
   type World,
 } from '#domain';
+import {
+  checkComplaint,
+  checkRunningProgram,
+  checkStore,
+  checkStoreBackup,
+} from './database-expectations.ts';
 import { checkAvailabilityRisk, checkCpuUsage, checkVolume } from './disk-steps.ts';
 import { checkMaintenanceRun } from './goexchange-steps.ts';
 import { checkConfigurationAnalysis, checkDiskVisibility, type ExpectationCheckResult } from './hardware.ts';
@@ -84,6 +88,8 @@ const selectors = [
   'risk',
   'goexchange',
   'usersWithMail',
+  'running',
+  'complaint',
 ] as const;
 
 /** A key that identifies the subject of an expectation. */
@@ -143,12 +149,13 @@ const checkers: Readonly<Record<ExpectationSelectorKey, Checker>> = {
   risk: checkAvailabilityRisk,
   goexchange: checkMaintenanceRun,
   usersWithMail: checkMailboxAccess,
+  running: checkRunningProgram,
+  complaint: checkComplaint,
 };
 
-function checkBackup(
-  world: World,
-  { backup, holds = [], without = [] }: Expectation,
-): ExpectationCheckResult {
+function checkBackup(world: World, expected: Expectation): ExpectationCheckResult {
+  const { backup, holds = [], without = [] } = expected;
+  if (backup !== undefined && 'evs' in backup) return checkStoreBackup(world, backup, expected);
   const node = findNodeByName(world, backup?.node ?? '');
   const set = node === undefined ? undefined : findBackupByNumber(node, backup?.number ?? 0);
   if (set === undefined) return `backup ${backup?.number} of ${backup?.node} does not exist`;
@@ -309,19 +316,6 @@ function checkStartOrder(
   const inOrder = firsts.every((place, index) => index === 0 || place > (firsts[index - 1] ?? -1));
   const order = firsts.toSorted((a, b) => a - b).map((place) => starts[place]?.name);
   return inOrder ? null : `the resources started in this order: ${order.join(', ')}`;
-}
-
-/** Checks a store's mount state and mailbox count. Defaults to the EVS's first mailbox store. */
-function checkStore(world: World, { store: where, mounted, mailboxes }: Expectation): ExpectationCheckResult {
-  const evs = findEvsByName(world, where?.evs ?? '');
-  const name = where?.store ?? `Mailbox Store (${where?.evs})`;
-  const placed =
-    evs === undefined ? undefined : findStoreByName(evs, where?.storageGroup ?? 'First Storage Group', name);
-  if (evs === undefined || placed === undefined) return `store ${name} does not exist`;
-  const problem = getDismountReason(world, evs, placed);
-  if (mounted !== undefined && mounted !== (problem === null)) return `${name} is ${problem ?? 'mounted'}`;
-  const actual = placed.store.mailboxes;
-  return mailboxes === undefined || mailboxes === actual ? null : `${name} has ${actual} mailboxes`;
 }
 
 /** Checks the Servers list in Exchange System Manager. */

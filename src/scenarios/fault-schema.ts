@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
+import { sizeSchema } from './disk-schema.ts';
 import { timeSpanPattern } from './time-spans.ts';
 
 const name = z.string().min(1);
@@ -24,6 +25,9 @@ export const faultSchema = z.strictObject({
   seenBy: z.enum(['looksAlive', 'isAlive']).optional(),
   inDirectoryOnly: z.boolean().optional(),
   evs: name.optional(),
+  storageGroup: name.optional(),
+  store: name.optional(),
+  writes: sizeSchema.optional(),
   takes: z.string().regex(timeSpanPattern, 'span').optional(),
 });
 

@@ -6,6 +6,7 @@ import {
   findResourceByName,
   type World,
 } from '#domain';
+import { sizeToMb } from '#levels';
 import type { ScenarioFault } from './fault-schema.ts';
 import {
   DOMAIN_CONTROLLER_NAME,
@@ -48,10 +49,15 @@ const targetBuilders: {
   disk: (fault, { world }) => ({ kind: 'disk', letter: letterOf(world, fault) }),
   resource: ({ resource = '', seenBy }) => ({ kind: 'resource', resource, ...omitUndefined({ seenBy }) }),
   network: ({ network = '', between }) => ({ kind: 'network', network, ...omitUndefined({ between }) }),
-  evs: ({ evs = '', takes }) => ({
+  evs: ({ evs = '', takes, storageGroup, store, writes }) => ({
     kind: 'evs',
     evs,
-    ...omitUndefined({ takesMs: takes === undefined ? undefined : timeSpanToMs(takes) }),
+    ...omitUndefined({
+      storageGroup,
+      store,
+      writesMb: writes === undefined ? undefined : sizeToMb(writes),
+      takesMs: takes === undefined ? undefined : timeSpanToMs(takes),
+    }),
   }),
   cluster: () => ({ kind: 'cluster' }),
 };

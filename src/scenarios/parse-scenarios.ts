@@ -48,6 +48,7 @@ const evsResources = [
   'IP',
   'Name',
   'Disk',
+  'Logs',
   'SA',
   'IS',
   'MTA',
@@ -198,6 +199,11 @@ class ScenarioChecker {
       typeof step.startService === 'object' ? step.startService.node : step.startService,
       [...at, 'startService'],
     );
+    for (const key of ['backUp', 'restore', 'files'] as const) {
+      const value = step[key];
+      if (typeof value === 'object' && 'evs' in value)
+        this.#reportIfUnknownName('evs', value.evs, [...at, key, 'evs']);
+    }
     this.#reportIfUnknownName('evs', step.removeEvs, [...at, 'removeEvs']);
     this.#reportIfUnknownName('evs', step.upgradeEvs, [...at, 'upgradeEvs']);
     this.#reportIfUnknownName('node', step.certificate, [...at, 'certificate']);
@@ -236,7 +242,7 @@ class ScenarioChecker {
     if (chosen.length !== 1) this.#errors.add(at, 'expect.one', { found: chosen.join(', ') || '-' });
     for (const kind of ['node', 'network', 'group', 'resource'] as const)
       this.#reportIfUnknownName(kind, expected[kind], [...at, kind]);
-    for (const kind of ['node', 'group', 'resource', 'network', 'interface', 'nlbHost'] as const) {
+    for (const kind of ['node', 'group', 'resource', 'network', 'interface', 'nlbHost', 'backup'] as const) {
       const possible: readonly string[] = statesByKind[kind];
       for (const key of ['state', 'stateNot'] as const) {
         const state = expected[key];

@@ -3,7 +3,7 @@ import { eventsSinceRunStart } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
 import { isFailureExitCode, toWindowsErrorCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';
-import { buildEvs } from './build-evs.ts';
+import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
 import {
   checkResourceStateHistory,
@@ -266,7 +266,9 @@ class StepRunner {
   /** Creates an EVS. This advances time, because the network name and disk must come online first (E-29). */
   #createEvs(evs: GivenEvs): ExpectationCheckResult {
     try {
-      buildEvs(new LabBuilder(this.#lab.stage, this.#lab.plan), evs);
+      const builder = new LabBuilder(this.#lab.stage, this.#lab.plan);
+      buildEvs(builder, evs);
+      configureLogs(builder, evs);
       return null;
     } catch (problem) {
       if (problem instanceof LabBuildError) return `the step was rejected: ${problem.message}`;

@@ -11,6 +11,12 @@ import {
 } from '#domain';
 import { examObjectiveIds, timeOfDayPattern } from '#levels';
 import {
+  databaseExpectationFields,
+  filesStepSchema,
+  storeBackupSchema,
+  storeRestoreSchema,
+} from './database-schema.ts';
+import {
   diskStepSchema,
   environmentExpectationFields,
   nonClusterGivenFields,
@@ -88,6 +94,8 @@ const evsSchema = z.strictObject({
   storageGroups: z.number().int().min(1).max(4).optional(),
   storeSize: sizeSchema.optional(),
   free: sizeSchema.optional(),
+  logDrive: sizeSchema.optional(),
+  circularLogging: z.boolean().optional(),
   possibleOwners: z.array(name).optional(),
   ...groupProperties,
 });
@@ -159,7 +167,12 @@ const expectSchema = z.strictObject({
   finds: z.enum(analysisCodes).optional(),
   lacks: z.enum(analysisCodes).optional(),
   event: z.number().int().optional(),
-  backup: z.strictObject({ node: name, number: count }).optional(),
+  backup: z
+    .union([
+      z.strictObject({ node: name, number: count }),
+      z.strictObject({ evs: name, number: count.optional() }),
+    ])
+    .optional(),
   holds: z.array(name).optional(),
   without: z.array(name).optional(),
   exists: z
@@ -205,6 +218,7 @@ const expectSchema = z.strictObject({
   status: z.enum(['available', 'critical', 'unreachable']).optional(),
   ...environmentExpectationFields,
   ...goExchangeExpectationFields,
+  ...databaseExpectationFields,
   usersWithMail: z
     .strictObject({ evs: name.optional(), storageGroup: name.optional(), by: z.enum(clientKinds).optional() })
     .optional(),
@@ -256,6 +270,8 @@ const createSchema = z.strictObject({
   evs: z.union([name, evsSchema]).optional(),
 });
 
+const nodeBackupSchema = z.strictObject({ node: name, kind: z.enum(['asr', 'systemState']), media: name });
+
 const simpleStep = {
   wait: span.optional(),
   at: span.optional(),
@@ -291,11 +307,14 @@ const simpleStep = {
     .optional(),
   ...accountSteps,
   ...goExchangeStepFields,
-  backUp: z.strictObject({ node: name, kind: z.enum(['asr', 'systemState']), media: name }).optional(),
+  backUp: z.union([nodeBackupSchema, storeBackupSchema]).optional(),
+  files: filesStepSchema.optional(),
   cancelBackup: name.optional(),
   floppy: z.union([name, z.strictObject({ node: name, computer: name, backup: count })]).optional(),
   replaceDisk: name.optional(),
-  restore: z.union([name, z.strictObject({ node: name, floppy: count, media: count })]).optional(),
+  restore: z
+    .union([name, z.strictObject({ node: name, floppy: count, media: count }), storeRestoreSchema])
+    .optional(),
   reinstall: name.optional(),
   restoreState: z.strictObject({ node: name, backup: count }).optional(),
   systemManager: systemManagerStepSchema.optional(),

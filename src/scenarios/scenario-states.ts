@@ -18,6 +18,8 @@ const nlbHostState = z.enum([
   'Pending',
 ]);
 
+const backupState = z.enum(['Running', 'Completed', 'Errors']);
+
 /** Accepts the states of all object kinds. */
 export const anyStateSchema = z.enum([
   ...new Set([
@@ -27,6 +29,7 @@ export const anyStateSchema = z.enum([
     ...networkState.options,
     ...interfaceState.options,
     ...nlbHostState.options,
+    ...backupState.options,
   ]),
 ]);
 
@@ -38,4 +41,5 @@ export const statesByKind = {
   network: networkState.options,
   interface: interfaceState.options,
   nlbHost: nlbHostState.options,
+  backup: backupState.options,
 } as const;

@@ -9,6 +9,7 @@ import {
 } from '#domain';
 import { accountStepHandlers } from './account-steps.ts';
 import { nlbStepToCommands } from './build-nlb.ts';
+import { filesCommand, storeBackupCommand, storeRestoreCommand } from './database-steps.ts';
 import { diskStepToCommand } from './disk-steps.ts';
 import { createDeviceFailureFault, injectFaultCommands, repairCommands } from './fault-steps.ts';
 import { goExchangeStepHandlers } from './goexchange-steps.ts';
@@ -74,7 +75,10 @@ const stepHandlers: StepHandlers = {
       : { type: 'startClusterService', node: value.node, ...omitUndefined({ switches: value.switches }) },
   ],
   stopService: (node) => [{ type: 'stopClusterService', node }],
-  backUp: (value) => [{ type: 'backUpNode', ...value }],
+  backUp: (value, { world }) => [
+    'evs' in value ? storeBackupCommand(value, world) : { type: 'backUpNode', ...value },
+  ],
+  files: (value, { world }) => [filesCommand(value, world)],
   cancelBackup: (node) => [{ type: 'cancelBackup', node }],
   floppy: (value) => [
     typeof value === 'string'
@@ -82,9 +86,10 @@ const stepHandlers: StepHandlers = {
       : { type: 'recreateRecoveryFloppy', ...value },
   ],
   replaceDisk: newSystemDisk,
-  restore: (value) => [
-    { type: 'restoreNode', ...(typeof value === 'string' ? { node: value, floppy: 1, media: 1 } : value) },
-  ],
+  restore(value, { world }) {
+    if (typeof value === 'string') return [{ type: 'restoreNode', node: value, floppy: 1, media: 1 }];
+    return ['evs' in value ? storeRestoreCommand(value, world) : { type: 'restoreNode', ...value }];
+  },
   reinstall: (node) => [{ type: 'reinstallWindows', node }],
   restoreState: (value) => [{ type: 'restoreSystemState', ...value }],
   powerOn: switchOn,
@@ -101,7 +106,7 @@ const stepHandlers: StepHandlers = {
     resource === undefined ? { type: 'deleteGroup', group } : { type: 'deleteResource', resource },
   ],
   move: ({ group, to }) => [{ type: 'moveGroup', group, to: to === 'best' ? '' : to }],
-  systemManager: (action, { plan }) => [systemManagerCommand(action, plan.nodes[0] ?? '')],
+  systemManager: (action, { plan, world }) => [systemManagerCommand(action, plan.nodes[0] ?? '', world)],
   disks: (step) => [diskStepToCommand(step)],
   nlb: (step, { plan, world }) => nlbStepToCommands(step, plan, world),
   create: createCommands,

@@ -1,20 +1,64 @@
-import { databaseMb, requiredDiskSizeMb } from '#domain';
+import { databaseMb, INITIAL_LOGS_MB, type InitialMailboxLayout, requiredDiskSizeMb } from '#domain';
 import { sizeToMb } from '#levels';
-import type { GivenEvs } from './scenario-schema.ts';
+import type { GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
+
+type ScenarioParts = Pick<TestScenario, 'given' | 'steps'>;
+
+const databaseFaults: readonly string[] = [
+  'badPage',
+  'storeDamaged',
+  'logMissing',
+  'mailLoop',
+  'dataDriveFull',
+  'storeLeftDismounted',
+  'tapeDrive',
+];
+
+const listActions = ({ given, steps }: ScenarioParts): readonly ScenarioStep[] =>
+  [...(given.longAgo ?? []), ...steps].map(
+    (step: ScenarioStep) => step.colleague?.step ?? step.refused?.step ?? step,
+  );
+
+/** Whether a step works with transaction logs, store backups or database files. */
+function usesDatabases({ backUp, files, fault, systemManager, run = '' }: ScenarioStep): boolean {
+  return (
+    files !== undefined ||
+    (backUp !== undefined && 'evs' in backUp) ||
+    databaseFaults.includes(fault?.kind ?? '') ||
+    systemManager?.do === 'createRecoveryStorageGroup' ||
+    systemManager?.do === 'setStorageGroupProperties' ||
+    /\b(eseutil|isinteg)\b/i.test(typeof run === 'string' ? run : run.line)
+  );
+}
+
+/** An EVS's mailboxes, and the sizes of its disks in the order in which they are assigned. */
+export interface EvsStoragePlan {
+  readonly layout: InitialMailboxLayout;
+  /** An undefined size selects the default disk. */
+  readonly disksMb: readonly (number | undefined)[];
+}
 
 /**
- * Returns the size of each mailbox store on an EVS and the disk size that leaves the requested free space.
- * Returns null if the scenario does not depend on sizes, in which case the mailbox count determines them.
+ * Plans an EVS's stores and disks, so that the requested space is free at time 0. If the scenario does not
+ * depend on sizes, the mailbox count determines them. Logs accumulate if it depends on databases or on free
+ * space, except that a GOexchange scenario without database steps assumes a nightly backup.
  */
-export function computeStoreAndDiskSizes(
-  { storeSize, free, storageGroups = 1 }: GivenEvs,
-  isMaintained: boolean,
-): { readonly storeMb: number; readonly diskMb: number } | null {
-  if (storeSize === undefined && free === undefined && !isMaintained) return null;
+export function planEvsStorage(evs: GivenEvs, scenario: ScenarioParts): EvsStoragePlan {
+  const { users = 500, storageGroups = 1, storeSize, free, logDrive, circularLogging } = evs;
+  const actions = listActions(scenario);
+  const isMaintained = actions.some(({ install }) => install !== undefined);
+  const hasLogs =
+    actions.some(usesDatabases) ||
+    (logDrive ?? circularLogging) !== undefined ||
+    (free !== undefined && !isMaintained);
+  if (storeSize === undefined && !hasLogs && !isMaintained)
+    return { layout: { users, storageGroups }, disksMb: [undefined] };
   const storeMb = sizeToMb(storeSize ?? '20GB');
-  const publicMb = databaseMb({ mailboxes: 0 });
+  const logsMb = hasLogs ? INITIAL_LOGS_MB * storageGroups : 0;
+  const dataMb = storeMb * storageGroups + databaseMb({ mailboxes: 0 }) + sizeToMb(free ?? '50GB');
+  const contentsMb = logDrive === undefined ? [dataMb + logsMb] : [dataMb, sizeToMb(logDrive) + logsMb];
   return {
-    storeMb,
-    diskMb: requiredDiskSizeMb(storeMb * storageGroups + publicMb + sizeToMb(free ?? '50GB')),
+    layout: { users, storageGroups, storeMb, ...(hasLogs ? { logsFromMs: 0 } : {}) },
+    disksMb: contentsMb.map(requiredDiskSizeMb),
   };
 }

@@ -1,5 +1,15 @@
 import { z } from 'zod';
-import { assignableRoles, type Command, mailProtocols, parseCommand } from '#domain';
+import {
+  assignableRoles,
+  type Command,
+  findNodeByName,
+  isWindowsRunning,
+  mailProtocols,
+  nodeId,
+  parseCommand,
+  type World,
+} from '#domain';
+import { findWorkingNode, resolveStoreNames } from './database-steps.ts';
 
 const name = z.string().min(1);
 
@@ -19,6 +29,11 @@ const actions = [
   'moveReplicas',
   'setServerRole',
   'setDefaultPublicStore',
+  'setStoreProperties',
+  'setStorageGroupProperties',
+  'createRecoveryStorageGroup',
+  'addToRecovery',
+  'recoverMailboxData',
 ] as const;
 
 const fields = z.strictObject({
@@ -44,6 +59,8 @@ const fields = z.strictObject({
   watchMta: z.boolean().optional(),
   role: z.enum(assignableRoles).optional(),
   publicServer: name.optional(),
+  canBeOverwritten: z.boolean().optional(),
+  circularLogging: z.boolean().optional(),
 });
 
 /** An Exchange System Manager action as written in a scenario. */
@@ -60,6 +77,7 @@ const storageGroupActions: readonly string[] = [
   'createStorageGroup',
   'setStorageGroupPaths',
   'deleteStorageGroup',
+  'setStorageGroupProperties',
 ];
 const storeActions: readonly string[] = [
   'createMailboxStore',
@@ -70,6 +88,8 @@ const storeActions: readonly string[] = [
   'deleteStore',
   'createPublicStore',
   'setDefaultPublicStore',
+  'setStoreProperties',
+  'addToRecovery',
 ];
 
 /** Builds a step's unvalidated command. Omitted names default to the first storage group and store. */
@@ -89,13 +109,22 @@ function commandValue({ do: type, on, ...rest }: SystemManagerStep, node: string
     ...(storageGroupActions.includes(type) ? group : {}),
     ...(storeActions.includes(type) ? store : {}),
     ...(type === 'moveMailboxes' ? target : {}),
+    ...(type === 'recoverMailboxData' ? { store: store.store } : {}),
     ...rest,
   };
 }
 
-/** Converts a step to a command that runs on `node`, unless the step specifies `on`. */
-export function systemManagerCommand(step: SystemManagerStep, node: string): Command {
-  const command = parseCommand(commandValue(step, node));
+/**
+ * Converts a step to a command. Unless the step specifies `on`, it runs on `firstNode`, or on another node if
+ * that one is down.
+ */
+export function systemManagerCommand(step: SystemManagerStep, firstNode: string, world: World): Command {
+  const isRunning = isWindowsRunning(world, findNodeByName(world, firstNode)?.id ?? nodeId(firstNode));
+  const { server: evs, storageGroup, store } = step;
+  const { server: _server, ...names } = resolveStoreNames(world, { evs, storageGroup, store });
+  const usesStore = storeActions.includes(step.do) && !step.do.startsWith('create');
+  const node = isRunning ? firstNode : findWorkingNode(world, evs);
+  const command = parseCommand(commandValue(usesStore ? { ...step, ...names } : step, node));
   if (!command.ok) throw new Error(command.error.message);
   return command.value;
 }

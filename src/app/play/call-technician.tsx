@@ -101,4 +101,5 @@ type RepairableFaultKind =
   | 'dns'
   | 'passwordChanged'
   | 'logDriveFull'
+  | 'tapeDrive'
   | 'quorumFull';

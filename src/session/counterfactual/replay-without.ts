@@ -4,6 +4,7 @@ import {
   countAllAffectedUsers,
   executeCommand,
   type FaultOccurrence,
+  hasLostMail,
   listUnfixedRequiredCauseIds,
   lostUserMs,
   type Objective,
@@ -48,7 +49,7 @@ function achievesAsMuch(replay: World, original: World): boolean {
     original.goal.objectives.every(({ id, metAt }) => metAt === null || isMet(id)) &&
     listUnfixedRequiredCauseIds(replay).every((id) => unfixed.includes(id)) &&
     countAllAffectedUsers(replay) <= countAllAffectedUsers(original) &&
-    (replay.ledger.dataLoss !== true || original.ledger.dataLoss === true)
+    (!hasLostMail(replay) || hasLostMail(original))
   );
 }
 
