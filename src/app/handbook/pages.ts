@@ -227,9 +227,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about Exchange Virtual Server limits: L-5 to L-10, E-60 to E-62, E-38, N-7
     { id: 'evs-limits', room: 'spare', see: ['active-active', 'evs', 'storage-groups'], drawn: ['standby'] },
     // Facts about storage groups: L-7, A-37, D-6, L-5, E-110 to E-113, Y-174
-    { id: 'storage-groups', room: 'stores', see: ['evs-limits', 'log-drive', 'goexchange'] },
-    // Facts about a full log drive: D-18, D-66, V-82
-    { id: 'log-drive', room: 'logDrive', see: ['storage-groups', 'backup'] },
+    { id: 'storage-groups', room: 'stores', see: ['evs-limits', 'transaction-logs', 'goexchange'] },
     // Facts about components that cannot be clustered: L-17 to L-28, E-7, E-67
     { id: 'not-clustered', room: 'mta', see: ['evs-limits', 'front-end'] },
     // Facts about rolling upgrades: E-76, E-77, N-11, Y-10 to Y-20, Y-170, Y-171, E-37, N-29
@@ -239,6 +237,28 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       see: ['node-states', 'evs', 'best-practice'],
       drawn: ['upgradeSpare', 'upgradeMove', 'upgradeRest'],
     },
+  ]),
+  ...inSection('databases', [
+    // Facts about transaction logs: D-1 to D-7, D-69, D-74, D-75
+    { id: 'transaction-logs', room: 'logDrive', see: ['store-backup', 'log-drive', 'storage-groups'] },
+    // Facts about online backups: D-10 to D-12, D-14 to D-19, D-21 to D-26, D-28, D-106
+    {
+      id: 'store-backup',
+      room: 'logDrive',
+      see: ['transaction-logs', 'store-restore', 'log-drive', 'backup'],
+    },
+    // Facts about full drives: D-7, D-18, D-66 to D-70, D-94, V-82
+    { id: 'log-drive', room: 'logDrive', see: ['transaction-logs', 'store-backup', 'storage-groups'] },
+    // Facts about restores: D-35 to D-42, D-44, D-54, D-107
+    {
+      id: 'store-restore',
+      room: 'stores',
+      see: ['store-backup', 'recovery-storage-group', 'database-repair'],
+    },
+    // Facts about recovery storage groups and dial-tone recovery: D-50 to D-56, D-60 to D-63
+    { id: 'recovery-storage-group', room: 'stores', see: ['store-restore', 'database-repair'] },
+    // Facts about repairs: D-74 to D-84, D-93 to D-96, D-100, D-109
+    { id: 'database-repair', room: 'stores', see: ['store-restore', 'transaction-logs', 'goexchange'] },
   ]),
   ...inSection('nlb', [
     // Facts about Network Load Balancing: B-1, B-2, B-34, B-21, B-23 to B-25, B-134, B-135
@@ -271,13 +291,13 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
   ...inSection('rescue', [
     // Facts about Automated System Recovery, N-32a
     { id: 'asr', room: 'asr', see: ['backup', 'rescue'] },
-    // Facts about backups: A-6, D-18 to D-24, A-10, A-151 to A-153
-    { id: 'backup', room: 'backup', see: ['asr', 'log-drive', 'storage-groups'] },
+    // Facts about backups: A-6, D-19, A-10, A-151 to A-153
+    { id: 'backup', room: 'backup', see: ['asr', 'store-backup', 'store-restore'] },
     // Facts about GOexchange, GX-35, GX-38, GX-43 to GX-47
     {
       id: 'goexchange',
       room: 'maintenance',
-      see: ['active-active', 'storage-groups', 'backup'],
+      see: ['active-active', 'database-repair', 'store-backup'],
       drawn: ['maintainedEach', 'maintainedOne'],
     },
     // Facts about best practices
