@@ -1,10 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { databaseMb, getDismountReason, logsShareDatabaseDisk } from '#domain/selectors';
+import { databaseMb, getDismountReason } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
+import { DatabasePage, useOverwriteSetting } from './database-page.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
 import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import {
@@ -12,12 +13,10 @@ import {
   PublicStoreOrReplicasField,
   useDefaultPublicStore,
 } from './public-store-or-replicas-field.tsx';
-import { formatDataDriveLetters } from './storage-group-sheet.tsx';
 import {
   buildCreateMailboxStoreCommand,
   buildCreatePublicStoreCommand,
   defaultDatabasePath,
-  getStreamingFilePath,
 } from './store-forms.ts';
 import type { StoreSheetProps } from './store-sheet-props.ts';
 import { RejectionOrWarnings } from './warning-notes.tsx';
@@ -28,6 +27,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const { fields, setFields, rename } = useStoreFields(props);
   const publicStore = useDefaultPublicStore(props);
+  const overwrite = useOverwriteSetting(props);
   const [isConfirming, setConfirming] = useState(false);
   const isPublic = storeKind === 'public';
   const names = { node, server: evs.name, storageGroup: group.name, store: fields.name.trim() };
@@ -41,14 +41,15 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
   const verdict = commands.query(command);
   const newTitle = isPublic ? t('store.newPublic') : t('store.new');
   const title = store === null ? newTitle : t('properties', { name: store.name });
+  const applySettings = () => publicStore.apply() && overwrite.apply();
   const submit = () => {
-    if (!publicStore.apply() || !commands.submit(command).ok) return;
+    if (!applySettings() || !commands.submit(command).ok) return;
     onClose();
     if (store === null) onCreated(names.store);
   };
   const handleAnswer = (isYes: boolean) => (isYes ? submit() : setConfirming(false));
   const ok = () => {
-    if (!isChanged) publicStore.apply() && onClose();
+    if (!isChanged) applySettings() && onClose();
     else if (store !== null && warningTexts(verdict).length > 0) setConfirming(true);
     else submit();
   };
@@ -74,11 +75,9 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
               <DatabasePage
                 {...props}
                 database={fields.database}
+                overwrite={overwrite}
                 onChange={(path) => setFields({ ...fields, database: path })}
               >
-                {store !== null && logsShareDatabaseDisk(group) ? (
-                  <p className="k-note">{t('group.beside')}</p>
-                ) : null}
                 <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
               </DatabasePage>
             ),
@@ -112,24 +111,6 @@ function GeneralPage({ name, rename, publicStore, ...props }: GeneralPageProps):
       />
       <StoreDetails {...props} />
       <PublicStoreOrReplicasField {...props} chosen={publicStore} />
-    </div>
-  );
-}
-
-interface DatabasePageProps extends Pick<StoreSheetProps, 'evs' | 'world'> {
-  readonly database: string;
-  readonly onChange: (database: string) => void;
-  readonly children: ReactNode;
-}
-
-function DatabasePage({ evs, world, database, onChange, children }: DatabasePageProps): ReactNode {
-  const { t } = useTranslation('consoles-esm');
-  return (
-    <div className="k-stack">
-      <TextField label={t('store.databasePath')} value={database} onChange={onChange} />
-      <TextField label={t('store.streamingPath')} value={getStreamingFilePath(database.trim())} isReadOnly />
-      <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
-      {children}
     </div>
   );
 }
