@@ -1,8 +1,10 @@
 import activeDirectory from './facts/active-directory.json' with { type: 'json' };
 import addresses from './facts/addresses.json' with { type: 'json' };
+import backupAndRestore from './facts/backup-and-restore.json' with { type: 'json' };
 import clusterAdministrator from './facts/cluster-administrator.json' with { type: 'json' };
 import clusterEvents from './facts/cluster-events.json' with { type: 'json' };
 import clusterExe from './facts/cluster-exe.json' with { type: 'json' };
+import databaseFailures from './facts/database-failures.json' with { type: 'json' };
 import databases from './facts/databases.json' with { type: 'json' };
 import designs from './facts/designs.json' with { type: 'json' };
 import exams from './facts/exams.json' with { type: 'json' };
@@ -77,6 +79,8 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...addresses,
   ...goexchange,
   ...databases,
+  ...backupAndRestore,
+  ...databaseFailures,
   ...nlbNetworking,
   ...otherSoftware,
   ...sharedDisks,

@@ -1,4 +1,5 @@
 import apiReference from './sources/api-reference.json' with { type: 'json' };
+import databases from './sources/databases.json' with { type: 'json' };
 import knowledgeBase from './sources/knowledge-base.json' with { type: 'json' };
 import other from './sources/other.json' with { type: 'json' };
 import technet from './sources/technet.json' with { type: 'json' };
@@ -14,6 +15,7 @@ interface PublicSource {
 
 export const publicSources: Readonly<Record<string, PublicSource>> = {
   ...apiReference,
+  ...databases,
   ...knowledgeBase,
   ...other,
   ...technet,
