@@ -3,6 +3,7 @@ import { bundleSizeBenchmark } from './sections/bundle-size.ts';
 import { classroomBenchmark } from './sections/classroom.ts';
 import { clusterViewBenchmark } from './sections/cluster-view-frames.ts';
 import { largeClassBenchmark } from './sections/crowd.ts';
+import { nightlyBackupBenchmark } from './sections/engine-backups.ts';
 import { idleEngineBenchmark } from './sections/engine-idle.ts';
 import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-load.ts';
 import { longRunBenchmark } from './sections/engine-long.ts';
@@ -18,6 +19,7 @@ const SECTIONS: readonly BenchSection[] = [
   engineLoadBenchmark,
   engineScalingBenchmark,
   longRunBenchmark,
+  nightlyBackupBenchmark,
   debriefAnalysisBenchmark,
   classroomBenchmark,
   largeClassBenchmark,

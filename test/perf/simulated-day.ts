@@ -13,7 +13,7 @@ const TICK_MS = 1_000;
  * Plays an idle day as the game does: tick by tick, reading the figures for the top bar each time. A single jump
  * would measure almost nothing, because an idle cluster schedules almost no events.
  */
-export function playIdleDay(start: World, advance: (world: World, until: SimTime) => World): void {
+export function playIdleDay(start: World, advance: (world: World, until: SimTime) => World): World {
   const lostBefore = lostUserMs(start);
   let world = start;
   for (let elapsed = TICK_MS; elapsed <= DAY_MS; elapsed += TICK_MS) {
@@ -22,6 +22,7 @@ export function playIdleDay(start: World, advance: (world: World, until: SimTime
       throw new Error(`The idle day had an outage at ${world.now} ms`);
   }
   if (world.now !== start.now + DAY_MS) throw new Error(`The idle day ended early, at ${world.now} ms`);
+  return world;
 }
 
 /** Two rows for a day: a tight limit that catches regressions, and the minimum speed on any machine. */

@@ -13,6 +13,7 @@ import { createServiceAccount } from '../support/build-cluster.ts';
 import { accountCommandGenerators } from './account-candidates.ts';
 import { backupCommandGenerators } from './backup-candidates.ts';
 import { connectionCommandGenerators } from './connection-candidates.ts';
+import { databaseCommandGenerators } from './database-candidates.ts';
 import { diskCommandGenerators } from './disk-candidates.ts';
 import { exchangeCommandGenerators } from './exchange-candidates.ts';
 import { commandTypesByFamily } from './families.ts';
@@ -139,6 +140,7 @@ function credentials(world: World): { readonly account: string; readonly passwor
 const generators: { readonly [T in CommandType]: CommandGenerator } = {
   ...accountCommandGenerators,
   ...diskCommandGenerators,
+  ...databaseCommandGenerators,
   ...exchangeCommandGenerators,
   ...nlbCommandGenerators,
   ...organizationCommandGenerators,

@@ -162,6 +162,25 @@ const goexchange = [
   'stopMaintenanceJob',
 ] as const;
 
+const databases = [
+  'backUpStores',
+  'scheduleBackup',
+  'deleteBackupSchedule',
+  'restoreStore',
+  'setStoreProperties',
+  'setStorageGroupProperties',
+  'createRecoveryStorageGroup',
+  'addToRecovery',
+  'recoverMailboxData',
+  'moveLogFiles',
+  'deleteLogFiles',
+  'moveDataFile',
+  'deleteDataFile',
+  'runDatabaseTool',
+  'replayLogs',
+  'stopDatabaseTool',
+] as const;
+
 const failures = ['failResource', 'injectFault', 'healFault', 'callTechnician'] as const;
 
 const incident = [
@@ -183,6 +202,7 @@ export const commandTypesByFamily = {
   parts,
   organization,
   goexchange,
+  databases,
   incident,
 };
 type Listed = (typeof commandTypesByFamily)[keyof typeof commandTypesByFamily][number];

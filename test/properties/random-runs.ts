@@ -3,11 +3,13 @@ import {
   advanceWorldTo,
   buildScoreReport,
   countWeightedAffectedEvsUsers,
+  countWeightedEmptyMailboxUsers,
   executeCommand,
   listInvariantViolations,
   listScoredEvss,
   lostUserMs,
   nextEventAt,
+  rows,
   type World,
 } from '#domain';
 import { ms } from '#kernel';
@@ -16,7 +18,7 @@ import { type RandomAction, type RandomStep, randomSteps, resolveRandomStep } fr
 import { createStartingWorlds } from './starting-points.ts';
 import { listUnsettledStates } from './unsettled-states.ts';
 
-/** Exceeds the duration of Exchange Setup, the longest job. */
+/** The time that the cluster gets to settle after its last job has ended. */
 const SETTLE_MS = 1_000_000;
 /**
  * Allows for a resource that fails on every node: it is tried four times per failover, for ten failovers
@@ -61,7 +63,8 @@ export class RandomRun {
     );
     let unsettled: readonly string[] = [];
     for (let rounds = 0; rounds === 0 || (rounds < MAX_SETTLE_ROUNDS && unsettled.length > 0); rounds += 1) {
-      this.advance(SETTLE_MS);
+      const jobEnds = rows(this.world, 'job').map(({ endsAt }) => endsAt - this.world.now);
+      this.advance(Math.max(0, ...jobEnds) + SETTLE_MS);
       unsettled = listUnsettledStates(this.world, regrouped);
     }
     if (unsettled.length > 0) throw new Error(`Not settled at ${this.world.now} ms: ${unsettled.join('; ')}`);
@@ -81,7 +84,8 @@ export class RandomRun {
   /** State is constant between events, so users affected after one event remain affected until the next. */
   private observe(next: World): void {
     const affectedUsers = listScoredEvss(this.world).reduce(
-      (sum, { id }) => sum + countWeightedAffectedEvsUsers(this.world, id),
+      (sum, { id }) =>
+        sum + countWeightedAffectedEvsUsers(this.world, id) + countWeightedEmptyMailboxUsers(this.world, id),
       0,
     );
     this.lostUserMs += (next.now - this.world.now) * affectedUsers;

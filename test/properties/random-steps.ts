@@ -22,15 +22,28 @@ export type RandomAction =
   | { readonly fault: FaultKind; readonly target: FaultTarget }
   | null;
 
+/** How often each family is drawn. The type requires a weight for every family. */
+const familyWeights: Readonly<Record<RandomStep['family'], number>> = {
+  cables: 6,
+  power: 6,
+  fault: 6,
+  nodes: 6,
+  groups: 8,
+  resources: 8,
+  failures: 4,
+  building: 2,
+  parts: 2,
+  organization: 3,
+  goexchange: 1,
+  databases: 3,
+  incident: 1,
+};
+
 const family = fc.oneof(
-  { weight: 3, arbitrary: fc.constant('cables' as const) },
-  { weight: 3, arbitrary: fc.constant('power' as const) },
-  { weight: 3, arbitrary: fc.constant('fault' as const) },
-  { weight: 3, arbitrary: fc.constant('nodes' as const) },
-  { weight: 4, arbitrary: fc.constant('groups' as const) },
-  { weight: 4, arbitrary: fc.constant('resources' as const) },
-  { weight: 2, arbitrary: fc.constant('failures' as const) },
-  { weight: 1, arbitrary: fc.constant('building' as const) },
+  ...Object.entries(familyWeights).map(([name, weight]) => ({
+    weight,
+    arbitrary: fc.constant(name as RandomStep['family']),
+  })),
 );
 
 /**

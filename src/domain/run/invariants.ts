@@ -14,6 +14,7 @@ import {
 } from '../exchange/stores.ts';
 import { findActiveMaintenanceRun } from '../goexchange/agents.ts';
 import { listNodesWithDiskMounted } from '../windows/storage.ts';
+import { listDatabaseViolations } from './database-invariants.ts';
 
 type Check = (world: World) => readonly string[];
 
@@ -200,6 +201,7 @@ export function listInvariantViolations(world: World): readonly string[] {
     disks,
     checkpointCopies,
     stores,
+    listDatabaseViolations,
     maintenance,
     plugs,
     ledger,

@@ -2,13 +2,15 @@ import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
+import { toDatabaseImage } from '../databases/database-files.ts';
+import { replaceLooseFile } from '../databases/loose-files.ts';
 import {
   hasLastPublicStoreInAdminGroup,
   hasServerRole,
   listStoresUsingPublicStore,
 } from '../server-roles.ts';
 import { patchStorageGroup } from '../store-updates.ts';
-import { getDismountReason } from '../stores.ts';
+import { getDismountReason, isRecoveryGroup } from '../stores.ts';
 import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
@@ -79,6 +81,16 @@ export const deleteStore: CommandSpec<DeleteStore> = {
       ...one,
       stores: one.stores.filter((row) => row !== deleted),
     }));
+    // The files of a recovered database can still be swapped in, or added to the recovery storage group again.
+    if (isRecoveryGroup(evs, group) && deleted.file !== undefined) {
+      const image = toDatabaseImage(deleted, deleted.file);
+      replaceLooseFile(tx, evs, undefined, {
+        kind: 'database',
+        path: deleted.database,
+        writtenAt: tx.world.now,
+        image,
+      });
+    }
     const data = { server: evs.name, storageGroup: group.name, store: deleted.name, path: deleted.database };
     tx.emit('store.deleted', evs.id, data);
   },

@@ -18,7 +18,10 @@ const FORECAST_MS = hours(24 * 90);
 /** Windows warns when less than 10% of a volume is free (H-16). */
 const lowSpaceMb = ({ sizeMb }: Disk): number => Math.floor(sizeMb / 10);
 
-/** Fills a group's log drive with committed logs, which stops the group (D-66). */
+/**
+ * Fills a group's log drive with committed logs, which stops the group (D-66). That cannot happen with circular
+ * logging, so the setting is cleared.
+ */
 export function withFullLogDrive(
   world: World,
   evs: ExchangeVirtualServer,

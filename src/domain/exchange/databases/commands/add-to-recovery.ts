@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
+import { sameName } from '../../../core/tables.ts';
 import type { World } from '../../../core/world.ts';
 import {
   checkDatabasePath,
@@ -13,7 +14,10 @@ import {
 } from '../../commands/exchange-support.ts';
 import { findStoreByName, RECOVERY_GROUP_NAME } from '../../stores.ts';
 import type { MessageStore } from '../../world.ts';
+import { withDatabase } from '../database-files.ts';
+import { isAtLocation, replaceLooseFile } from '../loose-files.ts';
 import { updateGroup } from '../tracking.ts';
+import type { LooseFile } from '../world.ts';
 
 /** Adds a store to the recovery storage group. `storageGroup` and `store` name the original. */
 export interface AddToRecovery extends StoreRefFields {
@@ -28,6 +32,19 @@ function getDatabasePath(world: World, { server, storageGroup, store, database }
     database ??
     getStoreByName(world, server, storageGroup, store).store.database.replace(/^.*(?=\\)/, () => systemPath)
   );
+}
+
+function findFileAtPath(world: World, command: AddToRecovery): LooseFile | undefined {
+  const path = getDatabasePath(world, command);
+  return getEvsByName(world, command.server).looseFiles?.find((file) => isAtLocation(file, { path }));
+}
+
+/** A database that is already at the path is used, provided that it belongs to the store. */
+function checkExistingFile(world: World, command: AddToRecovery): CheckResult {
+  const file = findFileAtPath(world, command);
+  const isUsable =
+    file === undefined || (file.kind === 'database' && sameName(file.image.store, command.store));
+  return rejectIf(!isUsable, 'database.otherStore', { path: file?.path ?? '', store: command.store });
 }
 
 /** The group takes mailbox stores from one storage group at a time (D-51). */
@@ -55,6 +72,7 @@ export const addToRecovery: CommandSpec<AddToRecovery> = {
       () => checkStoreExists(world, command.server, command.storageGroup, command.store),
       () => checkStoreEligible(world, command),
       () => checkDatabasePath(world, command.server, getDatabasePath(world, command), null),
+      () => checkExistingFile(world, command),
     ]),
   execute(tx, command) {
     const evs = getEvsByName(tx.world, command.server);
@@ -68,10 +86,12 @@ export const addToRecovery: CommandSpec<AddToRecovery> = {
       filesMissing: true,
       canBeOverwritten: true,
     };
+    const existing = findFileAtPath(tx.world, command);
+    if (existing !== undefined) replaceLooseFile(tx, evs, existing, undefined);
     updateGroup(tx, evs.id, RECOVERY_GROUP_NAME, (group) => ({
       ...group,
       recovers: original.group.name,
-      stores: [...group.stores, store],
+      stores: [...group.stores, existing?.kind === 'database' ? withDatabase(store, existing.image) : store],
     }));
     tx.emit('store.created', evs.id, {
       server: evs.name,
