@@ -50,8 +50,22 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('serverAvailable'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('storesMaintained'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('maintenancePlanned'), evs: evsNameSchema }),
-  z.strictObject({ kind: z.literal('storesBackedUp'), evs: evsNameSchema }),
-  z.strictObject({ kind: z.literal('backupsScheduled'), evs: evsNameSchema }),
+  z.strictObject({
+    kind: z.literal('storesBackedUp'),
+    evs: evsNameSchema,
+    fresh: z
+      .boolean()
+      .optional()
+      .describe("Requires a full backup during the run, after each store's last outage or merge."),
+  }),
+  z.strictObject({
+    kind: z.literal('backupsScheduled'),
+    evs: evsNameSchema,
+    outsideMaintenance: z
+      .boolean()
+      .optional()
+      .describe('Ignores backups that would run between 00:00 and 05:00.'),
+  }),
   z.strictObject({ kind: z.literal('restoreMounted'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('noRecoveryGroup'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('storesHealthy'), evs: evsNameSchema }),

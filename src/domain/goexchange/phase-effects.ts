@@ -5,6 +5,7 @@ import {
   withPagesRepaired,
   withPartialCopy,
 } from '../exchange/databases/database-files.ts';
+import { countPageErrors, withLogicalErrors } from '../exchange/databases/database-tools.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import type { MessageStore } from '../exchange/world.ts';
 import type { MaintenancePass, MaintenancePhase, StoreReport } from './world.ts';
@@ -17,11 +18,15 @@ export interface StoreWithReport {
 
 /**
  * Counts the errors in a database: one per GB per month since its last correction, for up to three months.
- * Damage from an interrupted correction adds 200 [SIM].
+ * Damaged pages and tables add to that [SIM].
  */
 function errorsIn(store: MessageStore, now: SimTime): number {
   const days = store.correctedAt === undefined ? 90 : Math.min(90, (now - store.correctedAt) / hours(24));
-  return Math.trunc((databaseMb(store) * days) / (1024 * 30)) + (store.damaged === true ? 200 : 0);
+  return (
+    Math.trunc((databaseMb(store) * days) / (1024 * 30)) +
+    countPageErrors(store) +
+    (store.file?.logicalErrors ?? 0)
+  );
 }
 
 /**
@@ -52,9 +57,14 @@ export const phaseEffects: Readonly<
     report: withPasses(report, 'diagnose', errorsIn(store, now)),
   }),
   correct({ store, report }, now) {
+    const repaired = withLogicalErrors(withPagesRepaired(store), 0);
+    const hasDiscarded = store.file !== undefined && countPageErrors(store) > 0;
     return {
-      store: { ...withPagesRepaired(store), correctedAt: now },
-      report: withPasses(report, 'correct', errorsIn(store, now)),
+      store: { ...repaired, correctedAt: now },
+      report: {
+        ...withPasses(report, 'correct', errorsIn(store, now)),
+        ...(hasDiscarded ? { discarded: true } : {}),
+      },
     };
   },
   // GX-30: The new file replaces the old one only when the phase completes.

@@ -80,6 +80,8 @@ export interface StoreReport extends StoreName {
   readonly passes: readonly MaintenancePass[];
   /** The result of losing disk access during the run: a partial file or a damaged database (GX-48). */
   readonly left?: 'halfFile' | 'damage';
+  /** Whether error correction discarded unreadable items (D-77). */
+  readonly discarded?: true;
 }
 
 /** One execution of a job, either in progress or recorded in the history. */

@@ -37,9 +37,13 @@ export type Predicate =
   /** Recurring jobs would maintain all stores that contain mailboxes, given the EVS's current node. */
   | { readonly kind: 'maintenancePlanned'; readonly evs: string }
   /** Every store has a full backup and an unbroken log sequence since then (D-40). */
-  | { readonly kind: 'storesBackedUp'; readonly evs: string }
+  | { readonly kind: 'storesBackedUp'; readonly evs: string; readonly fresh?: boolean | undefined }
   /** Scheduled normal backups cover every store. */
-  | { readonly kind: 'backupsScheduled'; readonly evs: string }
+  | {
+      readonly kind: 'backupsScheduled';
+      readonly evs: string;
+      readonly outsideMaintenance?: boolean | undefined;
+    }
   /** A restored database is mounted in the recovery storage group (D-50). */
   | { readonly kind: 'restoreMounted'; readonly evs: string }
   /** The EVS has no recovery storage group that would receive a restore (D-54). */

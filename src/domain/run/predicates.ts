@@ -56,10 +56,12 @@ function isGroupStable(world: World, group: Group): boolean {
 
 /** Builds the evaluator of a predicate about one EVS. It is false if the EVS does not exist. */
 const onServer =
-  (holds: (world: World, evs: ExchangeVirtualServer) => boolean) =>
-  (world: World, { evs }: { readonly evs: string }): boolean => {
-    const row = findEvsByName(world, evs);
-    return row !== undefined && holds(world, row);
+  <P extends { readonly evs: string }>(
+    holds: (world: World, evs: ExchangeVirtualServer, predicate: NoInfer<P>) => boolean,
+  ) =>
+  (world: World, predicate: P): boolean => {
+    const row = findEvsByName(world, predicate.evs);
+    return row !== undefined && holds(world, row, predicate);
   };
 
 /**
@@ -122,7 +124,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   maintenancePlanned: onServer(hasWorkingRecurringMaintenance),
   serverAvailable: onServer((world, evs) => getEvsMonitoringStatus(world, evs).state === 'available'),
   storesBackedUp: onServer(areStoresBackedUp),
-  backupsScheduled: onServer((_, evs) => areBackupsScheduled(evs)),
+  backupsScheduled: onServer(areBackupsScheduled),
   restoreMounted: onServer((_, evs) => isRestoreMounted(evs)),
   noRecoveryGroup: onServer((_, evs) => evs.recoveryGroup === undefined),
   storesHealthy: onServer(areStoresHealthy),

@@ -87,15 +87,19 @@ export function beginDatabaseTool(
   lockDatabase(tx, located, startJob(tx, 'databaseTool', node.id, durationMs, ['database.process'], payload));
 }
 
-function withLogicalErrors(store: MessageStore, count: number): MessageStore {
+export function withLogicalErrors(store: MessageStore, count: number): MessageStore {
   if (store.file === undefined) return store;
   const { logicalErrors: _errors, ...file } = store.file;
   return { ...store, file: count === 0 ? file : { ...file, logicalErrors: count } };
 }
 
+/** Counts a database's unreadable pages. A damaged database has 200 [SIM]. */
+export const countPageErrors = ({ damaged, file }: MessageStore): number =>
+  (damaged === true ? 200 : 0) + (file?.badPage === true ? 1 : 0);
+
 /** Returns the number of errors that a tool finds, and the store as the tool leaves it. */
 function applyTool(tx: Tx, store: MessageStore, tool: DatabaseTool): readonly [number, MessageStore] {
-  const pageErrors = (store.damaged === true ? 200 : 0) + (store.file?.badPage === true ? 1 : 0);
+  const pageErrors = countPageErrors(store);
   const tableErrors = store.file?.logicalErrors ?? 0;
   if (tool === 'repair') {
     const repaired = withNewSignature(withPagesRepaired(store), tx.nextNumber());

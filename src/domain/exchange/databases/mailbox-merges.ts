@@ -59,7 +59,7 @@ export function finishMergeMailboxes(tx: Tx, { payload }: JobOf<'mergeMailboxes'
   if (source?.store.file === undefined || target?.store.file === undefined) return 'exchange.serverGone';
   const { evs } = source;
   const addedMb = mergedMb(source.store, target.store);
-  const file = mergeFiles(source.store.file, target.store.file);
+  const file = { ...mergeFiles(source.store.file, target.store.file), mergedAt: tx.world.now };
   updateStore(tx, evs.id, target, (store) =>
     withDatabaseSize({ ...store, file }, databaseMb(store) + addedMb),
   );

@@ -2,6 +2,7 @@ import { hours } from '#kernel';
 import type { EvsId } from '../../core/ids.ts';
 import { msUntilTimeOfDay } from '../../core/time-of-day.ts';
 import type { Tx } from '../../core/tx.ts';
+import type { World } from '../../core/world.ts';
 import { storesOf } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
 import { isDatabaseOpen, unusedDatabaseMb } from './database-files.ts';
@@ -10,6 +11,15 @@ import { describeStore } from './mounting.ts';
 /** Online defragmentation runs within the default maintenance window of 00:00 to 05:00 (D-99) [SIM]. */
 const START_TIME = '01:00';
 const DURATION_MS = hours(3);
+
+const WINDOW_MS = hours(5);
+
+/** Whether work that starts at a time of day runs at any time between 00:00 and 05:00 (D-16). */
+export function overlapsMaintenanceWindow(world: World, time: string, durationMs: number): boolean {
+  const untilStart = (msUntilTimeOfDay(world, time) ?? 0) - (msUntilTimeOfDay(world, '00:00') ?? 0);
+  const sinceMidnight = (untilStart + hours(24)) % hours(24);
+  return sinceMidnight < WINDOW_MS || sinceMidnight + durationMs > hours(24);
+}
 
 const timerOf = (id: EvsId): string => `maintenance:${id}`;
 

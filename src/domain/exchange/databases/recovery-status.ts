@@ -2,11 +2,18 @@ import type { World } from '../../core/world.ts';
 import { findDiskContainingPath } from '../../windows/volumes.ts';
 import { listScoredEvss } from '../availability.ts';
 import { freeDiskSpaceMb } from '../free-space.ts';
-import { storesOf } from '../stores.ts';
+import { type StoreWithStorageGroup, storesOf } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { canRollForward } from './backup-history.ts';
-import { listSelectedStores } from './backups.ts';
-import { getMailCompleteness, isDatabaseOpen, isDialToneDatabase, listMailGaps } from './database-files.ts';
+import { canRollForward, findSavedStore } from './backup-history.ts';
+import { estimateBackupMs, hasMediaProblem, listSelectedStores } from './backups.ts';
+import {
+  getLastActiveTime,
+  getMailCompleteness,
+  isDatabaseOpen,
+  isDialToneDatabase,
+  listMailGaps,
+} from './database-files.ts';
+import { overlapsMaintenanceWindow } from './online-maintenance.ts';
 import { isStoreRunning } from './store-host.ts';
 
 /** Mail that a store's mailboxes have received but that its database lacks. */
@@ -36,14 +43,40 @@ export function listMailLosses(world: World): readonly MailLoss[] {
 export const hasLostMail = (world: World): boolean =>
   world.ledger.dataLoss === true || listMailLosses(world).length > 0;
 
-/** Whether every store could be restored to its present state. */
-export const areStoresBackedUp = (world: World, evs: ExchangeVirtualServer): boolean =>
-  storesOf(evs).every((placed) => canRollForward(world, evs, placed));
+/** Whether a store's latest full backup began during the run, and after its last outage or merge. */
+function hasFreshBackup(evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): boolean {
+  const since = Math.max(0, getLastActiveTime(placed.store) ?? 0, placed.store.file?.mergedAt ?? 0);
+  return (evs.backups ?? []).some(
+    (backup) =>
+      backup.backupType === 'normal' &&
+      backup.startedAt >= since &&
+      findSavedStore(backup, placed) !== undefined,
+  );
+}
 
-/** Whether scheduled normal backups cover every store. */
-export function areBackupsScheduled(evs: ExchangeVirtualServer): boolean {
+/** Whether every store could be restored to its present state. */
+export const areStoresBackedUp = (
+  world: World,
+  evs: ExchangeVirtualServer,
+  { fresh }: { readonly fresh?: boolean | undefined },
+): boolean =>
+  storesOf(evs).every(
+    (placed) => canRollForward(world, evs, placed) && (fresh !== true || hasFreshBackup(evs, placed)),
+  );
+
+/** Whether scheduled normal backups to working media cover every store. */
+export function areBackupsScheduled(
+  world: World,
+  evs: ExchangeVirtualServer,
+  { outsideMaintenance }: { readonly outsideMaintenance?: boolean | undefined },
+): boolean {
   const covered = (evs.backupSchedules ?? [])
-    .filter(({ backupType }) => backupType === 'normal')
+    .filter(({ backupType, media }) => backupType === 'normal' && !hasMediaProblem(evs, media))
+    .filter(
+      (schedule) =>
+        outsideMaintenance !== true ||
+        !overlapsMaintenanceWindow(world, schedule.time, estimateBackupMs(world, evs, schedule)),
+    )
     .flatMap((schedule) => listSelectedStores(evs, schedule).map(({ store }) => store));
   return storesOf(evs).every(({ store }) => covered.includes(store));
 }

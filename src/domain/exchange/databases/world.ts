@@ -47,6 +47,8 @@ export interface DatabaseFile {
   };
   /** The periods whose mail the database lacks. */
   readonly mailGaps?: readonly Range[];
+  /** The time at which recovered mail was last merged into the database. */
+  readonly mergedAt?: SimTime;
   /** Whether individual items are missing, for example after a repair (D-77). */
   readonly itemsDiscarded?: true;
   /** Whether a page fails its checksum (D-93). */

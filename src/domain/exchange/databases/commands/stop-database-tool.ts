@@ -1,27 +1,41 @@
-import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../../core/checks.ts';
+import { z } from 'zod/mini';
+import { assertDefined, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
 import type { World } from '../../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../../windows/commands/computer-checks.ts';
 import { runningJobs } from '../../../windows/computers.ts';
 import { failJob } from '../../../windows/failed-jobs.ts';
+import { getToolProgram } from '../database-tools.ts';
 
 export interface StopDatabaseTool {
   readonly type: 'stopDatabaseTool';
   readonly node: string;
+  readonly program?: 'eseutil' | 'isinteg';
 }
 
-const findLatestTool = (world: World, node: string) =>
-  runningJobs(world, getNodeByName(world, node)).findLast(({ jobKind }) => jobKind === 'databaseTool');
+const findLatestTool = (world: World, { node, program }: StopDatabaseTool) =>
+  runningJobs(world, getNodeByName(world, node)).findLast(
+    (job) =>
+      job.jobKind === 'databaseTool' &&
+      (program === undefined || getToolProgram(job.payload.tool) === program),
+  );
 
 /** Ends the `eseutil` or `isinteg` process that was started last on a computer (F2-9). */
 export const stopDatabaseTool: CommandSpec<StopDatabaseTool> = {
   type: 'stopDatabaseTool',
-  schema: () => singleNameCommandSchema('node'),
-  place: 'Command Prompt ▸ Ctrl+C',
-  query: (world, { node }) =>
+  schema: () =>
+    z.strictObject({
+      node: z.string().check(z.minLength(1)),
+      program: z.optional(z.enum(['eseutil', 'isinteg'])),
+    }),
+  place: 'Command Prompt ▸ Ctrl+C; Task Manager ▸ End Process',
+  query: (world, command) =>
     runChecks([
-      () => checkNodeRunning(world, node),
-      () => rejectIf(findLatestTool(world, node) === undefined, 'database.noToolRunning', { node }),
+      () => checkNodeRunning(world, command.node),
+      () =>
+        rejectIf(findLatestTool(world, command) === undefined, 'database.noToolRunning', {
+          node: command.node,
+        }),
     ]),
-  execute: (tx, { node }) => failJob(tx, assertDefined(findLatestTool(tx.world, node)), 'cancelled'),
+  execute: (tx, command) => failJob(tx, assertDefined(findLatestTool(tx.world, command)), 'cancelled'),
 };
