@@ -2,7 +2,6 @@ import { describe, expect, it } from 'vitest';
 import {
   type Command,
   countInRanges,
-  evaluatePredicate,
   freeSpaceAtPathMb,
   intersectRanges,
   listLogFiles,
@@ -15,6 +14,7 @@ import {
   subtractRanges,
 } from '#domain';
 import { hours, minutes } from '#kernel';
+import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
 import { buildDatabaseWorld, DatabaseLab, mailboxStore } from '../../../support/database-lab.ts';
 
 const { node, server, storageGroup, store } = mailboxStore;
