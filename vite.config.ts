@@ -29,10 +29,15 @@ const ROOM =
 const PANELS =
   /src[\\/](?:kernel|domain|session|content|cluster-view|rack[\\/]model|app[\\/](?:game|pager|rack-room|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/].*json-schema)))[\\/]/;
 
-/** Modules in those folders that a running game never calls: file import and the analysis of a finished case. */
-const NOT_IN_GAME = /src[\\/](?:app[\\/]game[\\/](?:import-file|read-import)|session[\\/]locate-clues)\.ts/;
+/** Modules in those folders that a running level never calls: file import, case analysis and exam grading. */
+const NOT_IN_GAME =
+  /src[\\/](?:app[\\/]game[\\/](?:import-file|read-import)|session[\\/](?:locate-clues|task-state|grade-task|compare-approaches))\.ts/;
 
-const isPanelModule = (id: string): boolean => PANELS.test(id) && !RECORDS.test(id) && !NOT_IN_GAME.test(id);
+/** The dialogs and the wiring list, which load when the trainee first opens one. */
+const DIALOGS = /src[\\/]app[\\/]play[\\/](?:parts[\\/]|wiring[\\/]|dialogs\.ts|(?:help|briefing)-dialog\.)/;
+
+const isPanelModule = (id: string): boolean =>
+  PANELS.test(id) && ![RECORDS, NOT_IN_GAME, DIALOGS].some((excluded) => excluded.test(id));
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const licenses = licenseNotices();

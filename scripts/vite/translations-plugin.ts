@@ -1,7 +1,9 @@
+import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import { translatedLanguageIds } from '../../src/i18n/languages.ts';
 import { chunkByNamespace, type TranslationChunkName } from '../../src/i18n/text-parts.ts';
+import { pickMessages, roomExcerpts } from './room-excerpts.ts';
 
 const MODULE = 'virtual:texts';
 const RESOLVED = '\0';
@@ -21,8 +23,10 @@ export function translationsPlugin(): Plugin {
     },
     load: {
       filter: { id: /^\0virtual:texts(?:\/|$)/ },
-      handler: (id) => {
+      handler(id) {
         const place = parseTranslationModuleId(id);
+        if (place?.part === 'room')
+          for (const name of Object.keys(roomExcerpts)) this.addWatchFile(fileOf(place.language, name));
         return place === null ? indexModule() : partModule(place.language, place.part);
       },
     },
@@ -51,9 +55,14 @@ function partModule(language: string, part: string): string {
     itsPart === part ? [name] : [],
   );
   const files = names.map((name) => fileOf(language, name));
+  const excerpts = Object.entries(part === 'room' ? roomExcerpts : {}).map(([name, paths]) => {
+    const messages = pickMessages(JSON.parse(readFileSync(fileOf(language, name), 'utf8')), paths);
+    return `'${name}': ${JSON.stringify(messages)}`;
+  });
+  const fields = [...names.map((name, index) => `'${name}': texts${index}`), ...excerpts];
   return [
     ...files.map((file, index) => `import texts${index} from ${JSON.stringify(file)};`),
-    `export const texts = { ${names.map((name, index) => `'${name}': texts${index}`).join(', ')} };`,
+    `export const texts = { ${fields.join(', ')} };`,
   ].join('\n');
 }
 

@@ -2,12 +2,14 @@ import i18next, { type i18n as I18n, type TFunction } from 'i18next';
 import { getLanguageById, type Language, type LanguageId } from './languages.ts';
 import { loadTranslationChunk } from './load-language.ts';
 import type { Namespace } from './resources.ts';
-import type { TranslationChunkName } from './text-parts.ts';
+import { requiredChunks, type TranslationChunkName } from './text-parts.ts';
 
 /** The shared i18next instance. The app passes it to react-i18next's `setI18n` before the first render. */
 export const i18n: I18n = i18next;
 
 const loadedParts = new Set<TranslationChunkName>();
+/** The chunks that i18next has received, as `language:chunk`. */
+const addedChunks = new Set<string>();
 let current: LanguageId = 'en';
 let latestRequest = 0;
 
@@ -26,17 +28,17 @@ export async function initI18n(language: LanguageId): Promise<void> {
     returnNull: false,
     interpolation: { escapeValue: false },
   });
+  addedChunks.clear();
   loadedParts.add('shell');
   await setLanguage(language);
 }
 
 /**
  * Loads translation chunks for the current language. They are also loaded after any later language change.
- * The `game` chunk always brings the `room` chunk.
+ * Each chunk brings the chunks that it requires.
  */
 export async function loadTranslations(...parts: readonly TranslationChunkName[]): Promise<void> {
-  for (const part of parts) loadedParts.add(part);
-  if (loadedParts.has('game')) loadedParts.add('room');
+  for (const part of parts.flatMap((one) => [...(requiredChunks[one] ?? []), one])) loadedParts.add(part);
   await fetchParts(current);
 }
 
@@ -77,10 +79,14 @@ export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]
 
 async function fetchParts(language: LanguageId): Promise<void> {
   const { tag } = getLanguageById(language);
-  const bundles = await Promise.all([...loadedParts].map((part) => loadTranslationChunk(language, part)));
-  for (const bundle of bundles) {
-    for (const [namespace, tree] of Object.entries(bundle)) {
-      if (!i18next.hasResourceBundle(tag, namespace)) i18next.addResourceBundle(tag, namespace, tree);
-    }
-  }
+  const parts = [...loadedParts];
+  const bundles = await Promise.all(parts.map((part) => loadTranslationChunk(language, part)));
+  bundles.forEach((bundle, index) => {
+    const key = `${language}:${parts[index]}`;
+    if (addedChunks.has(key)) return;
+    addedChunks.add(key);
+    // Merge deeply, because the `room` chunk holds excerpts of namespaces that arrive later.
+    for (const [namespace, tree] of Object.entries(bundle))
+      i18next.addResourceBundle(tag, namespace, tree, true);
+  });
 }

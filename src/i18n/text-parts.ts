@@ -1,14 +1,15 @@
 import type { Namespace } from './resources.ts';
 
 /**
- * A group of namespaces that load together: `shell` (title screen and course map), `room` (racks and top bar), `consoles` (server
- * screens), `practice` (questions and exams), `class` (classes and LMS), `editor` (level editor), `handbook`,
- * `inspector`, `sandbox`, and `game` (everything else).
+ * A group of namespaces that load together: `shell` (title screen and course map), `room` (racks and top bar),
+ * `panels` (side panels), `consoles` (server screens), `practice` (questions and exams), `class` (classes and
+ * LMS), `editor` (level editor), `handbook`, `inspector`, `sandbox`, and `game` (everything else).
  */
 export type TranslationChunkName =
   | 'practice'
   | 'shell'
   | 'room'
+  | 'panels'
   | 'game'
   | 'consoles'
   | 'class'
@@ -28,11 +29,11 @@ export const chunkByNamespace = {
   commands: 'room',
   debrief: 'game',
   editor: 'editor',
-  events: 'game',
-  incident: 'game',
+  events: 'panels',
+  incident: 'panels',
   'levels-schema': 'game',
   rack: 'room',
-  reasons: 'room',
+  reasons: 'game',
   room: 'room',
   values: 'room',
   class: 'class',
@@ -65,3 +66,10 @@ export const chunkByNamespace = {
   'event-reference': 'consoles',
   'windows-events': 'consoles',
 } as const satisfies Readonly<Record<Namespace, TranslationChunkName>>;
+
+/** The chunks that load along with a chunk. */
+export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
+  panels: ['room'],
+  game: ['room', 'panels'],
+  consoles: ['room', 'panels', 'game'],
+};

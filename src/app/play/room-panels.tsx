@@ -1,4 +1,4 @@
-import { type ReactNode, use } from 'react';
+import { type ReactNode, Suspense, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { PortId } from '#domain';
 import { rows } from '#domain/selectors';
@@ -13,36 +13,53 @@ import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useStore } from '../store/external-store.ts';
 import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
-import { BriefingDialog } from './briefing-dialog.tsx';
 import { CallTechnicianButton } from './call-technician.tsx';
 import { ClientAccessPanel } from './client-access-panel.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
-import { HelpDialog } from './help-dialog.tsx';
 import { EvidencePanel } from './incident/evidence-list.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
 import { KvmPanel, NoServersPanel } from './kvm-panel.tsx';
+import { BriefingDialog, HelpDialog, PartsShelfDialog, WiringPanel } from './lazy-dialogs.ts';
 import { MilestoneCard } from './milestones/milestone-card.tsx';
 import { getSidebarTab } from './mobile-tab-bar.tsx';
 import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
-import { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
 import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
 import { useSlowdownNotice, useWrapUpNotice } from './use-run-notices.ts';
-import { WiringPanel } from './wiring/wiring-panel.tsx';
 import './sidebar.css';
 
 export { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
 
 export type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
 
-/** Renders the open modal dialog, if any. */
-export function Dialogs(props: {
+interface DialogsProps {
   readonly open: OpenDialog;
   readonly game: Game;
   readonly onClose: () => void;
   readonly onRestart: () => void;
-}) {
+}
+
+/** Renders the open modal dialog, if any. */
+export function Dialogs(props: DialogsProps) {
+  return (
+    <OnDemand key={props.open}>
+      <Dialog {...props} />
+    </OnDemand>
+  );
+}
+
+/** Waits for its content to load. If the download fails, the rest of the room keeps working. */
+function OnDemand({ children }: { readonly children: ReactNode }) {
+  const { t } = useTranslation('room');
+  return (
+    <ErrorBoundary name={t('play.dialog')}>
+      <Suspense>{children}</Suspense>
+    </ErrorBoundary>
+  );
+}
+
+function Dialog(props: DialogsProps) {
   const { t } = useTranslation('room');
   const { open, onClose } = props;
   if (open === 'parts') return <Parts session={props.game.session} onClose={onClose} />;
@@ -108,15 +125,17 @@ export function Overlays(props: {
         </div>
       )}
       {props.view === 'wiring' && (
-        <WiringPanel
-          session={session}
-          world={world}
-          showsInternals={props.game.disclosure.internals}
-          onOpenScreen={props.onScreen}
-          onShowPort={props.onShowPort}
-          onParts={props.onParts}
-          onClose={props.onClose}
-        />
+        <OnDemand>
+          <WiringPanel
+            session={session}
+            world={world}
+            showsInternals={props.game.disclosure.internals}
+            onOpenScreen={props.onScreen}
+            onShowPort={props.onShowPort}
+            onParts={props.onParts}
+            onClose={props.onClose}
+          />
+        </OnDemand>
       )}
       <KvmPanel
         game={props.game}

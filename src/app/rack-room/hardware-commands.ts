@@ -1,5 +1,5 @@
-import { describeReason } from '#content';
-import type { Command, DeviceId, PortId, Verdict, World } from '#domain';
+import { describeReason, reasonMessageKey } from '#content';
+import type { Command, DeviceId, PortId, Reason, Verdict, World } from '#domain';
 import {
   deviceOperatingStatus,
   findCableAtPort,
@@ -7,11 +7,19 @@ import {
   portLinkState,
   recommendCableKind,
 } from '#domain/selectors';
-import { t, translate } from '#i18n';
+import { i18n, loadTranslations, t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
 import { showNotice } from './notices.ts';
 import { formatPortName } from './port-text.ts';
+
+/** Shows a rejection or warning. The room starts with only the messages about hardware, and loads the rest here. */
+function showReason(kind: 'refused' | 'warning', reason: Reason): void {
+  const key = kind === 'refused' ? 'room:play.refused' : 'room:play.warned';
+  const show = () => showNotice(kind, t(key, { reason: describeReason(reason, translate) }));
+  if (i18n.exists(reasonMessageKey(reason.reason), reason.params)) show();
+  else void loadTranslations('game').then(show, show);
+}
 
 /** Submits a command and shows its rejection, its first warning, or an optional success message. */
 export function submitWithFeedback(
@@ -22,12 +30,11 @@ export function submitWithFeedback(
 ): Verdict {
   const verdict = session.submit(command);
   if (!verdict.ok) {
-    showNotice('refused', t('room:play.refused', { reason: describeReason(verdict, translate) }));
+    showReason('refused', verdict);
     return verdict;
   }
   const [warning] = verdict.warnings;
-  if (warning !== undefined)
-    showNotice('warning', t('room:play.warned', { reason: describeReason(warning, translate) }));
+  if (warning !== undefined) showReason('warning', warning);
   else if (successText !== undefined) showNotice('done', successText(session.frame().world), isStillTrue);
   return verdict;
 }

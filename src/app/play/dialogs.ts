@@ -1,0 +1,4 @@
+export { BriefingDialog } from './briefing-dialog.tsx';
+export { HelpDialog } from './help-dialog.tsx';
+export { PartsShelfDialog } from './parts/parts-shelf-dialog.tsx';
+export { WiringPanel } from './wiring/wiring-panel.tsx';
