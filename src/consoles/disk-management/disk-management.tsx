@@ -1,16 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, StatusBar } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { useWorldValue } from '../shared/use-world.ts';
 import { ChangeDriveLetterDialog } from './change-drive-letter-dialog.tsx';
 import { DiskConfirmationBox, type DiskConfirmationKind } from './disk-confirmation-box.tsx';
 import { type DiskFormatters, formatWholePercent, useDiskFormatters } from './disk-formatters.ts';
 import { DiskGraphicalView } from './disk-graphical-view.tsx';
 import { buildDiskMenu, type DiskDialogRequest } from './disk-menu.ts';
-import { type DiskRow, listDiskRows, listUninitializedDisks } from './disk-rows.ts';
+import { type DiskRow, listDiskRows, listUninitializedDisks, sumFreeSpaceMb } from './disk-rows.ts';
 import { FormatDialog } from './format-dialog.tsx';
 import { InitializeDiskWizard } from './initialize-disk-wizard.tsx';
 import { PartitionWizard } from './partition-wizard.tsx';
@@ -19,9 +21,16 @@ import '../shared/windows-consoles.css';
 
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 
+/** Returns the latest world and re-renders when free space changes, because logs grow as time passes. */
+function useWorldWithFreeSpace(session: ConsoleProps['session']): World {
+  useWorldValue(session, sumFreeSpaceMb);
+  return session.frame().world;
+}
+
 /** The Disk Management console, with a volume list above a graphical view of the disks (L-31 to L-44). */
-export function DiskManagement({ session, node, world }: ConsoleProps): ReactNode {
+export function DiskManagement({ session, node }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
+  const world = useWorldWithFreeSpace(session);
   const texts = useDiskFormatters();
   const commands = useCommands(session);
   const computer = findNodeByName(world, node);

@@ -5,6 +5,7 @@ import {
   listJobsByKind,
   listNodesWithDiskMounted,
   mountPath,
+  rows,
   systemDiskSize,
   visibleDisks,
   volumeAccessPath,
@@ -86,6 +87,10 @@ export function listDiskRows(world: World, node: ComputerNode): readonly DiskRow
 export function listUninitializedDisks(map: readonly DiskRow[]): readonly DiskRow[] {
   return map.filter((row) => row.status === 'notInitialised');
 }
+
+/** Returns the free space on all shared disks. */
+export const sumFreeSpaceMb = (world: World): number =>
+  rows(world, 'disk').reduce((sum, disk) => sum + freeDiskSpaceMb(world, disk), 0);
 
 function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
   const row = {

@@ -1,11 +1,5 @@
-import type { ExchangeVirtualServer, World } from '#domain';
-import {
-  findLastBackupTime,
-  isRecoveryGroup,
-  listWindowsEvents,
-  rows,
-  type StoreWithStorageGroup,
-} from '#domain/selectors';
+import type { ExchangeVirtualServer, StoreRefFields, World } from '#domain';
+import { findLastBackupTime, listWindowsEvents, rows, type StoreWithStorageGroup } from '#domain/selectors';
 
 /** The ESE event that ends a full backup (D-26). */
 const FULL_BACKUP_ENDED = 213;
@@ -19,7 +13,6 @@ export function findLastFullBackupTime(
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): number | null {
-  if (isRecoveryGroup(evs, placed.group)) return null;
   return findLastBackupTime(evs, placed) ?? findLastRoutineBackupTime(world, evs, placed);
 }
 
@@ -28,14 +21,11 @@ function findLastRoutineBackupTime(
   evs: ExchangeVirtualServer,
   { group, store }: StoreWithStorageGroup,
 ): number | null {
-  const createdAt = world.events.findLast(
-    ({ type, data }) =>
-      type === 'store.created' &&
-      data.server === evs.name &&
-      data.storageGroup === group.name &&
-      data.store === store.name,
-  )?.at;
-  const from = createdAt ?? Number.NEGATIVE_INFINITY;
+  const from = findStoreCreationTime(world, {
+    server: evs.name,
+    storageGroup: group.name,
+    store: store.name,
+  });
   const until = group.logs?.trackedSince ?? Number.POSITIVE_INFINITY;
   const times = rows(world, 'node').flatMap(({ name }) =>
     listWindowsEvents(world, name)
@@ -54,4 +44,19 @@ function findHostAt(world: World, evs: ExchangeVirtualServer, time: number): str
       type === 'group.online' && at <= time && data.group === group ? [data.node] : [],
     )
     .at(-1);
+}
+
+/** Returns the time at which a store was created, or negative infinity if it has always existed. */
+export function findStoreCreationTime(
+  world: World,
+  { server, storageGroup, store }: Omit<StoreRefFields, 'node'>,
+): number {
+  const created = world.events.findLast(
+    ({ type, data }) =>
+      type === 'store.created' &&
+      data.server === server &&
+      data.storageGroup === storageGroup &&
+      data.store === store,
+  );
+  return created?.at ?? Number.NEGATIVE_INFINITY;
 }

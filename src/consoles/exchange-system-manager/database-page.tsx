@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findLastBackupTime, logsShareDatabaseDisk } from '#domain/selectors';
+import { findLastBackupTime, isRecoveryGroup, logsShareDatabaseDisk } from '#domain/selectors';
 import { currentLanguage, formatClock } from '#i18n';
 import { CheckBox, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
@@ -47,18 +47,29 @@ interface DatabasePageProps extends StoreSheetProps {
 export function DatabasePage(props: DatabasePageProps): ReactNode {
   const { evs, group, store, world, database, overwrite, onChange, children } = props;
   const { t } = useTranslation('consoles-esm');
+  const isRecovered = isRecoveryGroup(evs, group);
+  const sharesDisk = store !== null && !isRecovered && logsShareDatabaseDisk(group);
   return (
     <div className="k-stack">
-      <TextField label={t('store.databasePath')} value={database} onChange={onChange} />
+      <TextField
+        label={t('store.databasePath')}
+        value={database}
+        onChange={onChange}
+        isReadOnly={isRecovered}
+      />
       <TextField label={t('store.streamingPath')} value={getStreamingFilePath(database.trim())} isReadOnly />
-      <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
-      <BackupTimes {...props} />
+      {isRecovered ? null : (
+        <>
+          <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
+          <BackupTimes {...props} />
+        </>
+      )}
       {store === null ? null : (
         <CheckBox isChecked={overwrite.isChecked} onChange={overwrite.change}>
           {t('store.overwrite')}
         </CheckBox>
       )}
-      {store !== null && logsShareDatabaseDisk(group) ? <p className="k-note">{t('group.beside')}</p> : null}
+      {sharesDisk ? <p className="k-note">{t('group.beside')}</p> : null}
       {children}
     </div>
   );

@@ -2,16 +2,16 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { canReachDomainController, findNodeByName } from '#domain/selectors';
-import { ConsoleFrame, ListView, type MenuEntry, SplitPane, StatusBar, TreeView } from '#ui';
+import { ConsoleFrame, findTreeNode, ListView, type MenuEntry, SplitPane, StatusBar, TreeView } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { MailboxSummaryPane } from './mailbox-summary-pane.tsx';
 import { ManagerDialog } from './manager-dialog.tsx';
-import { createManagerFormatters } from './manager-labels.ts';
+import { createManagerFormatters, type ManagerFormatters } from './manager-labels.ts';
 import { buildManagerRows, getDetailColumnKind, type ManagerRow } from './manager-list.ts';
 import { buildManagerMenu, type ManagerDialogRequest } from './manager-menu.ts';
-import { buildOrganizationTree, getInitiallyExpandedIds } from './manager-tree.ts';
+import { buildOrganizationTree, findNearestLocation, getInitiallyExpandedIds } from './manager-tree.ts';
 import { OrganizationSheet } from './organization-sheet.tsx';
 import { createTreeLocation, parseTreeNodeId, type TreeLocation, toTreeNodeId } from './tree-location.ts';
 import '../shared/windows-consoles.css';
@@ -38,12 +38,11 @@ export function ExchangeSystemManager(props: ConsoleProps): ReactNode {
 function Organization({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const commands = useCommands(session);
-  const { place, showsAdminGroups, expanded, selected, setExpanded, setSelected, navigate, showAdminGroups } =
-    useNavigation();
+  const texts = createManagerFormatters(t);
+  const { tree, place, showsAdminGroups, expanded, selected, ...actions } = useNavigation(world, texts);
+  const { setExpanded, setSelected, navigate, showAdminGroups } = actions;
   const [dialog, setDialog] = useState<ManagerDialogRequest | null>(null);
   const close = () => setDialog(null);
-  const texts = createManagerFormatters(t);
-  const tree = buildOrganizationTree(world, showsAdminGroups, texts);
   const rows = buildManagerRows(world, place, tree, texts, t('binding.all'));
   const menuOf = (at: TreeLocation) =>
     buildManagerMenu({ place: at, world, node, commands, t, open: setDialog });
@@ -62,7 +61,7 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
           <TreeView
             label={t('tree')}
             nodes={tree}
-            expandedIds={expanded ?? getInitiallyExpandedIds(tree)}
+            expandedIds={expanded}
             onExpandedChange={setExpanded}
             selectedId={toTreeNodeId(place)}
             onSelect={navigate}
@@ -100,22 +99,44 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
 }
 
 /** Tracks the selection in both panes and the layout of the tree. */
-function useNavigation() {
-  const [place, setPlace] = useState<TreeLocation>(createTreeLocation('servers'));
+function useNavigation(world: World, texts: ManagerFormatters) {
+  const [chosenPlace, setPlace] = useState<TreeLocation>(createTreeLocation('servers'));
   const [showsAdminGroups, setShowsAdminGroups] = useState(false);
-  const [expanded, setExpanded] = useState<readonly string[] | null>(null);
-  const [selected, setSelected] = useState<string | null>(null);
+  // Only the user's changes are stored, so that a new storage group appears expanded.
+  const [toggled, setToggled] = useState<readonly string[]>([]);
+  const [chosenRow, setSelected] = useState<string | null>(null);
+  const tree = buildOrganizationTree(world, showsAdminGroups, texts);
+  const defaults = getInitiallyExpandedIds(tree);
+  const expanded = symmetricDifference(defaults, toggled);
+  const setExpanded = (ids: readonly string[]) => setToggled(symmetricDifference(defaults, ids));
+  const place = findNearestLocation(tree, chosenPlace);
+  const selected = chosenRow !== null && findTreeNode(tree, chosenRow) ? chosenRow : null;
   const navigate = (id: string) => {
     setPlace(parseTreeNodeId(id));
     setSelected(null);
   };
   const showAdminGroups = (isShown: boolean) => {
     setShowsAdminGroups(isShown);
-    setExpanded(null);
+    setToggled([]);
     navigate(toTreeNodeId(createTreeLocation('root')));
   };
-  return { place, showsAdminGroups, expanded, selected, setExpanded, setSelected, navigate, showAdminGroups };
+  return {
+    tree,
+    place,
+    showsAdminGroups,
+    expanded,
+    selected,
+    setExpanded,
+    setSelected,
+    navigate,
+    showAdminGroups,
+  };
 }
+
+const symmetricDifference = (a: readonly string[], b: readonly string[]): readonly string[] => [
+  ...a.filter((id) => !b.includes(id)),
+  ...b.filter((id) => !a.includes(id)),
+];
 
 function ManagerMenuBar({ entries }: { entries: readonly MenuEntry[] }): ReactNode {
   const { t } = useTranslation('consoles-esm');

@@ -1,10 +1,21 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExchangeVirtualServer, JobOf, World } from '#domain';
-import { findEvsByName, findStoreByName, hasServerRole, listJobsByKind, storesOf } from '#domain/selectors';
+import {
+  findEvsByName,
+  findStoreByName,
+  hasServerRole,
+  isRecoveryGroup,
+  listJobsByKind,
+  storesOf,
+} from '#domain/selectors';
 import { formatDuration, formatNumber } from '#i18n';
 import { Button, GroupBox, ProgressBar } from '#ui';
+import { PropertyList } from '../shared/property-list.tsx';
+import { getMailboxSizes, type MailboxSizes } from './mailbox-sizes.ts';
 import type { ManagerDialogRequest } from './manager-menu.ts';
+import { MergeReport } from './merge-report.tsx';
+import { findLatestMerge } from './recovery-forms.ts';
 import type { TreeLocation } from './tree-location.ts';
 
 export interface MailboxSummaryPaneProps {
@@ -13,21 +24,74 @@ export interface MailboxSummaryPaneProps {
   readonly open: (dialog: ManagerDialogRequest) => void;
 }
 
-/** Shows a store's mailbox count, buttons for moving mailboxes and the progress of its latest move. */
-export function MailboxSummaryPane({ world, place, open }: MailboxSummaryPaneProps): ReactNode {
+/** Shows the number and size of a store's mailboxes, their tasks and the progress of the latest task. */
+export function MailboxSummaryPane(props: MailboxSummaryPaneProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
+  const { world, place } = props;
   const evs = findEvsByName(world, place.server);
-  const store = evs === undefined ? undefined : findStoreByName(evs, place.storageGroup, place.store)?.store;
-  const move = findLatestMailboxMove(world, place);
-  const mailboxCount = store?.mailboxes ?? 0;
-  const hasPostmaster =
-    evs !== undefined && isFirstStore(evs, place) && hasServerRole(world, evs, 'postmaster');
+  const placed = evs === undefined ? undefined : findStoreByName(evs, place.storageGroup, place.store);
+  if (evs === undefined || placed === undefined) return null;
+  const { count, sizes } = getMailboxSizes(world, evs, placed);
   return (
     <div className="k-stack k-hint">
-      <p>{t('mailboxes.count', { count: mailboxCount, shown: formatNumber(mailboxCount) })}</p>
+      <p>{t('mailboxes.count', { count, shown: formatNumber(count) })}</p>
+      {count === 0 ? null : <Sizes sizes={sizes} />}
+      {isRecoveryGroup(evs, placed.group) ? (
+        <RecoveryTasks {...props} />
+      ) : (
+        <MoveTasks {...props} evs={evs} count={count} />
+      )}
+    </div>
+  );
+}
+
+function Sizes({ sizes }: Pick<MailboxSizes, 'sizes'>): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  if (sizes === null) return <p className="k-note">{t('mailboxes.dismounted')}</p>;
+  return (
+    <>
+      <PropertyList
+        className="k-pairs"
+        entries={[
+          [t('mailboxes.total'), t('store.megabytes', { size: formatNumber(sizes.totalMb) })],
+          [t('mailboxes.average'), t('mailboxes.kilobytes', { size: formatNumber(sizes.averageKb) })],
+        ]}
+      />
+      {sizes.isEmpty ? <p>{t('mailboxes.empty')}</p> : null}
+    </>
+  );
+}
+
+function RecoveryTasks({ world, place, open }: MailboxSummaryPaneProps): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  const job = findLatestMerge(world, place);
+  return (
+    <>
+      <div className="k-row">
+        <Button onPress={() => open({ kind: 'merge', place })}>{t('menu.merge')}</Button>
+      </div>
+      <p className="k-note">{t('recovery.noLogon')}</p>
+      {job === undefined ? null : (
+        <GroupBox label={t('merge.title')}>
+          <MergeReport job={job} world={world} />
+        </GroupBox>
+      )}
+    </>
+  );
+}
+
+function MoveTasks(
+  props: MailboxSummaryPaneProps & { evs: ExchangeVirtualServer; count: number },
+): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  const { world, place, open, evs, count } = props;
+  const move = findLatestMailboxMove(world, place);
+  const hasPostmaster = isFirstStore(evs, place) && hasServerRole(world, evs, 'postmaster');
+  return (
+    <>
       <div className="k-row">
         <Button
-          isDisabled={mailboxCount === 0}
+          isDisabled={count === 0}
           reason={t('mailboxes.none')}
           onPress={() => open({ kind: 'move', place })}
         >
@@ -39,7 +103,7 @@ export function MailboxSummaryPane({ world, place, open }: MailboxSummaryPanePro
       </div>
       {hasPostmaster ? <p className="k-note">{t('mailboxes.postmaster')}</p> : null}
       {move === undefined ? null : <MoveReport job={move} now={world.now} />}
-    </div>
+    </>
   );
 }
 

@@ -1,19 +1,23 @@
 import type { ReactNode } from 'react';
-import { findEvsByName, findStorageGroupByName, findStoreByName } from '#domain/selectors';
+import type { ExchangeVirtualServer, StorageGroup } from '#domain';
+import { findEvsByName, findStorageGroupByName, findStoreByName, isRecoveryGroup } from '#domain/selectors';
+import { AddToRecoveryDialog } from './add-to-recovery-dialog.tsx';
 import type { ManagerDialogProps } from './manager-dialog-props.ts';
+import { MergeWizard } from './merge-wizard.tsx';
 import { MoveMailboxWizard } from './move-wizard.tsx';
 import { ProtocolSheet } from './protocol-sheet.tsx';
+import { RecoveryGroupSheet } from './recovery-group-sheet.tsx';
 import { TransferRoleSheet, transferableRoles } from './role-sheet.tsx';
 import { ServerSheet } from './server-sheet.tsx';
 import { StorageGroupSheet } from './storage-group-sheet.tsx';
 import { StoreConfirmationBox } from './store-confirmation-box.tsx';
 import { StoreSheet } from './store-sheet.tsx';
 
-const confirmationKinds = ['mountNow', 'dismount', 'delete'] as const;
+const confirmationKinds = ['mountNow', 'mountEmpty', 'dismount', 'delete'] as const;
 
 /** Renders the open dialog, or nothing if its target no longer exists. */
 export function ManagerDialog(props: ManagerDialogProps): ReactNode {
-  const { dialog, world, node, commands, open, onClose } = props;
+  const { dialog, world, node, commands, onClose } = props;
   const { kind, place } = dialog;
   const role = transferableRoles.find((one) => one === kind);
   if (role !== undefined)
@@ -34,8 +38,22 @@ export function ManagerDialog(props: ManagerDialogProps): ReactNode {
   if (kind === 'server') return <ServerSheet {...common} evs={evs} />;
   if (kind === 'protocol') return <ProtocolSheet {...common} evs={evs} protocol={place.protocol} />;
   if (kind === 'newGroup') return <StorageGroupSheet {...common} evs={evs} group={null} />;
-  if (group === null) return null;
-  if (kind === 'group') return <StorageGroupSheet {...common} evs={evs} group={group} />;
+  if (kind === 'newRecoveryGroup') return <RecoveryGroupSheet {...common} evs={evs} group={null} />;
+  return group === null ? null : <StorageDialog {...props} evs={evs} group={group} />;
+}
+
+/** Renders a dialog for an existing storage group or for one of its stores. */
+function StorageDialog({
+  evs,
+  group,
+  ...props
+}: ManagerDialogProps & { evs: ExchangeVirtualServer; group: StorageGroup }): ReactNode {
+  const { dialog, world, node, commands, open, onClose } = props;
+  const { kind, place } = dialog;
+  const common = { world, node, commands, onClose };
+  const GroupSheet = isRecoveryGroup(evs, group) ? RecoveryGroupSheet : StorageGroupSheet;
+  if (kind === 'group') return <GroupSheet {...common} evs={evs} group={group} />;
+  if (kind === 'addToRecovery') return <AddToRecoveryDialog {...common} evs={evs} />;
   const offerMount = (store: string) => open({ kind: 'mountNow', place: { ...place, store } });
   if (kind === 'newStore' || kind === 'newPublicStore') {
     const storeKind = kind === 'newStore' ? 'mailbox' : 'public';
@@ -64,6 +82,7 @@ export function ManagerDialog(props: ManagerDialogProps): ReactNode {
         onCreated={offerMount}
       />
     );
+  if (kind === 'merge') return <MergeWizard {...props} />;
   if (kind === 'move')
     return <MoveMailboxWizard {...common} place={place} mailboxes={placed.store.mailboxes} />;
   const confirmation = confirmationKinds.find((one) => one === kind);

@@ -29,11 +29,17 @@ export function createManagerFormatters(t: Translate): ManagerFormatters {
   return {
     place: (place) => named[place.kind]?.(place) ?? t(`place.${place.kind as FixedLabelKind}`),
     serverState: (state) => t(`serverState.${state}`),
-    storeState: (problem) => t(`storeState.${problem ?? 'mounted'}`),
+    storeState: (problem) => t(`storeState.${toVisibleStoreState(problem)}`),
     service: (service) => t(`service.${service}`),
     protocol: (protocol) => t(`protocol.${protocol}`),
     member: (kind) => t(`roles.${kind}`),
   };
+}
+
+/** The console shows that a store is dismounted, but not why. The cause appears when you try to mount it. */
+function toVisibleStoreState(problem: DismountReason | null) {
+  if (problem === null) return 'mounted';
+  return problem === 'serverDown' || problem === 'moving' ? problem : 'dismounted';
 }
 
 type FixedLabelKind = Exclude<

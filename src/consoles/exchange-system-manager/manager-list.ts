@@ -7,6 +7,7 @@ import {
   getDismountReason,
   getEvsIpAddress,
   getEvsMonitoringStatus,
+  isRecoveryGroup,
   listExchangeVirtualServers,
   protocolResource,
   protocolSettings,
@@ -125,8 +126,9 @@ function getRowDetails(
   const placed = findStoreByName(evs, place.storageGroup, place.store);
   if (placed === undefined || place.kind !== 'store') return none;
   const { storeKind, mailboxes } = placed.store;
+  const hasUsers = storeKind === 'mailbox' && !isRecoveryGroup(evs, placed.group);
   return {
     state: texts.storeState(getDismountReason(world, evs, placed)),
-    detail: storeKind === 'mailbox' ? String(mailboxes) : '',
+    detail: hasUsers ? String(mailboxes) : '',
   };
 }

@@ -1,9 +1,22 @@
 import type { useTranslation } from 'react-i18next';
-import type { Command, CommandOf, StoreRefFields, Verdict, World } from '#domain';
+import type {
+  Command,
+  CommandOf,
+  ExchangeVirtualServer,
+  StorageGroup,
+  StoreRefFields,
+  Verdict,
+  World,
+} from '#domain';
 import { findEvsByName, findStorageGroupByName, hasServerRole, publicStoreOf } from '#domain/selectors';
 import type { MenuEntry, MenuItem } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
+import {
+  buildCreateRecoveryGroupCommand,
+  buildRecoverMailboxDataCommand,
+  listMailboxStores,
+} from './recovery-forms.ts';
 import {
   buildCreateMailboxStoreCommand,
   buildCreatePublicStoreCommand,
@@ -30,7 +43,11 @@ export interface ManagerDialogRequest {
     | 'recipientUpdate'
     | 'bridgehead'
     | 'postmaster'
-    | 'mountNow';
+    | 'mountNow'
+    | 'mountEmpty'
+    | 'newRecoveryGroup'
+    | 'addToRecovery'
+    | 'merge';
   readonly place: TreeLocation;
 }
 
@@ -76,14 +93,19 @@ export function buildDeleteStorageGroupCommand(
 }
 
 /**
- * The rejections that disable a New menu item (L-5, L-7). Name and path errors are shown in the dialog
- * instead.
+ * The rejections that disable a menu item (L-5, L-7). Name and path errors are shown in the item's dialog
+ * instead, and a problem that prevents mounting is shown only when you try to mount the store.
  */
 const blockingReasons: readonly string[] = [
   'storageGroup.tooMany',
   'store.tooManyInGroup',
   'store.tooManyOnServer',
   'store.publicExists',
+  'store.alreadyMounted',
+  'store.serverDown',
+  'store.beingMoved',
+  'recoveryGroup.exists',
+  'recoveryGroup.notMounted',
   'exchange.noSystemManager',
   'server.unknown',
 ];
@@ -110,47 +132,67 @@ function newItem({ t }: ManagerMenuContext, ...children: readonly MenuItem[]): M
 function serverMenu(context: ManagerMenuContext): readonly MenuEntry[] {
   const { place, world, node, commands, t, open } = context;
   const evs = findEvsByName(world, place.server);
-  const reason =
-    evs === undefined
-      ? ''
-      : getBlockingReason(commands.query(buildCreateStorageGroupCommand(world, evs, node)));
+  if (evs === undefined) return [];
+  const reason = getBlockingReason(commands.query(buildCreateStorageGroupCommand(world, evs, node)));
+  const recoveryReason = getBlockingReason(commands.query(buildCreateRecoveryGroupCommand(world, evs, node)));
   return [
     newItem(
       context,
       item('group', t('menu.newGroup'), reason, () => open({ kind: 'newGroup', place })),
+      item('recoveryGroup', t('menu.newRecoveryGroup'), recoveryReason, () =>
+        open({ kind: 'newRecoveryGroup', place }),
+      ),
     ),
     { id: 'line', kind: 'separator' },
     propertiesItem(context, 'server'),
   ];
 }
 
+function isInRecoveryGroup({ place, world }: ManagerMenuContext): boolean {
+  return findEvsByName(world, place.server)?.recoveryGroup?.name === place.storageGroup;
+}
+
 function groupMenu(context: ManagerMenuContext): readonly MenuEntry[] {
   const { place, world, node, commands, t, open } = context;
   const evs = findEvsByName(world, place.server);
   const group = evs === undefined ? undefined : findStorageGroupByName(evs, place.storageGroup);
-  const reason =
-    evs === undefined || group === undefined
-      ? ''
-      : getBlockingReason(commands.query(buildCreateMailboxStoreCommand(evs, group, node)));
-  const publicReason =
-    evs === undefined || group === undefined
-      ? ''
-      : getBlockingReason(commands.query(buildCreatePublicStoreCommand(evs, group, node)));
+  if (evs === undefined || group === undefined) return [];
   const deleteGroup = buildDeleteStorageGroupCommand(place, node);
   return [
-    newItem(
-      context,
-      item('store', t('menu.newStore'), reason, () => open({ kind: 'newStore', place })),
-      item('publicStore', t('menu.newPublicStore'), publicReason, () =>
-        open({ kind: 'newPublicStore', place }),
-      ),
-    ),
+    isInRecoveryGroup(context) ? addToRecoveryItem(context, evs) : newStoreItem(context, evs, group),
     { id: 'line', kind: 'separator' },
     item('delete', t('menu.delete'), getRejectionMessage(commands.query(deleteGroup)), () =>
       open({ kind: 'deleteGroup', place }),
     ),
     propertiesItem(context, 'group'),
   ];
+}
+
+function newStoreItem(
+  context: ManagerMenuContext,
+  evs: ExchangeVirtualServer,
+  group: StorageGroup,
+): MenuItem {
+  const { place, node, commands, t, open } = context;
+  const reason = getBlockingReason(commands.query(buildCreateMailboxStoreCommand(evs, group, node)));
+  const publicReason = getBlockingReason(commands.query(buildCreatePublicStoreCommand(evs, group, node)));
+  return newItem(
+    context,
+    item('store', t('menu.newStore'), reason, () => open({ kind: 'newStore', place })),
+    item('publicStore', t('menu.newPublicStore'), publicReason, () =>
+      open({ kind: 'newPublicStore', place }),
+    ),
+  );
+}
+
+function addToRecoveryItem({ place, t, open }: ManagerMenuContext, evs: ExchangeVirtualServer): MenuItem {
+  const reason = listMailboxStores(evs).length === 0 ? t('recovery.noStores') : '';
+  return item('addToRecovery', t('menu.addToRecovery'), reason, () => open({ kind: 'addToRecovery', place }));
+}
+
+function mergeItem({ place, node, commands, t, open }: ManagerMenuContext): MenuItem {
+  const reason = getBlockingReason(commands.query(buildRecoverMailboxDataCommand(place, node)));
+  return item('merge', t('menu.merge'), reason, () => open({ kind: 'merge', place }));
 }
 
 function storeMenu(context: ManagerMenuContext): readonly MenuEntry[] {
@@ -160,13 +202,13 @@ function storeMenu(context: ManagerMenuContext): readonly MenuEntry[] {
   const dismount: Command = { type: 'dismountStore', ...fields };
   const mountable = commands.query(mount);
   return [
-    item('mount', t('menu.mount'), getRejectionMessage(mountable), () =>
-      warningTexts(mountable).length > 0 ? open({ kind: 'mountNow', place }) : commands.submit(mount),
+    item('mount', t('menu.mount'), getBlockingReason(mountable), () =>
+      warningTexts(mountable).length > 0 ? open({ kind: 'mountEmpty', place }) : commands.submit(mount),
     ),
     item('dismount', t('menu.dismount'), getRejectionMessage(commands.query(dismount)), () =>
       open({ kind: 'dismount', place }),
     ),
-    ...replicasItems(context),
+    ...(isInRecoveryGroup(context) ? [mergeItem(context)] : replicasItems(context)),
     { id: 'line', kind: 'separator' },
     item(
       'delete',
@@ -197,7 +239,9 @@ function memberMenu({ place, node, commands, t }: ManagerMenuContext): readonly 
   ];
 }
 
-function mailboxesMenu({ place, world, t, open }: ManagerMenuContext): readonly MenuEntry[] {
+function mailboxesMenu(context: ManagerMenuContext): readonly MenuEntry[] {
+  if (isInRecoveryGroup(context)) return [mergeItem(context)];
+  const { place, world, t, open } = context;
   const evs = findEvsByName(world, place.server);
   const placed = evs === undefined ? undefined : findStorageGroupByName(evs, place.storageGroup);
   const mailboxCount = placed?.stores.find(({ name }) => name === place.store)?.mailboxes ?? 0;

@@ -2,13 +2,14 @@ import type { ExchangeVirtualServer, World } from '#domain';
 import {
   getDismountReason,
   getEvsMonitoringStatus,
+  listAllStorageGroups,
   listExchangeVirtualServers,
   mailProtocols,
   protocolResource,
   routingGroupHasConnector,
   routingGroupMembers,
 } from '#domain/selectors';
-import type { IconOverlayName, TreeNode } from '#ui';
+import { findTreeNode, type IconOverlayName, type TreeNode } from '#ui';
 import type { ManagerFormatters } from './manager-labels.ts';
 import {
   createTreeLocation,
@@ -131,7 +132,7 @@ function serverNode(
       hasResource ? [node('protocol', { server, protocol })] : [],
     );
   });
-  const groups = evs.storageGroups.map((group) => {
+  const groups = listAllStorageGroups(evs).map((group) => {
     const storageGroup = group.name;
     const stores = group.stores.map((one): TreeNode => {
       const names = { server, storageGroup, store: one.name };
@@ -148,6 +149,17 @@ function serverNode(
   return mark === undefined
     ? base
     : { ...base, state: mark, stateText: texts.serverState(getEvsMonitoringStatus(world, evs).state) };
+}
+
+/** Returns the location, or its storage group or server if it has been deleted. */
+export function findNearestLocation(tree: readonly TreeNode[], place: TreeLocation): TreeLocation {
+  const { server, storageGroup } = place;
+  const candidates = [
+    place,
+    createTreeLocation('storageGroup', { server, storageGroup }),
+    createTreeLocation('server', { server }),
+  ];
+  return candidates.find((one) => findTreeNode(tree, toTreeNodeId(one))) ?? createTreeLocation('root');
 }
 
 const initiallyCollapsedKinds: readonly TreeLocationKind[] = [

@@ -1,10 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, ExchangeVirtualServer, StorageGroup, World } from '#domain';
-import { listAllowedDataDriveLetters, logsShareDatabaseDisk } from '#domain/selectors';
+import { getLogPrefix, listAllowedDataDriveLetters, logsShareDatabaseDisk } from '#domain/selectors';
 import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
+import { CircularLoggingField, useCircularLogging } from './circular-logging-field.tsx';
 import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import { buildCreateStorageGroupCommand } from './store-forms.ts';
 import { RejectionOrWarnings } from './warning-notes.tsx';
@@ -20,16 +21,12 @@ export interface StorageGroupSheetProps {
 }
 
 /** Creates or edits a storage group, including its transaction log and system paths (L-5, E-4, A-37). */
-export function StorageGroupSheet({
-  evs,
-  group,
-  world,
-  node,
-  commands,
-  onClose,
-}: StorageGroupSheetProps): ReactNode {
+export function StorageGroupSheet(props: StorageGroupSheetProps): ReactNode {
+  const { evs, group, node, commands, onClose } = props;
   const { t } = useTranslation('consoles-esm');
-  const { fields, change, rename } = useGroupFields({ evs, group, world, node });
+  const form = useGroupFields(props);
+  const { fields } = form;
+  const circular = useCircularLogging(evs, group, node, commands);
   const [isConfirming, setConfirming] = useState(false);
   const names = { node, server: evs.name, storageGroup: fields.name };
   const paths = { logPath: fields.logPath.trim(), systemPath: fields.systemPath.trim() };
@@ -43,10 +40,10 @@ export function StorageGroupSheet({
   const verdict = commands.query(command);
   const canOk = !isChanged || verdict.ok;
   const title = group === null ? t('group.new') : t('properties', { name: group.name });
-  const submit = () => commands.submit(command).ok && onClose();
+  const submit = () => circular.apply() && commands.submit(command).ok && onClose();
   const handleAnswer = (isYes: boolean) => (isYes ? submit() : setConfirming(false));
   const ok = () => {
-    if (!isChanged) onClose();
+    if (!isChanged) circular.apply() && onClose();
     else if (group !== null && warningTexts(verdict).length > 0) setConfirming(true);
     else submit();
   };
@@ -64,14 +61,8 @@ export function StorageGroupSheet({
             id: 'general',
             label: t('general'),
             content: (
-              <GroupPage
-                evs={evs}
-                group={group}
-                world={world}
-                fields={fields}
-                rename={rename}
-                change={change}
-              >
+              <GroupPage {...props} {...form}>
+                {group === null ? null : <CircularLoggingField setting={circular} />}
                 <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
               </GroupPage>
             ),
@@ -132,7 +123,7 @@ function GroupPage({ evs, group, world, fields, rename, change, children }: Grou
       <TextField
         label={t('group.prefix')}
         labelPlacement="side"
-        value={getLogFilePrefix(evs, group)}
+        value={group === null ? `E0${evs.storageGroups.length}` : getLogPrefix(evs, group)}
         isReadOnly
       />
       <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
@@ -149,12 +140,6 @@ const toGroup = (
   logPath: command.logPath,
   systemPath: command.systemPath,
 });
-
-/** Returns the log file prefix: E00 for the first storage group, E01 for the second, and so on. */
-function getLogFilePrefix(evs: ExchangeVirtualServer, group: StorageGroup | null): string {
-  const index = group === null ? -1 : evs.storageGroups.indexOf(group);
-  return `E0${index < 0 ? evs.storageGroups.length : index}`;
-}
 
 /** Formats the drive letters on which a virtual server can store data. */
 export function formatDataDriveLetters(world: World, evs: ExchangeVirtualServer): string {

@@ -7,7 +7,7 @@ import type { ManagerDialogProps } from './manager-dialog-props.ts';
 import { buildDeleteStorageGroupCommand, getStoreCommandFields } from './manager-menu.ts';
 
 /** The menu actions that need confirmation. */
-export type StoreConfirmationKind = 'mountNow' | 'dismount' | 'delete' | 'deleteGroup';
+export type StoreConfirmationKind = 'mountNow' | 'mountEmpty' | 'dismount' | 'delete' | 'deleteGroup';
 
 /** Confirms mounting, dismounting or deleting a store, or deleting a storage group. Warnings appear first. */
 export function StoreConfirmationBox({
@@ -23,6 +23,7 @@ export function StoreConfirmationBox({
   const command = commandOf(question, { place, node });
   const prompts: Readonly<Record<StoreConfirmationKind, string>> = {
     mountNow: t('question.mount', { store }),
+    mountEmpty: t('question.mountEmpty'),
     dismount: t('question.dismount', { store }),
     delete: t('question.delete', { name: store }),
     deleteGroup: t('question.delete', { name: storageGroup }),
@@ -51,5 +52,5 @@ function commandOf(
   const fields = getStoreCommandFields(place, node);
   if (question === 'deleteGroup') return buildDeleteStorageGroupCommand(place, node);
   if (question === 'delete') return { type: 'deleteStore', ...fields };
-  return { type: question === 'mountNow' ? 'mountStore' : 'dismountStore', ...fields };
+  return { type: question === 'dismount' ? 'dismountStore' : 'mountStore', ...fields };
 }

@@ -2,7 +2,7 @@ import type { CommandOf, ExchangeVirtualServer, StorageGroup, World } from '#dom
 import { listAllowedDataDriveLetters } from '#domain/selectors';
 
 /** Returns the server's data folder on the given drive. Exchange creates new files there by default. */
-function folderOn(letter: string, evs: ExchangeVirtualServer): string {
+export function getDataFolderOnDrive(letter: string, evs: ExchangeVirtualServer): string {
   const folder = evs.dataDirectory.slice(3) || 'Exchsrvr';
   return `${letter}:\\${folder}`;
 }
@@ -15,7 +15,7 @@ export function buildCreateStorageGroupCommand(
   name = `Storage Group ${evs.storageGroups.length + 1}`,
 ): CommandOf<'createStorageGroup'> {
   const [first = 'C'] = listAllowedDataDriveLetters(world, evs);
-  const path = `${evs.dataDirectory === '' ? folderOn(first, evs) : evs.dataDirectory}\\${name}`;
+  const path = `${evs.dataDirectory === '' ? getDataFolderOnDrive(first, evs) : evs.dataDirectory}\\${name}`;
   return {
     type: 'createStorageGroup',
     node,

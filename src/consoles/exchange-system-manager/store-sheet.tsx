@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { databaseMb, getDismountReason } from '#domain/selectors';
+import { databaseMb, getDismountReason, isRecoveryGroup } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
@@ -110,7 +110,11 @@ function GeneralPage({ name, rename, publicStore, ...props }: GeneralPageProps):
         shouldFocus={isNew}
       />
       <StoreDetails {...props} />
-      <PublicStoreOrReplicasField {...props} chosen={publicStore} />
+      {isRecoveryGroup(props.evs, props.group) ? (
+        <p className="k-note">{t('recovery.noLogon')}</p>
+      ) : (
+        <PublicStoreOrReplicasField {...props} chosen={publicStore} />
+      )}
     </div>
   );
 }
@@ -138,7 +142,7 @@ function StoreDetails({ world, evs, group, store }: StoreSheetProps): ReactNode 
   const { t } = useTranslation('consoles-esm');
   const texts = useManagerFormatters();
   if (store === null) return <p className="k-note">{t('store.newNote')}</p>;
-  const isMailbox = store.storeKind === 'mailbox';
+  const isMailbox = store.storeKind === 'mailbox' && !isRecoveryGroup(evs, group);
   const problem = getDismountReason(world, evs, { group, store });
   return (
     <>
@@ -159,7 +163,9 @@ function StoreDetails({ world, evs, group, store }: StoreSheetProps): ReactNode 
       <TextField
         label={t('store.size')}
         labelPlacement="side"
-        value={t('store.megabytes', { size: formatNumber(databaseMb(store)) })}
+        value={t('store.megabytes', {
+          size: formatNumber(store.filesMissing === true ? 0 : databaseMb(store)),
+        })}
         isReadOnly
       />
     </>
