@@ -55,7 +55,8 @@ export function listSelectedStores(
 ): readonly StoreWithStorageGroup[] {
   const selected = storesOf(evs).filter(
     ({ group, store }) =>
-      isListed(selection.storageGroups, group.name) && isListed(selection.stores, store.name),
+      isListed(selection.storageGroups, group.name) &&
+      [store.name, `${group.name}\\${store.name}`].some((name) => isListed(selection.stores, name)),
   );
   if (savesDatabases(selection.backupType)) return selected;
   return storesOf(evs).filter(({ group }) => selected.some((one) => one.group === group));

@@ -113,6 +113,7 @@ export type StoreBackupType = 'normal' | 'copy' | 'incremental' | 'differential'
 export interface BackupSelection {
   readonly backupType: StoreBackupType;
   readonly storageGroups?: readonly string[];
+  /** Store names. `Storage group\Store` distinguishes stores that have the same name. */
   readonly stores?: readonly string[];
   /** A `.bkf` file on the archive share. Defaults to tape. */
   readonly media?: string;

@@ -1,4 +1,5 @@
 import { addDelay, hours, minutes } from '#kernel';
+import { assertDefined } from '../../core/checks.ts';
 import { findEvsByName, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -166,6 +167,12 @@ const mailLoop: FaultSpec = {
     const mb = (target.kind === 'evs' ? target.writesMb : undefined) ?? MAIL_LOOP_MB;
     const flood = { kbPerHour: mb * 1024, until: addDelay(tx.world.now, hours(1)), cause: tx.cause };
     updateGroup(tx, evs.id, group.name, (one) => withLogs(tx.world, one, () => ({ flood })));
+  }),
+  heal: withServer((tx, evs) => {
+    for (const { name, logs } of evs.storageGroups.filter((group) => group.logs?.flood !== undefined)) {
+      const flood = { ...assertDefined(logs?.flood), until: tx.world.now };
+      updateGroup(tx, evs.id, name, (group) => withLogs(tx.world, group, () => ({ flood })));
+    }
   }),
   healed: noStore(({ group }, { now }) => (group.logs?.flood?.until ?? now) > now),
 };

@@ -9,7 +9,6 @@ import {
   type ServerRefFields,
   serverRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { storesOf } from '../../stores.ts';
 import { savesDatabases, storeBackupTypes } from '../backup-history.ts';
 import { listSelectedStores } from '../backups.ts';
 import { getArchiveShare, isInFolder } from '../loose-files.ts';
@@ -37,7 +36,9 @@ export function checkBackupSelection(world: World, fields: BackupFields): CheckR
   const storageGroup = storageGroups.find(
     (name) => !evs.storageGroups.some((one) => sameName(one.name, name)),
   );
-  const store = stores.find((name) => !storesOf(evs).some((one) => sameName(one.store.name, name)));
+  const store = stores.find(
+    (name) => listSelectedStores(evs, { backupType: 'normal', stores: [name] }).length === 0,
+  );
   const selected = listSelectedStores(evs, fields);
   const circular = selected.find(({ group }) => group.circularLogging === true)?.group.name;
   const share = getArchiveShare(world);
