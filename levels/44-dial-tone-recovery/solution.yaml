@@ -1,0 +1,37 @@
+# The waits allow time to read the instructions and to work in the consoles.
+steps:
+  # Keep the damaged files, and mount an empty database (D-60).
+  - name: dial-tone
+    wait: 7m
+    do: { type: moveDataFile, node: NODE1, server: EVS1, path: S:\Exchsrvr\MDBDATA\priv1.edb, destination: S:\Damaged\priv1.edb }
+  - { name: dial-tone, wait: 2m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
+
+  # Restore on the same drive, so that the swap does not copy any data.
+  - name: restore
+    wait: 3m
+    do: { type: createRecoveryStorageGroup, node: NODE1, server: EVS1, logPath: S:\RSG, systemPath: S:\RSG }
+  - { name: restore, wait: 1m, do: { type: addToRecovery, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
+  - name: restore
+    wait: 4m
+    do: { type: restoreStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1), folder: S:\Restore, lastRestoreSet: true, mountAfterRestore: true }
+
+  # Swap the databases, and merge the new mail into the original database (D-62).
+  - { name: dismount, untilObjective: restore, do: { type: dismountStore, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1) } }
+  - { name: dismount, wait: 4m, do: { type: dismountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
+  - name: swap
+    wait: 2m
+    do: { type: moveDataFile, node: NODE1, server: EVS1, path: S:\Exchsrvr\MDBDATA\priv1.edb, destination: S:\Swap\priv1.edb }
+  - name: swap
+    wait: 90s
+    do: { type: moveDataFile, node: NODE1, server: EVS1, path: S:\RSG\priv1.edb, destination: S:\Exchsrvr\MDBDATA\priv1.edb }
+  - name: swap
+    wait: 90s
+    do: { type: moveDataFile, node: NODE1, server: EVS1, path: S:\Swap\priv1.edb, destination: S:\RSG\priv1.edb }
+  - { name: swap, wait: 1m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
+  - { name: merge, wait: 1m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1) } }
+  - { name: merge, wait: 2m, do: { type: recoverMailboxData, node: NODE1, server: EVS1, store: Mailbox Store (EVS1) } }
+
+  - { name: finish-merge, untilObjective: mail, do: { type: dismountStore, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1) } }
+  - { name: clean-up, wait: 1m, do: { type: deleteStore, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1) } }
+  - { name: clean-up, wait: 1m, do: { type: deleteStorageGroup, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group } }
+  - { name: backup, wait: 2m, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }

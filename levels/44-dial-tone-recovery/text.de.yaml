@@ -1,0 +1,153 @@
+title: Dial-Tone-Wiederherstellung durchführen
+summary: >-
+  Der einzige Postfachspeicher ist beschädigt, und die Wiederherstellung dauert Stunden. Stellen Sie zuerst
+  leere Postfächer bereit und holen Sie die E-Mails im Hintergrund zurück.
+briefing:
+  - >-
+    Situation: Es ist Dienstag, 8:00 Uhr. Der 60 GB große Postfachspeicher auf EVS1 ist beschädigt und lässt
+    sich nicht bereitstellen. Alle 500 Benutzer sind ohne E-Mail. Die vollständige Sicherung der letzten Nacht
+    und die Transaktionsprotokolle sind intakt, aber die Wiederherstellung dauert über zweieinhalb Stunden.
+    Die Geschäftsführerin sagt: „Die alten Nachrichten können warten. Wir müssen sofort wieder senden und
+    empfangen.“
+  - >-
+    Aufgabe: Stellen Sie eine leere Datenbank (Dial-Tone-Datenbank) bereit, damit die Benutzer arbeiten
+    können. Spielen Sie die Sicherung in eine Speichergruppe für die Wiederherstellung zurück. Tauschen Sie
+    danach die beiden Datenbanken und übernehmen Sie die neuen E-Mails in die ursprüngliche Datenbank. Löschen
+    Sie zum Schluss die Speichergruppe für die Wiederherstellung und erstellen Sie eine vollständige
+    Sicherung.
+  - >-
+    Vorgaben: Es dürfen keine E-Mails verloren gehen, auch keine, die während der Arbeiten eintreffen.
+    Verschieben oder löschen Sie keine Transaktionsprotokolle. Die Zeit mit leerem Postfach zählt zu 30 % als
+    Ausfallzeit. Der Tausch erfordert eine zweite Unterbrechung. Bereiten Sie ihn vor, damit sie kurz bleibt.
+plan:
+  - { label: EVS1, value: '500 Postfächer in Mailbox Store (EVS1), auf NODE1' }
+  - { label: Datenbankdateien, value: 'S:\Exchsrvr\MDBDATA\priv1.edb und priv1.stm' }
+  - { label: Transaktionsprotokolle, value: 'L:\Exchsrvr\mdbdata' }
+  - { label: Ordner für die beschädigten Dateien, value: 'S:\Damaged' }
+  - { label: Speichergruppe für die Wiederherstellung, value: 'S:\RSG' }
+  - { label: Temporärer Ordner für die Wiederherstellung, value: 'S:\Restore' }
+  - { label: Temporärer Ordner für den Tausch, value: 'S:\Swap' }
+objectives:
+  dial-tone:
+    title: Senden und Empfangen wieder ermöglichen
+    hints:
+      - >-
+        Wenn Sie einen Postfachspeicher bereitstellen, dessen Dateien fehlen, bietet Exchange an, eine leere
+        Datenbank zu erstellen.
+      - >-
+        Verschieben Sie die beschädigte EDB- und STM-Datei in einen anderen Ordner und stellen Sie den
+        Postfachspeicher bereit. Bewahren Sie die Dateien auf, falls sich die Sicherung nicht lesen lässt.
+      - - >-
+          Führen Sie in der Eingabeaufforderung auf NODE1 diesen Befehl aus: move S:\Exchsrvr\MDBDATA\priv1.*
+          S:\Damaged
+        - >-
+          Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf Mailbox Store (EVS1) und wählen
+          Sie „Informationsspeicher bereitstellen“. Bestätigen Sie, dass eine leere Datenbank erstellt werden
+          soll.
+  restore:
+    title: Sicherung in einer Speichergruppe für die Wiederherstellung bereitstellen
+    hints:
+      - >-
+        Mit einer Speichergruppe für die Wiederherstellung spielen Sie eine Sicherung zurück, während die
+        Benutzer weiterarbeiten. Solange die Gruppe vorhanden ist, landet jede Wiederherstellung dort.
+      - >-
+        Erstellen Sie die Gruppe auf Laufwerk S, damit beim Tausch nicht 60 GB zwischen Laufwerken kopiert
+        werden müssen. Fügen Sie ihr den Postfachspeicher hinzu, bevor Sie die Wiederherstellung starten.
+      - - >-
+          Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf EVS1 und wählen Sie „Neu“ >
+          Speichergruppe für die Wiederherstellung. Geben Sie für beide Pfade S:\RSG an.
+        - >-
+          Wählen Sie im Kontextmenü der neuen Gruppe Wiederherzustellende Datenbank hinzufügen und fügen Sie
+          Mailbox Store (EVS1) hinzu.
+        - >-
+          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
+          danach „Erweiterter Modus“.
+        - >-
+          Wählen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ in der letzten normalen
+          Sicherung Mailbox Store (EVS1) aus.
+        - >-
+          Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie Letzter Wiederherstellungssatz
+          und Datenbank nach Wiederherstellung bereitstellen und wählen Sie „Wiederherstellung starten“.
+        - Wählen Sie „Nächstes Ereignis“, bis die Wiederherstellung abgeschlossen ist.
+  mail:
+    title: Datenbanken tauschen und neue E-Mails zusammenführen
+    hints:
+      - >-
+        Die wiederhergestellte Datenbank enthält die alten E-Mails, die Dial-Tone-Datenbank die neuen. Welche
+        der beiden lässt sich schneller in die andere übernehmen?
+      - >-
+        Heben Sie die Bereitstellung beider Postfachspeicher auf und tauschen Sie die Dateien. Stellen Sie
+        zuerst den produktiven Postfachspeicher bereit, um den Ausfall zu beenden. Übernehmen Sie dann die
+        Daten der kleinen Dial-Tone-Datenbank aus der Speichergruppe für die Wiederherstellung.
+      - - >-
+          Wählen Sie im Exchange-System-Manager „Bereitstellung des Informationsspeichers aufheben“, zuerst
+          für den Postfachspeicher unter Recovery Storage Group und dann für den unter First Storage Group.
+        - >-
+          Führen Sie in der Eingabeaufforderung auf NODE1 diesen Befehl aus: move S:\Exchsrvr\MDBDATA\priv1.*
+          S:\Swap
+        - >-
+          Führen Sie danach diesen Befehl aus: move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
+        - >-
+          Führen Sie zuletzt diesen Befehl aus: move S:\Swap\priv1.* S:\RSG
+        - >-
+          Wählen Sie „Informationsspeicher bereitstellen“, zuerst für den Postfachspeicher unter First Storage
+          Group und dann für den unter Recovery Storage Group.
+        - >-
+          Wählen Sie im Kontextmenü des Postfachspeichers unter Recovery Storage Group Postfachdaten
+          wiederherstellen. Warten Sie, bis die Daten zusammengeführt sind.
+  clean-up:
+    title: Speichergruppe für die Wiederherstellung löschen
+    hints:
+      - >-
+        Bleibt die Gruppe bestehen, landet auch die nächste Wiederherstellung dort, selbst wenn sie für den
+        produktiven Postfachspeicher bestimmt ist.
+      - >-
+        Sie können nur eine leere Speichergruppe löschen. Warten Sie, bis die Daten zusammengeführt sind, und
+        löschen Sie zuerst den Postfachspeicher.
+      - - >-
+          Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf den Postfachspeicher unter
+          Recovery Storage Group. Falls er bereitgestellt ist, wählen Sie „Bereitstellung des
+          Informationsspeichers aufheben“. Wählen Sie danach „Löschen“.
+        - Klicken Sie mit der rechten Maustaste auf Recovery Storage Group und wählen Sie „Löschen“.
+  backup:
+    title: Neue vollständige Sicherung erstellen
+    hints:
+      - >-
+        Die heutigen E-Mails sind noch nicht gesichert, und die Protokolle enthalten jetzt Transaktionen aus
+        zwei verschiedenen Datenbanken.
+      - >-
+        Führen Sie eine normale Sicherung von First Storage Group aus. Sie sichert beide Informationsspeicher
+        und löscht die nicht mehr benötigten Protokolle.
+      - - >-
+          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
+          danach „Erweiterter Modus“.
+        - >-
+          Wählen Sie auf der Registerkarte „Sichern“ den Microsoft Information Store von EVS1 mit allen
+          Speichergruppen aus. Wählen Sie die Sicherungsart Normal und danach „Sicherung starten“.
+        - Wählen Sie „Nächstes Ereignis“, bis die Sicherung abgeschlossen ist.
+tempting:
+  restores-in-place: >-
+    Wenn Sie die beschädigte Datenbank direkt überschreiben, erhalten Sie alle E-Mails zurück. Bis zum Ende
+    der Wiederherstellung kann aber niemand senden oder empfangen. Mit einer Dial-Tone-Datenbank geht das nach
+    wenigen Minuten wieder.
+  repairs-database: >-
+    Für 60 GB benötigt eseutil /p etwa 15 Stunden und verwirft dabei unlesbare Seiten. Reparieren Sie eine
+    Datenbank nur, wenn keine brauchbare Sicherung vorhanden ist.
+  merges-old-mail: >-
+    Wenn Sie die alten E-Mails in die Dial-Tone-Datenbank übernehmen, entfällt der Tausch, aber der Vorgang
+    dauert etwa 10 Stunden. Außerdem gehen Regeln und Formulare verloren, und ohne Einzelinstanzspeicherung
+    wächst die Datenbank.
+  skips-merge: >-
+    Nach dem Tausch wirken die Postfächer vollständig. Die während der Wiederherstellung gesendeten und
+    empfangenen Nachrichten befinden sich aber nur in der Dial-Tone-Datenbank. Wenn Sie diese verwerfen, sind
+    sie verloren.
+lessons:
+  - >-
+    Beim Dial-Tone-Verfahren stellen Sie zuerst den Betrieb und danach die Daten wieder her. Es lohnt sich,
+    wenn die Wiederherstellung deutlich länger dauert als die beiden kurzen Unterbrechungen.
+  - >-
+    Übernehmen Sie immer die kleine Datenbank in die große. In der ursprünglichen Datenbank bleiben Regeln,
+    Formulare und die Einzelinstanzspeicherung erhalten.
+  - >-
+    Informieren Sie die Benutzer, bevor Sie eine leere Datenbank bereitstellen. Sonst melden Hunderte dem
+    Helpdesk, dass alle E-Mails verschwunden sind.

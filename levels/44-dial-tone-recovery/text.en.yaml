@@ -1,0 +1,131 @@
+title: Perform a dial-tone recovery
+summary: >-
+  The only mailbox store is damaged, and a restore takes hours. Give users empty mailboxes first, and then
+  recover their email in the background.
+briefing:
+  - >-
+    Situation: It is 8:00 AM on Tuesday. The 60 GB mailbox store on EVS1 is damaged and cannot be mounted, so
+    all 500 users are without email. Last night's full backup and the transaction logs are intact, but a
+    restore takes more than two and a half hours. The managing director says: “The old messages can wait. We
+    need to send and receive now.”
+  - >-
+    Task: Mount an empty database, known as a dial-tone database, so that users can work. Restore the backup
+    into a recovery storage group. Then swap the two databases and merge the new email into the original
+    database. Finally, delete the recovery storage group and run a full backup.
+  - >-
+    Constraints: Do not lose any email, including messages that arrive during the recovery. Do not move or
+    delete the transaction logs. Time with an empty mailbox counts as 30% downtime. The swap requires a second
+    outage, so prepare for it and keep it short.
+plan:
+  - { label: EVS1, value: '500 mailboxes in Mailbox Store (EVS1), on NODE1' }
+  - { label: Database files, value: 'S:\Exchsrvr\MDBDATA\priv1.edb and priv1.stm' }
+  - { label: Transaction logs, value: 'L:\Exchsrvr\mdbdata' }
+  - { label: Folder for the damaged files, value: 'S:\Damaged' }
+  - { label: Recovery storage group, value: 'S:\RSG' }
+  - { label: Temporary folder for the restore, value: 'S:\Restore' }
+  - { label: Temporary folder for the swap, value: 'S:\Swap' }
+objectives:
+  dial-tone:
+    title: Let users send and receive email again
+    hints:
+      - If you mount a store whose files are missing, Exchange offers to create an empty database.
+      - >-
+        Move the damaged .edb and .stm files to a different folder, and then mount the store. Keep the files
+        in case the backup turns out to be unreadable.
+      - - At a command prompt on NODE1, run move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged
+        - >-
+          In Exchange System Manager, right-click Mailbox Store (EVS1) and select “Mount Store”. Confirm that
+          you want to create an empty database.
+  restore:
+    title: Restore and mount the backup in a recovery storage group
+    hints:
+      - >-
+        A recovery storage group lets you restore a store while its users keep working. As long as the group
+        exists, it receives every restore.
+      - >-
+        Create the group on drive S, so that the swap does not have to copy 60 GB between drives. Add the
+        mailbox store to the group before you start the restore.
+      - - >-
+          In Exchange System Manager, right-click EVS1 and select “New” > Recovery Storage Group. Use S:\RSG
+          for both paths.
+        - Right-click the new group, select Add Database to Recover, and add Mailbox Store (EVS1).
+        - >-
+          On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
+          select “Advanced Mode”.
+        - >-
+          On the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the most recent normal backup.
+        - >-
+          Enter S:\Restore as the temporary location. Select Last Restore Set and Mount Database After
+          Restore, and then select “Start Restore”.
+        - Select “Next event” until the restore is complete.
+  mail:
+    title: Swap the databases and merge the new email
+    hints:
+      - >-
+        The restored database contains the old email, and the dial-tone database contains the new email. Which
+        of the two is faster to merge?
+      - >-
+        Dismount both stores, and exchange their files. Mount the production store first to end the outage.
+        Then merge the small dial-tone database from the recovery storage group.
+      - - >-
+          In Exchange System Manager, select “Dismount Store” for the store under Recovery Storage Group, and
+          then for the mailbox store under First Storage Group.
+        - At a command prompt on NODE1, run move S:\Exchsrvr\MDBDATA\priv1.* S:\Swap
+        - Run move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
+        - Run move S:\Swap\priv1.* S:\RSG
+        - >-
+          Select “Mount Store” for the mailbox store under First Storage Group, and then for the store under
+          Recovery Storage Group.
+        - >-
+          Right-click the store under Recovery Storage Group and select Recover Mailbox Data. Wait for the
+          merge to finish.
+  clean-up:
+    title: Delete the recovery storage group
+    hints:
+      - >-
+        If you leave the group in place, it also receives the next restore, even one that is intended for the
+        production store.
+      - >-
+        You can delete a storage group only when it is empty. Wait for the merge to finish, and then delete
+        the store first.
+      - - >-
+          In Exchange System Manager, right-click the store under Recovery Storage Group. If it is mounted,
+          select “Dismount Store”. Then select “Delete”.
+        - Right-click Recovery Storage Group and select “Delete”.
+  backup:
+    title: Run a new full backup
+    hints:
+      - >-
+        Today's email is not in any backup yet, and the logs now contain transactions from two different
+        databases.
+      - Run a normal backup of First Storage Group. It saves both stores and deletes the committed logs.
+      - - >-
+          On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
+          select “Advanced Mode”.
+        - >-
+          On the “Backup” tab, select the Microsoft Information Store of EVS1 with all of its storage groups.
+          Set the backup type to Normal, and then select “Start Backup”.
+        - Select “Next event” until the backup is complete.
+tempting:
+  restores-in-place: >-
+    Restoring over the damaged database recovers all email, but nobody can send or receive until the restore
+    is complete. With a dial-tone database, users can work again within minutes.
+  repairs-database: >-
+    Running eseutil /p on 60 GB takes about 15 hours and discards the pages that it cannot read. Repair a
+    database only if you have no usable backup.
+  merges-old-mail: >-
+    Merging the old email into the dial-tone database avoids the swap, but takes about 10 hours. Users also
+    lose their rules and forms, and the database grows because it loses single-instance storage.
+  skips-merge: >-
+    After the swap, the mailboxes look complete. However, the messages that were sent and received during the
+    restore exist only in the dial-tone database. If you discard it, they are lost.
+lessons:
+  - >-
+    Dial-tone recovery restores the service first and the data later. It is worthwhile when a restore takes
+    much longer than the two short outages.
+  - >-
+    Always merge the small database into the large one. The original database retains rules, forms, and
+    single-instance storage.
+  - >-
+    Tell users what to expect before you mount an empty database. Otherwise, the help desk receives hundreds
+    of reports that all email has disappeared.
