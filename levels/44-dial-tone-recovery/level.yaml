@@ -72,7 +72,7 @@ past:
   steps:
     - wait: 10m
       do: { type: scheduleBackup, node: NODE1, server: EVS1, name: Nightly, backupType: normal, time: "01:00", followsServer: true }
-    - { wait: 45h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1 } } }
+    - { wait: 47h10m, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1 } } }
   lasts: 48h
 
 objectives:

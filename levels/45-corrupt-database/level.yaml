@@ -88,7 +88,7 @@ twists:
   - draw: 1
     from:
       - id: damaged # F2-6
-        past: [{ wait: 69h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
+        past: [{ wait: 71h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
       - id: recovery-group # F2-8
         past:
           - wait: 50h
@@ -96,13 +96,13 @@ twists:
           - do: { type: addToRecovery, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) }
           - do: { type: restoreStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1), folder: S:\Restore, lastRestoreSet: true }
           - { wait: 2h, do: { type: setStoreProperties, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1), canBeOverwritten: true } }
-          - { wait: 17h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }
+          - { wait: 19h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }
       - id: quarantine # F2-3
-        past: [{ wait: 69h, do: { type: injectFault, fault: logMissing, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
+        past: [{ wait: 71h, do: { type: injectFault, fault: logMissing, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
       - id: bad-page # F2-4
         past: [{ wait: 28h, do: { type: injectFault, fault: badPage, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
       - id: drive-full # D-70
-        past: [{ wait: 69h, do: { type: injectFault, fault: dataDriveFull, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
+        past: [{ wait: 71h, do: { type: injectFault, fault: dataDriveFull, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
 
 objectives:
   - id: stores
