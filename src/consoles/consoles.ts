@@ -183,8 +183,8 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
   backup: {
     icon: 'storage',
     folder: 'systemTools',
-    width: 700,
-    height: 520,
+    width: 780,
+    height: 580,
     load: lazyView(async () => (await import('./backup/backup.tsx')).BackupConsole),
   },
   'computer-management': {

@@ -1,6 +1,7 @@
 // The title screen uses only the lightweight components in shell/, which do not depend on React Aria.
 
 export { AriaLocaleProvider } from './aria-locale-provider.tsx';
+export { CheckTree, type CheckTreeProps } from './collection/check-tree.tsx';
 export { findRowKey } from './collection/find-row-key.ts';
 export { type ListColumn, type ListSort, type RowIcon, sortRows } from './collection/list-model.ts';
 export { ListView, type ListViewProps } from './collection/list-view.tsx';

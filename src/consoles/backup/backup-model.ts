@@ -1,5 +1,14 @@
-import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode, World } from '#domain';
+import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode, Verdict, World } from '#domain';
 import { listComputerBackups, rows } from '#domain/selectors';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+
+/** The state and commands that the tabs and dialogs of the Backup utility share. */
+export interface BackupContext {
+  readonly world: World;
+  /** The computer that runs Backup. */
+  readonly computer: ComputerNode;
+  readonly commands: CommandRunner;
+}
 
 /** The backup destination entered in a wizard or on the Backup tab. */
 export interface BackupDestination {
@@ -9,6 +18,12 @@ export interface BackupDestination {
 
 /** The initial destination: tape, with the file name that Windows proposes if the user switches to a file. */
 export const defaultDestination: BackupDestination = { mediaType: 'tape', path: 'C:\\Backup.bkf' };
+
+/** Returns the destination for a command's `media` value. `filePath` is proposed if the media is tape. */
+export function toDestination(media: string | undefined, filePath: string): BackupDestination {
+  const isTape = media === undefined || media === 'Tape';
+  return isTape ? { mediaType: 'tape', path: filePath } : { mediaType: 'file', path: media };
+}
 
 /** Returns the `media` value for a command: `Tape` or the file path. */
 export function getMediaName({ mediaType, path }: BackupDestination): string {
@@ -56,4 +71,16 @@ export function listAsrBackupsWithoutFloppy(world: World): readonly AsrBackupRow
 /** Returns the contents of a backup set in display order. The ASR floppy disk is not included. */
 export function getBackupContents({ contents }: BackupSet): readonly BackupContent[] {
   return contents;
+}
+
+/** Returns the verdict on commands that run in parallel: the first rejection, or the longest duration. */
+export function combineVerdicts(verdicts: readonly Verdict[]): Verdict {
+  const accepted = verdicts.filter((one) => one.ok);
+  return (
+    verdicts.find((one) => !one.ok) ?? {
+      ok: true,
+      warnings: accepted.flatMap(({ warnings }) => warnings),
+      simSeconds: Math.max(0, ...accepted.map(({ simSeconds }) => simSeconds ?? 0)),
+    }
+  );
 }

@@ -1,46 +1,100 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { Button, CheckBox, GroupBox } from '#ui';
+import { formatDuration } from '#i18n';
+import { Button } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
-import { type BackupDestination, buildBackupCommand, defaultDestination } from './backup-model.ts';
-import { DestinationFields } from './destination-fields.tsx';
+import {
+  type BackupContext,
+  buildBackupCommand,
+  combineVerdicts,
+  defaultDestination,
+} from './backup-model.ts';
+import { BackupOptions } from './backup-options.tsx';
+import {
+  type BackupDraft,
+  buildSelectionTree,
+  getDefaultStoreFile,
+  listBackupServers,
+  listCheckedStores,
+  SYSTEM_STATE_ID,
+  toBackupSelection,
+} from './backup-selection.ts';
+import { RejectionMessage } from './rejection-message.tsx';
+import { ScheduleDialog } from './schedule-dialog.tsx';
 
-export interface BackupTabProps {
-  readonly node: string;
-  readonly commands: CommandRunner;
+export interface BackupTabProps extends BackupContext {
+  readonly draft: BackupDraft;
+  readonly onChange: (draft: BackupDraft) => void;
   readonly onStart: (command: Command) => void;
+  readonly onScheduled: () => void;
 }
 
-/** The Backup tab in Advanced Mode, which backs up only the System State. */
-export function BackupTab({ node, commands, onStart }: BackupTabProps): ReactNode {
+/** The Backup tab in Advanced Mode, which backs up the System State and Exchange stores (D-10). */
+export function BackupTab({ draft, onChange, onStart, onScheduled, ...context }: BackupTabProps): ReactNode {
+  const { world, computer, commands } = context;
   const { t } = useTranslation('consoles-backup');
-  const [isSelected, setSelected] = useState(false);
-  const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
-  const command = buildBackupCommand(node, 'systemState', destination);
-  const verdict = commands.query(command);
-  const reason = isSelected ? getRejectionMessage(verdict) : t('backupTab.nothing');
+  const [isScheduling, setScheduling] = useState(false);
+  const available = listBackupServers(world, computer);
+  const listServers = (one: BackupDraft) => available.filter((evs) => listCheckedStores(evs, one).length > 0);
+  const servers = listServers(draft);
+  const hasSystemState = draft.checkedIds.includes(SYSTEM_STATE_ID);
+  const node = computer.name;
+  const backups: readonly Command[] = [
+    ...(hasSystemState ? [buildBackupCommand(node, 'systemState', draft.destination)] : []),
+    ...servers.map(
+      (evs): Command => ({ type: 'backUpStores', node, server: evs.name, ...toBackupSelection(evs, draft) }),
+    ),
+  ];
+  const verdict = combineVerdicts(backups.map(commands.query));
+  const blocked = backups.length === 0 ? t('backupTab.nothing') : getRejectionMessage(verdict);
+  const canSchedule = servers.length > 0 && !hasSystemState;
+  // The proposed file name follows the selection until the user changes it.
+  const getProposedPath = (one: BackupDraft) =>
+    listServers(one).length > 0 ? getDefaultStoreFile(world) : defaultDestination.path;
+  const change = (next: BackupDraft) => {
+    const isProposed = next.destination.path === getProposedPath(draft);
+    onChange(
+      isProposed ? { ...next, destination: { ...next.destination, path: getProposedPath(next) } } : next,
+    );
+  };
   return (
     <div className="bk-tab">
-      <GroupBox label={t('backupTab.what')}>
-        <CheckBox isChecked={isSelected} onChange={setSelected}>
-          {t('backupTab.systemState')}
-        </CheckBox>
-        <p className="k-note">{t('backupTab.hint')}</p>
-      </GroupBox>
-      <GroupBox label={t('destination.title')}>
-        <DestinationFields destination={destination} onChange={setDestination} verdict={verdict} />
-      </GroupBox>
-      <div className="k-end">
-        <Button
-          isDisabled={!isSelected || !verdict.ok}
-          reason={reason === '' ? undefined : reason}
-          onPress={() => onStart(command)}
-        >
+      <BackupOptions
+        nodes={buildSelectionTree(t, world, computer)}
+        draft={draft}
+        onChange={change}
+        hasStores={available.length > 0}
+        verdict={verdict}
+      />
+      {hasSystemState ? <p className="k-note">{t('backupTab.hint')}</p> : null}
+      <RejectionMessage text={getRejectionMessage(verdict)} />
+      <div className="bk-actions">
+        {verdict.ok && backups.length > 0 ? (
+          <p>{t('backupTab.estimate', { time: formatDuration((verdict.simSeconds ?? 0) * 1000) })}</p>
+        ) : null}
+        {available.length === 0 ? null : (
+          <Button
+            isDisabled={!canSchedule}
+            reason={t('backupTab.storesOnly')}
+            onPress={() => setScheduling(true)}
+          >
+            {t('backupTab.schedule')}
+          </Button>
+        )}
+        <Button isDisabled={blocked !== ''} reason={blocked} onPress={() => backups.forEach(onStart)}>
           {t('backupTab.start')}
         </Button>
       </div>
+      {isScheduling ? (
+        <ScheduleDialog
+          {...context}
+          servers={servers}
+          draft={draft}
+          onSaved={onScheduled}
+          onClose={() => setScheduling(false)}
+        />
+      ) : null}
     </div>
   );
 }

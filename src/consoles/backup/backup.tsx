@@ -2,27 +2,19 @@ import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, ComputerNode, Job, Verdict, World } from '#domain';
-import { findNodeByName } from '#domain/selectors';
-import {
-  Button,
-  ConsoleFrame,
-  Icon,
-  type MenuEntry,
-  StatusBar,
-  TabPages,
-  useCloseWindow,
-  useSetWindowTitle,
-} from '#ui';
+import { findNodeByName, runningJobs } from '#domain/selectors';
+import { ConsoleFrame, type MenuEntry, StatusBar, useCloseWindow, useSetWindowTitle } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { findLatestJob } from '../shared/setup-progress.ts';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { AsrFloppyPrompt, BackupJobDialog } from './backup-job-dialog.tsx';
-import { BackupTab } from './backup-tab.tsx';
+import { BackupTabs } from './backup-tabs.tsx';
 import { BackupWizard } from './backup-wizard.tsx';
 import { RecreateFloppyDialog } from './recreate-floppy-dialog.tsx';
-import { RestoreTab } from './restore-tab.tsx';
+import { StoreJobDialog } from './store-job-dialog.tsx';
+import { isStoreJob, type StoreJobRef, toStoreJobRef } from './store-jobs.ts';
 import '../shared/windows-consoles.css';
 import './backup.css';
 
@@ -38,14 +30,19 @@ export function BackupConsole({ session, node, world }: ConsoleProps): ReactNode
   const commands = useCommands(session);
   const computer = findNodeByName(world, node);
   const job = computer === undefined ? null : findLatestJob(world, computer, backupJobKinds);
-  const [mode, setMode] = useState<'wizard' | 'advanced'>(job?.state === 'running' ? 'advanced' : 'wizard');
+  const isBusy =
+    job?.state === 'running' || (computer !== undefined && runningJobs(world, computer).some(isStoreJob));
+  const [mode, setMode] = useState<'wizard' | 'advanced'>(isBusy ? 'advanced' : 'wizard');
   const [watched, setWatched] = useState<string | null>(job?.state === 'running' ? job.id : null);
+  const [shown, setShown] = useState<StoreJobRef | null>(null);
   const [dialog, setDialog] = useState<BackupDialog | null>(null);
   const [tab, setTab] = useState('welcome');
   if (computer === undefined) return null;
   const start = (command: Command): boolean => {
     if (!commands.submit(command).ok) return false;
-    setWatched(findLatestJob(session.frame().world, computer, backupJobKinds)?.id ?? null);
+    const started = runningJobs(session.frame().world, computer).at(-1);
+    if (started !== undefined && isStoreJob(started)) setShown(toStoreJobRef(started));
+    else setWatched(started?.id ?? null);
     setMode('advanced');
     setDialog(null);
     return true;
@@ -73,11 +70,19 @@ export function BackupConsole({ session, node, world }: ConsoleProps): ReactNode
       menuBar={<BackupMenuBar tools={tools} onBackup={() => setTab('backup')} />}
       statusBar={<StatusBar parts={[t('status', { node })]} />}
     >
-      <Tabs {...context} tab={tab} onTab={setTab} onStart={start} onWizard={setDialog} />
+      <BackupTabs
+        {...context}
+        tab={tab}
+        onTab={setTab}
+        onStart={start}
+        onShow={setShown}
+        onWizard={setDialog}
+      />
       <Dialogs dialog={dialog} {...context} onFinish={start} onClose={() => setDialog(null)} />
       {job !== null && job.id === watched ? (
         <BackupJobDialog job={job} {...context} onClose={() => setWatched(null)} />
       ) : null}
+      {shown === null ? null : <StoreJobDialog shown={shown} {...context} onClose={() => setShown(null)} />}
     </ConsoleFrame>
   );
 }
@@ -140,65 +145,5 @@ function Dialogs({ dialog, world, computer, commands, onFinish, onClose }: Dialo
     return <RecreateFloppyDialog node={name} world={world} commands={commands} onClose={onClose} />;
   return (
     <BackupWizard variant={dialog} node={name} commands={commands} onFinish={onFinish} onCancel={onClose} />
-  );
-}
-
-interface TabsProps {
-  readonly world: World;
-  readonly computer: ComputerNode;
-  readonly commands: CommandRunner;
-  readonly tab: string;
-  readonly onTab: (tab: string) => void;
-  readonly onStart: (command: Command) => void;
-  readonly onWizard: (wizard: 'asr' | 'backup') => void;
-}
-
-function Tabs({ world, computer, commands, tab, onTab, onStart, onWizard }: TabsProps): ReactNode {
-  const { t } = useTranslation('consoles-backup');
-  const tabs = [
-    { id: 'welcome', label: t('tabs.welcome'), content: <WelcomeTab onWizard={onWizard} onTab={onTab} /> },
-    {
-      id: 'backup',
-      label: t('tabs.backup'),
-      content: <BackupTab node={computer.name} commands={commands} onStart={onStart} />,
-    },
-    {
-      id: 'restore',
-      label: t('tabs.restore'),
-      content: <RestoreTab world={world} computer={computer} commands={commands} onStart={onStart} />,
-    },
-  ];
-  return (
-    <div className="k-tabs">
-      <TabPages label={t('tabs.label')} selectedTab={tab} onSelectTab={onTab} tabs={tabs} />
-    </div>
-  );
-}
-
-function WelcomeTab({
-  onWizard,
-  onTab,
-}: {
-  onWizard: (wizard: 'asr' | 'backup') => void;
-  onTab: (tab: string) => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-backup');
-  const choices = [
-    { id: 'backup', icon: 'storage', run: () => onWizard('backup') },
-    { id: 'restore', icon: 'refresh', run: () => onTab('restore') },
-    { id: 'asr', icon: 'wizard', run: () => onWizard('asr') },
-  ] as const;
-  return (
-    <div className="bk-tab">
-      <p className="bk-heading">{t('welcome.heading')}</p>
-      {choices.map(({ id, icon, run }) => (
-        <div className="bk-choice" key={id}>
-          <Button onPress={run}>
-            <Icon name={icon} /> {t(`welcome.${id}`)}
-          </Button>
-          <p>{t(`welcome.${id}Hint`)}</p>
-        </div>
-      ))}
-    </div>
   );
 }

@@ -1,94 +1,42 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command, ComputerNode, World } from '#domain';
-import { formatClock } from '#i18n';
-import { Button, type ListColumn, ListView } from '#ui';
-import { formatDate } from '../shared/calendar.ts';
-import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
-import { type BackupSetRow, getBackupContents, listBackupSetRows } from './backup-model.ts';
+import { listComputerBackups } from '#domain/selectors';
+import { Select } from '#ui';
+import { listBackupServers } from './backup-selection.ts';
+import { StoreRestore, type StoreRestoreProps } from './store-restore.tsx';
+import { SystemStateRestore } from './system-state-restore.tsx';
 
-export interface RestoreTabProps {
-  readonly world: World;
-  readonly computer: ComputerNode;
-  readonly commands: CommandRunner;
-  readonly onStart: (command: Command) => void;
-}
-
-/**
- * The Restore and Manage Media tab, which lists this computer's backups and restores the System State (A-10).
- */
-export function RestoreTab({ world, computer, commands, onStart }: RestoreTabProps): ReactNode {
+/** The Restore and Manage Media tab, which shows the backups of a virtual server or of this computer. */
+export function RestoreTab(props: Omit<StoreRestoreProps, 'evs'>): ReactNode {
+  const { world, computer } = props;
   const { t } = useTranslation('consoles-backup');
-  const [selected, setSelected] = useState<string | null>(null);
-  const columns = useColumns(world);
-  const rows = listBackupSetRows(computer);
-  const chosen = rows.find(({ id }) => id === selected);
-  const contentsText = ({ set }: BackupSetRow) =>
-    getBackupContents(set)
-      .map((part) => t(`content.${part}`))
-      .join(', ');
-  const command: Command = {
-    type: 'restoreSystemState',
-    node: computer.name,
-    backup: Number(selected ?? 0),
-  };
-  const verdict = commands.query(command);
-  const reason = selected === null ? t('restore.choose') : getRejectionMessage(verdict);
+  const servers = listBackupServers(world, computer);
+  const [source, setSource] = useState<string>(() => {
+    const backedUp = servers.find(({ backups = [] }) => backups.length > 0);
+    return (backedUp ?? (listComputerBackups(computer).length > 0 ? computer : (servers[0] ?? computer))).id;
+  });
+  const evs = servers.find(({ id }) => id === source);
   return (
     <div className="bk-tab">
-      <p>{rows.length === 0 ? t('restore.none') : t('restore.text')}</p>
-      <div className="bk-list">
-        <ListView<BackupSetRow>
-          label={t('restore.list')}
-          columns={columns}
-          rows={rows}
-          icon={() => ({ name: 'storage' })}
-          selectedId={selected}
-          onSelect={setSelected}
-        />
-      </div>
-      {chosen === undefined ? null : <p>{t('restore.holds', { contents: contentsText(chosen) })}</p>}
-      <p className="k-note">{t('restore.note')}</p>
-      <div className="k-end">
-        <Button
-          isDisabled={selected === null || !verdict.ok}
-          reason={reason === '' ? undefined : reason}
-          onPress={() => onStart(command)}
-        >
-          {t('restore.start')}
-        </Button>
-      </div>
+      {servers.length === 0 ? null : (
+        <div className="bk-source">
+          <Select
+            label={t('restore.source')}
+            labelPlacement="side"
+            options={[
+              ...servers.map(({ id, name }) => ({ id, label: t('restore.serverSource', { server: name }) })),
+              { id: computer.id, label: t('restore.computerSource', { node: computer.name }) },
+            ]}
+            value={evs?.id ?? computer.id}
+            onChange={setSource}
+          />
+        </div>
+      )}
+      {evs === undefined ? (
+        <SystemStateRestore {...props} />
+      ) : (
+        <StoreRestore key={evs.id} {...props} evs={evs} />
+      )}
     </div>
   );
-}
-
-function useColumns(world: World): readonly ListColumn<BackupSetRow>[] {
-  const { t, i18n } = useTranslation(['consoles-backup', 'events']);
-  const madeAt = ({ set }: BackupSetRow) =>
-    `${formatDate(world.startsAtMs, set.madeAt, i18n.language)} ${formatClock(world.startsAtMs + set.madeAt)}`;
-  return [
-    { id: 'madeAt', label: t('restore.madeAt'), text: madeAt, sortBy: ({ set }) => set.madeAt, width: 140 },
-    {
-      id: 'media',
-      label: t('restore.media'),
-      text: ({ set }) => (set.media === 'Tape' ? t('destination.tape') : set.media),
-      width: 130,
-    },
-    {
-      id: 'contents',
-      label: t('restore.contents'),
-      text: ({ set }) =>
-        getBackupContents(set)
-          .map((part) => t(`content.${part}`))
-          .join(', '),
-      width: 270,
-    },
-    {
-      id: 'floppy',
-      label: t('restore.floppy'),
-      text: ({ set }) => (set.backupKind === 'asr' ? t(set.floppy ? 'restore.yes' : 'restore.no') : '–'),
-      width: 70,
-    },
-  ];
 }

@@ -58,15 +58,22 @@ export function TreeView(props: TreeViewProps): ReactNode {
         }}
         {...(props.onOpen ? { onAction: (key: Key) => props.onOpen?.(String(key)) } : {})}
       >
-        {renderNodes(props.nodes, [])}
+        {renderTreeNodes(props.nodes)}
       </Tree>
       {menu.menu}
     </div>
   );
 }
 
-/** Renders nodes recursively. `guides` says whether each ancestor's guide line continues below this row. */
-function renderNodes(nodes: readonly TreeNode[], guides: readonly boolean[]): ReactNode {
+/**
+ * Renders nodes recursively. `renderMark` adds content before a node's icon. `guides` says whether each
+ * ancestor's guide line continues below this row.
+ */
+export function renderTreeNodes(
+  nodes: readonly TreeNode[],
+  renderMark?: (node: TreeNode) => ReactNode,
+  guides: readonly boolean[] = [],
+): ReactNode {
   return nodes.map((node, index) => {
     const isLast = index === nodes.length - 1;
     const children = node.children ?? [];
@@ -76,6 +83,7 @@ function renderNodes(nodes: readonly TreeNode[], guides: readonly boolean[]): Re
           {({ isExpanded }) => (
             <Row
               node={node}
+              mark={renderMark?.(node)}
               guides={guides}
               isLast={isLast}
               isExpanded={isExpanded}
@@ -83,7 +91,7 @@ function renderNodes(nodes: readonly TreeNode[], guides: readonly boolean[]): Re
             />
           )}
         </TreeItemContent>
-        {renderNodes(children, [...guides, !isLast])}
+        {renderTreeNodes(children, renderMark, [...guides, !isLast])}
       </TreeItem>
     );
   });
@@ -91,13 +99,14 @@ function renderNodes(nodes: readonly TreeNode[], guides: readonly boolean[]): Re
 
 interface RowProps {
   readonly node: TreeNode;
+  readonly mark: ReactNode;
   readonly guides: readonly boolean[];
   readonly isLast: boolean;
   readonly isExpanded: boolean;
   readonly hasChildren: boolean;
 }
 
-function Row({ node, guides, isLast, isExpanded, hasChildren }: RowProps): ReactNode {
+function Row({ node, mark, guides, isLast, isExpanded, hasChildren }: RowProps): ReactNode {
   return (
     <div className="c-tree-content">
       {guides.map((continues, level) => (
@@ -111,6 +120,7 @@ function Row({ node, guides, isLast, isExpanded, hasChildren }: RowProps): React
       >
         {hasChildren ? <TreeToggle isExpanded={isExpanded} /> : null}
       </span>
+      {mark}
       {node.icon === undefined ? null : <Icon name={node.icon} state={node.state} />}
       <span className="c-tree-label">{node.label}</span>
       {node.stateText ? <VisuallyHidden>{` (${node.stateText})`}</VisuallyHidden> : null}

@@ -1,6 +1,6 @@
 export * from './backup-history.ts';
-export { msUntilScheduledBackup } from './backup-schedules.ts';
-export { RETAINED_BACKUPS } from './backups.ts';
+export { findBackupSchedule, msUntilScheduledBackup } from './backup-schedules.ts';
+export { listSelectedStores, RETAINED_BACKUPS } from './backups.ts';
 export {
   countEmptyMailboxes,
   getDatabaseFile,

@@ -1,0 +1,98 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { BackedUpStore, Command, ExchangeVirtualServer, StoreBackup } from '#domain';
+import { listAllowedDataDriveLetters } from '#domain/selectors';
+import { Button, CheckBox, Dialog, TextField } from '#ui';
+import { PropertyList } from '../shared/property-list.tsx';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
+import { WarningList } from '../shared/warning-list.tsx';
+import { formatTimestamp } from './backup-formats.ts';
+import type { BackupContext } from './backup-model.ts';
+import { RejectionMessage } from './rejection-message.tsx';
+
+export interface RestoreStoreDialogProps extends BackupContext {
+  readonly evs: ExchangeVirtualServer;
+  readonly backup: StoreBackup;
+  readonly entry: BackedUpStore;
+  readonly onStart: (command: Command) => boolean;
+  readonly onClose: () => void;
+}
+
+/**
+ * The Restoring Database Store dialog (D-37, D-38, D-43). As in the real product, it does not mention that a
+ * recovery storage group would receive the restore (D-54).
+ */
+export function RestoreStoreDialog(props: RestoreStoreDialogProps): ReactNode {
+  const { world, evs, backup, entry, onClose } = props;
+  const { t } = useTranslation('consoles-backup');
+  const [letter = 'C'] = listAllowedDataDriveLetters(world, evs);
+  const [folder, setFolder] = useState(`${letter}:\\Temp`);
+  const [lastRestoreSet, setLastRestoreSet] = useState(false);
+  const [mounts, setMounts] = useState(false);
+  const mountAfterRestore = lastRestoreSet && mounts;
+  const command: Command = {
+    type: 'restoreStore',
+    node: props.computer.name,
+    server: evs.name,
+    storageGroup: entry.storageGroup,
+    store: entry.store,
+    backup: backup.number,
+    folder: folder.trim().replace(/(?<!:)\\$/, ''),
+    lastRestoreSet,
+    mountAfterRestore,
+  };
+  const verdict = props.commands.query(command);
+  const blocked = folder.trim() === '' ? t('restoreStore.noFolder') : getRejectionMessage(verdict);
+  return (
+    <Dialog
+      title={t('restoreStore.title')}
+      width={32}
+      onClose={onClose}
+      onSubmit={() => blocked === '' && props.onStart(command) && onClose()}
+      buttons={<ConfirmButtons blocked={blocked} onCancel={onClose} />}
+    >
+      <div className="k-stack">
+        <PropertyList
+          className="bk-facts"
+          entries={[
+            [t('restoreStore.server'), evs.name],
+            [t('column.store'), entry.store],
+            [
+              t('restoreStore.backup'),
+              `${t(`type.${backup.backupType}`)}, ${formatTimestamp(world, backup.startedAt)}`,
+            ],
+          ]}
+        />
+        <TextField label={t('restoreStore.folder')} value={folder} maxLength={260} onChange={setFolder} />
+        <div className="k-component">
+          <CheckBox isChecked={lastRestoreSet} onChange={setLastRestoreSet}>
+            {t('restoreStore.last')}
+          </CheckBox>
+          <p className="k-note">{t('restoreStore.lastHint')}</p>
+        </div>
+        <CheckBox
+          isChecked={mountAfterRestore}
+          isDisabled={!lastRestoreSet}
+          reason={t('restoreStore.needsLast')}
+          onChange={setMounts}
+        >
+          {t('restoreStore.mount')}
+        </CheckBox>
+        <WarningList texts={warningTexts(verdict)} />
+        <RejectionMessage text={blocked} />
+      </div>
+    </Dialog>
+  );
+}
+
+function ConfirmButtons({ blocked, onCancel }: { blocked: string; onCancel: () => void }): ReactNode {
+  const { t } = useTranslation('ui');
+  return (
+    <>
+      <Button type="submit" isDefault isDisabled={blocked !== ''} reason={blocked}>
+        {t('button.ok')}
+      </Button>
+      <Button onPress={onCancel}>{t('button.cancel')}</Button>
+    </>
+  );
+}

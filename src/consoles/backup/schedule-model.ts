@@ -1,0 +1,37 @@
+import type { BackupSchedule, CommandOf, ExchangeVirtualServer } from '#domain';
+import { weekdays } from './backup-formats.ts';
+import { type BackupDraft, toBackupSelection } from './backup-selection.ts';
+
+/** The fields on the Schedule tab of a scheduled backup. */
+export interface ScheduleDraft {
+  readonly name: string;
+  readonly time: string;
+  readonly days: readonly number[];
+  readonly followsServer: boolean;
+}
+
+export const toScheduleDraft = (schedule?: BackupSchedule): ScheduleDraft => ({
+  name: schedule?.name ?? '',
+  time: schedule?.time ?? '23:00',
+  days: schedule?.days ?? weekdays,
+  followsServer: schedule?.followsServer ?? false,
+});
+
+/** Builds the command that saves a scheduled backup. It accepts a time without a leading zero. */
+export function buildScheduleCommand(
+  node: string,
+  evs: ExchangeVirtualServer,
+  draft: BackupDraft,
+  { name, time, days, followsServer }: ScheduleDraft,
+): CommandOf<'scheduleBackup'> {
+  return {
+    type: 'scheduleBackup',
+    node,
+    server: evs.name,
+    ...toBackupSelection(evs, draft),
+    name: name.trim(),
+    time: time.trim().replace(/^\d:/, '0$&'),
+    ...(days.length === weekdays.length ? {} : { days: weekdays.filter((day) => days.includes(day)) }),
+    followsServer,
+  };
+}
