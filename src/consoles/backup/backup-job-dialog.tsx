@@ -6,6 +6,7 @@ import { formatClock } from '#i18n';
 import { MessageBox } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
+import { buildCancelCommand } from './backup-model.ts';
 import { BackupProgressDialog } from './backup-progress.tsx';
 
 export interface BackupJobDialogProps {
@@ -27,7 +28,7 @@ export function BackupJobDialog(props: BackupJobDialogProps): ReactNode {
       job={job}
       node={computer.name}
       now={props.world.now}
-      onCancel={() => void commands.submit({ type: 'cancelBackup', node: computer.name })}
+      onCancel={() => void commands.submit(buildCancelCommand(props.world, computer, job))}
       onClose={onClose}
     />
   );

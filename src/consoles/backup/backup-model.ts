@@ -1,5 +1,14 @@
-import type { BackupContent, BackupKind, BackupSet, CommandOf, ComputerNode, Verdict, World } from '#domain';
-import { listComputerBackups, rows } from '#domain/selectors';
+import type {
+  BackupContent,
+  BackupKind,
+  BackupSet,
+  CommandOf,
+  ComputerNode,
+  Job,
+  Verdict,
+  World,
+} from '#domain';
+import { listComputerBackups, rows, runningJobs } from '#domain/selectors';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 
 /** The state and commands that the tabs and dialogs of the Backup utility share. */
@@ -39,6 +48,16 @@ export function buildBackupCommand(
   destination: BackupDestination,
 ): CommandOf<'backUpNode'> {
   return { type: 'backUpNode', node, kind, media: getMediaName(destination) || ' ' };
+}
+
+/** Builds the command that cancels a job. It names the job only if the computer is running several. */
+export function buildCancelCommand(
+  world: World,
+  computer: ComputerNode,
+  job: Job,
+): CommandOf<'cancelBackup'> {
+  const command = { type: 'cancelBackup', node: computer.name } as const;
+  return runningJobs(world, computer).length > 1 ? { ...command, job: job.id } : command;
 }
 
 /** A row on the Restore and Manage Media tab. */

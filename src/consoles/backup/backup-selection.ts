@@ -7,6 +7,7 @@ import {
   listExchangeVirtualServers,
   listSelectedStores,
   type StoreWithStorageGroup,
+  sameName,
   storesOf,
 } from '#domain/selectors';
 import type { TreeNode } from '#ui';
@@ -109,7 +110,11 @@ export function toBackupSelection(evs: ExchangeVirtualServer, draft: BackupDraft
   const groups = [...new Set(checked.map(({ group }) => group))];
   const storageGroups = groups.map(({ name }) => name);
   if (groups.flatMap(({ stores }) => stores).length === checked.length) return { ...base, storageGroups };
-  return { ...base, storageGroups, stores: checked.map(({ store }) => store.name) };
+  const toName = ({ group, store }: StoreWithStorageGroup) => {
+    const isUnique = storesOf(evs).filter((one) => sameName(one.store.name, store.name)).length === 1;
+    return isUnique ? store.name : `${group.name}\\${store.name}`;
+  };
+  return { ...base, storageGroups, stores: checked.map(toName) };
 }
 
 /** Returns the draft from which the user edits a scheduled backup. */

@@ -5,7 +5,7 @@ import { Button, Dialog, MessageBox, ProgressBar } from '#ui';
 import { PropertyList } from '../shared/property-list.tsx';
 import { getSetupProgress } from '../shared/setup-progress.ts';
 import { formatWholeSeconds } from './backup-formats.ts';
-import type { BackupContext } from './backup-model.ts';
+import { type BackupContext, buildCancelCommand } from './backup-model.ts';
 import { BackupReport, RestoreReport } from './store-job-reports.tsx';
 import { findBackup, findStoreJob, type StoreJob, type StoreJobRef, toStoreJobRef } from './store-jobs.ts';
 
@@ -63,7 +63,7 @@ export function StoreJobDialog({
           buttons={['yes', 'no']}
           onAnswer={(answer) => {
             setConfirming(false);
-            if (answer === 'yes') commands.submit({ type: 'cancelBackup', node: computer.name });
+            if (answer === 'yes') commands.submit(buildCancelCommand(world, computer, running));
           }}
         >
           {t(`progress.confirmCancel.${shown.kind}`)}
