@@ -2,6 +2,7 @@ import { createWorld, type World } from '#domain';
 import { createSession, runScript } from '#session';
 import { getFirstLevel } from '../levels/support.ts';
 import { buildExchangeCluster } from '../support/build-cluster.ts';
+import { roomWithShelf } from '../support/shelf.ts';
 import { twoNodeRoom } from '../support/worlds.ts';
 
 /**
@@ -32,8 +33,10 @@ export function createStartingWorlds(seed: number): {
   return {
     built: [
       buildExchangeCluster(twoNodeRoom(), seed).world,
-      buildExchangeCluster({ ...twoNodeRoom(), clients: { outlook: 3, outlookCached: 3, owa: 2 } }, seed + 1)
-        .world,
+      buildExchangeCluster(
+        { ...roomWithShelf(), clients: { outlook: 3, outlookCached: 3, owa: 2 } },
+        seed + 1,
+      ).world,
     ],
     stages: [createWorld(twoNodeRoom(), seed), ...captureSolutionWorlds(seed)],
   };
