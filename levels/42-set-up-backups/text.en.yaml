@@ -1,0 +1,139 @@
+title: Back up and restore Exchange stores
+summary: EVS1 has never been backed up. Set up nightly backups, and test a restore before you need one.
+briefing:
+  - >-
+    Situation: It is 2:00 PM on Tuesday. EVS1 has served 300 users since last week, but its stores have never
+    been backed up. The transaction logs on drive L grow every day. Both nodes use the same database files, so
+    failover offers no protection against a damaged database.
+  - >-
+    Task: Take a full backup of every store, and schedule a nightly full backup. Test the backup by restoring
+    the mailbox store to a recovery storage group, and then remove that group. If a database fails this week,
+    restore it from backup to its original location.
+  - >-
+    Constraints: The backups and the test must not interrupt users. The nightly job must not overlap online
+    maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
+plan:
+  - { label: EVS1, value: '300 users, on NODE1' }
+  - { label: Databases, value: 'S:\Exchsrvr\MDBDATA' }
+  - { label: Transaction logs, value: 'L:\Exchsrvr\mdbdata' }
+  - { label: Nightly job, value: 'Normal backup of all stores to tape, daily at 22:00' }
+  - { label: Maintenance window, value: '00:00 to 05:00' }
+  - { label: Recovery storage group, value: 'On drive S' }
+  - { label: Temporary folder for restores, value: 'S:\Temp' }
+objectives:
+  backup:
+    title: Take a full backup of every store
+    hints:
+      - An online backup reads the stores while they are mounted, so users can keep working.
+      - >-
+        Use Backup to take a normal backup of the whole storage group, including the public folder store. A
+        copy backup does not count as a full backup. Leave circular logging turned off.
+      - - >-
+          On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
+          select “Advanced Mode”.
+        - >-
+          On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group
+          on EVS1.
+        - Select “Start Backup”, and start a normal backup to tape.
+        - >-
+          Select “Next event” until the backup is complete. Event 224 in the Application log confirms that the
+          logs were truncated.
+  schedule:
+    title: Schedule a nightly backup outside the maintenance window
+    hints:
+      - >-
+        A backup stops online defragmentation in the storage group that it reads. Choose a time at which the
+        two do not overlap.
+      - >-
+        Schedule a daily normal backup of all stores. The job takes about 20 minutes and must end before
+        midnight or start after 5:00 AM.
+      - - >-
+          On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group
+          on EVS1.
+        - Select “Start Backup”, and schedule a daily normal backup at 22:00.
+  test-restore:
+    title: Test the backup in a recovery storage group
+    hints:
+      - >-
+        A recovery storage group can mount a restored copy of a mailbox store while the production store stays
+        mounted.
+      - >-
+        Create the group in Exchange System Manager, and add the mailbox store to it. While the group exists,
+        Backup redirects restores to it. Do not dismount the production store.
+      - - >-
+          In Exchange System Manager, right-click EVS1, select “New”, and create a recovery storage group on
+          drive S.
+        - Right-click the new group and add Mailbox Store (EVS1).
+        - >-
+          In Backup, on the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the latest backup,
+          and then select “Start Restore”.
+        - >-
+          Enter S:\Temp as the temporary location. Mark the backup as the last restore set, and mount the
+          database after the restore.
+  clean-up:
+    title: Remove the recovery storage group
+    hints:
+      - >-
+        If you keep the recovery storage group, it also receives the next restore that is intended for the
+        production store.
+      - >-
+        Dismount and delete the restored copy, and then delete the empty group. The copy has the same name as
+        the production store, so check which one is selected.
+      - - >-
+          In Exchange System Manager, expand Recovery Storage Group. Right-click the store in that group and
+          select “Dismount Store”.
+        - Right-click the same store and select “Delete”.
+        - Right-click Recovery Storage Group and select “Delete”.
+  recover:
+    title: Recover from a database failure
+    hints:
+      - >-
+        Let the simulation run until Wednesday morning. When users report a problem, check the stores in
+        Exchange System Manager and read the Application log.
+      - >-
+        Restore the latest backup over the damaged store. Keep the Information Store resource online, and
+        leave the logs on drive L in place. Exchange replays them to recover the email that arrived after the
+        backup.
+      - - >-
+          Select “Next event” until the mailbox store fails. Make sure that the recovery storage group has
+          been removed.
+        - >-
+          In Exchange System Manager, open the properties of Mailbox Store (EVS1). On the “Database” tab,
+          select “This database can be overwritten by a restore”.
+        - >-
+          In Backup, on the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the latest backup,
+          and then select “Start Restore”.
+        - >-
+          Enter S:\Temp as the temporary location. Mark the backup as the last restore set, and mount the
+          database after the restore.
+tickets:
+  damage:
+    from: Petra Lang, Accounting
+    says: >-
+      Nobody here can open Outlook. I received some important invoices this morning. They aren't gone, are
+      they?
+tempting:
+  omits-a-store: >-
+    Backing up only the mailbox store leaves the public folders unprotected. The stores in a storage group
+    share their logs, so Exchange also truncates no logs until every store has been backed up.
+  circular-logging: >-
+    Circular logging saves disk space by discarding the logs that a restore needs. All email that arrived
+    after the last backup is lost.
+  restores-over-production: >-
+    Testing a backup on the production store locks out every user for the entire restore. If the backup turns
+    out to be unusable, you have also overwritten the only good database.
+  keeps-the-recovery-group: >-
+    A leftover recovery storage group receives the next restore. Backup reports success, but the production
+    store is still damaged.
+  moves-the-group: >-
+    Moving EVS1 only delays the restore, because the other node uses the same damaged database file.
+lessons:
+  - >-
+    A cluster protects against server failure, but it has only one copy of each database. To recover a
+    database without losing email, you need a full backup and every transaction log written since then.
+  - >-
+    A normal backup of every store in a storage group also truncates the logs. Check the Application log each
+    morning for events 213 (backup completed) and 224 (logs truncated).
+  - >-
+    Test restores regularly in a recovery storage group, and remove the group afterward. The test also shows
+    how long a real restore will take.
