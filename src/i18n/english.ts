@@ -10,6 +10,7 @@ import eventReference from './locales/en/event-reference.json' with { type: 'jso
 import events from './locales/en/events.json' with { type: 'json' };
 import incident from './locales/en/incident.json' with { type: 'json' };
 import levelsSchema from './locales/en/levels-schema.json' with { type: 'json' };
+import promptDatabase from './locales/en/prompt-database.json' with { type: 'json' };
 import promptNetwork from './locales/en/prompt-network.json' with { type: 'json' };
 import promptSystem from './locales/en/prompt-system.json' with { type: 'json' };
 import reasons from './locales/en/reasons.json' with { type: 'json' };
@@ -28,6 +29,7 @@ const namespaces: Readonly<Record<string, MessageTree>> = {
   values,
   'levels-schema': levelsSchema,
   reasons,
+  'prompt-database': promptDatabase,
   'prompt-network': promptNetwork,
   'prompt-system': promptSystem,
   'consoles-services': consolesServices,

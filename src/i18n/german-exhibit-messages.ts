@@ -2,6 +2,7 @@ import clusterLog from './locales/de/cluster-log.json' with { type: 'json' };
 import consolesPrompt from './locales/de/consoles-prompt.json' with { type: 'json' };
 import consolesServices from './locales/de/consoles-services.json' with { type: 'json' };
 import consolesWindows from './locales/de/consoles-windows.json' with { type: 'json' };
+import promptDatabase from './locales/de/prompt-database.json' with { type: 'json' };
 import promptNetwork from './locales/de/prompt-network.json' with { type: 'json' };
 import promptSystem from './locales/de/prompt-system.json' with { type: 'json' };
 import reasons from './locales/de/reasons.json' with { type: 'json' };
@@ -15,6 +16,7 @@ export const germanExhibitMessages: Readonly<Record<string, MessageTree>> = {
   'consoles-prompt': consolesPrompt,
   'consoles-services': consolesServices,
   'consoles-windows': consolesWindows,
+  'prompt-database': promptDatabase,
   'prompt-network': promptNetwork,
   'prompt-system': promptSystem,
   reasons,

@@ -34,6 +34,7 @@ import type levelsSchema from './locales/en/levels-schema.json';
 import type lms from './locales/en/lms.json';
 import type lti from './locales/en/lti.json';
 import type practice from './locales/en/practice.json';
+import type promptDatabase from './locales/en/prompt-database.json';
 import type promptNetwork from './locales/en/prompt-network.json';
 import type promptSystem from './locales/en/prompt-system.json';
 import type rack from './locales/en/rack.json';
@@ -70,6 +71,7 @@ export interface Resources {
   'consoles-services': typeof consolesServices;
   'consoles-task-manager': typeof consolesTaskManager;
   'consoles-prompt': typeof consolesPrompt;
+  'prompt-database': typeof promptDatabase;
   'prompt-network': typeof promptNetwork;
   'prompt-system': typeof promptSystem;
   'consoles-exchange': typeof consolesExchange;

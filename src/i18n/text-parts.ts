@@ -57,6 +57,7 @@ export const chunkByNamespace = {
   'consoles-nlb': 'consoles',
   'consoles-esm': 'consoles',
   'consoles-prompt': 'consoles',
+  'prompt-database': 'consoles',
   'prompt-network': 'consoles',
   'prompt-system': 'consoles',
   'consoles-services': 'consoles',

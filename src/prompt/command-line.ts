@@ -1,4 +1,4 @@
-import { stripQuotes } from './tokens.ts';
+import { parseProgramCall, stripQuotes } from './tokens.ts';
 
 /** A redirection such as `> file`, `2>> file`, `< file` or `2>&1`. */
 export interface Redirection {
@@ -46,6 +46,13 @@ export function parseCommandLine(line: string): readonly ChainLink[] | null {
   const isIncomplete = ({ text, redirections }: Stage) =>
     text.trim() === '' || redirections.some(({ target }) => target === '');
   return links.some(({ stages }) => stages.some(isIncomplete)) ? null : links;
+}
+
+/** Lists the programs that a command line calls, with their unquoted arguments. */
+export function listProgramCalls(line: string): readonly { name: string; words: readonly string[] }[] {
+  return (parseCommandLine(line) ?? [])
+    .flatMap(({ stages }) => stages.map(({ text }) => parseProgramCall(text)))
+    .map(({ name, words }) => ({ name, words: words.map(stripQuotes) }));
 }
 
 function toRedirection({

@@ -1,3 +1,4 @@
+export { listProgramCalls } from './command-line.ts';
 export { isFailureExitCode, toWindowsErrorCode, type WindowsErrorCode, windowsErrorCodes } from './errors.ts';
 export {
   findMailbox,
@@ -12,6 +13,7 @@ export {
 } from './network/mailboxes.ts';
 export { workstationName } from './network/reachability.ts';
 export { listProgramDescriptions } from './program-descriptions.ts';
+export { progressDots } from './progress.ts';
 export type {
   CommandLinePlan,
   PipedTextFormatter,

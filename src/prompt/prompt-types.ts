@@ -17,15 +17,19 @@ export interface ShellState {
   readonly consoles?: readonly string[];
   /** The program that receives the typed lines instead of the shell. */
   readonly interactive?: InteractiveProgram | undefined;
+  /** Whether a script is running the commands, so that nobody can answer a program's questions. */
+  readonly isUnattended?: boolean;
 }
 
-/** A text file created by redirection. */
+/** A text file created by redirection, or a folder created by `md`. */
 export interface UserFile {
   /** Identifies the volume and the folder on it. */
   readonly folder: string;
   readonly name: string;
   readonly lines: readonly string[];
   readonly writtenAt: number;
+  /** A folder's `name` is its path on the volume. A deleted file keeps its entry, to replace older copies. */
+  readonly kind?: 'folder' | 'deleted';
 }
 
 /** A running program that reads lines from the keyboard, such as `diskpart` or `telnet`. */
@@ -79,6 +83,15 @@ export interface PromptWait {
   /** The timeout in simulated time, or null to wait indefinitely. */
   readonly timeoutMs: number | null;
   readonly done: (world: World) => boolean;
+  /** Measures a job that has a known duration. */
+  readonly progress?: (world: World) => JobProgress;
+  /** The command that Ctrl+C submits. Without one, the operation continues in the background. */
+  readonly cancel?: Command;
+}
+
+export interface JobProgress {
+  readonly percent: number;
+  readonly remainingMinutes: number;
 }
 
 /** A command line's final output and exit code. */
@@ -168,7 +181,7 @@ export interface ProgramEntry {
   readonly readsInput?: true;
   /** The lowest exit code at which the output goes to standard error. Many tools never use that stream. */
   readonly stderrFromExitCode?: number;
-  /** Whether Tab completes the arguments as paths. */
+  /** Whether Tab completes the arguments as paths. Switches are still completed by `complete`. */
   readonly takesPaths?: 'folders' | 'files';
   /** Returns the tab completion candidates for the argument that follows `words`. */
   readonly complete?: (world: World, words: readonly string[]) => readonly string[];

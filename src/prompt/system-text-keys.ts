@@ -54,6 +54,8 @@ const names = [
   'dir.free',
   'dir.total',
   'dir.notFound',
+  'confirm.prompt',
+  'confirm.canceled',
   'findstr.badCommandLine',
   'findstr.cannotOpen',
   'sc.failed',

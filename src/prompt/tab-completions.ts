@@ -31,7 +31,8 @@ export function getTabCompletions(world: World, line: string, at = initialShellS
   const last = endsInsideToken(line) ? (tokens.at(-1) ?? '') : '';
   const before = line.slice(0, line.length - last.length);
   const earlier = last === '' ? tokens : tokens.slice(0, -1);
-  const paths = findProgramEntry(parseProgramCall(earlier[0] ?? '').name)?.takesPaths;
+  const entry = findProgramEntry(parseProgramCall(earlier[0] ?? '').name);
+  const paths = last.startsWith('/') && entry?.complete !== undefined ? undefined : entry?.takesPaths;
   const [lead, part] = paths === undefined ? partToComplete(last) : ['', last];
   const typed = stripQuotes(part).toLowerCase();
   const context = { world, at, reader: untranslatedFormatter };

@@ -1,3 +1,4 @@
+import { databaseMessageKeys } from './databases/text-keys.ts';
 import { windowsErrorCodes } from './errors.ts';
 
 import { networkMessageKeys } from './network/text-keys.ts';
@@ -8,6 +9,7 @@ import { systemMessageKeys } from './system-text-keys.ts';
  * translation.
  */
 export const promptMessageKeys = [
+  ...databaseMessageKeys,
   ...networkMessageKeys,
   ...systemMessageKeys,
   'shell.notRecognized',

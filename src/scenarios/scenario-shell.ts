@@ -1,5 +1,5 @@
-import { nodeId, nodeState, type Verdict } from '#domain';
-import { hours } from '#kernel';
+import type { Verdict, World } from '#domain';
+import { hours, minutes } from '#kernel';
 import {
   type CommandLinePlan,
   finishCommand,
@@ -7,11 +7,13 @@ import {
   initialShellState,
   type PipedTextFormatter,
   type PromptOutputItem,
+  type PromptWait,
   planCommandLine,
   renderOutput,
   type ShellState,
 } from '#prompt';
 import type { ScenarioLab } from './build-initial-state.ts';
+import { chooseDefaultComputer } from './default-computer.ts';
 import type { ScenarioStep } from './scenario-schema.ts';
 
 /** Creates the formatter for prompt output, given the world's `startsAtMs`. */
@@ -30,7 +32,7 @@ export interface TracedCommandLine {
 /** Advances the lab until `done` returns true or the time is reached. */
 type Advance = (untilMs: number, done: () => boolean) => unknown;
 
-/** The longest that a chain waits for a command without a timeout of its own. */
+/** The longest that a chain waits for a command without a timeout, beyond any known duration. */
 const MAX_WAIT_MS = hours(1);
 
 /** The command prompts of a scenario. Directories and redirected files persist between steps. */
@@ -53,16 +55,21 @@ export class ScenarioShell {
   }
 
   /**
-   * Runs a command line on the specified node, or on the first node that is Up. Time advances only while
+   * Runs a command line on the specified node, or on a default one. Time advances only while
    * the line has another command to run. With `isTyped`, the line behaves as in a Command Prompt window: it
    * always waits for its commands, and an interactive program reads the next line.
    */
   run(lab: ScenarioLab, given: NonNullable<ScenarioStep['run']>, advance: Advance, isTyped = false) {
     const { stage } = lab;
-    const { line, on: node = firstUp(lab) } = typeof given === 'string' ? { line: given } : given;
+    const { line, on } = typeof given === 'string' ? { line: given, on: undefined } : given;
+    const node = on ?? chooseDefaultComputer(stage.world(), lab.plan.nodes, line);
     const { now: atMs, startsAtMs } = stage.world();
     const formatter = this.#createFormatter(startsAtMs);
-    let at: ShellState = { ...(this.#places.get(node) ?? initialShellState(node)), files: this.#files };
+    let at: ShellState = {
+      ...(this.#places.get(node) ?? initialShellState(node)),
+      files: this.#files,
+      isUnattended: !isTyped,
+    };
     const prompt = formatPromptString(at);
     const printed: PromptOutputItem[] = [];
     const verdicts: Verdict[] = [];
@@ -71,7 +78,9 @@ export class ScenarioShell {
       const own = plan.commands.map((command) => stage.submit(command));
       const { waitFor } = plan;
       if (waitFor !== null && (isTyped || plan.isChained) && own.every(({ ok }) => ok))
-        advance(stage.world().now + (waitFor.timeoutMs ?? MAX_WAIT_MS), () => waitFor.done(stage.world()));
+        advance(stage.world().now + getWaitLimitMs(waitFor, stage.world()), () =>
+          waitFor.done(stage.world()),
+        );
       const { output, place } = finishCommand(plan, own, stage.world());
       printed.push(...plan.opening, ...output);
       verdicts.push(...own);
@@ -86,6 +95,6 @@ export class ScenarioShell {
   }
 }
 
-function firstUp({ stage, plan: { nodes } }: ScenarioLab): string {
-  return nodes.find((name) => nodeState(stage.world(), nodeId(name)) === 'Up') ?? nodes[0] ?? '';
+function getWaitLimitMs({ timeoutMs, progress }: PromptWait, world: World): number {
+  return timeoutMs ?? MAX_WAIT_MS + minutes(progress?.(world).remainingMinutes ?? 0);
 }

@@ -14,6 +14,7 @@ import { useTranslation } from 'react-i18next';
 import { formatPromptString, type PromptOutputItem, renderOutput } from '#prompt';
 import { useCloseWindow, VisuallyHidden } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { JobProgressBar } from './job-progress.tsx';
 import {
   createLineState,
   cycleCompletion,
@@ -54,6 +55,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   }, [terminal.nextId]);
   const keys = useLineKeys({ control, line, setLine, session });
   const isWaiting = waiting !== null;
+  const { progress, cancel } = waiting?.run.waitFor ?? {};
   return (
     <div
       ref={screen}
@@ -66,6 +68,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
           <MemoizedEntry key={entry.id} entry={entry} />
         ))}
       </div>
+      {progress !== undefined && <JobProgressBar session={session} measure={progress} />}
       <div className="prompt-line">
         <label htmlFor={`${ids}line`}>
           <VisuallyHidden>{t('window.input', { node })} </VisuallyHidden>
@@ -88,7 +91,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
         />
       </div>
       <p className="prompt-wait" role="status">
-        {isWaiting ? t('window.waiting') : ''}
+        {isWaiting ? t(cancel === undefined ? 'window.waiting' : 'window.running') : ''}
       </p>
       {!isWaiting && <PinOutputButton session={session} node={node} terminal={terminal} />}
       <VisuallyHidden>

@@ -174,8 +174,16 @@ export function completePendingCommand(
     : runTerminalLines(session, result.terminal, waiting.rest);
 }
 
-/** Handles Ctrl+C during a wait. The prompt returns, but the cluster operation continues. */
-export function interruptWait(terminal: TerminalState, { run }: PendingCommand): TerminalResult {
-  const interrupted = print(terminal, [{ kind: 'raw', text: '^C' }]);
-  return { terminal: { ...interrupted, place: run.place }, waiting: null, isOver: false };
+/** Handles Ctrl+C during a wait. It stops a program such as `eseutil`, but a cluster operation continues. */
+export function interruptWait(
+  session: SimCommandTarget,
+  terminal: TerminalState,
+  { run, verdicts }: PendingCommand,
+): TerminalResult {
+  const cancel = run.waitFor?.cancel;
+  const isStopped = cancel !== undefined && session.submit(cancel).ok;
+  const interrupted = isStopped
+    ? finish(terminal, run, verdicts, session.frame().world)
+    : { ...terminal, place: run.place };
+  return { terminal: print(interrupted, [{ kind: 'raw', text: '^C' }]), waiting: null, isOver: false };
 }

@@ -74,9 +74,9 @@ export function useTerminal(session: Session, node: string): TerminalControl {
       setTurn(
         waiting === null
           ? { terminal: cancelInputLine(terminal, line), waiting, isOver: false }
-          : interruptWait(terminal, waiting),
+          : interruptWait(session, terminal, waiting),
       ),
-    [terminal, waiting],
+    [session, terminal, waiting],
   );
   return { turn, enter, interrupt };
 }

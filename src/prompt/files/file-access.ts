@@ -5,23 +5,21 @@ import {
   findDiskContainingPath,
   findNodeByName,
   freeDiskSpaceMb,
+  getArchiveShare,
+  isInFolder,
   mountPath,
   sameName,
   volumeAccessPath,
 } from '#domain';
-import { findServer } from '../programs/remote-server.ts';
+import { findServer, reachesDomainController } from '../programs/remote-server.ts';
 import type { ProgramContext, PromptOutputItem, ShellState, UserFile } from '../prompt-types.ts';
 import { messageLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
-import { baseNameOf, createWildcardTest, driveOf, parentOf, resolveWindowsPath } from './paths.ts';
+import { listExchangeFolders } from './exchange-files.ts';
+import { baseNameOf, createWildcardTest, parentOf, resolveWindowsPath } from './paths.ts';
 import { listMountedDisks, listShares } from './shares.ts';
-import {
-  type FolderContents,
-  listSharedFolders,
-  listSystemFolders,
-  type SimulatedFile,
-  textFile,
-} from './volume-contents.ts';
+import { type FolderContents, type SimulatedFile, textFile } from './simulated-file.ts';
+import { listSharedFolders, listSystemFolders } from './volume-contents.ts';
 
 const errorMessages = {
   isFolder: 'file.denied',
@@ -45,8 +43,9 @@ export interface Folder {
   readonly path: string;
   /** The path on the server that holds the folder. */
   readonly localPath: string;
+  /** The server that holds the folder. For the archive share, it is the local server. */
   readonly node: ComputerNode;
-  /** The shared disk, or undefined for the system drive. */
+  /** The shared disk, or undefined for the system drive and the archive share. */
   readonly disk: Disk | undefined;
   readonly subfolders: readonly string[];
   readonly listFiles: () => readonly SimulatedFile[];
@@ -57,10 +56,14 @@ export function openFolder(context: ProgramContext, typed: string): Folder | Fil
   const { world, at } = context;
   const path = resolveWindowsPath(at, typed);
   const [root, server, shareName = ''] = /^\\\\([^\\]*)\\?([^\\]*)/.exec(path) ?? [''];
-  const node = server === undefined ? findNodeByName(world, at.node) : findServer(context, server);
+  const isArchive = server !== undefined && reachesDomainController(context, server);
+  const node =
+    server === undefined || isArchive ? findNodeByName(world, at.node) : findServer(context, server);
   if (node === undefined) return server === undefined ? 'noFolder' : 'noServer';
   if (server === undefined) return openLocalFolder(context, node, path);
-  const share = listShares(world, node).find((each) => sameName(each.name, shareName) && each.path !== '');
+  const archive = getArchiveShare(world);
+  const shares = isArchive ? [{ name: baseNameOf(archive), path: archive }] : listShares(world, node);
+  const share = shares.find((each) => sameName(each.name, shareName) && each.path !== '');
   if (share === undefined) return 'noShare';
   const sharePath = resolveWindowsPath(at, share.path);
   const folder = openLocalFolder(context, node, `${sharePath}${path.slice(root.length)}`);
@@ -73,13 +76,18 @@ function openLocalFolder(context: ProgramContext, node: ComputerNode, path: stri
   const { world, at } = context;
   const mounted = listMountedDisks(world, node);
   const disk = findDiskContainingPath(world, path);
-  if (disk === undefined ? driveOf(path) !== 'C:' : !mounted.includes(disk)) return 'noFolder';
+  const volume = getVolume(context, { localPath: path, node, disk });
+  if (disk === undefined ? !isInFolder(path, volume.root) : !mounted.includes(disk)) return 'noFolder';
   if (disk?.volume?.fileSystem === 'RAW') return 'unformatted';
   const entries: readonly FolderContents[] = [
-    { path: driveOf(path) },
+    { path: volume.root },
     ...listMountPointFolders(context),
     ...listSystemFolders(world, node, context.reader),
     ...listSharedFolders(world),
+    ...listExchangeFolders(world, node),
+    ...(at.files ?? [])
+      .filter(({ kind, folder }) => kind === 'folder' && folder === volume.key)
+      .map(({ name }) => ({ path: `${volume.root}${name}` })),
   ].map((entry) => ({ ...entry, path: entry.path.replace(/\\+$/, '') }));
   const inside = entries.filter((entry) =>
     `${entry.path}\\`.toLowerCase().startsWith(`${path}\\`.toLowerCase()),
@@ -95,7 +103,7 @@ function openLocalFolder(context: ProgramContext, node: ComputerNode, path: stri
     listFiles: () => [
       ...inside.flatMap((entry) => (entry.path.length === path.length ? (entry.listFiles?.() ?? []) : [])),
       ...(at.files ?? [])
-        .filter((file) => file.folder === key)
+        .filter((file) => file.folder === key && file.kind === undefined)
         .map(({ name, lines, writtenAt }) => textFile(name, lines, writtenAt)),
     ],
   };
@@ -105,11 +113,22 @@ function listMountPointFolders({ world }: ProgramContext): readonly FolderConten
   return Object.values(world.entities.disk).map((disk) => ({ path: mountPath(world, disk) }));
 }
 
+type FolderLocation = Pick<Folder, 'localPath' | 'node' | 'disk'>;
+
+export const isOnArchiveShare = ({ localPath }: FolderLocation): boolean => localPath.startsWith('\\\\');
+
+/** Returns the root of a folder's volume, and a key that identifies the volume on any node. */
+export function getVolume({ world }: ProgramContext, folder: FolderLocation) {
+  const { node, disk } = folder;
+  if (isOnArchiveShare(folder)) return { root: getArchiveShare(world), key: 'archive' };
+  const root = disk === undefined ? 'C:' : volumeAccessPath(world, disk).replace(/\\$/, '');
+  return { root, key: (disk?.id ?? node.id).toLowerCase() };
+}
+
 /** Identifies a folder by its volume, so that a file on a shared disk follows the disk to another node. */
-function folderKey({ world }: ProgramContext, folder: Pick<Folder, 'localPath' | 'node' | 'disk'>): string {
-  const { localPath, node, disk } = folder;
-  const root = disk === undefined ? 'C:' : volumeAccessPath(world, disk);
-  return `${disk?.id ?? node.id}${localPath.slice(root.length)}`.toLowerCase();
+export function folderKey(context: ProgramContext, folder: FolderLocation): string {
+  const { root, key } = getVolume(context, folder);
+  return `${key}${folder.localPath.slice(root.length)}`.toLowerCase();
 }
 
 /** Returns the files that match a path, whose last part can contain wildcards. */

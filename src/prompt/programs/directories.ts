@@ -1,4 +1,4 @@
-import { freeDiskSpaceMb, systemDiskSize } from '#domain';
+import { freeDiskSpaceMb, freeSpaceOnComputerMb } from '#domain';
 import { formatTimestamp } from '../calendar.ts';
 import { type Folder, fileErrorLine, openFolder } from '../files/file-access.ts';
 import {
@@ -10,7 +10,7 @@ import {
   parentOf,
   resolveWindowsPath,
 } from '../files/paths.ts';
-import { BYTES_PER_MB, INSTALLED_AT } from '../files/volume-contents.ts';
+import { BYTES_PER_MB, INSTALLED_AT } from '../files/simulated-file.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import {
   blankLine,
@@ -67,6 +67,9 @@ interface Listing {
 
 /** The switches of `dir`, in lowercase and without the slash or colon. */
 type DirSwitches = readonly string[];
+
+/** The free space that is displayed for the archive share, which has no limit [SIM]. */
+const MAX_FREE_MB = 2_000_000;
 
 const validSwitch = /^([bspwn]|-?c|a(-?d)?|o(-?[nsdeg])?)$/;
 
@@ -164,7 +167,7 @@ function bareListing(listings: readonly Listing[], switches: DirSwitches): Promp
 
 function fullListing(
   { world, reader }: ProgramCall,
-  { disk }: Folder,
+  { disk, node, localPath }: Folder,
   listings: readonly Listing[],
   switches: DirSwitches,
 ): readonly PromptOutputItem[] {
@@ -181,7 +184,10 @@ function fullListing(
   const wideLine = (entries: readonly Entry[]) =>
     rawLine(entries.map(({ name, bytes }) => (bytes === null ? `[${name}]` : name).padEnd(15)).join(' '));
   const all = listings.flatMap(({ entries }) => entries);
-  const freeMb = disk === undefined ? systemDiskSize.freeMb : freeDiskSpaceMb(world, disk);
+  const freeMb =
+    disk === undefined
+      ? Math.min(MAX_FREE_MB, freeSpaceOnComputerMb(world, node.name, localPath))
+      : freeDiskSpaceMb(world, disk);
   return [
     ...listings.flatMap(({ folder, entries }) => [
       ...folderHeading(folder),

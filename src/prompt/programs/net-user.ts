@@ -13,7 +13,7 @@ import {
   type World,
 } from '#domain';
 import { formatTimestamp } from '../calendar.ts';
-import { INSTALLED_AT } from '../files/volume-contents.ts';
+import { INSTALLED_AT } from '../files/simulated-file.ts';
 import { domainControllerName } from '../network/hosts.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {

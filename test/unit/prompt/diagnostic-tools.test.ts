@@ -81,6 +81,7 @@ const logDriveFull: Command = {
   fault: 'logDriveFull',
   target: { kind: 'evs', evs: 'EVS1' },
 };
+const logMissing: Command = { ...logDriveFull, fault: 'logMissing' };
 const restart: Command = { type: 'restartComputer', node: 'NODE2' };
 const stopNode2: Command = { type: 'stopClusterService', node: 'NODE2' };
 const move: Command = { type: 'moveGroup', group: 'EVS1', to: 'NODE2' };
@@ -96,6 +97,13 @@ const systemSymptoms: readonly (readonly [string, readonly Command[], RegExp, Re
   ['dir q:\\mscs', [clusterFault('quorumLogMissing')], /65,536 quolog\.log/, / 0 File\(s\)/],
   ['dir q:', [clusterFault('quorumFull')], /,\d{3} bytes free/, / 0 bytes free/],
   ['dir /s s:\\*.log', [logDriveFull], /res1\.log/, /\d{4} File\(s\).*\n.* 0 bytes free/],
+  [
+    'eseutil /ml s:\\exchsrvr\\mdbdata\\e00',
+    [logMissing],
+    /E00\.log is locked/,
+    /Missing log file: E00\.log/,
+  ],
+  ['isinteg -s EVS1 -test alltests', [logDriveFull], /1 +Online/, /1 +Offline/],
   ['echo a > s:\\x', [logDriveFull], /^$/, /disk/],
   ['cd /d s:\\ && dir /s /b *.edb', [offline], /priv1\.edb/, /cannot find the path/],
   ['dir \\\\NODE2\\c$\\windows\\cluster', [powerOff], /cluster\.log/, /network path/],

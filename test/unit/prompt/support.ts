@@ -1,6 +1,6 @@
 import { assert } from 'vitest';
 import type { Command, Verdict, World } from '#domain';
-import { hours } from '#kernel';
+import { hours, minutes } from '#kernel';
 import {
   type CommandLinePlan,
   finishCommand,
@@ -14,6 +14,7 @@ import {
 } from '#prompt';
 import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
 import services from '../../../src/i18n/locales/en/consoles-services.json' with { type: 'json' };
+import database from '../../../src/i18n/locales/en/prompt-database.json' with { type: 'json' };
 import network from '../../../src/i18n/locales/en/prompt-network.json' with { type: 'json' };
 import system from '../../../src/i18n/locales/en/prompt-system.json' with { type: 'json' };
 import reasons from '../../../src/i18n/locales/en/reasons.json' with { type: 'json' };
@@ -47,6 +48,7 @@ const namespaces = {
   'consoles-prompt': prompt,
   'prompt-system': system,
   'consoles-services': services,
+  'prompt-database': database,
   'prompt-network': network,
   values,
 };
@@ -100,8 +102,11 @@ function runPlan(run: EngineHarness, read: CommandLinePlan): CommandLineResult {
   const { waitFor } = read;
   const isWaiting = waitFor !== null && verdicts.every((verdict) => verdict.ok);
   if (isWaiting) {
-    const until = run.world.now + (waitFor.timeoutMs ?? hours(1));
-    while (!waitFor.done(run.world) && run.world.now < until) run.wait(Math.min(500, until - run.world.now));
+    const knownMs = minutes(waitFor.progress?.(run.world).remainingMinutes ?? 0);
+    const until = run.world.now + (waitFor.timeoutMs ?? hours(1) + knownMs);
+    const stepMs = Math.max(500, knownMs / 20);
+    while (!waitFor.done(run.world) && run.world.now < until)
+      run.wait(Math.min(stepMs, until - run.world.now));
   }
   const { output, place } = finishCommand(read, verdicts, run.world);
   const text = renderEnglish([...read.opening, ...output]);

@@ -7,12 +7,14 @@ export {
   getMailCompleteness,
   getShutdownState,
   listMissingLogs,
+  toDatabaseImage,
   unusedDatabaseMb,
 } from './database-files.ts';
 export { type DatabaseTool, getToolProgram } from './database-tools.ts';
 export { predictFreeSpaceTime } from './disk-space.ts';
 export { dailyLogMb } from './log-growth.ts';
 export {
+  type FileLocation,
   getArchiveShare,
   isAtLocation,
   isInFolder,

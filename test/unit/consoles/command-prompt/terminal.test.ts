@@ -116,7 +116,7 @@ describe('Command Prompt window', () => {
       'hostname',
     ]);
     if (turn.waiting === null) throw new Error('Expected the command to wait.');
-    const interrupted = interruptWait(turn.terminal, turn.waiting);
+    const interrupted = interruptWait(session, turn.terminal, turn.waiting);
     expect(interrupted.waiting).toBeNull();
     expect(interrupted.terminal.history).not.toContain('hostname');
     expect(isWaitOver(turn.waiting, run.world)).toBe(false);

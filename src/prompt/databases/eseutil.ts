@@ -1,0 +1,215 @@
+import {
+  type DatabaseTool,
+  databaseMb,
+  type ExchangeVirtualServer,
+  findEvsByName,
+  findNodeByName,
+  findOriginalStore,
+  findStoreByName,
+  formatLogFileName,
+  getCurrentLog,
+  getLogPrefix,
+  listAllStorageGroups,
+  rows,
+  type StoreWithStorageGroup,
+  sameName,
+  validateCommand,
+  type World,
+} from '#domain';
+import { askToProceed } from '../confirmation.ts';
+import { parentOf, resolveWindowsPath } from '../files/paths.ts';
+import { asksForHelp } from '../programs/switches.ts';
+import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
+import { blankLine, notRecognizedResponse, outputResponse } from '../responses.ts';
+import { type EseutilArguments, type EseutilMode, parseEseutilArguments } from './eseutil-arguments.ts';
+import {
+  type Dump,
+  dumpCheckpoint,
+  dumpHeader,
+  dumpLogs,
+  dumpRestoreEnvironment,
+  dumpSpace,
+  noRestoreEnvironment,
+  PAGES_PER_MB,
+} from './eseutil-dumps.ts';
+import { fileNotFound, findExchangeFile, findRestoreEnvironment, splitTypedPath } from './find-files.ts';
+import { jetFailure, jetRejection, jetSuccess } from './jet-errors.ts';
+import { databaseLine } from './messages.ts';
+import { type ToolCommand, type ToolJob, type ToolReport, toolResponse } from './tool-jobs.ts';
+
+type ModeHandler = (call: ProgramCall, args: EseutilArguments) => ProgramResponse;
+
+export const toToolCommand = (
+  node: string,
+  { evs, placed }: { readonly evs: ExchangeVirtualServer; readonly placed: StoreWithStorageGroup },
+  tool: DatabaseTool,
+): ToolCommand => ({
+  type: 'runDatabaseTool',
+  node,
+  server: evs.name,
+  storageGroup: placed.group.name,
+  store: placed.store.name,
+  tool,
+});
+
+function getSizeMb(world: World, { payload }: ToolJob): number {
+  const evs = findEvsByName(world, payload.server);
+  const placed = evs && findStoreByName(evs, payload.storageGroup, payload.store);
+  return placed === undefined ? 0 : databaseMb(placed.store);
+}
+
+/** The reports of the modes that read the whole database (D-77 to D-82). */
+const reports = {
+  repair: (errors) =>
+    jetSuccess(databaseLine('eseutil.repaired', { errors }), databaseLine('eseutil.afterRepair')),
+  defragment: (errors, world, job) =>
+    errors > 0
+      ? jetFailure('ReadVerifyFailure', databaseLine('eseutil.notDefragmented'))
+      : jetSuccess(databaseLine('eseutil.defragmented', { sizeMb: getSizeMb(world, job) })),
+  integrity: (errors) =>
+    errors > 0
+      ? jetFailure('DatabaseCorrupted', databaseLine('eseutil.corrupt', { errors }))
+      : jetSuccess(databaseLine('eseutil.consistent')),
+  checksum: (errors, world, job) => {
+    const pages = databaseLine('eseutil.pages', { pages: getSizeMb(world, job) * PAGES_PER_MB, errors });
+    return errors > 0 ? jetFailure('ReadVerifyFailure', pages) : jetSuccess(pages);
+  },
+} satisfies Readonly<Partial<Record<DatabaseTool, ToolReport>>>;
+
+const runTool =
+  (tool: keyof typeof reports): ModeHandler =>
+  (call, { target, switches }) => {
+    const file = findExchangeFile(call, target);
+    if (file === undefined) return fileNotFound(call, target);
+    const { origin, path } = file;
+    if (origin.kind !== 'database')
+      return jetFailure('FileInvalidType', databaseLine('eseutil.wrongFileType', { path }));
+    const { evs, placed } = origin;
+    if (placed === undefined) return jetFailure('InvalidPath', databaseLine('eseutil.notInStore', { path }));
+    const typedTemp = switches.get('t');
+    const temp = typedTemp ? { tempPath: resolveWindowsPath(call.at, typedTemp) } : {};
+    const command = { ...toToolCommand(call.at.node, { evs, placed }, tool), ...temp };
+    const heading = [
+      databaseLine(`eseutil.mode.${tool}`, { path: origin.path }),
+      ...(temp.tempPath === undefined ? [] : [databaseLine('eseutil.temporary', { path: temp.tempPath })]),
+    ];
+    const start: Program = ({ world }) => toolResponse(world, command, heading, reports[tool]);
+    const verdict = validateCommand(call.world, command);
+    const warnings = verdict.ok ? verdict.warnings.map((one) => ({ kind: 'reason' as const, ...one })) : [];
+    return warnings.length === 0 ? start(call) : askToProceed(call, warnings, start);
+  };
+
+/** `/cc` replays the restored logs. With `/t`, it ignores those in the log folder (D-39, D-41). */
+const hardRecovery: ModeHandler = (call, { target, switches }) => {
+  const file = findRestoreEnvironment(call, target);
+  if (file === undefined) return noRestoreEnvironment(call, target);
+  const { evs, placed } = file.origin;
+  const { group } = findOriginalStore(evs, placed) ?? placed;
+  const report: ToolReport = (_, world, job) => {
+    const events = world.events.filter(
+      ({ at, data }) => at === job.endsAt && 'store' in data && data.store === placed.store.name,
+    );
+    const logs = events.find((event) => event.type === 'logs.replayed')?.data.logs ?? 0;
+    if (job.state === 'done')
+      return jetSuccess(databaseLine('eseutil.replayed', { store: placed.store.name, logs }));
+    const { first = 0, last = 0 } = events.find((event) => event.type === 'logs.gapFound')?.data ?? {};
+    const nameOf = (log: number) =>
+      formatLogFileName(getLogPrefix(evs, group), log, getCurrentLog(world, group));
+    return jetFailure(
+      'RequiredLogFilesMissing',
+      databaseLine('eseutil.gap', { first: nameOf(first), last: nameOf(last) }),
+    );
+  };
+  const command = toToolCommand(
+    call.at.node,
+    file.origin,
+    switches.has('t') ? 'hardRecoveryToBackup' : 'hardRecovery',
+  );
+  return toolResponse(
+    call.world,
+    command,
+    [databaseLine('eseutil.mode.hardRecovery', { path: file.path })],
+    report,
+  );
+};
+
+/** `/r` finds the storage group by its log prefix and its log folder, which `/l` can specify (D-76). */
+const softRecovery: ModeHandler = ({ world, at }, { target, switches }) => {
+  const [targetFolder, prefix] = splitTypedPath(target);
+  const typedFolder = switches.get('l') ?? targetFolder;
+  const folder = resolveWindowsPath(at, typedFolder);
+  const candidates = rows(world, 'evs')
+    .flatMap((evs) => listAllStorageGroups(evs).map((group) => ({ evs, group })))
+    .filter(({ evs, group }) => sameName(getLogPrefix(evs, group), prefix));
+  const fallback = typedFolder === '' && at.isUnattended === true ? candidates[0] : undefined;
+  const found = candidates.find(({ group }) => sameName(group.logPath, folder)) ?? fallback;
+  if (found === undefined)
+    return jetFailure('MissingLogFile', databaseLine('eseutil.noLogFolder', { prefix, folder }));
+  const { evs, group } = found;
+  const databases = switches.get('d') ? resolveWindowsPath(at, switches.get('d') ?? '') : undefined;
+  if (
+    databases !== undefined &&
+    !group.stores.some(({ database }) =>
+      [database, parentOf(database)].some((path) => sameName(path, databases)),
+    )
+  )
+    return jetFailure('FileNotFound', databaseLine('eseutil.noDatabases', { prefix, folder: databases }));
+  return {
+    commands: [{ type: 'replayLogs', node: at.node, server: evs.name, storageGroup: group.name }],
+    opening: [
+      databaseLine('eseutil.mode.softRecovery', { prefix: prefix.toUpperCase(), folder: group.logPath }),
+      blankLine,
+    ],
+    outcome: ([verdict], after) => {
+      if (verdict?.ok === false) return jetRejection(verdict);
+      const earlier = new Set(world.events);
+      const replayed = after.events.flatMap((event) =>
+        event.type === 'logs.replayed' && !earlier.has(event)
+          ? [databaseLine('eseutil.replayed', { store: event.data.store, logs: event.data.logs })]
+          : [],
+      );
+      return jetSuccess(...(replayed.length === 0 ? [databaseLine('eseutil.nothingToReplay')] : replayed));
+    },
+  };
+};
+
+const dump =
+  (read: Dump): ModeHandler =>
+  (call, { target }) =>
+    read(call, target);
+
+const handlers = {
+  mh: dump(dumpHeader),
+  mk: dump(dumpCheckpoint),
+  ml: dump(dumpLogs),
+  ms: dump(dumpSpace),
+  cm: dump(dumpRestoreEnvironment),
+  r: softRecovery,
+  p: runTool('repair'),
+  d: runTool('defragment'),
+  g: runTool('integrity'),
+  k: (call, args) =>
+    (/(^|\\)[er]0\d(\w*\.log)?$/i.test(args.target) ? dump(dumpLogs) : runTool('checksum'))(call, args),
+  cc: hardRecovery,
+} satisfies Readonly<Record<EseutilMode, ModeHandler>>;
+
+/** Whether the computer has the Exchange tools. They run from any folder, as if `bin` were in the path. */
+export const hasExchangeTools = ({ world, at }: ProgramCall): boolean =>
+  findNodeByName(world, at.node)?.exchange != null;
+
+/** Simulates `eseutil`, which examines, recovers and repairs database files (D-74 to D-79). */
+export const eseutil: Program = (call) => {
+  if (!hasExchangeTools(call)) return notRecognizedResponse('eseutil');
+  if (call.words.length === 0 || asksForHelp(call)) return outputResponse([databaseLine('help.eseutil')]);
+  const args = parseEseutilArguments(call.words);
+  if (typeof args === 'string')
+    return jetFailure(
+      'InvalidParameter',
+      databaseLine('tool.badArgument', { word: args, program: 'eseutil' }),
+    );
+  if (args.target === '' && !args.mode.startsWith('c'))
+    return jetFailure('InvalidParameter', databaseLine('eseutil.noTarget'));
+  const response: ProgramResponse = handlers[args.mode](call, args);
+  const banner = args.switches.has('o') ? [] : [databaseLine('eseutil.banner'), blankLine];
+  return { ...response, opening: [...banner, ...(response.opening ?? [])] };
+};

@@ -1,0 +1,83 @@
+import {
+  type ExchangeVirtualServer,
+  findEvsByName,
+  isStoreRunning,
+  listAllStores,
+  type StoreWithStorageGroup,
+  type World,
+} from '#domain';
+import { askToProceed } from '../confirmation.ts';
+import { asksForHelp, parseSwitches } from '../programs/switches.ts';
+import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
+import { notRecognizedResponse, outputResponse, preformatted } from '../responses.ts';
+import { hasExchangeTools, toToolCommand } from './eseutil.ts';
+import { databaseLine } from './messages.ts';
+import { type ToolReport, toolResponse } from './tool-jobs.ts';
+
+const failure = (line: PromptOutputItem): ProgramResponse => outputResponse([line], 1);
+
+/** Lists the stores by number, as `isinteg` does before it asks for one. */
+function listStores(world: World, evs: ExchangeVirtualServer): PromptOutputItem {
+  const lines = listAllStores(evs).flatMap((placed, index) => {
+    const status = isStoreRunning(world, evs, placed) ? 'Online' : 'Offline';
+    const row = `${String(index + 1).padStart(3)}  ${status.padEnd(8)} ${placed.store.name}`;
+    return placed.group.stores[0] === placed.store ? [placed.group.name, row] : [row];
+  });
+  return preformatted(lines);
+}
+
+function checkStore(
+  { world, at }: ProgramCall,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+  fixes: boolean,
+): ProgramResponse {
+  const report: ToolReport = (errors) => {
+    const advice = errors === 0 ? 'isinteg.clean' : fixes ? 'isinteg.repeat' : 'isinteg.useFix';
+    const summary = databaseLine('isinteg.summary', { errors, fixes: fixes ? errors : 0 });
+    return { output: [summary, databaseLine(advice)], exitCode: 0 };
+  };
+  const command = toToolCommand(at.node, { evs, placed }, fixes ? 'fixTables' : 'checkTables');
+  const heading = databaseLine('isinteg.testing', {
+    storageGroup: placed.group.name,
+    store: placed.store.name,
+  });
+  return toolResponse(world, command, [heading], report);
+}
+
+function askForStore(call: ProgramCall, evs: ExchangeVirtualServer, fixes: boolean): ProgramResponse {
+  const readLine: Program = (answer) => {
+    const placed = /^\s*\d+\s*$/.test(answer.rest) ? listAllStores(evs)[Number(answer.rest) - 1] : undefined;
+    if (placed === undefined) return failure(databaseLine('isinteg.badNumber'));
+    const selected = databaseLine('isinteg.selected', {
+      storageGroup: placed.group.name,
+      store: placed.store.name,
+    });
+    return askToProceed(answer, [selected], (confirmed) => checkStore(confirmed, evs, placed, fixes));
+  };
+  return {
+    output: [databaseLine('isinteg.databases', { server: evs.name }), listStores(call.world, evs)],
+    interactive: { prompt: `${call.reader.text('prompt-database:isinteg.prompt', {})} `, readLine },
+  };
+}
+
+/** Simulates `isinteg -s server [-fix] -test alltests`. A script checks the first dismounted store (D-80). */
+export const isinteg: Program = (call) => {
+  const { world, at, words } = call;
+  if (!hasExchangeTools(call)) return notRecognizedResponse('isinteg');
+  if (words.length === 0 || asksForHelp(call)) return outputResponse([databaseLine('help.isinteg')]);
+  const switches = parseSwitches(words, ['fix', 'verbose'], ['s', 'test', 'l']);
+  if (typeof switches === 'string')
+    return failure(databaseLine('tool.badArgument', { word: switches, program: 'isinteg' }));
+  const [server, test] = [switches.get('s')?.[0]?.replace(/^\\\\/, ''), switches.get('test')?.[0]];
+  if (server === undefined || test?.toLowerCase() !== 'alltests')
+    return failure(databaseLine('help.isinteg'));
+  const evs = findEvsByName(world, server);
+  if (evs === undefined) return failure(databaseLine('isinteg.noServer', { server }));
+  if (at.isUnattended !== true) return askForStore(call, evs, switches.has('fix'));
+  const stores = listAllStores(evs);
+  const placed = stores.find((one) => !isStoreRunning(world, evs, one)) ?? stores[0];
+  return placed === undefined
+    ? failure(databaseLine('isinteg.noServer', { server }))
+    : checkStore(call, evs, placed, switches.has('fix'));
+};

@@ -1,0 +1,68 @@
+import {
+  type ExchangeVirtualServer,
+  getCurrentLog,
+  getLogStream,
+  INITIAL_LOGS_MB,
+  LOG_FILE_MB,
+  type StorageGroup,
+  type World,
+} from '#domain';
+
+/** 200 logs a day (D-6). */
+export const USUAL_LOG_INTERVAL_MS = 432_000;
+/** The rate of a mail loop (D-7) [SIM]. */
+const SHORTEST_LOG_INTERVAL_MS = 500;
+/** The current log when tracking begins. The initial space also includes the two reserve logs. */
+const FIRST_TRACKED_LOG = INITIAL_LOGS_MB / LOG_FILE_MB - 2;
+const GROWTH_SAMPLES = 96;
+
+/** A time at which a generation was the current log. */
+type Sample = readonly [generation: number, at: number];
+
+/** The engine keeps no timestamp per log, but mounts, backups and the growth rate reveal some of them. */
+function listSamples(world: World, evs: ExchangeVirtualServer, group: StorageGroup): readonly Sample[] {
+  const { signature, trackedSince, updatedAt, writers } = getLogStream(world, group);
+  const dismounts = group.stores
+    .flatMap(({ usage = [] }) => usage)
+    .filter(({ logSignature }) => logSignature === signature)
+    .map(({ log, at }): Sample => [log, at]);
+  const backups = (evs.backups ?? []).flatMap(({ stores, endedAt = world.now }) =>
+    stores.flatMap(({ storageGroup, saved }): readonly Sample[] =>
+      storageGroup === group.name && saved?.logSignature === signature ? [[saved.logs[1], endedAt]] : [],
+    ),
+  );
+  const growth = Array.from({ length: writers > 0 ? GROWTH_SAMPLES + 1 : 0 }, (_, index): Sample => {
+    const at = updatedAt + Math.round(((world.now - updatedAt) * index) / GROWTH_SAMPLES);
+    return [getCurrentLog(world, group, at), at];
+  });
+  const current = getCurrentLog(world, group);
+  const known: readonly Sample[] = [
+    ...(signature === 0 ? [[FIRST_TRACKED_LOG, trackedSince] as const] : []),
+    ...dismounts,
+    ...backups,
+    ...growth,
+  ];
+  return known.some(([generation]) => generation === current) ? known : [...known, [current, updatedAt]];
+}
+
+/** Returns a function that estimates when a log was last written. Later logs always have later times. */
+export function createLogClock(
+  world: World,
+  evs: ExchangeVirtualServer,
+  group: StorageGroup,
+): (generation: number) => number {
+  const newestFirst: Sample[] = [];
+  for (const [generation, at] of listSamples(world, evs, group).toSorted(
+    (a, b) => b[0] - a[0] || b[1] - a[1],
+  )) {
+    const [next, nextAt] = newestFirst.at(-1) ?? [generation + 1, Number.POSITIVE_INFINITY];
+    if (generation < next)
+      newestFirst.push([generation, Math.min(at, nextAt - (next - generation) * SHORTEST_LOG_INTERVAL_MS)]);
+  }
+  return (generation) => {
+    const index = newestFirst.findLastIndex(([sampled]) => sampled >= generation);
+    const [next, nextAt] = newestFirst[index] ?? [generation, world.now];
+    const [previous, previousAt] = newestFirst[index + 1] ?? [next - 1, nextAt - USUAL_LOG_INTERVAL_MS];
+    return nextAt - Math.round(((next - generation) * (nextAt - previousAt)) / (next - previous));
+  };
+}

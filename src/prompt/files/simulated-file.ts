@@ -1,0 +1,53 @@
+import type { DatabaseImage, ExchangeVirtualServer, StorageGroup, StoreWithStorageGroup } from '#domain';
+
+export const BYTES_PER_MB = 1_048_576;
+
+/** The timestamp of everything that was created before the simulation began: 30 days earlier [SIM]. */
+export const INSTALLED_AT = -30 * 86_400_000;
+
+/** The part of a virtual server's data that a file represents. */
+export type FileOrigin = { readonly evs: ExchangeVirtualServer } & (
+  | {
+      readonly kind: 'log';
+      readonly group: StorageGroup;
+      readonly signature: number;
+      readonly generation: number;
+      readonly isLocked: boolean;
+    }
+  | { readonly kind: 'checkpoint'; readonly group: StorageGroup }
+  /** Both files of a database have the path of the `.edb` file. `placed` is absent if no store uses them. */
+  | {
+      readonly kind: 'database';
+      readonly path: string;
+      readonly image: DatabaseImage;
+      readonly placed?: StoreWithStorageGroup;
+    }
+  | { readonly kind: 'restoreEnvironment'; readonly placed: StoreWithStorageGroup }
+  | { readonly kind: 'other'; readonly path: string }
+);
+
+/** A file, described from the simulation state. */
+export interface SimulatedFile {
+  readonly name: string;
+  readonly bytes: number;
+  /** The simulated time of the last write. */
+  readonly writtenAt: number;
+  /** The contents. Absent for a binary file. */
+  readonly lines?: readonly string[];
+  readonly origin?: FileOrigin;
+}
+
+/** A folder and some of its files. Several entries can have the same path. Parent folders are implied. */
+export interface FolderContents {
+  readonly path: string;
+  readonly listFiles?: () => readonly SimulatedFile[];
+}
+
+export function textFile(name: string, lines: readonly string[], writtenAt: number): SimulatedFile {
+  return { name, lines, writtenAt, bytes: lines.reduce((sum, line) => sum + line.length + 2, 0) };
+}
+
+export function binaryFile(name: string, mb: number, writtenAt: number, origin?: FileOrigin): SimulatedFile {
+  const file = { name, bytes: Math.round(mb * BYTES_PER_MB), writtenAt };
+  return origin === undefined ? file : { ...file, origin };
+}

@@ -1,0 +1,12 @@
+import type { PromptOutputText } from './prompt-types.ts';
+import { preformatted } from './responses.ts';
+
+/** The scale that `eseutil` prints above its progress bar. */
+export const progressScale: PromptOutputText = preformatted([
+  '0    10   20   30   40   50   60   70   80   90  100',
+  '|----|----|----|----|----|----|----|----|----|----|',
+]);
+
+/** Returns the row of dots below the scale. */
+export const progressDots = (percent: number): PromptOutputText =>
+  preformatted(['.'.repeat(1 + Math.floor(percent / 2))]);
