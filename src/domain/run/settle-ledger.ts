@@ -13,6 +13,7 @@ import {
 } from '../exchange/availability.ts';
 import { sumAffectedUsers, sumWeightedUsers } from '../exchange/clients.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
+import { listAllStores } from '../exchange/stores.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
 import type { DowntimeEntry, DowntimeKind, Ledger, OngoingOutage } from './ledger.ts';
 import { findEvsGroup, findInterruptedInterval, isFurtherFailure, isRepairedFault } from './outage-cause.ts';
@@ -54,6 +55,15 @@ function isUndetected(world: World): boolean {
   );
 }
 
+/** Whether a technician, a restore or a database tool is at work. */
+function isRepairRunning(world: World, evs: EvsId): boolean {
+  const row = world.entities.evs[evs];
+  return (
+    isTechnicianBusy(world) ||
+    (row !== undefined && listAllStores(row).some(({ store }) => store.operation !== undefined))
+  );
+}
+
 /**
  * Returns the downtime kind that applies from now on. `ownAction` and `repair` last until the outage ends.
  */
@@ -63,7 +73,7 @@ function nextKind(tx: Tx, evs: EvsId, open: OngoingOutage): DowntimeKind {
   if (open.kind === 'detection' && isUndetected(tx.world)) return 'detection';
   // Recovery can look idle for an instant between two steps, which does not make the rest of it a repair.
   const isWaiting = tx.cause.kind === 'command' || (open.kind === 'diagnosis' && open.from < tx.world.now);
-  if (isWaiting && isTechnicianBusy(tx.world)) return 'repair';
+  if (isWaiting && isRepairRunning(tx.world, evs)) return 'repair';
   const acted = tx.cause.kind === 'command' && tx.cause.actor.startsWith('trainee');
   return open.kind === 'diagnosis' && acted ? 'repair' : 'diagnosis';
 }

@@ -171,6 +171,10 @@ describe('dial-tone recovery', () => {
     expect(listMailLosses(dialTone)).toMatchObject([{ mailboxes: 500, extent: 'everything' }]);
   });
 
+  it('records the time from the start of the restore as a repair', () => {
+    expect(Object.values(dialTone.ledger.open)).toMatchObject([{ kind: 'repair' }]);
+  });
+
   it('loses the new mail after a swap, until it is merged (D-62)', () => {
     const lab = new DatabaseLab(dialTone).run(...swap);
     expect(lab.world.ledger.open).toEqual({});
