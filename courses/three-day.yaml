@@ -30,7 +30,7 @@ activities:
   # Day 2: Design and operations
   - lab: 07-three-and-one
     day: 2
-    start: "09:30"
+    start: "09:00"
     minutes: 30
     lesson:
       - { minute: 2, fault: serviceCrash, target: { kind: node, node: NODE4 } }
@@ -38,10 +38,10 @@ activities:
         say:
           en: "The Cluster service on NODE4 has failed. Check the System log to see how it recovers."
           de: "Der Clusterdienst auf NODE4 ist ausgefallen. Prüfen Sie im Systemprotokoll, wie er wiederhergestellt wird."
-  - { lab: 13-majority-over-two-sites, day: 2, start: "10:30", minutes: 35 }
+  - { lab: 13-majority-over-two-sites, day: 2, start: "09:45", minutes: 35 }
   - lab: 12-room-for-everyone
     day: 2
-    start: "11:25"
+    start: "10:35"
     minutes: 35
     lesson:
       - { minute: 2, fault: crash, target: { kind: resource, resource: Cluster Name } }
@@ -49,9 +49,10 @@ activities:
         say:
           en: "The Cluster Name resource has failed. Find out why it is online again and why no user noticed."
           de: "Die Ressource Cluster Name ist ausgefallen. Ermitteln Sie, warum sie wieder online ist und kein Benutzer betroffen war."
+  - { lab: 42-set-up-backups, day: 2, start: "11:25", minutes: 35 }
   - lab: 19-four-ways-in
     day: 2
-    start: "13:15"
+    start: "13:00"
     minutes: 30
     lesson:
       - { minute: 2, fault: crash, target: { kind: resource, resource: Cluster IP Address } }
@@ -59,8 +60,9 @@ activities:
         say:
           en: "The Cluster IP Address resource has failed. Check the System log to see which dependent resource was affected."
           de: "Die Ressource Cluster IP Address ist ausgefallen. Prüfen Sie im Systemprotokoll, welche abhängige Ressource betroffen war."
-  - { lab: 20-glass-doors, day: 2, start: "14:05", minutes: 30 }
-  - { lab: 18-back-from-the-floppy, day: 2, start: "15:10", minutes: 45 }
+  - { lab: 20-glass-doors, day: 2, start: "13:40", minutes: 30 }
+  - { lab: 18-back-from-the-floppy, day: 2, start: "14:25", minutes: 45 }
+  - { lab: 44-dial-tone-recovery, day: 2, start: "15:25", minutes: 35 }
   - quiz: { en: "Design and operations", de: "Entwurf und Betrieb" }
     day: 2
     start: "16:10"
@@ -69,9 +71,11 @@ activities:
     topics: [70-293.plan-clusters, 70-284.storage, 70-284.protocols, 70-293.plan-backups]
 
   # Day 3: Troubleshooting and the exam
-  - { lab: 27-not-arrived, day: 3, start: "09:20", minutes: 30 }
-  - { lab: 28-the-red-light, day: 3, start: "10:00", minutes: 30 }
-  - { lab: 29-after-the-alarm, day: 3, start: "10:50", minutes: 35, coach: false }
-  - { lab: 33-all-lamps-green, day: 3, start: "11:35", minutes: 25, coach: false, hints: false }
-  - { lab: 37-half-an-hour, day: 3, start: "13:10", minutes: 35, coach: false, realTime: true }
-  - { exam: exchange-clusters, day: 3, start: "14:20" }
+  - { lab: 27-not-arrived, day: 3, start: "09:00", minutes: 30 }
+  - { lab: 28-the-red-light, day: 3, start: "09:40", minutes: 30 }
+  - { lab: 29-after-the-alarm, day: 3, start: "10:30", minutes: 35, coach: false }
+  - { lab: 33-all-lamps-green, day: 3, start: "11:20", minutes: 25, coach: false, hints: false }
+  - { lab: 43-log-drive-filling-up, day: 3, start: "12:45", minutes: 30 }
+  - { lab: 45-corrupt-database, day: 3, start: "13:25", minutes: 30 }
+  - { lab: 37-half-an-hour, day: 3, start: "14:10", minutes: 35, coach: false, realTime: true }
+  - { exam: exchange-clusters, day: 3, start: "15:00" }

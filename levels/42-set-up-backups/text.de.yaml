@@ -41,9 +41,9 @@ objectives:
           Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
           dann „Erweiterter Modus“.
         - >-
-          Aktivieren Sie auf der Registerkarte „Sichern“ unter Microsoft Exchange Server das Kontrollkästchen
-          für First Storage Group auf EVS1.
-        - Klicken Sie auf „Sicherung starten“ und starten Sie eine normale Sicherung auf Band.
+          Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
+          Kontrollkästchen „Microsoft Information Store“.
+        - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
         - >-
           Klicken Sie auf „Nächstes Ereignis“, bis die Sicherung abgeschlossen ist. Ereignis 224 im
           Anwendungsprotokoll bestätigt, dass die Protokolle abgeschnitten wurden.
@@ -57,9 +57,12 @@ objectives:
         Planen Sie eine tägliche normale Sicherung aller Informationsspeicher. Der Auftrag dauert etwa 20
         Minuten und muss vor Mitternacht enden oder nach 5:00 Uhr beginnen.
       - - >-
-          Aktivieren Sie auf der Registerkarte „Sichern“ unter Microsoft Exchange Server das Kontrollkästchen
-          für First Storage Group auf EVS1.
-        - Klicken Sie auf „Sicherung starten“ und planen Sie eine tägliche normale Sicherung um 22:00 Uhr.
+          Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
+          Kontrollkästchen „Microsoft Information Store“.
+        - Wählen Sie die Sicherungsart „Normal“ und klicken Sie auf „Zeitplan“.
+        - >-
+          Geben Sie einen Auftragsnamen und die Startzeit 22:00 ein. Alle Tage und die Option „Auf dem Knoten
+          ausführen, der den Server gerade hostet“ müssen aktiviert sein. Klicken Sie auf „OK“.
   test-restore:
     title: Sicherung in einer Speichergruppe für die Wiederherstellung testen
     hints:
@@ -71,15 +74,19 @@ objectives:
         Solange die Gruppe existiert, werden Wiederherstellungen dorthin umgeleitet. Der produktive
         Postfachspeicher bleibt bereitgestellt.
       - - >-
-          Wählen Sie im Exchange-System-Manager im Kontextmenü von EVS1 „Neu“ und erstellen Sie auf Laufwerk S
-          eine Speichergruppe für die Wiederherstellung.
-        - Fügen Sie der neuen Gruppe über das Kontextmenü Mailbox Store (EVS1) hinzu.
+          Wählen Sie im Exchange-System-Manager im Kontextmenü von EVS1 „Neu“ > „Speichergruppe für die
+          Wiederherstellung“. Verwenden Sie für beide Pfade einen Ordner auf Laufwerk S.
         - >-
-          Wählen Sie im Sicherungsprogramm auf der Registerkarte „Medien wiederherstellen und verwalten“ in
-          der neuesten Sicherung Mailbox Store (EVS1) aus und klicken Sie auf „Wiederherstellung starten“.
+          Wählen Sie im Kontextmenü der neuen Gruppe „Wiederherzustellende Datenbank hinzufügen“ und fügen Sie
+          Mailbox Store (EVS1) hinzu. Stellen Sie den neuen Postfachspeicher noch nicht bereit.
         - >-
-          Geben Sie S:\Temp als temporären Speicherort ein. Kennzeichnen Sie die Sicherung als letzten
-          Wiederherstellungssatz und lassen Sie die Datenbank anschließend bereitstellen.
+          Markieren Sie im Sicherungsprogramm auf der Registerkarte „Medien wiederherstellen und verwalten“
+          die neueste Sicherung von EVS1 und darin Mailbox Store (EVS1). Klicken Sie auf „Wiederherstellung
+          starten“.
+        - >-
+          Geben Sie S:\Temp als temporären Speicherort ein. Aktivieren Sie „Letzter Wiederherstellungssatz“
+          und „Datenbank nach der Wiederherstellung bereitstellen“ und klicken Sie auf „OK“. Warten Sie, bis
+          die Wiederherstellung abgeschlossen ist.
   clean-up:
     title: Speichergruppe für die Wiederherstellung entfernen
     hints:
@@ -113,11 +120,13 @@ objectives:
           der Registerkarte „Datenbank“ die Option „Diese Datenbank kann bei einer Wiederherstellung
           überschrieben werden“.
         - >-
-          Wählen Sie im Sicherungsprogramm auf der Registerkarte „Medien wiederherstellen und verwalten“ in
-          der neuesten Sicherung Mailbox Store (EVS1) aus und klicken Sie auf „Wiederherstellung starten“.
+          Markieren Sie im Sicherungsprogramm auf der Registerkarte „Medien wiederherstellen und verwalten“
+          die neueste Sicherung von EVS1 und darin Mailbox Store (EVS1). Klicken Sie auf „Wiederherstellung
+          starten“.
         - >-
-          Geben Sie S:\Temp als temporären Speicherort ein. Kennzeichnen Sie die Sicherung als letzten
-          Wiederherstellungssatz und lassen Sie die Datenbank anschließend bereitstellen.
+          Geben Sie S:\Temp als temporären Speicherort ein. Aktivieren Sie „Letzter Wiederherstellungssatz“
+          und „Datenbank nach der Wiederherstellung bereitstellen“ und klicken Sie auf „OK“. Warten Sie, bis
+          die Wiederherstellung abgeschlossen ist.
 tickets:
   damage:
     from: Petra Lang, Buchhaltung

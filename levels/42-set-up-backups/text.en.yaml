@@ -32,9 +32,9 @@ objectives:
           On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
           select “Advanced Mode”.
         - >-
-          On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group
-          on EVS1.
-        - Select “Start Backup”, and start a normal backup to tape.
+          On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
+          Information Store”.
+        - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
         - >-
           Select “Next event” until the backup is complete. Event 224 in the Application log confirms that the
           logs were truncated.
@@ -48,9 +48,12 @@ objectives:
         Schedule a daily normal backup of all stores. The job takes about 20 minutes and must end before
         midnight or start after 5:00 AM.
       - - >-
-          On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group
-          on EVS1.
-        - Select “Start Backup”, and schedule a daily normal backup at 22:00.
+          On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
+          Information Store”.
+        - Select “Normal” as the backup type, and then select “Schedule”.
+        - >-
+          Enter a job name, and enter 22:00 as the start time. Make sure that every day and “Run on whichever
+          node hosts the server” are selected, and then select “OK”.
   test-restore:
     title: Test the backup in a recovery storage group
     hints:
@@ -61,15 +64,17 @@ objectives:
         Create the group in Exchange System Manager, and add the mailbox store to it. While the group exists,
         Backup redirects restores to it. Do not dismount the production store.
       - - >-
-          In Exchange System Manager, right-click EVS1, select “New”, and create a recovery storage group on
-          drive S.
-        - Right-click the new group and add Mailbox Store (EVS1).
+          In Exchange System Manager, right-click EVS1 and select “New” > “Recovery Storage Group”. Use a
+          folder on drive S for both paths.
         - >-
-          In Backup, on the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the latest backup,
-          and then select “Start Restore”.
+          Right-click the new group, select “Add Database to Recover”, and add Mailbox Store (EVS1). Do not
+          mount the new store yet.
         - >-
-          Enter S:\Temp as the temporary location. Mark the backup as the last restore set, and mount the
-          database after the restore.
+          In Backup, on the “Restore and Manage Media” tab, select the latest backup of EVS1. Select Mailbox
+          Store (EVS1), and then select “Start Restore”.
+        - >-
+          Enter S:\Temp as the temporary location. Select “Last Restore Set” and “Mount Database After
+          Restore”, and then select “OK”. Wait for the restore to finish.
   clean-up:
     title: Remove the recovery storage group
     hints:
@@ -101,11 +106,11 @@ objectives:
           In Exchange System Manager, open the properties of Mailbox Store (EVS1). On the “Database” tab,
           select “This database can be overwritten by a restore”.
         - >-
-          In Backup, on the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the latest backup,
-          and then select “Start Restore”.
+          In Backup, on the “Restore and Manage Media” tab, select the latest backup of EVS1. Select Mailbox
+          Store (EVS1), and then select “Start Restore”.
         - >-
-          Enter S:\Temp as the temporary location. Mark the backup as the last restore set, and mount the
-          database after the restore.
+          Enter S:\Temp as the temporary location. Select “Last Restore Set” and “Mount Database After
+          Restore”, and then select “OK”. Wait for the restore to finish.
 tickets:
   damage:
     from: Petra Lang, Accounting

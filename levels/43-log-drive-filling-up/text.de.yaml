@@ -35,7 +35,7 @@ objectives:
         22:00 Uhr geschah.
       - >-
         Ereignis 224 meldet abgeschnittene Protokolle, 225 nicht abgeschnittene Protokolle und 8012 einen
-        nicht gesicherten Informationsspeicher. Prüfen Sie auch die Bereitstellung sowie Typ und Auswahl des
+        nicht gesicherten Informationsspeicher. Prüfen Sie auch die Bereitstellung sowie Art und Auswahl des
         geplanten Auftrags. Beheben Sie die Ursache und erstellen Sie dann eine normale Sicherung. Ist das
         Laufwerk bereits voll, müssen Sie zuerst Platz schaffen und die Informationsspeicher bereitstellen.
       - - "{fixes:root}"
@@ -52,7 +52,7 @@ objectives:
         Sicherung. Falls Sie solche Protokolle ausgelagert haben, verschieben Sie sie zuerst zurück.
       - - >-
           Falls Sie den Platz ohne Sicherung freigegeben haben, erstellen Sie jetzt eine normale Sicherung
-          aller Informationsspeicher. Meldet Ereignis 8012 einen Medienfehler, lassen Sie zuvor das
+          aller Informationsspeicher. Meldet Ereignis 8012 einen Hardwarefehler, lassen Sie zuvor das
           Bandlaufwerk vom Techniker reparieren.
         - Klicken Sie auf „Nächstes Ereignis“, bis ein Informationsspeicher ausfällt.
         - "{fixes:failure}"
@@ -67,7 +67,7 @@ twists:
     Der Postfachspeicher Management war am Montag aus dem Sicherungsauftrag entfernt worden. Der Auftrag
     meldete Erfolg, schnitt aber keine Protokolle ab.
   copy-backups: >-
-    Der nächtliche Auftrag war am Montag auf eine Kopiesicherung umgestellt worden. Dieser Sicherungstyp
+    Der nächtliche Auftrag war am Montag auf eine Kopiesicherung umgestellt worden. Diese Sicherungsart
     schneidet keine Protokolle ab.
   mail-loop: >-
     Eine E-Mail-Schleife hatte am frühen Freitagmorgen mehr als 4 GB Protokolle erzeugt. Die nächtlichen
@@ -85,9 +85,9 @@ causes:
         Erstellen Sie nach der Reparatur eine normale Sicherung. Wählen Sie auf NODE1 „Start“ > „Alle
         Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann „Erweiterter Modus“.
       - >-
-        Aktivieren Sie auf der Registerkarte „Sichern“ unter Microsoft Exchange Server das Kontrollkästchen
-        für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und starten Sie eine normale Sicherung auf Band.
+        Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
+        Kontrollkästchen „Microsoft Information Store“.
+      - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
     takeaway: >-
       Ein wachsender Protokollordner ist oft das erste sichtbare Zeichen für fehlgeschlagene Sicherungen.
       Prüfen Sie das Ergebnis jedes nächtlichen Auftrags.
@@ -103,9 +103,9 @@ causes:
         Erstellen Sie sofort eine normale Sicherung. Wählen Sie auf NODE1 „Start“ > „Alle Programme“ >
         „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann „Erweiterter Modus“.
       - >-
-        Aktivieren Sie auf der Registerkarte „Sichern“ unter Microsoft Exchange Server das Kontrollkästchen
-        für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und starten Sie eine normale Sicherung auf Band.
+        Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
+        Kontrollkästchen „Microsoft Information Store“.
+      - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
     takeaway: >-
       Eine Onlinesicherung erfasst nur bereitgestellte Informationsspeicher. Auch ein ungenutzter
       Informationsspeicher verhindert das Abschneiden der Protokolle seiner gesamten Speichergruppe.
@@ -113,14 +113,16 @@ causes:
   store-omitted:
     fix:
       - >-
-        Ersetzen Sie den Auftrag Nightly durch eine normale Sicherung aller Informationsspeicher. Löschen Sie
-        den alten Auftrag im Sicherungsprogramm. Aktivieren Sie auf der Registerkarte „Sichern“ unter
-        Microsoft Exchange Server das Kontrollkästchen für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und planen Sie eine tägliche normale Sicherung um 22:00 Uhr.
+        Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann
+        „Erweiterter Modus“.
+      - >-
+        Markieren Sie auf der Registerkarte „Aufträge planen“ den Auftrag Nightly und wählen Sie
+        „Eigenschaften“ > „Sicherungsdetails“. Wählen Sie die gesamte Speichergruppe aus und klicken Sie auf
+        „OK“.
       - >-
         Erstellen Sie sofort eine normale Sicherung. Aktivieren Sie auf der Registerkarte „Sichern“ unter
-        Microsoft Exchange Server das Kontrollkästchen für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und starten Sie eine normale Sicherung auf Band.
+        „Microsoft Exchange Server“ > EVS1 das Kontrollkästchen „Microsoft Information Store“.
+      - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
     takeaway: >-
       Ein erfolgreicher Auftrag schützt nicht zwangsläufig alle Informationsspeicher. Wählen Sie die gesamte
       Speichergruppe aus und achten Sie auf Ereignis 225.
@@ -128,14 +130,16 @@ causes:
   copy-backups:
     fix:
       - >-
-        Ersetzen Sie den Auftrag Nightly durch eine normale Sicherung aller Informationsspeicher. Löschen Sie
-        den alten Auftrag im Sicherungsprogramm. Aktivieren Sie auf der Registerkarte „Sichern“ unter
-        Microsoft Exchange Server das Kontrollkästchen für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und planen Sie eine tägliche normale Sicherung um 22:00 Uhr.
+        Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann
+        „Erweiterter Modus“.
+      - >-
+        Markieren Sie auf der Registerkarte „Aufträge planen“ den Auftrag Nightly und wählen Sie
+        „Eigenschaften“ > „Sicherungsdetails“. Ändern Sie die Sicherungsart in „Normal“ und klicken Sie auf
+        „OK“.
       - >-
         Erstellen Sie sofort eine normale Sicherung. Aktivieren Sie auf der Registerkarte „Sichern“ unter
-        Microsoft Exchange Server das Kontrollkästchen für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und starten Sie eine normale Sicherung auf Band.
+        „Microsoft Exchange Server“ > EVS1 das Kontrollkästchen „Microsoft Information Store“.
+      - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
     takeaway: >-
       Nur normale und inkrementelle Sicherungen schneiden Protokolle ab. Eine Kopiesicherung eignet sich als
       zusätzliche Sicherung, die den regulären Zyklus nicht beeinflussen soll.
@@ -146,9 +150,9 @@ causes:
         Erstellen Sie sofort eine normale Sicherung. Wählen Sie auf NODE1 „Start“ > „Alle Programme“ >
         „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann „Erweiterter Modus“.
       - >-
-        Aktivieren Sie auf der Registerkarte „Sichern“ unter Microsoft Exchange Server das Kontrollkästchen
-        für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und starten Sie eine normale Sicherung auf Band.
+        Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
+        Kontrollkästchen „Microsoft Information Store“.
+      - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
     takeaway: >-
       Eine E-Mail-Schleife kann in einer Stunde so viele Protokolle erzeugen wie sonst in einer Woche. Solange
       die Informationsspeicher bereitgestellt sind, schafft eine normale Sicherung ohne Ausfallzeit Platz.
@@ -169,9 +173,9 @@ causes:
         bis zu deren Abschluss auf. Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ >
         „Systemprogramme“ > „Sicherung“ und dann „Erweiterter Modus“.
       - >-
-        Aktivieren Sie auf der Registerkarte „Sichern“ unter Microsoft Exchange Server das Kontrollkästchen
-        für First Storage Group auf EVS1.
-      - Klicken Sie auf „Sicherung starten“ und starten Sie eine normale Sicherung auf Band.
+        Aktivieren Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ > EVS1 das
+        Kontrollkästchen „Microsoft Information Store“.
+      - Wählen Sie die Sicherungsart „Normal“ und das Medium „Band“ und klicken Sie auf „Sicherung starten“.
     takeaway: >-
       Lagern Sie bei vollem Protokolllaufwerk nur Protokolle aus, die älter als der Prüfpunkt sind. Stellen
       Sie dann die Informationsspeicher bereit, beheben Sie den Sicherungsfehler und erstellen Sie sofort eine
@@ -190,11 +194,12 @@ causes:
         Registerkarte „Datenbank“ die Option „Diese Datenbank kann bei einer Wiederherstellung überschrieben
         werden“.
       - >-
-        Wählen Sie im Sicherungsprogramm auf der Registerkarte „Medien wiederherstellen und verwalten“ in der
-        neuesten Sicherung Management aus und klicken Sie auf „Wiederherstellung starten“.
+        Markieren Sie im Sicherungsprogramm auf der Registerkarte „Medien wiederherstellen und verwalten“ die
+        neueste Sicherung von EVS1 und darin Management. Klicken Sie auf „Wiederherstellung starten“.
       - >-
-        Geben Sie S:\Temp als temporären Speicherort ein. Kennzeichnen Sie die Sicherung als letzten
-        Wiederherstellungssatz und lassen Sie die Datenbank anschließend bereitstellen.
+        Geben Sie S:\Temp als temporären Speicherort ein. Aktivieren Sie „Letzter Wiederherstellungssatz“ und
+        „Datenbank nach der Wiederherstellung bereitstellen“ und klicken Sie auf „OK“. Warten Sie, bis die
+        Wiederherstellung abgeschlossen ist.
       - >-
         Falls die Wiederherstellung an gelöschten Protokollen scheitert, führen Sie eseutil /cc S:\Temp /t aus
         und stellen Sie den Informationsspeicher bereit. Die seit der Sicherung eingegangenen E-Mails gehen

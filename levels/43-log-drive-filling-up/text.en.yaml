@@ -45,7 +45,7 @@ objectives:
         every log that was written since the backup. If you moved any of those logs, move them back first.
       - - >-
           If you freed the space without a backup, take a normal backup of all stores now. If event 8012
-          reports a media error, call a technician for the tape drive first.
+          reports a hardware error, call a technician for the tape drive first.
         - Select “Next event” until a store fails.
         - "{fixes:failure}"
 twists:
@@ -72,9 +72,9 @@ causes:
         After the repair, take a normal backup. On NODE1, select “Start” > “All Programs” > “Accessories” >
         “System Tools” > “Backup”, and then select “Advanced Mode”.
       - >-
-        On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group on
-        EVS1.
-      - Select “Start Backup”, and start a normal backup to tape.
+        On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
+        Information Store”.
+      - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
     takeaway: >-
       A growing log folder is often the first visible sign of failed backups. Check the result of every
       nightly job.
@@ -86,9 +86,9 @@ causes:
         Take a normal backup now. On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” >
         “Backup”, and then select “Advanced Mode”.
       - >-
-        On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group on
-        EVS1.
-      - Select “Start Backup”, and start a normal backup to tape.
+        On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
+        Information Store”.
+      - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
     takeaway: >-
       An online backup cannot read a dismounted store. Even a store that nobody uses prevents log truncation
       for its whole storage group.
@@ -96,13 +96,15 @@ causes:
   store-omitted:
     fix:
       - >-
-        Replace the Nightly job with a normal backup of all stores. In Backup, delete the old job. On the
-        “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group on EVS1.
-      - Select “Start Backup”, and schedule a daily normal backup at 22:00.
+        On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then select
+        “Advanced Mode”.
       - >-
-        Take a normal backup now. On the “Backup” tab, under Microsoft Exchange Server, select the check box
-        for First Storage Group on EVS1.
-      - Select “Start Backup”, and start a normal backup to tape.
+        On the “Schedule Jobs” tab, select the Nightly job, and then select “Properties” > “Backup Details”.
+        Select the whole storage group, and then select “OK”.
+      - >-
+        Take a normal backup now. On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the
+        check box for “Microsoft Information Store”.
+      - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
     takeaway: >-
       A job can succeed without protecting every store. Select the whole storage group instead of individual
       stores, and watch for event 225.
@@ -110,13 +112,15 @@ causes:
   copy-backups:
     fix:
       - >-
-        Replace the Nightly job with a normal backup of all stores. In Backup, delete the old job. On the
-        “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group on EVS1.
-      - Select “Start Backup”, and schedule a daily normal backup at 22:00.
+        On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then select
+        “Advanced Mode”.
       - >-
-        Take a normal backup now. On the “Backup” tab, under Microsoft Exchange Server, select the check box
-        for First Storage Group on EVS1.
-      - Select “Start Backup”, and start a normal backup to tape.
+        On the “Schedule Jobs” tab, select the Nightly job, and then select “Properties” > “Backup Details”.
+        Change the backup type to “Normal”, and then select “OK”.
+      - >-
+        Take a normal backup now. On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the
+        check box for “Microsoft Information Store”.
+      - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
     takeaway: >-
       Only normal and incremental backups truncate logs. Use a copy backup for an extra backup that must not
       affect the regular schedule.
@@ -127,9 +131,9 @@ causes:
         Take a normal backup now. On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” >
         “Backup”, and then select “Advanced Mode”.
       - >-
-        On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group on
-        EVS1.
-      - Select “Start Backup”, and start a normal backup to tape.
+        On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
+        Information Store”.
+      - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
     takeaway: >-
       A mail loop can write a week's worth of logs in an hour. While the stores are still mounted, a normal
       backup frees the space without downtime. Size log drives for such peaks.
@@ -145,9 +149,9 @@ causes:
         select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then select “Advanced
         Mode”.
       - >-
-        On the “Backup” tab, under Microsoft Exchange Server, select the check box for First Storage Group on
-        EVS1.
-      - Select “Start Backup”, and start a normal backup to tape.
+        On the “Backup” tab, under “Microsoft Exchange Server” > EVS1, select the check box for “Microsoft
+        Information Store”.
+      - Select “Normal” as the backup type and “Tape” as the media type, and then select “Start Backup”.
     takeaway: >-
       If the log drive is full, move only logs that are older than the checkpoint. Then mount the stores, fix
       the backup, and take a full backup immediately.
@@ -161,11 +165,11 @@ causes:
         In Exchange System Manager, open the properties of Management. On the “Database” tab, select “This
         database can be overwritten by a restore”.
       - >-
-        In Backup, on the “Restore and Manage Media” tab, select Management in the latest backup, and then
-        select “Start Restore”.
+        In Backup, on the “Restore and Manage Media” tab, select the latest backup of EVS1. Select Management,
+        and then select “Start Restore”.
       - >-
-        Enter S:\Temp as the temporary location. Mark the backup as the last restore set, and mount the
-        database after the restore.
+        Enter S:\Temp as the temporary location. Select “Last Restore Set” and “Mount Database After Restore”,
+        and then select “OK”. Wait for the restore to finish.
       - >-
         If deleted logs prevent recovery, run eseutil /cc S:\Temp /t, and then mount the store. Email that
         arrived after the backup is lost.

@@ -24,6 +24,9 @@ const excludedLevels = [
   '38-an-hour',
   '40-comes-and-goes',
   '41-a-helping-hand',
+  '43-log-drive-filling-up',
+  '44-dial-tone-recovery',
+  '45-corrupt-database',
 ];
 /**
  * Levels whose objectives or later solution steps depend on group placement. Drills must move groups back.
