@@ -1,39 +1,5 @@
 # Common mistakes and their expected results.
 blunders:
-  # Leaves the public folder store out of every backup, so no logs are truncated (D-18).
-  - id: omits-a-store
-    tempting: true
-    leaveOut: [backup, schedule]
-    insert:
-      - after: start
-        steps:
-          - wait: 3m
-            do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal, stores: [Mailbox Store (EVS1)] }
-          - do:
-              type: scheduleBackup
-              node: NODE1
-              server: EVS1
-              name: Nightly
-              backupType: normal
-              time: "22:00"
-              followsServer: true
-              stores: [Mailbox Store (EVS1)]
-    expect: { outcome: lost, unmet: [backup, schedule, test-restore, clean-up, recover] }
-
-  # Enables circular logging, so the restore ends at the nightly backup (D-5).
-  - id: circular-logging
-    tempting: true
-    insert:
-      - after: clean-up
-        steps:
-          - do:
-              type: setStorageGroupProperties
-              node: NODE1
-              server: EVS1
-              storageGroup: First Storage Group
-              circularLogging: true
-    expect: { outcome: won, medal: bronze }
-
   # Tests the backup on the production store before using a recovery storage group.
   - id: restores-over-production
     tempting: true
@@ -70,6 +36,40 @@ blunders:
               time: "22:00"
               followsServer: true
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 9000 } }
+
+  # Leaves the public folder store out of every backup, so no logs are truncated (D-18).
+  - id: omits-a-store
+    tempting: true
+    leaveOut: [backup, schedule]
+    insert:
+      - after: start
+        steps:
+          - wait: 3m
+            do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal, stores: [Mailbox Store (EVS1)] }
+          - do:
+              type: scheduleBackup
+              node: NODE1
+              server: EVS1
+              name: Nightly
+              backupType: normal
+              time: "22:00"
+              followsServer: true
+              stores: [Mailbox Store (EVS1)]
+    expect: { outcome: lost, unmet: [backup, schedule, test-restore, clean-up, recover] }
+
+  # Enables circular logging, so the restore ends at the nightly backup (D-5).
+  - id: circular-logging
+    tempting: true
+    insert:
+      - after: clean-up
+        steps:
+          - do:
+              type: setStorageGroupProperties
+              node: NODE1
+              server: EVS1
+              storageGroup: First Storage Group
+              circularLogging: true
+    expect: { outcome: won, medal: bronze }
 
   # Keeps the recovery storage group, which then receives the real restore (D-54).
   - id: keeps-the-recovery-group

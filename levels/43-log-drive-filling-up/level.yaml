@@ -96,6 +96,20 @@ past:
 twists:
   - draw: 1
     from:
+      - id: recovery-group # D-54
+        past:
+          - do:
+              type: createRecoveryStorageGroup
+              node: NODE1
+              server: EVS1
+              logPath: S:\Exchsrvr\Recovery Storage Group
+              systemPath: S:\Exchsrvr\Recovery Storage Group
+      - { id: heartbeat-cable, past: [{ do: { type: disconnectCable, port: NODE1/nic2 } }] }
+      - { id: node1-path, past: [{ do: { type: disconnectCable, port: NODE1/hba2 } }] }
+      - { id: array-feed, past: [{ do: { type: disconnectCable, port: ARRAY1/psu2 } }] }
+
+  - draw: 1
+    from:
       - id: tape-drive
         past: [{ wait: 20h, do: { type: injectFault, fault: tapeDrive, target: { kind: evs, evs: EVS1 } } }]
       - id: store-dismounted # F2-2
@@ -207,5 +221,37 @@ causes:
       - { kind: backupsScheduled, evs: EVS1 }
     required: true
     clues: [{ kind: event, id: 8012 }, { kind: event, id: 428 }, { kind: store, name: EVS1 }]
+  - id: recovery-group
+    for: recovery-group
+    role: contributing
+    kind: recoveryStorageGroup
+    components: [EVS1, Exchange Information Store Instance - (EVS1)]
+    fixed: [{ kind: noRecoveryGroup, evs: EVS1 }]
+    required: true
+    clues: [{ kind: command, computer: NODE1, line: dir S:\Exchsrvr, shows: Recovery Storage Group }]
+  - id: heartbeat-cable
+    for: heartbeat-cable
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, NODE2, Private]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic2 }]
+  - id: node1-path
+    for: node1-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE1/hba2 }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE1/hba2 }, { kind: event, id: 11, computer: NODE1 }]
+  - id: array-feed
+    for: array-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [ARRAY1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
+    required: true
+    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
   - { id: disk-full, for: drive-full, role: trigger, kind: diskFull, components: ["Disk L:", EVS1] }
   - { id: damage, role: test, kind: databaseCorruption, fault: failure, fixed: [{ kind: mailRecovered, evs: EVS1 }] }

@@ -73,6 +73,12 @@ steps:
     wait: 10m
     do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal }
 
+  - for: recovery-group
+    do: { type: deleteStorageGroup, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group }
+  - { for: heartbeat-cable, do: { type: connectCable, cableKind: crossover, from: NODE1/nic2, to: NODE2/nic2 } }
+  - { for: node1-path, do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: ARRAY1/b0 } }
+  - { for: array-feed, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
+
   - name: overwrite
     untilFault: failure
     wait: 6m

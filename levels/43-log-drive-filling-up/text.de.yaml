@@ -11,7 +11,8 @@ briefing:
   - >-
     Aufgabe: Geben Sie mindestens die Hälfte von Laufwerk L frei. Ermitteln Sie, warum sich die Protokolle
     angesammelt haben, und stellen Sie sicher, dass die nächtliche Sicherung alle Informationsspeicher
-    schützt. Beheben Sie danach alle weiteren Störungen, die heute auftreten.
+    schützt. Beseitigen Sie außerdem alles, was eine Wiederherstellung behindert oder die Redundanz
+    einschränkt, und beheben Sie weitere Störungen, die heute auftreten.
   - >-
     Vorgaben: Sobald Laufwerk L voll ist, hebt Exchange die Bereitstellung aller Informationsspeicher der
     Speichergruppe auf. Jeder Informationsspeicher muss sich ohne Verlust von E-Mails wiederherstellen lassen.
@@ -43,9 +44,9 @@ objectives:
     title: Nächsten Ausfall beheben
     hints:
       - >-
-        Vergewissern Sie sich, dass alle Informationsspeicher aktuell gesichert sind, und lassen Sie die
-        Simulation weiterlaufen. Sobald Benutzer eine Störung melden, prüfen Sie die Informationsspeicher im
-        Exchange-System-Manager.
+        Vergewissern Sie sich, dass alle Informationsspeicher aktuell gesichert sind. Prüfen Sie die obere
+        Leiste auf Warnungen und EVS1 auf Reste früherer Tests. Lassen Sie dann die Simulation weiterlaufen.
+        Sobald Benutzer eine Störung melden, prüfen Sie die Informationsspeicher im Exchange-System-Manager.
       - >-
         Stellen Sie nur den betroffenen Informationsspeicher wieder her und lassen Sie die übrigen
         bereitgestellt. Für eine verlustfreie Wiederherstellung benötigt Exchange alle Protokolle seit der
@@ -54,9 +55,17 @@ objectives:
           Falls Sie den Platz ohne Sicherung freigegeben haben, erstellen Sie jetzt eine normale Sicherung
           aller Informationsspeicher. Meldet Ereignis 8012 einen Hardwarefehler, lassen Sie zuvor das
           Bandlaufwerk vom Techniker reparieren.
+        - "{fixes:contributing}"
         - Klicken Sie auf „Nächstes Ereignis“, bis ein Informationsspeicher ausfällt.
         - "{fixes:failure}"
 twists:
+  recovery-group: >-
+    Von einem Wiederherstellungstest war eine leere Speichergruppe für die Wiederherstellung übrig geblieben.
+    Sie verhinderte die Wiederherstellung der produktiven Informationsspeicher.
+  heartbeat-cable: >-
+    Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
+  node1-path: HBA2 von NODE1 war nicht mit Anschluss B0 von ARRAY1 verbunden.
+  array-feed: ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
   tape-drive: >-
     Das Bandlaufwerk war am Montag ausgefallen. Seitdem schlug jede nächtliche Sicherung fehl, sodass keine
     Protokolle abgeschnitten wurden.
@@ -182,6 +191,34 @@ causes:
       Vollsicherung.
     question: >-
       Welche Protokolle benötigen die Datenbanken noch, und warum wurden die übrigen nie abgeschnitten?
+  recovery-group:
+    fix:
+      - Wählen Sie im Exchange-System-Manager im Kontextmenü von Recovery Storage Group den Befehl „Löschen“.
+    takeaway: >-
+      Solange eine Speichergruppe für die Wiederherstellung existiert, leitet Exchange jede Wiederherstellung
+      dorthin um. Entfernen Sie die Gruppe nach jedem Test.
+    question: >-
+      Wohin würde die Datenbank geschrieben, wenn Sie jetzt einen Informationsspeicher wiederherstellen?
+  heartbeat-cable:
+    fix:
+      - Verbinden Sie die NIC2-Anschlüsse von NODE1 und NODE2 mit einem Crossover-Kabel.
+    takeaway: >-
+      Taktsignale brauchen zwei unabhängige Netzwerke. Gibt es nur eines, scheidet schon bei einer einzigen
+      Netzwerkstörung ein Knoten aus dem Cluster aus.
+    question: Über welche Netzwerke können die Knoten im Moment Taktsignale austauschen?
+  node1-path:
+    fix:
+      - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 an ARRAY1.
+    takeaway: >-
+      Dank Multipathing bemerken die Benutzer den Verlust eines Speicherpfads nicht. Prüfen Sie regelmäßig
+      beide Pfade, denn mit dem letzten Pfad verliert ein Knoten auch seine Datenträger.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  array-feed:
+    fix:
+      - Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.
+    takeaway: >-
+      Ein zweites Netzteil schützt ein Gerät nur, wenn es an einen eigenen Stromkreis angeschlossen ist.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
   disk-full:
     summary: >-
       Auf Laufwerk L war kein Platz mehr frei. Alle Clusterressourcen blieben online, sodass kein Failover

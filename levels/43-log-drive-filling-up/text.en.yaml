@@ -9,7 +9,8 @@ briefing:
     every night at ten. If L ever gets tight, just delete some log files. Nobody reads them anyway.”
   - >-
     Task: Free at least half of drive L. Find out why the logs have accumulated, and make sure that the
-    nightly backup protects every store. Then handle any other failure that occurs today.
+    nightly backup protects every store. Also fix anything that would hinder a restore or reduce redundancy,
+    and handle any other failure that occurs today.
   - >-
     Constraints: When drive L is full, Exchange dismounts every store in the storage group. You must be able
     to restore each store without losing email.
@@ -38,17 +39,25 @@ objectives:
     title: Recover from the next failure
     hints:
       - >-
-        Make sure that every store has a current backup, and then let the simulation run. When users report a
-        problem, check the stores in Exchange System Manager.
+        Make sure that every store has a current backup. Check the top bar for alerts and EVS1 for leftovers
+        from earlier tests, and then let the simulation run. When users report a problem, check the stores in
+        Exchange System Manager.
       - >-
         Restore only the affected store, and keep the others mounted. To recover all email, Exchange needs
         every log that was written since the backup. If you moved any of those logs, move them back first.
       - - >-
           If you freed the space without a backup, take a normal backup of all stores now. If event 8012
           reports a hardware error, call a technician for the tape drive first.
+        - "{fixes:contributing}"
         - Select “Next event” until a store fails.
         - "{fixes:failure}"
 twists:
+  recovery-group: >-
+    An empty recovery storage group was left over from a test restore. It prevented restores to the production
+    stores.
+  heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
+  node1-path: HBA2 on NODE1 was not connected to port B0 on ARRAY1.
+  array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
   tape-drive: >-
     The tape drive failed on Monday. Every nightly backup since then had failed, so no logs were truncated.
   store-dismounted: >-
@@ -156,6 +165,32 @@ causes:
       If the log drive is full, move only logs that are older than the checkpoint. Then mount the stores, fix
       the backup, and take a full backup immediately.
     question: Which logs do the databases still need, and why were the others never truncated?
+  recovery-group:
+    fix:
+      - In Exchange System Manager, right-click Recovery Storage Group and select “Delete”.
+    takeaway: >-
+      While a recovery storage group exists, Exchange redirects every restore to it. Remove the group after
+      each test.
+    question: If you restored a store now, where would the database be written?
+  heartbeat-cable:
+    fix:
+      - Connect the NIC2 ports on NODE1 and NODE2 with a crossover cable.
+    takeaway: >-
+      Heartbeats need two independent networks. With only one, a single network fault forces a node out of the
+      cluster.
+    question: Over which networks can the nodes exchange heartbeats right now?
+  node1-path:
+    fix:
+      - Connect HBA2 on NODE1 to port B0 on ARRAY1.
+    takeaway: >-
+      Multipathing hides the loss of one storage path from users. Check both paths regularly, because a node
+      that loses its last path also loses its disks.
+    question: How many working paths does each node have to the shared disks?
+  array-feed:
+    fix:
+      - Connect PSU2 on ARRAY1 to a free outlet on UPS-A.
+    takeaway: A second power supply protects a device only if it is connected to a separate power feed.
+    question: Which devices would lose power if one of the two power feeds failed?
   disk-full:
     summary: Drive L ran out of space. All cluster resources stayed online, so no failover occurred.
   damage:
