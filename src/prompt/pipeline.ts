@@ -56,7 +56,8 @@ export function planPipeline(context: ProgramContext, stages: readonly Stage[]):
     opening: keepsWindow ? plan.opening : [],
     outcome: (verdicts, world) => {
       const opening = keepsWindow ? [] : plan.opening;
-      return runFilters({ ...context, world }, stages, { ...plan.outcome(verdicts, world), opening });
+      const { files = plan.place.files, ...result } = plan.outcome(verdicts, world);
+      return runFilters({ ...context, world, at: { ...context.at, files } }, stages, { ...result, opening });
     },
   };
 }

@@ -56,6 +56,8 @@ const names = [
   'dir.notFound',
   'confirm.prompt',
   'confirm.canceled',
+  'view.servers',
+  'view.shares',
   'findstr.badCommandLine',
   'findstr.cannotOpen',
   'sc.failed',

@@ -1,6 +1,11 @@
 const names = [
   'summary.eseutil',
   'summary.isinteg',
+  'summary.copy',
+  'summary.del',
+  'summary.md',
+  'summary.move',
+  'summary.ren',
   'tool.badArgument',
   'tool.succeeded',
   'tool.terminated',
@@ -50,6 +55,21 @@ const names = [
   'isinteg.useFix',
   'help.eseutil',
   'help.isinteg',
+  'help.copy',
+  'help.del',
+  'help.md',
+  'help.move',
+  'help.ren',
+  'file.moved',
+  'file.copied',
+  'file.skipped',
+  'file.companion',
+  'file.deleteAll',
+  'file.notAFolder',
+  'file.logRenamed',
+  'file.betweenServers',
+  'file.isFolder',
+  'file.exists',
 ] as const;
 
 /** A key of the `prompt-database` namespace, without the namespace. */

@@ -1,4 +1,11 @@
-import { type Command, type JobOf, listJobsByKind, validateCommand, type World } from '#domain';
+import {
+  type Command,
+  getToolProgram,
+  type JobOf,
+  listJobsByKind,
+  validateCommand,
+  type World,
+} from '#domain';
 import { progressDots, progressScale } from '../progress.ts';
 import type {
   JobProgress,
@@ -62,7 +69,7 @@ export function toolResponse(
         const job = findJob(world);
         return job === undefined ? { percent: 0, remainingMinutes: 0 } : measureProgress(job, world.now);
       },
-      cancel: { type: 'stopDatabaseTool', node: command.node },
+      cancel: { type: 'stopDatabaseTool', node: command.node, program: getToolProgram(command.tool) },
     },
     outcome: ([verdict], world) => {
       if (verdict?.ok === false) return jetRejection(verdict);

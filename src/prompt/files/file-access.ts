@@ -126,7 +126,7 @@ export function getVolume({ world }: ProgramContext, folder: FolderLocation) {
 }
 
 /** Identifies a folder by its volume, so that a file on a shared disk follows the disk to another node. */
-export function folderKey(context: ProgramContext, folder: FolderLocation): string {
+function folderKey(context: ProgramContext, folder: FolderLocation): string {
   const { root, key } = getVolume(context, folder);
   return `${key}${folder.localPath.slice(root.length)}`.toLowerCase();
 }
@@ -158,18 +158,34 @@ function locateUserFile(context: ProgramContext, typed: string) {
   const name = baseNameOf(path);
   const folder = openFolder(context, `${parentOf(path)}\\`);
   if (typeof folder === 'string') return folder;
+  return { folder, name, key: folderKey(context, folder), existing: findUserFile(context, folder, name) };
+}
+
+function findUserFile(context: ProgramContext, folder: Folder, name: string): UserFile | undefined {
   const key = folderKey(context, folder);
-  const existing = context.at.files?.find((file) => file.folder === key && sameName(file.name, name));
-  return { folder, name, key, existing };
+  return context.at.files?.find((file) => file.folder === key && sameName(file.name, name));
+}
+
+/** Whether the user created a file. All other text files are read-only. */
+export function isUserFile(context: ProgramContext, folder: Folder, name: string): boolean {
+  const file = findUserFile(context, folder, name);
+  return file !== undefined && file.kind === undefined;
+}
+
+/** Returns the user's files after one of them is deleted. */
+export function deleteUserFile(context: ProgramContext, folder: Folder, name: string): ShellState['files'] {
+  const deleted = findUserFile(context, folder, name);
+  return context.at.files?.map((file) => (file === deleted ? { ...file, kind: 'deleted', lines: [] } : file));
 }
 
 /** Returns the error that prevents writing a file, or null. Files of the simulation are read-only. */
 export function checkWritable(context: ProgramContext, typed: string): PromptOutputItem | null {
   const found = locateUserFile(context, typed);
   if (typeof found === 'string') return fileErrorLine(found);
-  const { folder, name, existing } = found;
+  const { folder, name } = found;
   if (/[*?:/]/.test(name)) return messageLine('error.e161');
-  if (existing === undefined && findFiles(context, typed) !== 'noFile') return fileErrorLine('denied');
+  if (!isUserFile(context, folder, name) && findFiles(context, typed) !== 'noFile')
+    return fileErrorLine('denied');
   const isFull = folder.disk !== undefined && freeDiskSpaceMb(context.world, folder.disk) === 0;
   return isFull ? fileErrorLine('diskFull') : null;
 }

@@ -1,6 +1,5 @@
 import { findNodeByName, listDomainAccounts, sameName, serviceRows, type World } from '#domain';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
-import { listShares } from '../files/shares.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -8,7 +7,8 @@ import { netLocalGroup } from './net-local-group.ts';
 import { handleNetStart, handleNetStop, netErrorResponse } from './net-service.ts';
 import { netShare } from './net-share.ts';
 import { netUser } from './net-user.ts';
-import { findServer, listServerNames, reachesDomainController } from './remote-server.ts';
+import { listShareNames, netView } from './net-view.ts';
+import { listServerNames } from './remote-server.ts';
 import { displayNameOf, listServiceNames } from './services.ts';
 import { netTime } from './time.ts';
 
@@ -22,6 +22,7 @@ const subcommands: Readonly<
   use: (call, words) => netUse(call, words),
   user: netUser,
   share: netShare,
+  view: netView,
   time: (call, words) => netTime(call, words),
   helpmsg: (_, words) => helpMessage(words),
   help: () => outputResponse([messageLine('help.net')]),
@@ -80,13 +81,6 @@ function netUse(call: ProgramCall, words: readonly string[]): ProgramResponse {
   return names.some((each) => sameName(each, name))
     ? outputResponse([messageLine('net.done')])
     : netErrorResponse(67);
-}
-
-/** Lists the shares that a host offers, or returns undefined if it cannot be reached. */
-function listShareNames(call: ProgramCall, host: string): readonly string[] | undefined {
-  if (reachesDomainController(call, host)) return ['ADMIN$', 'C$', 'IPC$', 'NETLOGON', 'SYSVOL'];
-  const server = findServer(call, host);
-  return server && listShares(call.world, server).map(({ name }) => name);
 }
 
 function helpMessage(words: readonly string[]): ProgramResponse {

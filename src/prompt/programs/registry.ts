@@ -1,6 +1,7 @@
 import { listDomainAccounts } from '#domain';
 import { clusterProgram } from '../cluster/cluster-program.ts';
 import { databasePrograms } from '../databases/program-table.ts';
+import { filePrograms } from '../file-commands/program-table.ts';
 import { listHostNames } from '../network/names.ts';
 import { networkPrograms } from '../network/program-table.ts';
 import { restrictOnWorkstation } from '../network/workstation.ts';
@@ -36,6 +37,7 @@ import { timeProgram, w32tm } from './time.ts';
 /** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programTable: Readonly<Record<string, ProgramEntry>> = {
   ...databasePrograms,
+  ...filePrograms,
   ...networkPrograms,
   cd: {
     run: changeDirectory,

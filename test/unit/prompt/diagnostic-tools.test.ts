@@ -117,6 +117,7 @@ const systemSymptoms: readonly (readonly [string, readonly Command[], RegExp, Re
   ['sc query | findstr /i exchangeis', [offline], /MSExchangeIS/, /^$/],
   ['net start', [offline], /Information Store/, /^(?!.*Information Store)/s],
   ['net share', [offline], /^S\$ +S:\\.*^EVS1\.log/ms, /^(?!.*(S\$|EVS1))/s],
+  ['net view', [powerOff], /DC1.*NODE2/s, /^(?!.*NODE2).*NODE1/s],
   ['net user /domain', [unplugged], new RegExp(account), /1355/],
   ['tasklist /svc /fi "imagename eq store*"', [offline], /store\.exe +\d+ MSExchangeIS/, /No running task/],
   ['tasklist /s NODE2', [stopNode2], /clussvc\.exe/, /^(?!.*clussvc).*lsass/s],
@@ -226,6 +227,7 @@ const exemptions = {
     'whoami',
   ],
   'changes the system instead of diagnosing it': [
+    ...['copy', 'del', 'md', 'move', 'ren'],
     ...['convert', 'net stop', 'ntbackup', 'sc config', 'sc start', 'sc stop', 'setup', 'shutdown'],
   ],
   'displays only the settings that the user has made': ['iscsicli', 'reg'],

@@ -1,0 +1,62 @@
+import type { Command } from '#domain';
+import { databaseLine } from '../databases/messages.ts';
+import { baseNameOf, createWildcardTest } from '../files/paths.ts';
+import type { ProgramCall, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
+import { messageLine, outputResponse, systemLine } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
+import { describeOmissions, type FileSelection, listSelectedNames } from './file-selection.ts';
+
+export const failure = (line: PromptOutputItem): ProgramResponse => outputResponse([line], 1);
+
+export const badSyntax: ProgramResponse = failure(messageLine('shell.badSyntax'));
+
+/** Splits the arguments into paths and lowercase switches. Returns an error response for an invalid switch. */
+export function parseFileArguments({ words }: ProgramCall, allowed: readonly string[]) {
+  const parts = words.map((word) => stripQuotes(word).split('/'));
+  const switches = parts.flatMap(([, ...rest]) => rest.map((each) => each.toLowerCase()));
+  const invalid = switches.find((each) => !allowed.includes(each));
+  const error = invalid === undefined ? null : failure(systemLine('invalidSwitch', { word: `/${invalid}` }));
+  return { paths: parts.flatMap(([path]) => path || []), switches, error };
+}
+
+/** Points out that both files of a database were affected although the pattern matched only one (D-1). */
+function describeCompanions({ dataFiles }: FileSelection, typed: string): readonly PromptOutputItem[] {
+  const matches = createWildcardTest(baseNameOf(typed).replace(/^[a-z]:/i, ''));
+  return dataFiles.flatMap(({ names }) =>
+    names.some(matches)
+      ? names.filter((name) => !matches(name)).map((name) => databaseLine('file.companion', { name }))
+      : [],
+  );
+}
+
+interface FileOperation {
+  /** The selections and the paths with which they were made. */
+  readonly sources: readonly (readonly [typed: string, selection: FileSelection])[];
+  readonly commands: readonly Command[];
+  /** The user's files after the operation. */
+  readonly files: ShellState['files'];
+  /** The output if the operation succeeds. */
+  readonly output: readonly PromptOutputItem[];
+}
+
+/** Submits a file operation. It fails if it is rejected, affects no file or meets a locked file. */
+export function fileResponse({ sources, commands, files, output }: FileOperation): ProgramResponse {
+  const selections = sources.map(([, selection]) => selection);
+  const omissions = selections.flatMap(describeOmissions);
+  if (selections.every((selection) => listSelectedNames(selection).length === 0))
+    return outputResponse(omissions, 1);
+  return {
+    commands,
+    outcome: (verdicts) => {
+      const rejected = verdicts.find((verdict) => !verdict.ok);
+      if (rejected !== undefined)
+        return {
+          output: [{ kind: 'reason', reason: rejected.reason, params: rejected.params }],
+          exitCode: 1,
+        };
+      const companions = sources.flatMap(([typed, selection]) => describeCompanions(selection, typed));
+      const exitCode = selections.some(({ locked }) => locked.length > 0) ? 1 : 0;
+      return { output: [...output, ...companions, ...omissions], exitCode, files };
+    },
+  };
+}

@@ -1,0 +1,40 @@
+import { getArchiveShare, rows } from '#domain';
+import { baseNameOf } from '../files/paths.ts';
+import { listShares } from '../files/shares.ts';
+import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';
+import { blankLine, messageLine, outputResponse, preformatted, systemLine } from '../responses.ts';
+import { stripQuotes } from '../tokens.ts';
+import { netErrorResponse } from './net-service.ts';
+import { findServer, listServerNames, reachesDomainController } from './remote-server.ts';
+
+/** Lists the shares that a host offers, or returns undefined if it cannot be reached. */
+export function listShareNames(call: ProgramCall, host: string): readonly string[] | undefined {
+  if (reachesDomainController(call, host))
+    return ['ADMIN$', baseNameOf(getArchiveShare(call.world)), 'C$', 'IPC$', 'NETLOGON', 'SYSVOL'];
+  const server = findServer(call, host);
+  return server && listShares(call.world, server).map(({ name }) => name);
+}
+
+function listComputers(call: ProgramCall): readonly string[] {
+  const { world } = call;
+  const controller = world.entities.device[world.directory.controller]?.name ?? '';
+  return [controller, ...listServerNames(world), ...rows(world, 'evs').map(({ name }) => name)]
+    .filter((name) => listShareNames(call, name) !== undefined)
+    .toSorted()
+    .map((name) => `\\\\${name}`);
+}
+
+/** Simulates `net view [\\computer]`, which lists the reachable servers or the visible shares of one. */
+export function netView(call: ProgramCall, words: readonly string[]): ProgramResponse {
+  const [host, ...extra] = words.map((word) => stripQuotes(word).replace(/^\\\\/, ''));
+  if (extra.length > 0 || host?.startsWith('/') === true) return outputResponse([messageLine('help.net')], 1);
+  const names =
+    host === undefined
+      ? listComputers(call)
+      : listShareNames(call, host)?.filter((name) => !name.endsWith('$'));
+  if (names === undefined) return netErrorResponse(53);
+  if (names.length === 0) return outputResponse([messageLine('net.noEntries')]);
+  const heading =
+    host === undefined ? systemLine('view.servers') : systemLine('view.shares', { host: `\\\\${host}` });
+  return outputResponse([heading, blankLine, preformatted(names), blankLine, messageLine('net.done')]);
+}

@@ -1,0 +1,165 @@
+import { describe, expect, it, test } from 'vitest';
+import { countInRanges, getMailCompleteness, listLogFiles } from '#domain';
+import { hours } from '#kernel';
+import { initialShellState } from '#prompt';
+import { createDatabasePrompt, DATA, mailboxStore } from './database-support.ts';
+import { typeLine } from './support.ts';
+
+type Prompt = ReturnType<typeof createDatabasePrompt>;
+
+const countLogs = ({ run, placed }: Prompt) => countInRanges(listLogFiles(run.world, placed().group));
+const names = (prompt: Prompt, pattern: string) => prompt.type(`dir /b ${pattern}`).text.split('\n');
+const freeBytes = (prompt: Prompt, path: string) =>
+  Number(/([\d,]+) bytes free/.exec(prompt.type(`dir ${path}`).text)?.[1]?.replaceAll(',', ''));
+
+describe('dir', () => {
+  test('lists every log of a full drive, in the order in which they were written (D-2, D-66)', () => {
+    const prompt = createDatabasePrompt('logDriveFull');
+    expect(countLogs(prompt)).toBeGreaterThan(5000);
+    expect(names(prompt, 'E00*.log')).toHaveLength(countLogs(prompt));
+    expect(names(prompt, '/od E00*.log')).toEqual([...names(prompt, 'E000*.log'), 'E00.log']);
+    expect(freeBytes(prompt, '*.edb')).toBe(0);
+  });
+
+  test('spreads the logs over the time since tracking began, and keeps their dates when they move', () => {
+    const prompt = createDatabasePrompt('badPage');
+    prompt.run.wait(hours(48));
+    const listing = (folder: string) => prompt.type(`dir ${folder}\\E000*.log | find ".log"`).text;
+    const dates = (text: string) => text.split('\n').map((line) => line.slice(0, 10));
+    const before = dates(listing('.'));
+    expect([...new Set(before)]).toEqual(['03/07/2005', '03/08/2005', '03/09/2005']);
+    prompt.type('move E000*.log C:\\');
+    expect([...new Set(dates(listing('C:')))]).toEqual([...new Set(before)]);
+  });
+
+  test('shows the quarantine folder only on the node that has it (K-7)', () => {
+    const prompt = createDatabasePrompt('logMissing');
+    expect(names(prompt, 'C:\\Quarantine')).toEqual(['E00.log']);
+    expect(typeLine(prompt.run, 'dir C:\\Quarantine', initialShellState('NODE2')).exitCode).toBe(1);
+  });
+});
+
+describe('transaction logs', () => {
+  test('moving the committed logs to the archive share frees the drive (D-67)', () => {
+    const prompt = createDatabasePrompt('logDriveFull');
+    const committed = countLogs(prompt) - 1;
+    expect(prompt.type('net view \\\\dc1').text).toContain('Archive');
+    expect(prompt.type('move E000*.log C:\\').verdicts).toMatchObject([{ reason: 'file.noSpace' }]);
+    expect(prompt.type('move E000*.log \\\\dc1\\archive\\EVS1').text).toContain('first create it with md');
+    const { text } = prompt.type(
+      'md \\\\dc1\\archive\\EVS1\\Logs && move E000*.log \\\\DC1\\Archive\\evs1\\logs\\',
+    );
+    expect(text).toContain(`${committed} file(s) moved`);
+    expect(names(prompt, '\\\\dc1.corp.example\\Archive\\EVS1\\Logs')).toHaveLength(committed);
+    expect(prompt.canMount()).toBe(true);
+    expect(prompt.type('del \\\\dc1\\archive\\evs1\\logs').commands).toEqual([]);
+    expect(prompt.type('y').commands).toMatchObject([{ type: 'deleteLogFiles', logs: [[1, committed]] }]);
+  });
+
+  test('E00*.log also matches the current log, unless a store has it open (D-69)', () => {
+    const mounted = createDatabasePrompt();
+    expect(mounted.type('del E00*.log')).toMatchObject({
+      exitCode: 1,
+      text: expect.stringContaining('E00.log is locked'),
+    });
+    expect(names(mounted, 'E00*.log')).toEqual(['E00.log']);
+    const stopped = createDatabasePrompt('logDriveFull');
+    expect(stopped.type('erase /q *.LOG').exitCode).toBe(0);
+    expect(countLogs(stopped)).toBe(0);
+  });
+
+  test('a pattern that matches scattered logs is split into several commands', () => {
+    const prompt = createDatabasePrompt('logDriveFull');
+    const left =
+      countLogs(prompt) - ['1', '3'].flatMap((digit) => names(prompt, `E00????${digit}.log`)).length;
+    expect(prompt.type('del E00????1.log E00????3.log').exitCode).toBe(0);
+    expect(countLogs(prompt)).toBe(left);
+    expect(prompt.type('eseutil /ml E00').text).toContain('Missing log file: E0000003.log');
+  });
+
+  it.each([
+    'move C:\\Quarantine\\E00.log',
+    `copy c:\\quarantine\\*.* ${DATA}`,
+    'move /y \\\\NODE1\\c$\\Quarantine\\e00.log .\\E00.log',
+  ])('%s returns the quarantined log (F2-3)', (line) => {
+    const prompt = createDatabasePrompt('logMissing');
+    expect(prompt.canMount()).toBe(false);
+    expect(prompt.type(line).exitCode).toBe(0);
+    expect(prompt.canMount()).toBe(true);
+  });
+
+  test('copies use space on drive C', () => {
+    const prompt = createDatabasePrompt();
+    const before = freeBytes(prompt, 'C:\\');
+    prompt.type('copy E000000?.log C:\\WINDOWS\\Temp');
+    expect(before - freeBytes(prompt, 'C:\\')).toBe(12 * 5 * 1_048_576);
+    expect(countLogs(prompt)).toBe(13);
+  });
+});
+
+describe('databases', () => {
+  test('a database can be moved away for dial tone and swapped back (D-60, D-62)', () => {
+    const prompt = createDatabasePrompt();
+    const mail = () => getMailCompleteness(prompt.placed().store, prompt.run.world.now);
+    expect(prompt.type('mkdir Old & move priv1.* Old').verdicts).toMatchObject([{ reason: 'file.inUse' }]);
+    prompt.dismount();
+    expect(prompt.type('move priv1.* Old').text).toContain('2 file(s) moved');
+    expect(prompt.type('eseutil /mh Old\\priv1.edb').text).toContain('Clean Shutdown');
+    prompt.act({ type: 'mountStore', ...mailboxStore });
+    expect(mail()).toBe('none');
+    prompt.dismount();
+    expect(prompt.type('move Old\\priv1.edb .').verdicts).toMatchObject([{ reason: 'file.exists' }]);
+    expect(prompt.type('ren priv1.* dialtone.* && move Old\\priv1.stm').text).toContain(
+      'priv1.edb was included',
+    );
+    expect(names(prompt, 'dial* priv*')).toEqual(['dialtone.edb', 'dialtone.stm', 'priv1.edb', 'priv1.stm']);
+    expect(prompt.canMount()).toBe(true);
+    expect(mail()).not.toBe('none');
+    expect(prompt.type('del dialtone.edb dialtone.stm').verdicts).toMatchObject([{ ok: true }]);
+  });
+
+  test('deleting the misplaced backup makes room for the database (D-70)', () => {
+    const prompt = createDatabasePrompt('dataDriveFull');
+    expect(prompt.canMount()).toBe(false);
+    expect(prompt.type('del *.bkf').exitCode).toBe(0);
+    expect(prompt.canMount()).toBe(true);
+  });
+});
+
+test('text files can be copied, renamed and deleted, but the cluster log is read-only', () => {
+  const prompt = createDatabasePrompt();
+  expect(prompt.type('del C:\\WINDOWS\\Cluster\\cluster.log').exitCode).toBe(1);
+  prompt.type(
+    'md C:\\Case 2>nul & copy C:\\WINDOWS\\Cluster\\cluster.log C:\\Case >nul & ren C:\\Case\\*.log *.txt',
+  );
+  expect(names(prompt, 'C:\\Case')).toEqual(['cluster.txt']);
+  prompt.type('del C:\\Case\\cluster.txt & echo new >> C:\\Case\\cluster.txt');
+  expect(prompt.type('type C:\\Case\\*').text.trim()).toBe('new');
+});
+
+it.each([
+  ['move', /syntax/],
+  ['move a b c', /syntax/],
+  ['ren priv1.edb', /syntax/],
+  ['del /s *.log', /\/s/],
+  ['del missing.log', /cannot find the file/],
+  ['del E00.chk', /skipped: E00\.chk/],
+  ['copy priv1.edb C:\\', /skipped: priv1\.edb/],
+  ['move E0000001.log Z:\\', /cannot find the path/],
+  ['move E0000001.log Missing\\', /cannot find the path/],
+  ['move E0000001.log \\\\NODE2\\c$', /Archive share/],
+  ['move E0000001.log \\\\DC1\\Missing', /network name/],
+  ['move S:\\Exchsrvr C:\\', /is a folder/],
+  ['ren E0000001.log old.log', /keep its name/],
+  ['ren priv1.edb C:\\old.edb', /invalid/],
+  ['md S:\\Exchsrvr', /already exists/],
+  ['md priv1.edb\\x', /already exists/],
+  ['md a*b', /invalid/],
+  ['md Z:\\x', /cannot find the path/],
+])('%s fails without changing anything', (line, message) => {
+  expect(createDatabasePrompt().type(line)).toMatchObject({
+    text: expect.stringMatching(message),
+    exitCode: 1,
+    commands: [],
+  });
+});
