@@ -20,7 +20,7 @@ export interface DatabaseEventDataByType {
   'logs.missing': StoreEvent & { file: string };
   /** A virus scanner moved a log file from `path` to `folder` (K-7). */
   'logs.quarantined': StoreEvent & { file: string; path: string; folder: string };
-  /** Hard recovery stopped because these generations are missing (D-42). */
+  /** Recovery stopped because these generations are missing (D-42). */
   'logs.gapFound': StoreEvent & { first: number; last: number };
   'logs.deleted': LogFilesEvent;
   'logs.transferred': LogFilesEvent;

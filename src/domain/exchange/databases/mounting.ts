@@ -93,14 +93,20 @@ function withCurrentLog(tx: Tx, group: StorageGroup): StorageGroup {
   return withLogs(tx.world, group, () => ({ signature: tx.nextNumber(), writtenKb: 0, removed: [] }));
 }
 
+/** The database engine reports a missing current log differently from a gap before it (D-42, D-69). */
+function logMountFailure(tx: Tx, evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): void {
+  const names = describeStore(tx.world, evs, placed);
+  const [[first, last] = [0, 0]] = listMissingLogs(tx.world, placed);
+  const current = getCurrentLog(tx.world, placed.group);
+  if (first === 0) tx.emit('database.notMounted', evs.id, names, 'error');
+  else if (first < current) tx.emit('logs.gapFound', evs.id, { ...names, first, last }, 'error');
+  else tx.emit('logs.missing', evs.id, { ...names, file: `${getLogPrefix(evs, placed.group)}.log` }, 'error');
+}
+
 function openDatabase(tx: Tx, evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): void {
-  const problem = findFileProblem(tx.world, evs, placed);
-  if (problem !== null || placed.store.filesMissing === true) {
+  if (findFileProblem(tx.world, evs, placed) !== null || placed.store.filesMissing === true) {
     updateStore(tx, evs.id, placed, (store) => ({ ...store, dismounted: true }));
-    const names = describeStore(tx.world, evs, placed);
-    if (problem?.reason === 'database.logMissing')
-      tx.emit('logs.missing', evs.id, { ...names, file: String(problem.params.file) }, 'error');
-    else tx.emit('database.notMounted', evs.id, names, 'error');
+    logMountFailure(tx, evs, placed);
     return;
   }
   softRecover(tx, evs, placed);
