@@ -96,20 +96,6 @@ past:
 twists:
   - draw: 1
     from:
-      - id: recovery-group # D-54
-        past:
-          - do:
-              type: createRecoveryStorageGroup
-              node: NODE1
-              server: EVS1
-              logPath: S:\Exchsrvr\Recovery Storage Group
-              systemPath: S:\Exchsrvr\Recovery Storage Group
-      - { id: heartbeat-cable, past: [{ do: { type: disconnectCable, port: NODE1/nic2 } }] }
-      - { id: node1-path, past: [{ do: { type: disconnectCable, port: NODE1/hba2 } }] }
-      - { id: array-feed, past: [{ do: { type: disconnectCable, port: ARRAY1/psu2 } }] }
-
-  - draw: 1
-    from:
       - id: tape-drive
         past: [{ wait: 20h, do: { type: injectFault, fault: tapeDrive, target: { kind: evs, evs: EVS1 } } }]
       - id: store-dismounted # F2-2
@@ -138,6 +124,20 @@ twists:
         past:
           - { wait: 20h, do: { type: injectFault, fault: tapeDrive, target: { kind: evs, evs: EVS1 } } }
           - { wait: 94h, do: { type: injectFault, fault: logDriveFull, target: { kind: evs, evs: EVS1 } } }
+
+  - draw: 1
+    from:
+      - id: recovery-group # D-54
+        past:
+          - do:
+              type: createRecoveryStorageGroup
+              node: NODE1
+              server: EVS1
+              logPath: S:\Exchsrvr\Recovery Storage Group
+              systemPath: S:\Exchsrvr\Recovery Storage Group
+      - { id: heartbeat-cable, past: [{ do: { type: disconnectCable, port: NODE1/nic2 } }] }
+      - { id: node1-path, past: [{ do: { type: disconnectCable, port: NODE1/hba2 } }] }
+      - { id: array-feed, past: [{ do: { type: disconnectCable, port: ARRAY1/psu2 } }] }
 
 objectives:
   - id: space
