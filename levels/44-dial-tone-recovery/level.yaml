@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 44-dial-tone-recovery
 chapter: change
-course: { minutes: 25, difficulty: 3, skills: [exchange, backup], buildsOn: [12-room-for-everyone] }
+course: { minutes: 25, difficulty: 3, skills: [exchange, backup], buildsOn: [42-set-up-backups] }
 weekday: tuesday
 starts: "08:00"
 deadline: 16h
@@ -9,7 +9,7 @@ horizon: 720h
 mailUsers: 500
 mailboxes:
   EVS1: { users: 500, storeSize: 60GB }
-certification: [70-284.storage]
+certification: [70-284.storage, 70-293.plan-backups]
 tools:
   - cluster-administrator
   - event-viewer

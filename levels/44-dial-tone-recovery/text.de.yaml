@@ -55,19 +55,20 @@ objectives:
         werden müssen. Fügen Sie ihr den Postfachspeicher hinzu, bevor Sie die Wiederherstellung starten.
       - - >-
           Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf EVS1 und wählen Sie „Neu“ >
-          Speichergruppe für die Wiederherstellung. Geben Sie für beide Pfade S:\RSG an.
+          „Speichergruppe für die Wiederherstellung“. Geben Sie für beide Pfade S:\RSG an.
         - >-
-          Wählen Sie im Kontextmenü der neuen Gruppe Wiederherzustellende Datenbank hinzufügen und fügen Sie
+          Wählen Sie im Kontextmenü der neuen Gruppe „Wiederherzustellende Datenbank hinzufügen“ und fügen Sie
           Mailbox Store (EVS1) hinzu.
         - >-
           Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
           danach „Erweiterter Modus“.
         - >-
-          Wählen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ in der letzten normalen
-          Sicherung Mailbox Store (EVS1) aus.
+          Zeigen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ die Sicherungen von EVS1
+          an. Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin diesen
+          Speicher. Wählen Sie „Wiederherstellung starten“.
         - >-
-          Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie Letzter Wiederherstellungssatz
-          und Datenbank nach Wiederherstellung bereitstellen und wählen Sie „Wiederherstellung starten“.
+          Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie „Letzter Wiederherstellungssatz“
+          und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
         - Wählen Sie „Nächstes Ereignis“, bis die Wiederherstellung abgeschlossen ist.
   mail:
     title: Datenbanken tauschen und neue E-Mails zusammenführen
@@ -93,8 +94,8 @@ objectives:
           Wählen Sie „Informationsspeicher bereitstellen“, zuerst für den Postfachspeicher unter First Storage
           Group und dann für den unter Recovery Storage Group.
         - >-
-          Wählen Sie im Kontextmenü des Postfachspeichers unter Recovery Storage Group Postfachdaten
-          wiederherstellen. Warten Sie, bis die Daten zusammengeführt sind.
+          Wählen Sie im Kontextmenü des Postfachspeichers unter Recovery Storage Group „Postfachdaten
+          wiederherstellen“. Warten Sie, bis die Daten zusammengeführt sind.
   clean-up:
     title: Speichergruppe für die Wiederherstellung löschen
     hints:
@@ -122,8 +123,8 @@ objectives:
           Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
           danach „Erweiterter Modus“.
         - >-
-          Wählen Sie auf der Registerkarte „Sichern“ den Microsoft Information Store von EVS1 mit allen
-          Speichergruppen aus. Wählen Sie die Sicherungsart Normal und danach „Sicherung starten“.
+          Wählen Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ den Server EVS1 aus.
+          Wählen Sie die Sicherungsart „Normal“ und danach „Sicherung starten“.
         - Wählen Sie „Nächstes Ereignis“, bis die Sicherung abgeschlossen ist.
 tempting:
   restores-in-place: >-

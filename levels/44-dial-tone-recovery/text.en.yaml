@@ -46,17 +46,18 @@ objectives:
         Create the group on drive S, so that the swap does not have to copy 60 GB between drives. Add the
         mailbox store to the group before you start the restore.
       - - >-
-          In Exchange System Manager, right-click EVS1 and select “New” > Recovery Storage Group. Use S:\RSG
+          In Exchange System Manager, right-click EVS1 and select “New” > “Recovery Storage Group”. Use S:\RSG
           for both paths.
-        - Right-click the new group, select Add Database to Recover, and add Mailbox Store (EVS1).
+        - Right-click the new group, select “Add Database to Recover”, and add Mailbox Store (EVS1).
         - >-
           On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
           select “Advanced Mode”.
         - >-
-          On the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the most recent normal backup.
+          On the “Restore and Manage Media” tab, show the backups of EVS1. Select the most recent normal
+          backup that contains Mailbox Store (EVS1), select that store, and then select “Start Restore”.
         - >-
-          Enter S:\Restore as the temporary location. Select Last Restore Set and Mount Database After
-          Restore, and then select “Start Restore”.
+          Enter S:\Restore as the temporary location. Select “Last Restore Set” and “Mount Database After
+          Restore”, and then select “OK”.
         - Select “Next event” until the restore is complete.
   mail:
     title: Swap the databases and merge the new email
@@ -77,7 +78,7 @@ objectives:
           Select “Mount Store” for the mailbox store under First Storage Group, and then for the store under
           Recovery Storage Group.
         - >-
-          Right-click the store under Recovery Storage Group and select Recover Mailbox Data. Wait for the
+          Right-click the store under Recovery Storage Group and select “Recover Mailbox Data”. Wait for the
           merge to finish.
   clean-up:
     title: Delete the recovery storage group
@@ -103,8 +104,8 @@ objectives:
           On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
           select “Advanced Mode”.
         - >-
-          On the “Backup” tab, select the Microsoft Information Store of EVS1 with all of its storage groups.
-          Set the backup type to Normal, and then select “Start Backup”.
+          On the “Backup” tab, under “Microsoft Exchange Server”, select the check box for EVS1. Set the
+          backup type to “Normal”, and then select “Start Backup”.
         - Select “Next event” until the backup is complete.
 tempting:
   restores-in-place: >-

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 45-corrupt-database
 chapter: cases
-course: { minutes: 20, difficulty: 3, skills: [diagnosis, exchange, backup], buildsOn: [31-half-the-house] }
+course: { minutes: 20, difficulty: 3, skills: [diagnosis, exchange, backup], buildsOn: [42-set-up-backups, 31-half-the-house] }
 weekday: thursday
 starts: "08:30"
 deadline: 8h
@@ -9,7 +9,7 @@ horizon: 720h
 mailUsers: 500
 mailboxes:
   EVS1: { users: 500, storageGroups: 2 }
-certification: [70-284.storage]
+certification: [70-284.storage, 70-293.plan-backups]
 monitoring: alarms
 tools:
   - cluster-administrator
@@ -87,28 +87,42 @@ past:
 twists:
   - draw: 1
     from:
+      - id: node1-path
+        past: [{ wait: 2h, do: { type: disconnectCable, port: NODE1/hba2 } }]
+      - id: node2-path
+        past: [{ wait: 2h, do: { type: disconnectCable, port: NODE2/hba1 } }]
+      - id: array-feed
+        past: [{ wait: 2h, do: { type: disconnectCable, port: ARRAY1/psu2 } }]
+      - id: log-disk-owners # R-52
+        past: [{ wait: 2h, do: { type: setResourceProperties, resource: "Disk L:", possibleOwners: [NODE1] } }]
+
+  - draw: 1
+    from:
       - id: damaged # F2-6
-        past: [{ wait: 71h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
+        past: [{ wait: 69h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
       - id: recovery-group # F2-8
         past:
-          - wait: 50h
+          - wait: 48h
             do: { type: createRecoveryStorageGroup, node: NODE1, server: EVS1, logPath: S:\RSG, systemPath: S:\RSG }
           - do: { type: addToRecovery, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) }
           - do: { type: restoreStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1), folder: S:\Restore, lastRestoreSet: true }
           - { wait: 2h, do: { type: setStoreProperties, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1), canBeOverwritten: true } }
           - { wait: 19h, do: { type: injectFault, fault: storeDamaged, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }
       - id: quarantine # F2-3
-        past: [{ wait: 71h, do: { type: injectFault, fault: logMissing, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
+        past: [{ wait: 69h, do: { type: injectFault, fault: logMissing, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
       - id: bad-page # F2-4
-        past: [{ wait: 28h, do: { type: injectFault, fault: badPage, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
+        past: [{ wait: 26h, do: { type: injectFault, fault: badPage, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
       - id: drive-full # D-70
-        past: [{ wait: 71h, do: { type: injectFault, fault: dataDriveFull, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
+        past: [{ wait: 69h, do: { type: injectFault, fault: dataDriveFull, target: { kind: evs, evs: EVS1, storageGroup: First Storage Group } } }]
 
 objectives:
   - id: stores
     need: { kind: storesHealthy, evs: EVS1 }
   - id: mail
     need: { kind: mailRecovered, evs: EVS1 }
+    after: [stores]
+  - id: redundancy
+    need: { kind: redundancyRestored }
     after: [stores]
   - id: backup
     need: { kind: storesBackedUp, evs: EVS1, fresh: true }
@@ -169,3 +183,35 @@ causes:
       - { kind: store, name: EVS1 }
       - { kind: event, id: 482, computer: NODE1 }
       - { kind: event, id: 2013, computer: NODE1 }
+  - id: node1-path
+    for: node1-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE1/hba2 }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE1/hba2 }, { kind: event, id: 11, computer: NODE1 }]
+  - id: node2-path
+    for: node2-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE2, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE2/hba1 }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE2/hba1 }, { kind: event, id: 11, computer: NODE2 }]
+  - id: array-feed
+    for: array-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [ARRAY1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: ARRAY1 }]
+    required: true
+    clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
+  - id: log-disk-owners
+    for: log-disk-owners
+    role: contributing
+    kind: possibleOwners
+    components: ["Disk L:", EVS1]
+    fixed: [{ kind: noWeakness, weakness: ownerExcluded, subject: "Disk L:" }]
+    required: true
+    clues: [{ kind: possibleOwners, name: "Disk L:" }]

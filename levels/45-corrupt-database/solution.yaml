@@ -75,4 +75,9 @@ steps:
     do: { type: moveDataFile, node: NODE1, server: EVS1, path: S:\Exchsrvr\MDBDATA\Backup.bkf, destination: \\DC1\Archive\Backup.bkf }
   - { for: drive-full, name: mount, wait: 2m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
 
+  - { for: node1-path, do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: ARRAY1/b0 } }
+  - { for: node2-path, do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: ARRAY1/a1 } }
+  - { for: array-feed, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
+  - { for: log-disk-owners, do: { type: setResourceProperties, resource: "Disk L:", possibleOwners: [NODE1, NODE2] } }
+
   - { name: backup, wait: 2m, untilObjective: mail, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }

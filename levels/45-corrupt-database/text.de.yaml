@@ -10,7 +10,8 @@ briefing:
     250 in Second Storage Group. Jede Nacht um 1:00 Uhr ist eine vollständige Sicherung geplant.
   - >-
     Aufgabe: Ermitteln Sie die Ursache und sorgen Sie dafür, dass alle Informationsspeicher fehlerfrei laufen
-    und sämtliche E-Mails enthalten. Erstellen Sie danach eine neue vollständige Sicherung.
+    und sämtliche E-Mails enthalten. Erstellen Sie danach eine neue vollständige Sicherung und sorgen Sie für
+    vollständige Redundanz.
   - >-
     Vorgaben: Es dürfen keine zugestellten E-Mails verloren gehen. Second Storage Group muss verfügbar
     bleiben, denn auch dort zählt jede Unterbrechung als Ausfallzeit.
@@ -33,8 +34,7 @@ objectives:
         Fehlt ein Protokoll (455) oder ist das Laufwerk voll (482), ist die Datenbank selbst intakt. Bei einer
         fehlerhaften Seite (474) lassen sich die Postfächer noch verschieben. Prüfen Sie vor jeder
         Wiederherstellung, ob eine Speichergruppe für die Wiederherstellung vorhanden ist.
-      - - "{fixes:contributing}"
-        - "{fixes:root}"
+      - - "{fixes:root}"
   mail:
     title: Alle zugestellten E-Mails wiederherstellen
     hints:
@@ -47,22 +47,33 @@ objectives:
         führen Sie die Daten mit dem produktiven Postfachspeicher zusammen.
       - - >-
           Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf EVS1 und wählen Sie „Neu“ >
-          Speichergruppe für die Wiederherstellung. Geben Sie für beide Pfade S:\RSG an.
+          „Speichergruppe für die Wiederherstellung“. Geben Sie für beide Pfade S:\RSG an.
         - >-
-          Wählen Sie im Kontextmenü der neuen Gruppe Wiederherzustellende Datenbank hinzufügen und fügen Sie
+          Wählen Sie im Kontextmenü der neuen Gruppe „Wiederherzustellende Datenbank hinzufügen“ und fügen Sie
           Mailbox Store (EVS1) hinzu.
         - >-
           Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
           danach „Erweiterter Modus“.
         - >-
-          Wählen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ in der letzten normalen
-          Sicherung Mailbox Store (EVS1) aus.
+          Zeigen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ die Sicherungen von EVS1
+          an. Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin diesen
+          Speicher. Wählen Sie „Wiederherstellung starten“.
         - >-
-          Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie Letzter Wiederherstellungssatz
-          und Datenbank nach Wiederherstellung bereitstellen und wählen Sie „Wiederherstellung starten“.
+          Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie „Letzter Wiederherstellungssatz“
+          und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
         - >-
-          Wählen Sie im Kontextmenü des Postfachspeichers unter Recovery Storage Group Postfachdaten
-          wiederherstellen.
+          Wählen Sie im Kontextmenü des Postfachspeichers unter Recovery Storage Group „Postfachdaten
+          wiederherstellen“.
+  redundancy:
+    title: Redundanz wiederherstellen
+    hints:
+      - >-
+        Prüfen Sie nach einem Datenbankfehler auch das Speichersystem. Könnte jeder Knoten EVS1 nach einem
+        weiteren Ausfall ausführen?
+      - >-
+        Prüfen Sie die Speicherpfade beider Knoten, die Stromversorgung des Arrays und die möglichen Besitzer
+        der Datenträgerressourcen.
+      - - "{fixes:contributing}"
   backup:
     title: Alle Informationsspeicher erneut vollständig sichern
     hints:
@@ -76,8 +87,8 @@ objectives:
           Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
           danach „Erweiterter Modus“.
         - >-
-          Wählen Sie auf der Registerkarte „Sichern“ den Microsoft Information Store von EVS1 mit allen
-          Speichergruppen aus. Wählen Sie die Sicherungsart Normal und danach „Sicherung starten“.
+          Wählen Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ den Server EVS1 aus.
+          Wählen Sie die Sicherungsart „Normal“ und danach „Sicherung starten“.
         - Wählen Sie „Nächstes Ereignis“, bis die Sicherung abgeschlossen ist.
 twists:
   damaged: >-
@@ -95,6 +106,11 @@ twists:
   drive-full: >-
     Eine Sicherungsdatei hatte Laufwerk S gefüllt. Die Datenbank des Vertriebs konnte nicht mehr wachsen,
     sodass Exchange ihre Bereitstellung aufhob.
+  node1-path: HBA2 von NODE1 war nicht mit Anschluss B0 von ARRAY1 verbunden.
+  node2-path: HBA1 von NODE2 war nicht mit Anschluss A1 von ARRAY1 verbunden.
+  array-feed: ARRAY1 wurde nur über einen Stromkreis versorgt, weil PSU2 nicht an UPS-A angeschlossen war.
+  log-disk-owners: >-
+    NODE1 war der einzige mögliche Besitzer von Disk L. Für EVS1 war daher kein Failover möglich.
 causes:
   damaged:
     fix:
@@ -106,11 +122,12 @@ causes:
         Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
         danach „Erweiterter Modus“.
       - >-
-        Wählen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ in der letzten normalen
-        Sicherung Mailbox Store (EVS1) aus.
+        Zeigen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ die Sicherungen von EVS1 an.
+        Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin diesen
+        Speicher. Wählen Sie „Wiederherstellung starten“.
       - >-
-        Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie Letzter Wiederherstellungssatz und
-        Datenbank nach Wiederherstellung bereitstellen und wählen Sie „Wiederherstellung starten“.
+        Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie „Letzter Wiederherstellungssatz“
+        und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
     takeaway: >-
       Bei der Wiederherstellung werden die seit der Sicherung geschriebenen Transaktionsprotokolle
       eingespielt, sodass keine E-Mails verloren gehen. Der Postfachspeicher darf dabei nicht bereitgestellt
@@ -122,6 +139,9 @@ causes:
       die Transaktionsprotokolle waren intakt.
     fix:
       - >-
+        Löschen Sie im Exchange-System-Manager den Postfachspeicher unter Recovery Storage Group und danach
+        die Gruppe selbst. Sonst landet die Wiederherstellung dort.
+      - >-
         Öffnen Sie im Exchange-System-Manager die Eigenschaften von Mailbox Store (EVS1) in First Storage
         Group. Aktivieren Sie auf der Registerkarte „Datenbank“ die Option „Diese Datenbank kann bei einer
         Wiederherstellung überschrieben werden“. Lassen Sie die Informationsspeicherressource online.
@@ -129,11 +149,12 @@ causes:
         Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
         danach „Erweiterter Modus“.
       - >-
-        Wählen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ in der letzten normalen
-        Sicherung Mailbox Store (EVS1) aus.
+        Zeigen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ die Sicherungen von EVS1 an.
+        Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin diesen
+        Speicher. Wählen Sie „Wiederherstellung starten“.
       - >-
-        Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie Letzter Wiederherstellungssatz und
-        Datenbank nach Wiederherstellung bereitstellen und wählen Sie „Wiederherstellung starten“.
+        Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie „Letzter Wiederherstellungssatz“
+        und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
     takeaway: >-
       Bei der Wiederherstellung werden die seit der Sicherung geschriebenen Transaktionsprotokolle
       eingespielt, sodass keine E-Mails verloren gehen. Der Postfachspeicher darf dabei nicht bereitgestellt
@@ -197,6 +218,36 @@ causes:
       Fehler -1808 bedeutet, dass das Laufwerk voll ist, und weist nicht auf eine Beschädigung hin. Überwachen
       Sie den freien Speicherplatz und legen Sie Sicherungen nie auf einem Datenbanklaufwerk ab.
     question: Ist das Datenbankmodul beim Lesen oder beim Schreiben gescheitert?
+  node1-path:
+    fix:
+      - Verbinden Sie HBA2 von NODE1 mit Anschluss B0 an ARRAY1.
+    takeaway: >-
+      Verliert der aktive Knoten seinen letzten Speicherpfad, bleiben die Datenbanken im Zustand Dirty
+      Shutdown zurück. Ersetzen Sie einen ausgefallenen Pfad, bevor die Benutzer etwas bemerken.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  node2-path:
+    fix:
+      - Verbinden Sie HBA1 von NODE2 mit Anschluss A1 an ARRAY1.
+    takeaway: >-
+      Ein fehlender Speicherpfad am passiven Knoten wirkt sich erst aus, wenn dieser Knoten übernimmt. Prüfen
+      Sie die Pfade auf allen Knoten.
+    question: Über wie viele funktionierende Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  array-feed:
+    fix:
+      - Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.
+    takeaway: >-
+      Fällt ein Array während eines Schreibvorgangs aus, kann eine Datenbank beschädigt werden. Schließen Sie
+      seine Netzteile an getrennte Stromkreise an.
+    question: Welche Geräte wären ohne Strom, wenn einer der beiden Stromkreise ausfiele?
+  log-disk-owners:
+    fix:
+      - >-
+        Öffnen Sie in der Clusterverwaltung die Eigenschaften der Ressource Disk L und fügen Sie NODE2 als
+        möglichen Besitzer hinzu.
+    takeaway: >-
+      Ein virtueller Server benötigt neben dem Datenbanklaufwerk auch sein Protokolllaufwerk. Prüfen Sie bei
+      jedem neuen Datenträger die möglichen Besitzer und testen Sie das Failover.
+    question: Könnte und dürfte der andere Knoten übernehmen, wenn der aktive Knoten jetzt ausfiele?
 tempting:
   takes-information-store-offline: >-
     Bei Exchange 5.5 wurde der Informationsspeicher vor einer Wiederherstellung offline geschaltet. Bei

@@ -10,7 +10,7 @@ briefing:
     are in Second Storage Group. A full backup is scheduled for 1:00 AM every night.
   - >-
     Task: Find the cause, and return every store to a healthy state with all of its email. Then run a new full
-    backup.
+    backup, and make sure that the cluster is fully redundant.
   - >-
     Constraints: Do not lose any delivered email. Keep Second Storage Group available, because any
     interruption for its users also counts as downtime.
@@ -33,8 +33,7 @@ objectives:
         (455) or a full drive (482), the database itself is intact. If a mounted store has a bad page (474),
         you can still move its mailboxes. Before any restore, check whether the server has a recovery storage
         group.
-      - - "{fixes:contributing}"
-        - "{fixes:root}"
+      - - "{fixes:root}"
   mail:
     title: Recover all delivered email
     hints:
@@ -45,18 +44,29 @@ objectives:
         The last good backup and the transaction logs written since then contain all of the email. Restore
         that backup into a recovery storage group, and merge it into the production store.
       - - >-
-          In Exchange System Manager, right-click EVS1 and select “New” > Recovery Storage Group. Use S:\RSG
+          In Exchange System Manager, right-click EVS1 and select “New” > “Recovery Storage Group”. Use S:\RSG
           for both paths.
-        - Right-click the new group, select Add Database to Recover, and add Mailbox Store (EVS1).
+        - Right-click the new group, select “Add Database to Recover”, and add Mailbox Store (EVS1).
         - >-
           On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
           select “Advanced Mode”.
         - >-
-          On the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the most recent normal backup.
+          On the “Restore and Manage Media” tab, show the backups of EVS1. Select the most recent normal
+          backup that contains Mailbox Store (EVS1), select that store, and then select “Start Restore”.
         - >-
-          Enter S:\Restore as the temporary location. Select Last Restore Set and Mount Database After
-          Restore, and then select “Start Restore”.
-        - Right-click the store under Recovery Storage Group and select Recover Mailbox Data.
+          Enter S:\Restore as the temporary location. Select “Last Restore Set” and “Mount Database After
+          Restore”, and then select “OK”.
+        - Right-click the store under Recovery Storage Group and select “Recover Mailbox Data”.
+  redundancy:
+    title: Restore redundancy
+    hints:
+      - >-
+        A database incident is a good reason to inspect the storage. Could either node run EVS1 after a
+        further failure?
+      - >-
+        Check the storage paths of both nodes, the power feeds of the array, and the possible owners of the
+        disk resources.
+      - - "{fixes:contributing}"
   backup:
     title: Run a new full backup of all stores
     hints:
@@ -70,8 +80,8 @@ objectives:
           On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
           select “Advanced Mode”.
         - >-
-          On the “Backup” tab, select the Microsoft Information Store of EVS1 with all of its storage groups.
-          Set the backup type to Normal, and then select “Start Backup”.
+          On the “Backup” tab, under “Microsoft Exchange Server”, select the check box for EVS1. Set the
+          backup type to “Normal”, and then select “Start Backup”.
         - Select “Next event” until the backup is complete.
 twists:
   damaged: >-
@@ -86,6 +96,10 @@ twists:
     A page in the Sales database failed its checksum (error -1018). The store stayed mounted, but its last two
     backups failed.
   drive-full: A backup file had filled drive S. The Sales database could not grow, so Exchange dismounted it.
+  node1-path: HBA2 on NODE1 was not connected to port B0 on ARRAY1.
+  node2-path: HBA1 on NODE2 was not connected to port A1 on ARRAY1.
+  array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
+  log-disk-owners: NODE1 was the only possible owner of Disk L, so EVS1 could not fail over.
 causes:
   damaged:
     fix:
@@ -96,10 +110,12 @@ causes:
       - >-
         On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then select
         “Advanced Mode”.
-      - On the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the most recent normal backup.
       - >-
-        Enter S:\Restore as the temporary location. Select Last Restore Set and Mount Database After Restore,
-        and then select “Start Restore”.
+        On the “Restore and Manage Media” tab, show the backups of EVS1. Select the most recent normal backup
+        that contains Mailbox Store (EVS1), select that store, and then select “Start Restore”.
+      - >-
+        Enter S:\Restore as the temporary location. Select “Last Restore Set” and “Mount Database After
+        Restore”, and then select “OK”.
     takeaway: >-
       A restore replays the transaction logs written since the backup, so no email is lost. It requires the
       store to be dismounted and the Information Store to be online.
@@ -110,16 +126,21 @@ causes:
       intact.
     fix:
       - >-
+        In Exchange System Manager, delete the store under Recovery Storage Group, and then delete the group.
+        Otherwise, it receives the restore.
+      - >-
         In Exchange System Manager, open the properties of Mailbox Store (EVS1) in First Storage Group. On the
         “Database” tab, select “This database can be overwritten by a restore”. Leave the Information Store
         resource online.
       - >-
         On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then select
         “Advanced Mode”.
-      - On the “Restore and Manage Media” tab, select Mailbox Store (EVS1) in the most recent normal backup.
       - >-
-        Enter S:\Restore as the temporary location. Select Last Restore Set and Mount Database After Restore,
-        and then select “Start Restore”.
+        On the “Restore and Manage Media” tab, show the backups of EVS1. Select the most recent normal backup
+        that contains Mailbox Store (EVS1), select that store, and then select “Start Restore”.
+      - >-
+        Enter S:\Restore as the temporary location. Select “Last Restore Set” and “Mount Database After
+        Restore”, and then select “OK”.
     takeaway: >-
       A restore replays the transaction logs written since the backup, so no email is lost. It requires the
       store to be dismounted and the Information Store to be online.
@@ -169,6 +190,36 @@ causes:
       Error -1808 means that the drive is full and does not indicate corruption. Monitor free space, and never
       save backups on a database drive.
     question: Did the database engine fail to read data or to write it?
+  node1-path:
+    fix:
+      - Connect HBA2 on NODE1 to port B0 on ARRAY1.
+    takeaway: >-
+      If the active node loses its last storage path, the databases stop in the Dirty Shutdown state. Replace
+      a failed path before users notice anything.
+    question: How many working paths does each node have to the shared disks?
+  node2-path:
+    fix:
+      - Connect HBA1 on NODE2 to port A1 on ARRAY1.
+    takeaway: >-
+      A missing storage path on the passive node has no effect until that node takes over. Check the paths on
+      every node.
+    question: How many working paths does each node have to the shared disks?
+  array-feed:
+    fix:
+      - Connect PSU2 on ARRAY1 to a free outlet on UPS-A.
+    takeaway: >-
+      An array that loses power during a write can damage a database. Connect its power supplies to separate
+      feeds.
+    question: Which devices would lose power if one of the two power feeds failed?
+  log-disk-owners:
+    fix:
+      - >-
+        In Cluster Administrator, open the properties of the Disk L resource and add NODE2 to the possible
+        owners.
+    takeaway: >-
+      A virtual server needs its log drive as well as its database drive. After you add a disk, check its
+      possible owners and test failover.
+    question: If the active node failed now, would the other node be able and allowed to take over?
 tempting:
   takes-information-store-offline: >-
     Taking the Information Store offline was part of the restore procedure for Exchange 5.5. In Exchange
