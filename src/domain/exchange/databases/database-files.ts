@@ -120,6 +120,9 @@ export const withDefragmentedDatabase = ({ halfFileMb: _half, ...old }: MessageS
   extraMb: (old.extraMb ?? 0) - unusedDatabaseMb(old),
 });
 
+export const getPartialCopyPath = ({ database }: MessageStore): string =>
+  database.replace(/[^\\]*$/, 'tempdfrg-$&');
+
 /** Leaves the partial file of an interrupted defragmentation next to the intact database (D-83, GX-48). */
 export const withPartialCopy = (store: MessageStore, fraction: number): MessageStore => ({
   ...store,

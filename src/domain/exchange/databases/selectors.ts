@@ -5,6 +5,7 @@ export {
   countEmptyMailboxes,
   getDatabaseFile,
   getMailCompleteness,
+  getPartialCopyPath,
   getShutdownState,
   listMissingLogs,
   toDatabaseImage,

@@ -143,6 +143,16 @@ describe('scheduled backups', () => {
   });
 });
 
+it('frees the space of a stopped defragmentation when its partial file is deleted (F2-9)', () => {
+  const lab = new DatabaseLab(start).run({ type: 'dismountStore', ...mailboxStore });
+  const freeMb = freeSpaceAtPathMb(lab.world, 'E:');
+  lab.attempt({ type: 'runDatabaseTool', ...mailboxStore, tool: 'defragment' });
+  lab.wait(hours(1)).run({ type: 'stopDatabaseTool', node });
+  expect(freeSpaceAtPathMb(lab.world, 'E:')).toBeLessThan(freeMb - 4000);
+  lab.run({ type: 'deleteDataFile', node, server, path: 'E:\\Exchsrvr\\MDBDATA\\tempdfrg-priv1.edb' });
+  expect(freeSpaceAtPathMb(lab.world, 'E:')).toBe(freeMb);
+});
+
 describe('dial-tone recovery', () => {
   const dialTone = new DatabaseLab(start)
     .run(backUp)

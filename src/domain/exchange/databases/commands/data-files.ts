@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
-import { sameName } from '../../../core/tables.ts';
+import { findEvsByName, sameName } from '../../../core/tables.ts';
 import type { Tx } from '../../../core/tx.ts';
 import type { World } from '../../../core/world.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
@@ -10,8 +10,14 @@ import {
   type ServerRefFields,
   serverRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { isStorageGroupBeingMoved, listAllStores } from '../../stores.ts';
-import { getDatabaseFile, toDatabaseImage, withDatabase, withoutDatabase } from '../database-files.ts';
+import { isStorageGroupBeingMoved, listAllStores, type StoreWithStorageGroup } from '../../stores.ts';
+import {
+  getDatabaseFile,
+  getPartialCopyPath,
+  toDatabaseImage,
+  withDatabase,
+  withoutDatabase,
+} from '../database-files.ts';
 import { isAtLocation, locateFile, looseFileMb, replaceLooseFile } from '../loose-files.ts';
 import { isStoreRunning } from '../store-host.ts';
 import { updateStore } from '../tracking.ts';
@@ -46,10 +52,11 @@ function resolve(world: World, { node, server }: ServerRefFields, path: string) 
   return { evs, location, placed, file };
 }
 
+const checkReachable = (world: World, fields: DataFileFields): CheckResult =>
+  checkComputerAndServer(world, fields) ?? checkPathReachable(world, fields.node, fields.path);
+
 function checkSource(world: World, fields: DataFileFields): CheckResult {
-  const { node, path } = fields;
-  const unreachable = checkComputerAndServer(world, fields) ?? checkPathReachable(world, node, path);
-  if (unreachable !== null) return unreachable;
+  const { path } = fields;
   const { evs, placed, file } = resolve(world, fields, path);
   const isLocked =
     placed !== undefined &&
@@ -67,15 +74,30 @@ function removeFile(tx: Tx, fields: DataFileFields): void {
   else updateStore(tx, evs.id, placed, withoutDatabase);
 }
 
+/** Finds the store whose interrupted defragmentation left the file at a path. */
+function findPartialCopy(world: World, { server, path }: DataFileFields): StoreWithStorageGroup | undefined {
+  const evs = findEvsByName(world, server);
+  return (evs === undefined ? [] : listAllStores(evs)).find(
+    ({ store }) => store.halfFileMb !== undefined && sameName(getPartialCopyPath(store), path),
+  );
+}
+
 export const deleteDataFile: CommandSpec<DeleteDataFile> = {
   type: 'deleteDataFile',
   schema: () => z.strictObject({ ...serverRefSchemaFields, path: z.string() }),
   place: 'Command Prompt',
   prompt: 'del <path>',
-  query: (world, command) => runChecks([() => checkSource(world, command)]),
+  query: (world, command) =>
+    runChecks([
+      () => checkReachable(world, command),
+      () => (findPartialCopy(world, command) === undefined ? checkSource(world, command) : null),
+    ]),
   execute(tx, command) {
-    removeFile(tx, command);
-    tx.emit('file.deleted', getEvsByName(tx.world, command.server).id, { path: command.path }, 'warning');
+    const { id } = getEvsByName(tx.world, command.server);
+    const partial = findPartialCopy(tx.world, command);
+    if (partial === undefined) removeFile(tx, command);
+    else updateStore(tx, id, partial, ({ halfFileMb: _half, ...store }) => store);
+    tx.emit('file.deleted', id, { path: command.path }, 'warning');
   },
 };
 
@@ -89,7 +111,7 @@ export const moveDataFile: CommandSpec<MoveDataFile> = {
   place: 'Command Prompt',
   prompt: 'move <path> <path>',
   query(world, command) {
-    const known = runChecks([() => checkSource(world, command)]);
+    const known = runChecks([() => checkReachable(world, command), () => checkSource(world, command)]);
     const file = known.ok ? resolve(world, command, command.path).file : undefined;
     if (file === undefined) return known;
     const { node, path, destination } = command;
