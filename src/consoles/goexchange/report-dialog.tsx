@@ -67,6 +67,7 @@ function StoreSection({ report }: { readonly report: StoreReport }): ReactNode {
     <GroupBox label={report.store}>
       <p className="k-status">{isUntouched ? t('report.untouched') : t('report.sizes', sizes)}</p>
       {report.left === undefined ? null : <p>{t(`report.${report.left}`)}</p>}
+      {report.discarded === true ? <p>{t('report.discarded')}</p> : null}
       {passes.length === 0 ? null : (
         <table className="gx-passes">
           <thead>

@@ -3,7 +3,8 @@ import { useTranslation } from 'react-i18next';
 import type { Process } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { Button, type ListColumn, ListView, type MenuEntry, MessageBox, useCloseWindow } from '#ui';
-import { getEndProcessDisabledReason } from './end-process.ts';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { buildEndProcessCommand, getEndProcessDisabledReason } from './end-process.ts';
 import { formatKilobytes, type TaskManagerTranslator } from './formatters.ts';
 
 export interface ProcessesPageProps {
@@ -11,19 +12,18 @@ export interface ProcessesPageProps {
   readonly processes: readonly Process[];
   /** The Cluster service account. */
   readonly account: string;
+  readonly commands: CommandRunner;
 }
 
 /** The Processes tab, which lists running processes with their CPU and memory usage. */
-export function ProcessesPage({ node, processes, account }: ProcessesPageProps): ReactNode {
+export function ProcessesPage({ node, processes, account, commands }: ProcessesPageProps): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const [selected, setSelected] = useState<string | null>(null);
-  const [isConfirming, setConfirming] = useState(false);
+  const [ending, setEnding] = useState<Process | undefined>();
   const close = useCloseWindow();
-  const item = endItem(
-    t,
-    processes.find(({ id }) => id === selected),
-    () => setConfirming(true),
-  );
+  const chosen = processes.find(({ id }) => id === selected);
+  const item = endItem(t, chosen, () => setEnding(chosen));
+  const command = ending === undefined ? null : buildEndProcessCommand(ending, node);
   return (
     <div className="tm-page">
       <ListView<Process>
@@ -33,10 +33,10 @@ export function ProcessesPage({ node, processes, account }: ProcessesPageProps):
         defaultSort={{ column: 'cpu', direction: 'descending' }}
         selectedId={selected}
         onSelect={setSelected}
-        onDelete={() => item.isDisabled || setConfirming(true)}
+        onDelete={() => item.isDisabled || item.onAction()}
         contextMenu={(id) => {
           const process = processes.find((candidate) => candidate.id === id);
-          return process === undefined ? [] : [endItem(t, process, () => setConfirming(true)) as MenuEntry];
+          return process === undefined ? [] : [endItem(t, process, () => setEnding(process)) as MenuEntry];
         }}
       />
       <div className="k-end">
@@ -44,19 +44,22 @@ export function ProcessesPage({ node, processes, account }: ProcessesPageProps):
           {item.label}
         </Button>
       </div>
-      {isConfirming ? (
+      {ending === undefined ? null : (
         <MessageBox
           kind="warning"
           title={t('processes.warning')}
           buttons={['yes', 'no']}
+          defaultButton={command === null ? 'yes' : 'no'}
           onAnswer={(answer) => {
-            setConfirming(false);
-            if (answer === 'yes') close();
+            setEnding(undefined);
+            if (answer !== 'yes') return;
+            if (command === null) close();
+            else commands.submit(command);
           }}
         >
-          {t('processes.endSelf')}
+          {command === null ? t('processes.endSelf') : t('processes.endTool', { image: ending.image })}
         </MessageBox>
-      ) : null}
+      )}
     </div>
   );
 }

@@ -12,6 +12,7 @@ import {
   useCloseWindow,
 } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
 import { formatAsMegabytes, formatUsagePercent, type TaskManagerTranslator } from './formatters.ts';
 import { getLoadHistory } from './load-history.ts';
@@ -28,7 +29,7 @@ const REDUCED_MOTION_STEP_MS = 30_000;
 const pages = ['processes', 'performance', 'networking'] as const;
 type Page = (typeof pages)[number];
 
-/** Windows Task Manager, which shows a server's processes and load. It does not affect the simulation. */
+/** Windows Task Manager, which shows a server's processes and load. */
 export function TaskManager(props: ConsoleProps): ReactNode {
   const computer = findNodeByName(props.world, props.node);
   return computer === undefined ? null : <TaskManagerContent {...props} computer={computer} />;
@@ -42,6 +43,7 @@ function TaskManagerContent({
 }: ConsoleProps & { computer: ComputerNode }): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const [page, setPage] = useState<Page>('processes');
+  const commands = useCommands(session);
   const close = useCloseWindow();
   const stepMs = isMotionReduced() ? REDUCED_MOTION_STEP_MS : STEP_MS;
   const step = useWorldValue(session, ({ now }) => Math.floor(now / stepMs));
@@ -51,7 +53,12 @@ function TaskManagerContent({
   const history = getLoadHistory(session, node);
   const contents: Readonly<Record<Page, ReactNode>> = {
     processes: (
-      <ProcessesPage node={node} processes={processes} account={world.cluster?.serviceAccount ?? ''} />
+      <ProcessesPage
+        commands={commands}
+        node={node}
+        processes={processes}
+        account={world.cluster?.serviceAccount ?? ''}
+      />
     ),
     performance: (
       <PerformancePage

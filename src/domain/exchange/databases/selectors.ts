@@ -10,6 +10,7 @@ export {
   listMissingLogs,
   toDatabaseImage,
   unusedDatabaseMb,
+  withDatabaseSize,
 } from './database-files.ts';
 export { type DatabaseTool, getToolProgram } from './database-tools.ts';
 export { predictFreeSpaceTime } from './disk-space.ts';

@@ -1,0 +1,87 @@
+import type { Page } from 'playwright-core';
+import { describe, expect, inject, it } from 'vitest';
+import type { Session } from '#session';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { createPointerDriver } from '../support/play/pointer-driver.ts';
+import { skipAheadUntil } from '../support/play/ui-steps.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import {
+  lostDatabaseSession,
+  restoreSmallStore,
+  smallStore,
+  submitAndWait,
+} from '../support/screens/recovery-sessions.ts';
+import { SystemManagerDriver } from '../support/screens/system-manager-driver.ts';
+
+const { node, store } = smallStore;
+
+/** Performs the steps in System Manager and returns the commands that they submitted. */
+async function play(session: Session, steps: (driver: SystemManagerDriver, page: Page) => Promise<void>) {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, session);
+  const driver = new SystemManagerDriver(page);
+  await driver.openScreen(node);
+  await driver.open();
+  await steps(driver, page);
+  const { log } = await exportRun(page);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+  return log.slice(session.log().length).map(({ command }) => command);
+}
+
+async function prepareRecovery(driver: SystemManagerDriver, page: Page): Promise<void> {
+  await driver.command(driver.treeRow(store), 'Mount Store');
+  await page.getByText('will create an empty database').waitFor();
+  await driver.press('Yes');
+  await driver.showMailboxes(driver.treeRow(store));
+  await page.getByText('The mailboxes are nearly empty.').waitFor();
+  await driver.command(driver.treeRow('EVS2').first(), 'New', 'Recovery Storage Group...');
+  await driver.fill('Transaction log location', 'C:\\Logs');
+  await page.getByText('is not on a disk that belongs to EVS2').first().waitFor();
+  await driver.fill('Transaction log location', 'T:\\RSG');
+  await page.keyboard.press('Enter');
+  await driver.command(driver.treeRow('Recovery Storage Group'), 'Add Database to Recover...');
+  await driver.press('OK');
+  await driver.treeRow(store).nth(1).waitFor();
+}
+
+async function mergeAndCleanUp(driver: SystemManagerDriver, page: Page): Promise<void> {
+  const recovered = driver.treeRow(store).nth(1);
+  await driver.command(recovered, 'Mount Store');
+  await driver.command(recovered, 'Recover Mailbox Data...');
+  await driver.next('Recover Mailbox Data');
+  await driver.next('Task in Progress');
+  await skipAheadUntil(createPointerDriver(page), page.getByText('The mailbox data was merged'));
+  await driver.press('Finish');
+  for (const command of ['Dismount Store', 'Delete']) {
+    await driver.command(recovered, command);
+    await driver.press('Yes');
+  }
+  await driver.command(driver.treeRow('Recovery Storage Group'), 'Delete');
+  await driver.press('Yes');
+  await driver.treeRow('Recovery Storage Group').waitFor({ state: 'detached' });
+  await driver.showMailboxes(driver.treeRow(store));
+  await page.getByText(/^2,\d{3} MB$/).waitFor();
+  expect(await page.getByText('The mailboxes are nearly empty.').count()).toBe(0);
+}
+
+describe('a recovery storage group', () => {
+  it('refills dial-tone mailboxes and can then be deleted', async () => {
+    const session = lostDatabaseSession();
+    const preparation = await play(session, prepareRecovery);
+    expect(preparation).toMatchObject([
+      { type: 'mountStore', store },
+      { type: 'createRecoveryStorageGroup', logPath: 'T:\\RSG' },
+      { type: 'addToRecovery', database: 'T:\\Exchsrvr\\Recovery Storage Group\\priv1.edb' },
+    ]);
+    // This level has no Backup console, so the restore runs outside the browser.
+    const recovery = await play(submitAndWait(session, ...preparation, restoreSmallStore), mergeAndCleanUp);
+    expect(recovery.map(({ type }) => type)).toEqual([
+      'mountStore',
+      'recoverMailboxData',
+      'dismountStore',
+      'deleteStore',
+      'deleteStorageGroup',
+    ]);
+  });
+});

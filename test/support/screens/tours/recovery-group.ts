@@ -1,0 +1,71 @@
+import {
+  lostDatabaseSession,
+  restoredToRecoveryGroupSession,
+  runningRepairSession,
+  smallStore,
+} from '../recovery-sessions.ts';
+import { SystemManagerDriver } from '../system-manager-driver.ts';
+import { desktopTour, type ScreenTour } from './tour.ts';
+
+const { node, store } = smallStore;
+
+const creation = desktopTour(
+  'New recovery storage group',
+  lostDatabaseSession,
+  node,
+  async ({ page }, check) => {
+    const driver = new SystemManagerDriver(page);
+    await driver.open();
+    await driver.command(driver.treeRow(store), 'Mount Store');
+    await check('mount an empty database');
+    await driver.press('Yes');
+    await driver.showMailboxes(driver.treeRow(store));
+    await check('mailboxes, dial tone');
+    await driver.command(driver.treeRow(store), 'Properties');
+    await driver.tab('Database');
+    await check('store properties, backup times');
+    await driver.press('Cancel');
+    await driver.command(driver.treeRow('First Storage Group').last(), 'Properties');
+    await page.getByText('Enable circular logging').click();
+    await check('storage group properties, circular logging');
+    await driver.press('Cancel');
+    await driver.command(driver.treeRow('EVS2').first(), 'New', 'Recovery Storage Group...');
+    await check('new recovery storage group');
+    await driver.press('OK');
+    await driver.command(driver.treeRow('Recovery Storage Group'), 'Add Database to Recover...');
+    await check('add database to recover');
+    await driver.press('OK');
+    await driver.command(driver.treeRow(store).last(), 'Properties');
+    await check('recovered store properties');
+  },
+);
+
+const merge = desktopTour(
+  'Recover Mailbox Data',
+  restoredToRecoveryGroupSession,
+  node,
+  async ({ page }, check) => {
+    const driver = new SystemManagerDriver(page);
+    await driver.open();
+    await driver.showMailboxes(driver.treeRow(store).last());
+    await driver.press('Recover Mailbox Data...');
+    await driver.next('Recover Mailbox Data');
+    await check('recover mailbox data, destination');
+    await driver.next('Task in Progress');
+    await check('recover mailbox data, progress');
+    await driver.press('Finish');
+    await check('mailboxes, being merged');
+  },
+);
+
+const endRepair = desktopTour('Ending a database tool', runningRepairSession, node, async (driver, check) => {
+  const process = driver.row('eseutil.exe');
+  await driver.start('All Programs', 'Accessories', 'Windows Task Manager');
+  await process.click();
+  await driver.press('End Process');
+  await check('task manager, end eseutil');
+  await driver.press('Yes');
+  await process.waitFor({ state: 'detached' });
+});
+
+export const recoveryGroupTours: readonly ScreenTour[] = [creation, merge, endRepair];
