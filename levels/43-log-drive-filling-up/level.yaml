@@ -198,7 +198,9 @@ causes:
       - { kind: storesBackedUp, evs: EVS1 }
       - { kind: backupsScheduled, evs: EVS1 }
     required: true
-    clues: [{ kind: event, id: 2013 }]
+    clues:
+      - { kind: command, computer: NODE1, line: dir L:\Exchsrvr\mdbdata, shows: E0000020.log }
+      - { kind: event, id: 2013 }
   - id: mail-loop
     for: mail-loop
     role: root
@@ -209,7 +211,9 @@ causes:
       - { kind: storesBackedUp, evs: EVS1 }
       - { kind: backupsScheduled, evs: EVS1 }
     required: true
-    clues: [{ kind: event, id: 2013 }]
+    clues:
+      - { kind: command, computer: NODE1, line: dir L:\Exchsrvr\mdbdata, shows: E0000700.log }
+      - { kind: event, id: 2013 }
   - id: drive-full
     for: drive-full
     role: root

@@ -169,8 +169,13 @@ causes:
     question: Sind die Protokolldateien über mehrere Tage oder innerhalb kurzer Zeit entstanden?
   drive-full:
     fix:
-      - Ermitteln Sie auf NODE1 mit eseutil /mk L:\Exchsrvr\mdbdata\E00.chk den Prüfpunkt.
-      - Verschieben Sie die Protokolle, die älter als der Prüfpunkt sind, nach \\DC1\Archive.
+      - >-
+        Führen Sie auf NODE1 in der Eingabeaufforderung eseutil /mk L:\Exchsrvr\mdbdata\E00.chk aus. Der
+        Prüfpunkt liegt im aktuellen Protokoll E00.log. Alle nummerierten Protokolle sind also bereits in die
+        Datenbanken übernommen.
+      - >-
+        Lagern Sie die nummerierten Protokolle mit move L:\Exchsrvr\mdbdata\E000*.log \\DC1\Archive aus.
+        E00.log muss im Ordner bleiben.
       - >-
         Wählen Sie im Exchange-System-Manager für jeden der drei Informationsspeicher „Informationsspeicher
         bereitstellen“.

@@ -149,8 +149,12 @@ causes:
     question: Were the log files written over several days or within a short time?
   drive-full:
     fix:
-      - On NODE1, run eseutil /mk L:\Exchsrvr\mdbdata\E00.chk to find the checkpoint.
-      - Move the logs that are older than the checkpoint to \\DC1\Archive.
+      - >-
+        At a command prompt on NODE1, run eseutil /mk L:\Exchsrvr\mdbdata\E00.chk. The checkpoint is in the
+        current log, E00.log, so all numbered logs are committed.
+      - >-
+        Run move L:\Exchsrvr\mdbdata\E000*.log \\DC1\Archive to move the numbered logs. Leave E00.log in
+        place.
       - In Exchange System Manager, right-click each of the three stores and select “Mount Store”.
       - Select “Call a technician”, and then select “The tape drive has failed”. The repair takes 30 minutes.
       - >-
