@@ -13,6 +13,7 @@ import {
   resourceState,
   rows,
 } from '#domain/selectors';
+import { type DatabaseActivityCode, getDatabaseActivity } from './database-activity.ts';
 import { findTimerEnd } from './timers.ts';
 import type { ClusterViewModel } from './view-model.ts';
 
@@ -34,6 +35,7 @@ const stuckCodes = [
 
 export type ActivityCode =
   | (typeof stuckCodes)[number]
+  | DatabaseActivityCode
   | 'noCluster'
   | 'heartbeatsMissed'
   | 'partitioned'
@@ -86,10 +88,14 @@ export function getActivity(world: World, model: ClusterViewModel): Activity {
   const members = model.nodes.filter(({ state }) => state === 'Up' || state === 'Paused');
   // A problem that the server cluster cannot detect may be caused by the NLB cluster in front of it.
   if (urgent !== null && urgent.code !== 'undetectable') return urgent;
-  const waiting = getNlbActivity(model) ?? urgent;
+  const database = getDatabaseActivity(world, model);
+  const stores =
+    database === null ? null : { ...activity(database.code, database.params), isStuck: database.isStuck };
+  const waiting = getNlbActivity(model) ?? (database?.explainsOutage === true ? stores : urgent);
   if (waiting !== null) return waiting;
   if (model.status === 'noCluster') return activity(model.nlb === null ? 'noCluster' : 'nlbIdle');
   if (joining.length > 0) return activity('joining', { nodes: listNames(joining) });
+  if (stores !== null) return stores;
   return members.length > 1 ? activity('idle') : activity('alone', { node: listNames(members) });
 }
 

@@ -1,13 +1,16 @@
 import type { World } from '#domain';
 import {
   countAllAffectedUsers,
+  countEmptyMailboxes,
   countScoredUsers,
   listClusterPartitions,
+  listScoredEvss,
   mailServiceState,
   rows,
 } from '#domain/selectors';
 import { findConnectableNode } from './connectable-node.ts';
 import { type Disclosure, showsServers } from './disclosure.ts';
+import { projectDatabases } from './project-databases.ts';
 import { projectGroups } from './project-groups.ts';
 import { projectNlb } from './project-nlb.ts';
 import { projectNetworks, projectNodes } from './project-nodes.ts';
@@ -28,6 +31,7 @@ export function buildClusterViewModel(world: World, disclosure: Disclosure): Clu
       disks: [],
       arrays: [],
       quorum: null,
+      databases: [],
     };
   const quorum = projectQuorum(world, disclosure);
   const sides =
@@ -41,6 +45,7 @@ export function buildClusterViewModel(world: World, disclosure: Disclosure): Clu
     disks: projectDisks(world, disclosure),
     arrays: projectArrays(world, disclosure),
     quorum,
+    databases: projectDatabases(world, disclosure),
   };
 }
 
@@ -50,12 +55,16 @@ function getStatus(world: World, disclosure: Disclosure): ClusterViewModel['stat
   return findConnectableNode(world) === undefined ? 'notResponding' : 'shown';
 }
 
+export const countAllEmptyMailboxes = (world: World): number =>
+  listScoredEvss(world).reduce((sum, evs) => sum + countEmptyMailboxes(evs), 0);
+
 function projectUsers(world: World, { internals }: Disclosure): UsersView {
   const affected = rows(world, 'evs').filter(({ id }) => (world.ledger.open[id]?.users ?? 0) > 0);
   const areAllDown = affected.every(({ id }) => mailServiceState(world, id) === 'down');
   return {
     total: countScoredUsers(world),
     affected: countAllAffectedUsers(world),
+    withEmptyMailboxes: countAllEmptyMailboxes(world),
     waitingFor: internals && areAllDown ? affected.map(({ name }) => name) : [],
   };
 }

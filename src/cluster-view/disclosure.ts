@@ -15,6 +15,10 @@ export interface Disclosure {
    * running, and its storage connections. `internals` includes these.
    */
   readonly servers?: boolean;
+  /** The store states and backup results that System Manager and Backup show. */
+  readonly stores?: boolean;
+  /** The free space that Disk Management or the command prompt shows. */
+  readonly diskSpace?: boolean;
 }
 
 /** Everything is shown, as in a sandbox or the debrief of a finished run. */
@@ -28,6 +32,11 @@ export const fullDisclosure: Disclosure = {
 /** A question's exhibit shows what an administrator could find out, but no heartbeats, votes or timers. */
 export const exhibitDisclosure: Disclosure = { ...fullDisclosure, internals: false, servers: true };
 
+export const showsStores = ({ internals, stores = false }: Disclosure): boolean => internals || stores;
+
+export const showsDiskSpace = ({ internals, diskSpace = false }: Disclosure): boolean =>
+  internals || diskSpace;
+
 export const showsServers = ({ internals, servers = false }: Disclosure): boolean => internals || servers;
 
 type LevelVisibility = Pick<CompiledLevel, 'showsInternals' | 'monitoring' | 'tools'>;
@@ -40,10 +49,13 @@ export function getLevelDisclosure(level: LevelVisibility, isExam: boolean): Dis
   const { monitoring = 'full', tools } = level;
   if (level.showsInternals === true && monitoring === 'full' && !isExam) return fullDisclosure;
   const hasClusterAdministrator = tools.includes('cluster-administrator');
+  const isMonitored = hasClusterAdministrator && monitoring === 'full';
   return {
     clusterStates: hasClusterAdministrator && monitoring !== 'none',
-    resources: hasClusterAdministrator && monitoring === 'full',
+    resources: isMonitored,
     nlbStates: tools.includes('nlb-manager') && monitoring === 'full',
     internals: false,
+    stores: isMonitored && tools.includes('exchange-system-manager') && tools.includes('backup'),
+    diskSpace: isMonitored && (tools.includes('disk-management') || tools.includes('command-prompt')),
   };
 }

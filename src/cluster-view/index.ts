@@ -1,8 +1,10 @@
 export type { Activity } from './activity.ts';
+export { countAllEmptyMailboxes } from './build-view-model.ts';
 export { findConnectableNode } from './connectable-node.ts';
 export { type Disclosure, exhibitDisclosure, fullDisclosure, getLevelDisclosure } from './disclosure.ts';
 export { findRelatedHardware, listObjectsUsingDevice, selectDevice } from './hardware.ts';
 export { findCurrentPhase, type Phase, type PhaseId, type Recovery } from './phases.ts';
+export { projectLogDisks } from './project-databases.ts';
 export { isSameSelection, type Selection } from './selection.ts';
 export { type ClusterSnapshot, getClusterSnapshot } from './snapshot.ts';
 export type * from './view-model.ts';

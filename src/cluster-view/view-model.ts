@@ -1,4 +1,5 @@
 import type {
+  DatabaseTool,
   DeviceId,
   DeviceOperatingStatus,
   DiskId,
@@ -32,11 +33,15 @@ export interface ClusterViewModel {
   readonly arrays: readonly StorageArrayView[];
   readonly quorum: QuorumView | null;
   readonly nlb: NlbView | null;
+  /** The servers whose logs and backups the simulation tracks. */
+  readonly databases: readonly ServerDatabasesView[];
 }
 
 export interface UsersView {
   readonly total: number;
   readonly affected: number;
+  /** The users who can send and receive mail but whose mailboxes are empty (D-63). */
+  readonly withEmptyMailboxes: number;
   /** The Exchange Virtual Servers that the affected users are waiting for. Empty if any of them is up. */
   readonly waitingFor: readonly string[];
 }
@@ -155,4 +160,48 @@ export interface NlbHostView {
   /** The fraction of new connections that is sent to the host, even if it no longer responds (B-8). */
   readonly share: number | null;
   readonly drainsAt: number | null;
+}
+
+export interface ServerDatabasesView {
+  readonly name: string;
+  /** The oldest of the stores' latest full backups. Null if a store has no full backup. */
+  readonly fullBackupAt: number | null;
+  /** The latest finished backup of any type. */
+  readonly lastBackup: { readonly endedAt: number; readonly hasErrors: boolean } | null;
+  readonly jobs: readonly DatabaseJobView[];
+  /** The stores that are dismounted or empty. A store that a job is working on is listed with that job. */
+  readonly stores: readonly StoreProblemView[];
+}
+
+export interface DatabaseJobView {
+  readonly kind: 'backup' | 'restore' | 'recoveryRestore' | 'merge' | DatabaseTool;
+  /** The store's name, or the server's name for a backup. */
+  readonly subject: string;
+  readonly startedAt: number;
+  readonly endsAt: number;
+}
+
+export interface StoreProblemView {
+  readonly name: string;
+  readonly mailboxes: number;
+  /** If internals are hidden, every store that is not mounted is `dismounted`. */
+  readonly problem:
+    | 'empty'
+    | 'dismounted'
+    | 'damaged'
+    | 'filesMissing'
+    | 'logDriveFull'
+    | 'dataDriveFull'
+    | 'logMissing'
+    | 'needsHardRecovery';
+}
+
+/** The space on a disk that holds transaction logs. Unlike the view model, it changes as time passes. */
+export interface LogDiskView {
+  readonly id: DiskId;
+  readonly path: string;
+  readonly sizeMb: number;
+  readonly freeMb: number;
+  /** When the disk fills up if no logs are deleted. Null if that is hidden or more than 90 days away. */
+  readonly fullAt: number | null;
 }

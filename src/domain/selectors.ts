@@ -34,6 +34,7 @@ export * from './core/world-equality.ts';
 export * from './engine/source-computer.ts';
 export * from './exchange/availability.ts';
 export * from './exchange/certificates.ts';
+export { EMPTY_MAILBOX_WEIGHT_PERCENT } from './exchange/client-kinds.ts';
 export * from './exchange/clients.ts';
 export * from './exchange/connected-users.ts';
 export { freeSpaceOnComputerMb } from './exchange/databases/commands/file-support.ts';

@@ -13,6 +13,7 @@ export { findMistakes, findMistakesStepwise } from './counterfactual/find-mistak
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export * from './deprecated.ts';
+export { listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { closeOpenIncident, isRealTime, withoutRealTime } from './incident.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';

@@ -2,6 +2,7 @@ import type { DomainEvent, World } from '#domain';
 import {
   computerState,
   countAllAffectedUsers,
+  countEmptyMailboxes,
   findActiveMaintenanceRun,
   isWrappingUp,
   rows,
@@ -10,6 +11,7 @@ import { ms } from '#kernel';
 import { createFailureDetector } from './failures.ts';
 import { isRealTime } from './incident.ts';
 import type { AdvanceableSession, Frame, Pace } from './session-types.ts';
+import { createSkipFilter, interruptsTimeLapse } from './skip-filter.ts';
 import { hasStateChanged } from './state-change.ts';
 
 /** The clock, frame scheduler and display that the pacer works with. */
@@ -25,8 +27,11 @@ export interface PacerHost {
 /** Advances the simulation at the selected speed. This is the only link between real and simulated time. */
 export interface Pacer {
   pace(): Pace;
-  /** In real-time mode, a request to pause, step or slow down selects normal speed instead. */
-  setPace(pace: Pace): void;
+  /**
+   * In real-time mode, a request to pause, step or slow down selects normal speed instead. With `skipMs`,
+   * `nextEvent` plays that much time as a time-lapse, which only an outage or a nearly full disk interrupts.
+   */
+  setPace(pace: Pace, skipMs?: number): void;
   /** Pauses while the page is hidden. The simulation does not catch up afterward. */
   setHidden(hidden: boolean): void;
   /** Calls `listener` on every speed change, whether manual or automatic. */
@@ -54,6 +59,9 @@ const SHORT_LOOK_AHEAD_MS = 5 * 60_000;
 /** The maximum simulated time that `step` can advance. */
 const STEP_LOOK_AHEAD_MS = 60_000;
 
+/** A time-lapse plays one simulated day per second. */
+const TIME_LAPSE_SPEED = 86_400;
+
 /** The speeds that real-time mode rules out. */
 const PRACTICE_PACES: readonly Pace[] = ['paused', 0.25, 'step'];
 
@@ -75,6 +83,9 @@ class SessionPacer implements Pacer {
   private beforeJump: Pace = 'paused';
   /** The latest simulated time that the current skip or step can reach. */
   private jumpTo = 0;
+  private isTimeLapse = false;
+  /** Whether an event ends the current skip. */
+  private endsSkip: (event: DomainEvent) => boolean = interruptsTimeLapse;
   private hidden = false;
   private isStopped = false;
   private lastMs = 0;
@@ -96,7 +107,7 @@ class SessionPacer implements Pacer {
     return this.current;
   }
 
-  setPace(requested: Pace): void {
+  setPace(requested: Pace, skipMs?: number): void {
     const { world } = this.session.frame();
     const isRuledOut =
       isRealTime(world) && world.goal.outcome === 'running' && PRACTICE_PACES.includes(requested);
@@ -105,7 +116,9 @@ class SessionPacer implements Pacer {
     if (pace === 'nextEvent') {
       this.beforeJump = this.current === 'step' ? 'paused' : this.current;
       const isShort = needsIntervention(world) || isWrappingUp(world) || this.isIdleUntilDeadline();
-      this.jumpTo = world.now + (isShort ? SHORT_LOOK_AHEAD_MS : LOOK_AHEAD_MS);
+      this.jumpTo = world.now + (skipMs ?? (isShort ? SHORT_LOOK_AHEAD_MS : LOOK_AHEAD_MS));
+      this.isTimeLapse = skipMs !== undefined;
+      this.endsSkip = this.isTimeLapse ? interruptsTimeLapse : createSkipFilter(world);
     }
     if (pace === 'step') this.jumpTo = world.now + STEP_LOOK_AHEAD_MS;
     this.current = pace;
@@ -163,6 +176,7 @@ class SessionPacer implements Pacer {
 
   private tick(): void {
     if (this.session.frame().world.goal.outcome !== 'running') this.setPace('paused');
+    else if (this.current === 'nextEvent' && this.isTimeLapse) this.playTimeLapse();
     else if (this.current === 'nextEvent') this.jump();
     else if (this.current === 'step') this.step();
     else if (this.current !== 'paused') this.advanceAtSpeed(this.current);
@@ -192,12 +206,26 @@ class SessionPacer implements Pacer {
     let failure: DomainEvent | null = null;
     const found = this.advance(this.jumpTo, (frame) => {
       failure = this.findNewFailure(frame);
-      return failure !== null || hasVisibleEvent(frame) || this.isIdleUntilDeadline();
+      return failure !== null || frame.events.some(this.endsSkip) || this.isIdleUntilDeadline();
     });
     if (this.current !== 'nextEvent' || (!found && this.session.nextEventAt() !== null)) return;
     const { beforeJump } = this;
     this.setPace(beforeJump);
     if (failure !== null && typeof beforeJump === 'number' && beforeJump > 1) this.slowDown(failure);
+  }
+
+  private playTimeLapse(): void {
+    const now = this.host.now();
+    const dueMs = Math.ceil(Math.min(now - this.lastMs, MAX_STEP_MS) * TIME_LAPSE_SPEED);
+    this.lastMs = now;
+    let isInterrupted = false;
+    this.advance(Math.min(this.jumpTo, this.session.frame().world.now + dueMs), (frame) => {
+      // Record any failure, so that it does not cause a slowdown afterward.
+      this.findNewFailure(frame);
+      isInterrupted = frame.events.some(this.endsSkip);
+      return isInterrupted;
+    });
+    if (isInterrupted || this.session.frame().world.now >= this.jumpTo) this.setPace('paused');
   }
 
   private step(): void {
@@ -247,12 +275,7 @@ class SessionPacer implements Pacer {
 
 const beginsWrapUp = ({ events }: Frame): boolean => events.some(({ type }) => type === 'incident.resolved');
 
-/** Whether the frame contains an event that is visible to the user. */
-function hasVisibleEvent(frame: Frame): boolean {
-  return frame.events.some((event) => event.severity !== 'debug');
-}
-
-/** Whether there is an outage and no job, startup or shutdown is in progress. */
+/** Whether users have no access or empty mailboxes, and no job, startup or shutdown is in progress. */
 function needsIntervention(world: World): boolean {
   const hasRunningJob =
     rows(world, 'job').some((job) => job.state === 'running') ||
@@ -261,5 +284,6 @@ function needsIntervention(world: World): boolean {
     const state = computerState(world, node.id);
     return state === 'starting' || state === 'shuttingDown';
   });
-  return !hasRunningJob && !isStartingOrStopping && countAllAffectedUsers(world) > 0;
+  const hasEmptyMailboxes = rows(world, 'evs').some((evs) => countEmptyMailboxes(evs) > 0);
+  return !hasRunningJob && !isStartingOrStopping && (countAllAffectedUsers(world) > 0 || hasEmptyMailboxes);
 }

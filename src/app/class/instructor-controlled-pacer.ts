@@ -43,8 +43,8 @@ export class InstructorControlledPacer implements Pacer {
     return this.shown;
   }
 
-  setPace(pace: Pace): void {
-    if (!this.controlled.get()) this.localPacer.setPace(pace);
+  setPace(pace: Pace, skipMs?: number): void {
+    if (!this.controlled.get()) this.localPacer.setPace(pace, skipMs);
   }
 
   setHidden(hidden: boolean): void {

@@ -37,7 +37,13 @@ const sideName = (side: number): string =>
 export const formatCountdown = (endsAt: number, now: number): string =>
   formatDuration(Math.max(1, Math.ceil((endsAt - now) / 1000)) * 1000);
 
-export function describeUsers({ total, affected, waitingFor }: UsersView): Pick<Card, 'title' | 'tone'> {
+export function describeUsers(users: UsersView): Pick<Card, 'title' | 'tone'> {
+  const { total, affected, waitingFor, withEmptyMailboxes: empty } = users;
+  if (affected === 0 && empty > 0)
+    return {
+      title: t('cluster-view:users.empty', { count: empty, users: formatNumber(empty) }),
+      tone: 'warning',
+    };
   if (total === 0 && affected === 0) return { title: t('cluster-view:users.none'), tone: 'idle' };
   if (affected === 0)
     return {

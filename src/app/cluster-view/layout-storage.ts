@@ -1,8 +1,9 @@
-import type { QuorumView, StorageArrayView } from '#cluster-view';
+import type { QuorumView, SharedDiskView, StorageArrayView } from '#cluster-view';
 import type { DiskId } from '#domain';
-import { t } from '#i18n';
+import { formatPercent, t } from '#i18n';
 import type { WallPhrase, WallRect, WallText } from '#rack/model';
 import { describeDisk, describeQuorum, describeSide } from './cards.ts';
+import { describeLogDisk } from './database-cards.ts';
 import { CARD_HEIGHT, cardFigure, gridCells, PADDING, type Sketch, titleLine } from './sketch.ts';
 
 const TITLE_HEIGHT = 28;
@@ -62,6 +63,21 @@ function arrayTitle({ model }: Sketch, array: StorageArrayView, panel: WallRect)
   return { ...line, text: array.name, style: 'name', color: 'plain', trailing };
 }
 
+/** Adds the used space to the card of a disk that holds logs. A working disk takes the gauge's status. */
+function describeDiskWithGauge({ model, logDisks, now }: Sketch, disk: SharedDiskView) {
+  const card = describeDisk(model, disk);
+  const space = logDisks.find(({ id }) => id === disk.id);
+  if (space === undefined) return { ...card, fraction: null };
+  const { fraction, tone, description } = describeLogDisk(space, now);
+  return {
+    ...card,
+    status: formatPercent(fraction ?? 0, 0),
+    tone: card.tone === 'good' ? tone : card.tone,
+    description: `${card.description} ${description}`,
+    fraction,
+  };
+}
+
 /** Draws the disks of `array`, or all shared disks if it is null. Returns the bounds of their panel. */
 function drawDiskPanel(sketch: Sketch, y: number, array: StorageArrayView | null): WallRect {
   const { model, left, width, now } = sketch;
@@ -91,8 +107,11 @@ function drawDiskPanel(sketch: Sketch, y: number, array: StorageArrayView | null
   }
   const { cells } = gridCells(area, disks.length, DISK_CELL);
   disks.forEach((disk, index) => {
-    const [card, bounds] = [describeDisk(model, disk), cells[index] ?? { ...area, height: CARD_HEIGHT }];
-    content.push(cardFigure(`disk:${disk.id}`, card, bounds));
+    const [card, bounds] = [
+      describeDiskWithGauge(sketch, disk),
+      cells[index] ?? { ...area, height: CARD_HEIGHT },
+    ];
+    content.push(cardFigure(`disk:${disk.id}`, card, bounds, card.fraction));
     sketch.hotspots.push({ selection: { kind: 'disk', id: disk.id }, bounds, description: card.description });
     bottom = Math.max(bottom, bounds.y + CARD_HEIGHT);
   });

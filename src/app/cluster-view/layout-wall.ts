@@ -3,11 +3,13 @@ import {
   type ClusterViewModel,
   findCurrentPhase,
   type GroupView,
+  type LogDiskView,
   type Selection,
 } from '#cluster-view';
 import { t } from '#i18n';
 import type { Size, WallDrawing } from '#rack/model';
 import { describeUsers } from './cards.ts';
+import { drawDatabases } from './layout-databases.ts';
 import { drawExpandedGroup } from './layout-group.ts';
 import { drawNetworks, getLanesHeight, LANE_PITCH, type PlacedRow, TRUNK_PITCH } from './layout-networks.ts';
 import { drawNlb } from './layout-nlb.ts';
@@ -20,6 +22,8 @@ const MARGIN = 12;
 const USERS = { y: 31, height: 28, width: 270 };
 /** The drawing is enlarged on displays that are bigger than this, and reduced on smaller ones. */
 const DESIGN_SIZE = { width: 600, height: 580 };
+/** The height that is set aside for two rows of database cards. */
+const DATABASES_HEIGHT = 100;
 /** A large cluster is not enlarged until this many nodes or NLB hosts of this width fit in a row. */
 const MAX_COLUMNS = 8;
 const COLUMN_WIDTH = 136;
@@ -33,6 +37,7 @@ type Variant = 'normal' | 'tight' | 'treeLast';
 
 export interface WallLayoutInput {
   readonly snapshot: ClusterSnapshot;
+  readonly logDisks?: readonly LogDiskView[];
   readonly selection: Selection | null;
   /** The visible size in CSS pixels. A taller drawing scrolls. */
   readonly size: Size;
@@ -45,7 +50,7 @@ export interface WallLayoutInput {
 export interface WallLayout {
   readonly drawing: WallDrawing;
   readonly hotspots: readonly Hotspot[];
-  /** The heading and the users, which cannot be selected, as text. */
+  /** The heading, the users and the databases, which cannot be selected, as text. */
   readonly summary: string;
 }
 
@@ -67,13 +72,14 @@ function isQuorumInView({ drawing, hotspots }: WallLayout, { height }: Size): bo
 }
 
 function drawWall(input: WallLayoutInput, variant: Variant): WallLayout {
-  const { snapshot, selection, size, textScale, now, formatTime } = input;
+  const { snapshot, logDisks = [], selection, size, textScale, now, formatTime } = input;
   const isTight = variant === 'tight';
   const { model } = snapshot;
   const columns = Math.max(model.nodes.length, Math.min(model.nlb?.hosts.length ?? 0, MAX_COLUMNS));
+  const extraHeight = model.databases.length + logDisks.length > 0 ? DATABASES_HEIGHT : 0;
   const fit = Math.min(
     size.width / Math.max(DESIGN_SIZE.width, columns * COLUMN_WIDTH),
-    size.height / DESIGN_SIZE.height,
+    size.height / (DESIGN_SIZE.height + extraHeight),
   );
   const scale = isTight
     ? TIGHT.scale * textScale
@@ -81,11 +87,12 @@ function drawWall(input: WallLayoutInput, variant: Variant): WallLayout {
   const width = Math.floor(size.width / scale);
   const sketch: Sketch = {
     model,
+    logDisks,
     now,
     formatTime,
     left: MARGIN,
     width: width - 2 * MARGIN - getBusesWidth(model),
-    layerGap: isTight ? TIGHT.layerGap : getLayerGap(model, size.height / scale),
+    layerGap: isTight ? TIGHT.layerGap : getLayerGap(model, size.height / scale - extraHeight),
     isTight,
     figures: [],
     hotspots: [],
@@ -100,17 +107,18 @@ function drawWall(input: WallLayoutInput, variant: Variant): WallLayout {
   // The first network's label fits beside the users.
   const overlap = model.nlb === null && model.networks.length > 0 && sketch.width > 440 ? 14 : 0;
   if (model.networks.length > 0) drawClientPath(sketch, y, y - overlap + LANE_PITCH);
-  const bottom = drawCluster(
+  const clusterBottom = drawCluster(
     sketch,
     model.networks.length > 0 ? y - overlap : y + GAP + 4,
     chooseExpandedGroup(snapshot, selection),
     variant,
   );
+  const { bottom, texts } = drawDatabases(sketch, clusterBottom);
   const { figures, pulsePaths, hotspots } = sketch;
   return {
     drawing: { width, height: Math.ceil(bottom + (isTight ? 2 : MARGIN)), scale, figures, pulsePaths },
     hotspots,
-    summary,
+    summary: [summary, ...texts].join(' '),
   };
 }
 

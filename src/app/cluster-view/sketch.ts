@@ -1,4 +1,4 @@
-import type { ClusterViewModel, Selection } from '#cluster-view';
+import type { ClusterViewModel, LogDiskView, Selection } from '#cluster-view';
 import type { Point, WallFigure, WallRect, WallText, WallWire } from '#rack/model';
 import type { Card } from './cards.ts';
 
@@ -15,6 +15,7 @@ export interface Hotspot {
 /** The drawing in progress. Layout functions append to it from top to bottom. */
 export interface Sketch {
   readonly model: ClusterViewModel;
+  readonly logDisks: readonly LogDiskView[];
   readonly now: number;
   readonly formatTime: (at: number) => string;
   /** The left edge and width of the area inside the margins. */
@@ -71,7 +72,7 @@ export function cardFigure(
   const title = { ...titleLine(card, bounds, 'label'), icon: tone };
   const bar = {
     x: bounds.x + PADDING,
-    y: bounds.y + bounds.height - 4,
+    y: bounds.y + bounds.height - 5,
     height: 3,
     color: tone,
     style: 'solid',
@@ -82,6 +83,7 @@ export function cardFigure(
     bounds,
     boxes: [
       { ...bounds, color: tone, style: tone === 'idle' ? 'dashed' : 'tinted' },
+      ...(fraction === null ? [] : [{ ...bar, width: bounds.width - 2 * PADDING, color: 'idle' as const }]),
       ...(barWidth > 1 ? [{ ...bar, width: barWidth }] : []),
     ],
     wires: [],

@@ -8,8 +8,15 @@ import {
   useSyncExternalStore,
 } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type ClusterSnapshot, type Disclosure, getClusterSnapshot, type Selection } from '#cluster-view';
+import {
+  type ClusterSnapshot,
+  type Disclosure,
+  getClusterSnapshot,
+  projectLogDisks,
+  type Selection,
+} from '#cluster-view';
 import type { World } from '#domain';
+import { rows } from '#domain/selectors';
 import { formatClock } from '#i18n';
 import type { Size, WallDrawing } from '#rack/model';
 import { type RackScene, WallDisplay } from '#rack/scene';
@@ -30,15 +37,29 @@ export function useWallLayout(
   const world = useSampledWorld(session, disclosure);
   const snapshot = getClusterSnapshot(world, disclosure);
   const { startsAtMs } = world;
-  const now = hasCountdown(snapshot) ? world.now : 0;
+  const minute = getMinute(world);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only these change the space on a disk
+  const logDisks = useMemo(
+    () => (snapshot.model.disks.length === 0 ? [] : projectLogDisks(world, disclosure)),
+    [world.entities.evs, world.entities.disk, snapshot.model.disks.length, minute, disclosure],
+  );
+  const now = hasCountdown(snapshot) || minute !== null ? world.now : 0;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the layout contains text in the current language
   const layout = useMemo(() => {
     const formatTime = (at: number) => formatClock(startsAtMs + at);
     return size.width === 0
       ? null
-      : layoutWall({ snapshot, selection, size, textScale: textSize / 100, now, formatTime });
-  }, [snapshot, selection, size, textSize, now, startsAtMs, i18n.language]);
+      : layoutWall({ snapshot, logDisks, selection, size, textScale: textSize / 100, now, formatTime });
+  }, [snapshot, logDisks, selection, size, textSize, now, startsAtMs, i18n.language]);
   return { world, snapshot, layout };
+}
+
+/** Returns the simulated minute while logs are growing, which changes no row of the world. Otherwise null. */
+function getMinute(world: World): number | null {
+  const isTracked = rows(world, 'evs').some((evs) =>
+    evs.storageGroups.some(({ logs }) => logs !== undefined),
+  );
+  return isTracked ? Math.floor(world.now / 60_000) : null;
 }
 
 function hasCountdown({ model }: ClusterSnapshot): boolean {
@@ -47,18 +68,23 @@ function hasCountdown({ model }: ClusterSnapshot): boolean {
   );
 }
 
-/** Returns the world, but rerenders only when the view changes or a displayed duration reaches a new second. */
+/**
+ * Returns the world, but rerenders only when the view changes, a displayed duration reaches a new second, or
+ * the logs have grown for another minute.
+ */
 function useSampledWorld(session: Session, disclosure: Disclosure): World {
   const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
-  const sample = useRef<{ world: World; snapshot: ClusterSnapshot; second: number } | null>(null);
+  const sample = useRef<{ world: World; snapshot: ClusterSnapshot; tick: number } | null>(null);
   return useSyncExternalStore(subscribe, () => {
     const { world } = session.frame();
     const snapshot = getClusterSnapshot(world, disclosure);
     const origin = snapshot.recovery?.phases.find(({ endedAt }) => endedAt === null)?.startedAt ?? null;
-    const second =
-      origin === null && !hasCountdown(snapshot) ? 0 : Math.floor((world.now - (origin ?? 0)) / 1000);
-    if (sample.current?.snapshot !== snapshot || sample.current.second !== second)
-      sample.current = { world, snapshot, second };
+    const tick =
+      origin === null && !hasCountdown(snapshot)
+        ? (getMinute(world) ?? 0)
+        : Math.floor((world.now - (origin ?? 0)) / 1000);
+    if (sample.current?.snapshot !== snapshot || sample.current.tick !== tick)
+      sample.current = { world, snapshot, tick };
     return sample.current.world;
   });
 }

@@ -84,7 +84,7 @@ function medalText(
   return `${result} ${t('debrief:medal.aboutPar')}`;
 }
 
-function Statistic(props: { readonly label: string; readonly value: string; readonly note?: string }) {
+export function Statistic(props: { readonly label: string; readonly value: string; readonly note?: string }) {
   const { label, value } = props;
   return (
     <div className="debrief-figure">

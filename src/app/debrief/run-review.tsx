@@ -10,6 +10,7 @@ import { analyzeCase, type CauseFinding } from './case-analysis.ts';
 import { CluesCard, formatCauseName, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
 import { MistakesCard } from './mistakes-card.tsx';
+import { RecoveryCard } from './recovery-card.tsx';
 import { ResultSummary } from './result-summary.tsx';
 import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
 import type { ReplayResults } from './use-replays.ts';
@@ -48,6 +49,7 @@ export function RunReview(props: Props) {
       {findings === null ? (
         <>
           <ResultSummary report={report} unfixed={[]} />
+          <RecoveryCard session={session} world={world} />
           {variants.length > 0 && summary}
           {report.lostUserMs > 0 && <MistakesCard {...props} />}
         </>
@@ -81,6 +83,7 @@ function CaseReview(props: Props & { readonly findings: readonly CauseFinding[] 
         <RightFixCard findings={findings} />
       </div>
       <ResultSummary report={report} unfixed={unfixed.map(formatCauseName)} />
+      <RecoveryCard session={props.session} world={props.world} />
     </>
   );
 }

@@ -8,6 +8,8 @@ import { t as anyText, formatNumber, translate } from '#i18n';
 export function faultTargetLabel(target: FaultTarget, t: TFunction<'class'>): string {
   if (target.kind === 'ownerOfEvs') return t('inject.owner');
   if (target.kind === 'ownerOfGroup') return t('inject.ownerOf', { group: target.group });
+  if (target.kind === 'evs')
+    return [target.evs, target.storageGroup, target.store].filter(Boolean).join(' · ');
   return (
     faultTargetName(target, (port) =>
       port.replace(/\/(.*)/, (_, name: string) => ` · ${name.toUpperCase()}`),

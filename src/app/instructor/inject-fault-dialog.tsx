@@ -2,7 +2,7 @@ import { type FormEvent, useEffect, useId, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import type { InjectableFault, InstructorCommandBody } from '#classroom';
-import type { FaultKind, FaultTarget } from '#domain';
+import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
 import { t as anyText } from '#i18n';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
@@ -37,10 +37,11 @@ export function InjectFaultDialog(props: {
     event.preventDefault();
     if (chosen === undefined) return;
     const minute = Number(new FormData(event.currentTarget).get('minute') ?? 0);
+    const isRepair = (event.nativeEvent as SubmitEvent).submitter?.dataset['action'] === 'repair';
     const { fault, target } = chosen;
     props.onInject({
       at: isLater ? Math.round(minute * MS_PER_MINUTE) : null,
-      do: { type: 'injectFault', fault, target },
+      do: { type: isRepair ? 'healFault' : 'injectFault', fault, target },
     });
   };
   const all = props.seats.length === 0 ? props.snapshot.desks.length : props.seats.length;
@@ -73,22 +74,28 @@ export function InjectFaultDialog(props: {
             <p role="status">{t('inject.possible', { count: chosen.seats, all })}</p>
           </>
         )}
-        <Actions canInject={chosen !== undefined} onCancel={props.onClose} />
+        <Actions fault={chosen?.fault} onCancel={props.onClose} />
       </form>
     </ModalDialog>
   );
 }
 
-function Actions(props: { readonly canInject: boolean; readonly onCancel: () => void }) {
+/** Inject comes before Repair, because Enter activates the first submit button. */
+function Actions(props: { readonly fault: FaultKind | undefined; readonly onCancel: () => void }) {
   const { t } = useTranslation('class');
   return (
     <div className="app-row app-dialog-actions">
       <button type="button" className="app-button" onClick={props.onCancel}>
         {anyText('app:shell.cancel')}
       </button>
-      <button type="submit" className="app-button" data-kind="primary" disabled={!props.canInject}>
+      <button type="submit" className="app-button" data-kind="primary" disabled={props.fault === undefined}>
         {t('inject.go')}
       </button>
+      {props.fault !== undefined && faultSpecs[props.fault].heal !== undefined && (
+        <button type="submit" className="app-button" data-action="repair" title={t('inject.repairHint')}>
+          {t('inject.repair')}
+        </button>
+      )}
     </div>
   );
 }

@@ -6,7 +6,7 @@ const weekdays = ['0', '1', '2', '3', '4', '5', '6'] as const;
 
 /** Returns the weekday's key in `common:weekday`, where 0 is Monday. */
 export function weekdayKey(world: World, at: number = world.now): (typeof weekdays)[number] {
-  return weekdays[Math.floor((world.startsAtMs + at) / DAY_MS) % 7] ?? '0';
+  return weekdays.at(Math.floor((world.startsAtMs + at) / DAY_MS) % 7) ?? '0';
 }
 
 /** Formats a simulation time as a time of day. */

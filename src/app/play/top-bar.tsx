@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { countAllEmptyMailboxes } from '#cluster-view';
 import { getSlaCreditBand } from '#domain';
 import {
   availabilityOverHorizon,
@@ -39,12 +40,14 @@ export function TopBar({
   const world = useWorld(session);
   const title = useCompiledLevelTitle(session.level);
   const affected = countAllAffectedUsers(world);
+  const empty = countAllEmptyMailboxes(world);
   const lost = lostUserMs(world) / USER_MS_PER_MINUTE;
   const { monitoring = 'full' } = session.level;
   const risks = listReportedRisks(world, monitoring);
+  const degraded = affected > 0 ? 'atRiskOutage' : empty > 0 ? 'atRiskMailMissing' : null;
   const riskText =
     risks.length === 0
-      ? t(affected > 0 ? 'room:play.atRiskOutage' : `room:play.noRisk.${monitoring}`)
+      ? t(`room:play.${degraded ?? (`noRisk.${monitoring}` as const)}`)
       : risks.map((reason) => t(`room:play.risk.${reason}`)).join(', ');
   return (
     <header className="top" aria-label={t('room:play.topBar')}>
@@ -53,13 +56,7 @@ export function TopBar({
       </Metric>
       {game.isOwn && <SpeedControl game={game} />}
       <div className="top-values">
-        <Metric
-          label={t('room:play.withoutMail')}
-          short={t('room:play.short.withoutMail')}
-          tone={affected > 0 ? 'alarm' : 'good'}
-        >
-          {formatNumber(affected)}
-        </Metric>
+        <AffectedUsers affected={affected} empty={empty} />
         {!game.isTrial && (
           <>
             <Metric
@@ -74,7 +71,7 @@ export function TopBar({
         )}
         <Metric
           label={t('room:play.atRisk')}
-          tone={risks.length > 0 || affected > 0 ? 'warning' : 'neutral'}
+          tone={risks.length > 0 || degraded !== null ? 'warning' : 'neutral'}
           className="top-risk"
         >
           <span>{riskText}</span>
@@ -90,6 +87,18 @@ export function TopBar({
       </div>
       <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
     </header>
+  );
+}
+
+/** Counts the users without access. If there are none, it counts the users whose mailboxes are empty. */
+function AffectedUsers({ affected, empty }: { readonly affected: number; readonly empty: number }) {
+  const { t } = useTranslation('room');
+  const key = affected === 0 && empty > 0 ? 'emptyMailboxes' : 'withoutMail';
+  const tone = affected > 0 ? 'alarm' : empty > 0 ? 'warning' : 'good';
+  return (
+    <Metric label={t(`play.${key}`)} short={t(`play.short.${key}`)} tone={tone}>
+      {formatNumber(affected || empty)}
+    </Metric>
   );
 }
 

@@ -6,6 +6,7 @@ export const designIds = [
   'eight-nodes',
   'majority-node-set',
   'nlb',
+  'backups',
   'empty-racks',
 ] as const;
 

@@ -14,6 +14,7 @@ import { createDesignText } from './design-text.ts';
 import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';
 import { FaultPanel } from './fault-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
+import { SkipPanel } from './skip-panel.tsx';
 import './sandbox-panels.css';
 
 /** Opens a design in the rack room, or explains why its saved run cannot be opened. */
@@ -49,7 +50,12 @@ export function DesignScreen({ design }: { readonly design: DesignId }) {
         </section>
       }
       aside={<FaultPanel game={game} />}
-      afterInspector={<RewindPanel game={game} />}
+      afterInspector={
+        <>
+          <SkipPanel game={game} />
+          <RewindPanel game={game} />
+        </>
+      }
     />
   );
 }

@@ -11,7 +11,13 @@ import { usePace, useThrottledWorld } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { useStore } from '../store/external-store.ts';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
-import { type ActiveFault, isAwaitingWindows, listActiveFaults } from './faults/active-faults.ts';
+import { useFaultScope } from './fault-scope.tsx';
+import {
+  type ActiveFault,
+  isAwaitingWindows,
+  listActiveFaults,
+  needsDatabaseRecovery,
+} from './faults/active-faults.ts';
 import { injectFaults, repairFault } from './faults/fault-commands.ts';
 import { listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
@@ -50,8 +56,10 @@ export function FaultPanel({ game }: { readonly game: Game }) {
                 </span>
                 {formatFault(world, fault)}
               </span>
-              {isAwaitingWindows(world, fault) ? (
-                <p className="side-quiet">{t('faults.diskReplaced')}</p>
+              {isAwaitingWindows(world, fault) || needsDatabaseRecovery(fault) ? (
+                <p className="side-quiet">
+                  {t(needsDatabaseRecovery(fault) ? 'faults.recoverDatabase' : 'faults.diskReplaced')}
+                </p>
               ) : (
                 <button
                   type="button"
@@ -84,6 +92,12 @@ function report(verdict: Verdict, successText: string): void {
   else showNotice('refused', translate('room:play.refused', { reason: describeReason(verdict, translate) }));
 }
 
+const listLabeledOffers = (world: World, target: SelectableTarget | undefined) =>
+  listFaultOffers(world, target?.selection ?? null).map((offer) => ({
+    offer,
+    label: formatOffer(world, offer, target?.name ?? ''),
+  }));
+
 function InjectForm(props: { readonly session: Session; readonly world: World; readonly isPaused: boolean }) {
   const { t } = useTranslation('sandbox');
   const { session, world } = props;
@@ -92,14 +106,7 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
   const selection = useStore(store);
   const targets = useMemo(() => listSelectableTargets(world), [world]);
   const selected = targets.find((target) => isSameSelection(target.selection, selection));
-  const offers = useMemo(
-    () =>
-      listFaultOffers(world, selected?.selection ?? null).map((offer) => ({
-        offer,
-        label: formatOffer(world, offer, selected?.name ?? ''),
-      })),
-    [world, selected],
-  );
+  const offers = useMemo(() => listLabeledOffers(world, selected), [world, selected]);
   const [choice, setChoice] = useState<{ readonly target: string; readonly label: string } | null>(null);
   const choose = (label: string) => setChoice({ target: keyOf(selected), label });
   // An injected fault leaves the list. Do not substitute the next one, which a double-click would inject.
@@ -107,12 +114,13 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
   // Nothing is preselected until a target is, because the design's suggestion can name any target.
   const fallback = hasChosen || selected === undefined ? undefined : offers[0];
   const chosen = offers.find(({ label }) => label === choice?.label) ?? fallback;
+  const { offer, scopeField } = useFaultScope(world, chosen?.offer);
   const inject = (event: FormEvent) => {
     event.preventDefault();
-    if (chosen === undefined) return;
+    if (chosen === undefined || offer === undefined) return;
     choose(chosen.label);
-    const done = t('faults.injected', { fault: formatOffer(world, chosen.offer, '') });
-    report(injectFaults(session, chosen.offer), props.isPaused ? `${done} ${t('faults.paused')}` : done);
+    const done = t('faults.injected', { fault: formatOffer(world, offer, '') });
+    report(injectFaults(session, offer), props.isPaused ? `${done} ${t('faults.paused')}` : done);
   };
   return (
     <form className="sandbox-form" data-acts-on-selection="" onSubmit={inject}>
@@ -133,6 +141,7 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
             <option key={label}>{label}</option>
           ))}
         </select>
+        {scopeField}
       </div>
       <p className="side-quiet" id={`${id}-effect`}>
         {offers.length === 0 && t('faults.noneOffered')}

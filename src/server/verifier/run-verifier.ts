@@ -9,7 +9,7 @@ import { listInjectableFaults, type ScoreReport } from '#domain';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { fullLog, type RecordedRun } from '#session';
+import { fullLog, listScopedFaults, type RecordedRun } from '#session';
 import {
   continueVerification,
   type ExpectedRunParameters,
@@ -57,7 +57,9 @@ export class RunVerifier {
     const found = new Map<string, InjectableFault>();
     for (const seat of seats) {
       const world = this.replayers.get(seat)?.session.frame().world;
-      for (const possible of world === undefined ? [] : listInjectableFaults(world)) {
+      if (world === undefined) continue;
+      const faults = listInjectableFaults(world).flatMap((one) => [one, ...listScopedFaults(world, one)]);
+      for (const possible of faults) {
         const key = serializeCanonical(possible);
         found.set(key, { ...possible, seats: (found.get(key)?.seats ?? 0) + 1 });
       }

@@ -8,6 +8,8 @@ export interface Design {
   readonly evsOwners: readonly string[];
   /** Whether each rack is a separate site. The cluster then uses a majority node set. */
   readonly isMultiSite?: true;
+  /** Whether EVS1 has a small log drive, growing logs and a nightly backup. */
+  readonly hasLogDrive?: true;
   /** Whether the parts shelf is available. */
   readonly hasShelf?: true;
 }
@@ -44,6 +46,7 @@ export const designs: Readonly<Record<DesignId, Design>> = {
     isMultiSite: true,
   },
   nlb: { racks: [twoNodeRack, ['WEB1', 'WEB2', 'WEB3']], evsOwners: nodes(1, 1) },
+  backups: { racks: [twoNodeRack], evsOwners: nodes(1, 1), hasLogDrive: true },
   'empty-racks': { racks: [['LAN-SW1', 'DC1'], []], evsOwners: [], hasShelf: true },
 };
 

@@ -3,7 +3,14 @@ import { type CompiledLevel, consoleIds, levelHashOf } from '#levels';
 import { createSession, type Session } from '#session';
 import { type DesignId, toSandboxLevelId } from '../../routes/sandbox-designs.ts';
 import { type Design, designs, listDevices } from './catalog.ts';
-import { createCables, createDevices, DATA_DISK_MB, fullShelf, QUORUM_DISK_MB } from './hardware.ts';
+import {
+  createCables,
+  createDevices,
+  DATA_DISK_MB,
+  fullShelf,
+  LOG_DISK_MB,
+  QUORUM_DISK_MB,
+} from './hardware.ts';
 import { evsName, listSetupCommands, site } from './setup-commands.ts';
 
 const HOUR_MS = 3_600_000;
@@ -47,6 +54,7 @@ export function createDesignSession(id: DesignId): Session {
 function createSetup(levelId: string, design: Design): WorldSetup {
   const frontEnds = listDevices(design, 'WEB');
   const diskSizes = design.hasShelf ? [] : [QUORUM_DISK_MB, ...design.evsOwners.map(() => DATA_DISK_MB)];
+  if (design.hasLogDrive) diskSizes.push(LOG_DISK_MB);
   return {
     levelId,
     startsAtMs: 9 * HOUR_MS,

@@ -31,6 +31,8 @@ const cable = (cableKind: CableKind, from: string, to: string): Cable => ({ cabl
 const NODES_PER_SWITCH_PAIR = 4;
 export const QUORUM_DISK_MB = 1_024;
 export const DATA_DISK_MB = 102_400;
+/** Without backups, the logs of 300 users fill this disk in less than a week. */
+export const LOG_DISK_MB = 3_072;
 
 /** Returns the design's devices, installed in their racks and switched on. */
 export function createDevices({ racks }: Design): readonly DeviceSetup[] {

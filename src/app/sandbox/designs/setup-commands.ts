@@ -43,6 +43,7 @@ export function listSetupCommands(design: Design): readonly Command[] {
       }),
     ),
     ...design.evsOwners.flatMap((owner, index) => createEvs(design, owner, index)),
+    ...(design.hasLogDrive ? moveLogsAndScheduleBackup() : []),
     ...listDevices(design, 'WEB').flatMap(addNlbHost),
   ];
 }
@@ -81,6 +82,7 @@ function formatDisks(design: Design): readonly Command[] {
   const volumes = [
     { letter: firstDriveLetter(design), label: design.isMultiSite ? 'MSDTC' : 'Quorum' },
     ...design.evsOwners.map((_, index) => ({ letter: evsDriveLetter(index), label: evsName(index) })),
+    ...(design.hasLogDrive ? [{ letter: 'L', label: 'Logs' }] : []),
   ];
   return volumes.flatMap((volume, index): readonly Command[] => [
     { type: 'initialiseDisk', node: 'NODE1', disk: index + 1 },
@@ -133,11 +135,16 @@ function createEvs(design: Design, owner: string, index: number): readonly Comma
   const passiveNodes = listDevices(design, 'NODE').filter((node) => !design.evsOwners.includes(node));
   const { mask, administrativeGroup, routingGroup } = site;
   const move: readonly Command[] = owner === 'NODE1' ? [] : [{ type: 'moveGroup', group, to: owner }];
+  const logDisks = design.hasLogDrive ? ['Disk L:'] : [];
   return [
     { type: 'createGroup', group, description: '', preferredOwners: [] },
     { type: 'changeResourceGroup', resource: `Disk ${letter}:`, group },
     // The New Server Cluster Wizard creates one group for each shared disk (E-28).
     { type: 'deleteGroup', group: `Disk Group ${index + (design.isMultiSite ? 2 : 1)}` },
+    ...logDisks.flatMap((resource): readonly Command[] => [
+      { type: 'changeResourceGroup', resource, group },
+      { type: 'deleteGroup', group: 'Disk Group 2' },
+    ]),
     ...move,
     { type: 'setGroupProperties', group, preferredOwners: [owner, ...passiveNodes] },
     createResource(group, {
@@ -156,10 +163,33 @@ function createEvs(design: Design, owner: string, index: number): readonly Comma
     createResource(group, {
       resource: `${group} System Attendant`,
       resourceType: 'Microsoft Exchange System Attendant',
-      dependsOn: [`${group} Network Name`, `Disk ${letter}:`],
+      dependsOn: [`${group} Network Name`, `Disk ${letter}:`, ...logDisks],
       parameters: { administrativeGroup, routingGroup, dataDirectory: `${letter}:\\Exchsrvr` },
     }),
     { type: 'onlineGroup', group },
+  ];
+}
+
+/** Moves EVS1's logs to their own drive, and schedules a full backup before nightly maintenance (A-37, D-16). */
+function moveLogsAndScheduleBackup(): readonly Command[] {
+  const server = { node: 'NODE1', server: evsName(0) };
+  const logPath = 'L:\\Exchsrvr\\mdbdata';
+  return [
+    {
+      type: 'setStorageGroupPaths',
+      ...server,
+      storageGroup: 'First Storage Group',
+      logPath,
+      systemPath: logPath,
+    },
+    {
+      type: 'scheduleBackup',
+      ...server,
+      name: 'Nightly',
+      backupType: 'normal',
+      time: '22:00',
+      followsServer: true,
+    },
   ];
 }
 

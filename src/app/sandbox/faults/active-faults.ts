@@ -10,8 +10,12 @@ import {
   computerState,
   findCableAtPort,
   findDeviceByName,
+  findEvsByName,
+  findFileProblem,
   findNodeByName,
+  getStoreDismountReason,
   listDevicePorts,
+  storesOf,
 } from '#domain/selectors';
 
 /** An injected fault that is still in effect. */
@@ -35,6 +39,17 @@ type Presence = (world: World, hit: string) => boolean;
 const presenceChecks: Partial<Record<FaultKind, Presence>> = {
   // Windows restarts the service automatically, so there is nothing to repair.
   serviceCrash: () => false,
+  // Any dismounted store keeps the engine from counting this fault as repaired.
+  storeLeftDismounted(world, hit) {
+    const evs = findEvsByName(world, hit);
+    if (evs === undefined) return false;
+    return storesOf(evs).some(
+      (placed) =>
+        getStoreDismountReason(world, evs, placed) === 'dismounted' &&
+        placed.store.filesMissing !== true &&
+        findFileProblem(world, evs, placed) === null,
+    );
+  },
   hang(world, hit) {
     const node = findNodeByName(world, hit);
     return node !== undefined && computerState(world, node.id) === 'hung';
@@ -80,3 +95,7 @@ export function isAwaitingWindows(world: World, { fault, target }: FaultOnTarget
   const node = target.kind === 'node' ? findNodeByName(world, target.node) : undefined;
   return fault === 'systemDisk' && node?.systemDisk === 'blank';
 }
+
+/** Whether only a restore or a database repair, which the user must carry out, removes the fault. */
+export const needsDatabaseRecovery = ({ fault }: FaultOnTarget): boolean =>
+  fault === 'badPage' || fault === 'storeDamaged';

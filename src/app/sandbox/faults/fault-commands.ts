@@ -1,10 +1,20 @@
-import { type Command, faultSpecs, findAffectedObjectName, type Verdict } from '#domain';
-import { hasPower, hasPowerButton, isDeviceOn } from '#domain/selectors';
+import { type Command, type FaultKind, faultSpecs, findAffectedObjectName, type Verdict } from '#domain';
+import {
+  findEvsByName,
+  getHostName,
+  hasPower,
+  hasPowerButton,
+  isDeviceOn,
+  storesOf,
+} from '#domain/selectors';
 import type { Session } from '#session';
 import { type ActiveFault, findTargetDevice } from './active-faults.ts';
 import type { FaultOffer } from './fault-offers.ts';
 
 const accepted: Verdict = { ok: true, warnings: [] };
+
+/** The faults that leave stores dismounted, even after their cause has been removed. */
+const dismountingFaults: readonly FaultKind[] = ['logMissing', 'dataDriveFull', 'storeLeftDismounted'];
 
 /** Submits commands until one is rejected. A rejected command is not logged, so Undo never offers it. */
 function submitAll(session: Session, commands: readonly Command[]): Verdict {
@@ -26,7 +36,15 @@ export function injectFaults(session: Session, offer: FaultOffer): Verdict {
 
 /** Repairs a fault. If the engine has no repair for it, performs the steps that an administrator would. */
 export function repairFault(session: Session, { id, fault, target }: ActiveFault): Verdict {
-  if (faultSpecs[fault].heal !== undefined) return submitAll(session, [{ type: 'healFault', fault, target }]);
+  const heal: readonly Command[] =
+    faultSpecs[fault].heal === undefined ? [] : [{ type: 'healFault', fault, target }];
+  if (target.kind === 'evs' && dismountingFaults.includes(fault)) {
+    const verdict = submitAll(session, heal);
+    return verdict.ok ? mountStores(session, target.evs) : verdict;
+  }
+  // The engine explains why a fault on a server has no automatic repair.
+  if (heal.length > 0 || target.kind === 'evs')
+    return submitAll(session, [{ type: 'healFault', fault, target }]);
   if (fault === 'cable') return reconnectCables(session, id);
   const { world } = session.frame();
   const hit = findAffectedObjectName(world, fault, target) ?? '';
@@ -44,6 +62,32 @@ export function repairFault(session: Session, { id, fault, target }: ActiveFault
     : verdict;
 }
 
+/** Mounts the dismounted stores that can be mounted. A store without files would come back empty, so it is left. */
+function mountStores(session: Session, server: string): Verdict {
+  const { world } = session.frame();
+  const evs = findEvsByName(world, server);
+  if (evs === undefined) return accepted;
+  const node = getHostName(world, evs);
+  const commands = storesOf(evs)
+    .filter(({ store }) => store.dismounted === true && store.filesMissing !== true)
+    .map(
+      ({ group, store }): Command => ({
+        type: 'mountStore',
+        node,
+        server,
+        storageGroup: group.name,
+        store: store.name,
+      }),
+    );
+  return submitPossible(session, commands);
+}
+
+/** Submits the commands that are allowed. If none is, returns the first rejection. */
+function submitPossible(session: Session, commands: readonly Command[]): Verdict {
+  const possible = commands.filter((command) => session.query(command).ok);
+  return submitAll(session, possible.length > 0 ? possible : commands);
+}
+
 /** Reconnects the cables that a fault unplugged. One power cord is enough if the other outlet is now in use. */
 function reconnectCables(session: Session, faultId: string): Verdict {
   const commands = session
@@ -53,6 +97,5 @@ function reconnectCables(session: Session, faultId: string): Verdict {
         ? [{ type: 'connectCable', ...data } as Command]
         : [],
     );
-  const possible = commands.filter((command) => session.query(command).ok);
-  return submitAll(session, possible.length > 0 ? possible : commands);
+  return submitPossible(session, commands);
 }

@@ -1,0 +1,105 @@
+import type { ExchangeVirtualServer, Job, StorageGroup, StoreWithStorageGroup, World } from '#domain';
+import {
+  findDiskContainingPath,
+  findFileProblem,
+  findLastBackupTime,
+  freeDiskSpaceMb,
+  getBackupState,
+  getDismountReason,
+  getMailCompleteness,
+  predictFreeSpaceTime,
+  rows,
+  storesOf,
+  volumeAccessPath,
+} from '#domain/selectors';
+import { type Disclosure, showsDiskSpace, showsStores } from './disclosure.ts';
+import type { DatabaseJobView, LogDiskView, ServerDatabasesView, StoreProblemView } from './view-model.ts';
+
+/**
+ * A fault starts the tracking of a storage group. A restricted view therefore shows only the groups that were
+ * tracked before the run began, because a new gauge would reveal the fault.
+ */
+const isShown = ({ logs }: StorageGroup, { internals }: Disclosure): boolean =>
+  logs !== undefined && (internals || logs.trackedSince <= 0);
+
+export function projectDatabases(world: World, disclosure: Disclosure): readonly ServerDatabasesView[] {
+  if (!showsStores(disclosure)) return [];
+  return rows(world, 'evs')
+    .filter(({ storageGroups }) => storageGroups.some((group) => isShown(group, disclosure)))
+    .map((evs) => {
+      const times = storesOf(evs).map((placed) => findLastBackupTime(evs, placed));
+      const known = times.filter((time) => time !== null);
+      const last = evs.backups?.findLast(({ endedAt }) => endedAt !== undefined);
+      return {
+        name: evs.name,
+        fullBackupAt: known.length === 0 || known.length < times.length ? null : Math.min(...known),
+        lastBackup:
+          last?.endedAt === undefined
+            ? null
+            : { endedAt: last.endedAt, hasErrors: getBackupState(last) === 'errors' },
+        jobs: rows(world, 'job').flatMap((job) => projectJob(evs, job)),
+        stores: listStoreProblems(world, evs, disclosure.internals),
+      };
+    });
+}
+
+function projectJob(evs: ExchangeVirtualServer, job: Job): readonly DatabaseJobView[] {
+  if (job.state !== 'running' || !('server' in job.payload) || job.payload.server !== evs.name) return [];
+  const { startedAt, endsAt } = job;
+  const view = (kind: DatabaseJobView['kind'], subject: string) => [{ kind, subject, startedAt, endsAt }];
+  if (job.jobKind === 'backUpStores') return view('backup', evs.name);
+  if (job.jobKind === 'mergeMailboxes') return view('merge', job.payload.store);
+  if (job.jobKind === 'databaseTool') return view(job.payload.tool, job.payload.store);
+  if (job.jobKind !== 'restoreStore') return [];
+  const { storageGroup, store } = job.payload;
+  return view(storageGroup === evs.recoveryGroup?.name ? 'recoveryRestore' : 'restore', store);
+}
+
+/** Lists the stores that are dismounted or empty while their server is up, most mailboxes first. */
+export function listStoreProblems(
+  world: World,
+  evs: ExchangeVirtualServer,
+  showsCauses: boolean,
+): readonly StoreProblemView[] {
+  return storesOf(evs)
+    .flatMap((placed): readonly StoreProblemView[] => {
+      const { name, mailboxes, operation } = placed.store;
+      const reason = getDismountReason(world, evs, placed);
+      if (reason === 'serverDown' || operation !== undefined) return [];
+      if (reason !== null)
+        return [{ name, mailboxes, problem: showsCauses ? findCause(world, evs, placed) : 'dismounted' }];
+      const isEmpty = mailboxes > 0 && getMailCompleteness(placed.store, world.now) === 'none';
+      return isEmpty ? [{ name, mailboxes, problem: 'empty' }] : [];
+    })
+    .toSorted((a, b) => b.mailboxes - a.mailboxes);
+}
+
+const fileProblems: Readonly<Record<string, StoreProblemView['problem']>> = {
+  'database.needsHardRecovery': 'needsHardRecovery',
+  'database.logMissing': 'logMissing',
+  'database.driveFull': 'dataDriveFull',
+};
+
+function findCause(
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): StoreProblemView['problem'] {
+  const reason = getDismountReason(world, evs, placed);
+  if (reason === 'logDriveFull' || reason === 'damaged') return reason;
+  if (placed.store.filesMissing === true) return 'filesMissing';
+  return fileProblems[findFileProblem(world, evs, placed)?.reason ?? ''] ?? 'dismounted';
+}
+
+/** Returns the current space on the disks that hold tracked logs. No console predicts when a disk fills up. */
+export function projectLogDisks(world: World, disclosure: Disclosure): readonly LogDiskView[] {
+  if (!showsDiskSpace(disclosure)) return [];
+  const disks = rows(world, 'evs')
+    .flatMap(({ storageGroups }) => storageGroups.filter((group) => isShown(group, disclosure)))
+    .flatMap(({ logPath }) => findDiskContainingPath(world, logPath) ?? []);
+  return [...new Set(disks)].map((disk) => {
+    const freeMb = freeDiskSpaceMb(world, disk);
+    const fullAt = disclosure.internals && freeMb > 0 ? predictFreeSpaceTime(world, disk, 0) : null;
+    return { id: disk.id, path: volumeAccessPath(world, disk), sizeMb: disk.sizeMb, freeMb, fullAt };
+  });
+}

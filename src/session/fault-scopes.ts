@@ -1,0 +1,26 @@
+import type { FaultKind, FaultOnTarget, World } from '#domain';
+import { findEvsByName, storesOf } from '#domain/selectors';
+
+/** The part of a server that each database fault affects. */
+const scopes: Partial<Record<FaultKind, 'storageGroup' | 'store'>> = {
+  logDriveFull: 'storageGroup',
+  logMissing: 'storageGroup',
+  mailLoop: 'storageGroup',
+  badPage: 'store',
+  storeDamaged: 'store',
+  dataDriveFull: 'store',
+  storeLeftDismounted: 'store',
+};
+
+/** Narrows a fault on a server to each of its storage groups or stores. Empty if there is nothing to choose. */
+export function listScopedFaults(world: World, { fault, target }: FaultOnTarget): readonly FaultOnTarget[] {
+  const evs = target.kind === 'evs' ? findEvsByName(world, target.evs) : undefined;
+  if (evs === undefined || scopes[fault] === undefined) return [];
+  const parts =
+    scopes[fault] === 'store'
+      ? storesOf(evs).map(({ group, store }) => ({ storageGroup: group.name, store: store.name }))
+      : evs.storageGroups.map(({ name }) => ({ storageGroup: name }));
+  return parts.length < 2
+    ? []
+    : parts.map((part) => ({ fault, target: { kind: 'evs', evs: evs.name, ...part } }));
+}
