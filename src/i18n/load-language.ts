@@ -1,6 +1,5 @@
 import { fetchTexts } from 'virtual:texts';
 import { type LanguageId, translatedLanguageIds } from './languages.ts';
-import { pseudoLocalizeTree } from './pseudo-locale.ts';
 import type { MessageBundle, MessageTree } from './resources.ts';
 import type { TranslationChunkName } from './text-parts.ts';
 
@@ -10,6 +9,7 @@ export async function loadTranslationChunk(
   part: TranslationChunkName,
 ): Promise<MessageBundle> {
   if (language !== 'pseudo') return (await fetchTexts[language][part]()).texts;
+  const { pseudoLocalizeTree } = await import('./pseudo-locale.ts');
   const [english = {}, ...others] = await Promise.all(
     translatedLanguageIds.map(async (id) => (await fetchTexts[id][part]()).texts),
   );

@@ -7,12 +7,23 @@ import {
   listInvariantViolations,
   type World,
 } from '#domain';
-import { listClusterNodes, nodeState, resourceState, rows } from '#domain/selectors';
+import {
+  findEvsByName,
+  getHostName,
+  listClusterNodes,
+  nodeState,
+  resourceState,
+  rows,
+} from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
-import { isAwaitingWindows, listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
+import {
+  isAwaitingWindows,
+  listActiveFaults,
+  needsDatabaseRecovery,
+} from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
 import { listSelectableTargets } from '../../../src/app/sandbox/faults/fault-targets.ts';
@@ -34,7 +45,19 @@ const start = (id: (typeof designIds)[number]): Session => starts.get(id)?.fork(
 
 function repairAll(session: Session): void {
   for (const fault of listActiveFaults(worldOf(session)))
-    expect(repairFault(session, fault), fault.id).toMatchObject({ ok: true });
+    if (needsDatabaseRecovery(fault))
+      repairDatabase(session, fault.target.kind === 'evs' ? fault.target.evs : '');
+    else expect(repairFault(session, fault), fault.id).toMatchObject({ ok: true });
+}
+
+/** Follows the panel's advice for a corrupt database. */
+function repairDatabase(session: Session, server: string): void {
+  const evs = findEvsByName(worldOf(session), server) ?? expect.unreachable();
+  const node = getHostName(worldOf(session), evs);
+  const store = { node, server, storageGroup: 'First Storage Group', store: `Mailbox Store (${server})` };
+  session.submit({ type: 'dismountStore', ...store });
+  expect(session.submit({ type: 'runDatabaseTool', ...store, tool: 'repair' })).toMatchObject({ ok: true });
+  wait(session, 4 * 3600);
 }
 
 function inject(session: Session, selection: Selection | null, kind: FaultKind): FaultOffer {

@@ -20,7 +20,9 @@ const definitions = new Map(
 type Allowed = Readonly<Partial<Record<Selection['kind'], readonly string[]>>>;
 
 /** What each console shows. `status` is the object's state, and `node` and `net` are rows for those objects. */
-const allowed: Readonly<Record<Exclude<keyof Disclosure, 'internals' | 'servers'>, Allowed>> = {
+const allowed: Readonly<
+  Record<Exclude<keyof Disclosure, 'internals' | 'servers' | 'stores' | 'diskSpace'>, Allowed>
+> = {
   clusterStates: { node: ['status', 'groups'], group: ['status', 'owner'], network: ['status'] },
   resources: {
     node: ['net'],

@@ -26,7 +26,8 @@ export const SANDBOX_SEED = 1;
 export function createDesignLevel(id: DesignId, texts: CompiledLevel['texts'] = {}): CompiledLevel {
   const steps = listSetupCommands(designs[id]).map((command) => ({
     name: '',
-    waitMs: 0,
+    // System Manager accepts the move while the server is still starting, but the move would then fail.
+    waitMs: command.type === 'setStorageGroupPaths' ? HOUR_MS : 0,
     patienceMs: 2 * HOUR_MS,
     untilObjective: null,
     command,
