@@ -46,6 +46,7 @@ it('reports empty mailboxes in the top bar', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
   await importText(page, JSON.stringify(run.session.save()));
   await page.getByRole('banner').getByText('Empty mailboxes').waitFor();
+  await page.getByText('Help desk: Mailboxes are empty').first().waitFor();
   await waitForWall(page, /300 mailboxes are empty.*Restore to the recovery storage group/);
   expect(await findScreenProblems(page, 'sandbox-dial-tone')).toEqual([]);
   await page.context().close();

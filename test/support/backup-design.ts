@@ -64,6 +64,11 @@ export function operateDatabases(session: Session) {
       submit({ type: 'createRecoveryStorageGroup', ...server, logPath: 'S:\\RSG', systemPath: 'S:\\RSG' });
       submit({ type: 'addToRecovery', ...mailboxStore });
     },
-    merge: () => submit({ type: 'recoverMailboxData', ...server, store: mailboxStore.store }),
+    /** A merge writes more logs than the log drive holds, so this turns on circular logging first. */
+    merge() {
+      const { store, ...group } = mailboxStore;
+      submit({ type: 'setStorageGroupProperties', ...group, circularLogging: true });
+      submit({ type: 'recoverMailboxData', ...server, store });
+    },
   };
 }

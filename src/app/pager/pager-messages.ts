@@ -122,6 +122,7 @@ function listAlerts(
   // Every node logs `network.down`, sometimes repeatedly. The status changes above replace those events.
   const others = events
     .filter(({ type }) => type !== 'network.down')
+    .filter((event) => !isRestoredEmpty(event, events))
     .filter(({ type }) => monitoring === 'full' || !type.startsWith('risk.'));
   return [
     ...listOutageCalls(events, now, hasManager, world.goal?.incident?.updates),
@@ -130,6 +131,11 @@ function listAlerts(
     ...others.map((event): Alert => ({ event, at: event.at, turn: '' })),
   ];
 }
+
+/** Whether users got their mailboxes back empty. They report that instead of saying that email works again. */
+const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly DomainEvent[]): boolean =>
+  type === 'users.restored' &&
+  events.some((other) => other.type === 'users.mailMissing' && other.at === at && other.subject === subject);
 
 function recipientOf({ event, turn }: Alert): Pick<PagerMessage, 'replyTo'> {
   if (turn === '') return event.type === 'users.lost' ? { replyTo: 'reception' } : {};
