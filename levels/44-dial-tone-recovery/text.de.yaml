@@ -38,8 +38,9 @@ objectives:
         Verschieben Sie die beschädigte EDB- und STM-Datei in einen anderen Ordner und stellen Sie den
         Postfachspeicher bereit. Bewahren Sie die Dateien auf, falls sich die Sicherung nicht lesen lässt.
       - - >-
-          Führen Sie in der Eingabeaufforderung auf NODE1 diesen Befehl aus: move S:\Exchsrvr\MDBDATA\priv1.*
-          S:\Damaged
+          Erstellen Sie in der Eingabeaufforderung auf NODE1 einen Ordner: md S:\Damaged
+        - >-
+          Verschieben Sie die beschädigten Dateien: move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged
         - >-
           Klicken Sie im Exchange-System-Manager mit der rechten Maustaste auf Mailbox Store (EVS1) und wählen
           Sie „Informationsspeicher bereitstellen“. Bestätigen Sie, dass eine leere Datenbank erstellt werden
@@ -81,15 +82,18 @@ objectives:
         zuerst den produktiven Postfachspeicher bereit, um den Ausfall zu beenden. Übernehmen Sie dann die
         Daten der kleinen Dial-Tone-Datenbank aus der Speichergruppe für die Wiederherstellung.
       - - >-
+          Erstellen Sie in der Eingabeaufforderung auf NODE1 einen Ordner: md S:\Swap
+        - >-
           Wählen Sie im Exchange-System-Manager „Bereitstellung des Informationsspeichers aufheben“, zuerst
           für den Postfachspeicher unter Recovery Storage Group und dann für den unter First Storage Group.
         - >-
-          Führen Sie in der Eingabeaufforderung auf NODE1 diesen Befehl aus: move S:\Exchsrvr\MDBDATA\priv1.*
-          S:\Swap
+          Verschieben Sie in derselben Eingabeaufforderung die Dial-Tone-Datenbank: move
+          S:\Exchsrvr\MDBDATA\priv1.* S:\Swap
         - >-
-          Führen Sie danach diesen Befehl aus: move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
+          Setzen Sie die wiederhergestellte Datenbank an ihre Stelle: move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
         - >-
-          Führen Sie zuletzt diesen Befehl aus: move S:\Swap\priv1.* S:\RSG
+          Verschieben Sie die Dial-Tone-Datenbank in die Speichergruppe für die Wiederherstellung: move
+          S:\Swap\priv1.* S:\RSG
         - >-
           Wählen Sie „Informationsspeicher bereitstellen“, zuerst für den Postfachspeicher unter First Storage
           Group und dann für den unter Recovery Storage Group.

@@ -32,7 +32,8 @@ objectives:
       - >-
         Move the damaged .edb and .stm files to a different folder, and then mount the store. Keep the files
         in case the backup turns out to be unreadable.
-      - - At a command prompt on NODE1, run move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged
+      - - At a command prompt on NODE1, run md S:\Damaged
+        - Run move S:\Exchsrvr\MDBDATA\priv1.* S:\Damaged
         - >-
           In Exchange System Manager, right-click Mailbox Store (EVS1) and select “Mount Store”. Confirm that
           you want to create an empty database.
@@ -68,12 +69,17 @@ objectives:
       - >-
         Dismount both stores, and exchange their files. Mount the production store first to end the outage.
         Then merge the small dial-tone database from the recovery storage group.
-      - - >-
+      - - At a command prompt on NODE1, run md S:\Swap
+        - >-
           In Exchange System Manager, select “Dismount Store” for the store under Recovery Storage Group, and
           then for the mailbox store under First Storage Group.
-        - At a command prompt on NODE1, run move S:\Exchsrvr\MDBDATA\priv1.* S:\Swap
-        - Run move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
-        - Run move S:\Swap\priv1.* S:\RSG
+        - >-
+          In the same command prompt, set the dial-tone database aside: move S:\Exchsrvr\MDBDATA\priv1.*
+          S:\Swap
+        - >-
+          Put the restored database in its place: move S:\RSG\priv1.* S:\Exchsrvr\MDBDATA
+        - >-
+          Move the dial-tone database to the recovery storage group: move S:\Swap\priv1.* S:\RSG
         - >-
           Select “Mount Store” for the mailbox store under First Storage Group, and then for the store under
           Recovery Storage Group.
