@@ -50,16 +50,6 @@ blunders:
           - { patience: 4h, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
     expect: { outcome: lost, unmet: [stores, mail, backup] }
 
-  # Reruns the failed backup, which fails on the same page (D-14).
-  - id: retries-backup
-    for: bad-page
-    tempting: true
-    leaveOut: [move]
-    insert:
-      - after: start
-        steps: [{ wait: 5m, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }]
-    expect: { outcome: lost, unmet: [stores, mail, backup] }
-
   # Restores the last good backup. No mail is lost, but the store is unavailable during business hours (D-95).
   - id: restores-mounted-store
     for: bad-page
@@ -72,6 +62,16 @@ blunders:
           - { wait: 1m, do: { type: dismountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
           - { wait: 2m, do: { type: restoreStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1), folder: S:\Restore, lastRestoreSet: true, mountAfterRestore: true } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 7000 } }
+
+  # Reruns the failed backup, which fails on the same page (D-14).
+  - id: retries-backup
+    for: bad-page
+    tempting: true
+    leaveOut: [move]
+    insert:
+      - after: start
+        steps: [{ wait: 5m, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }]
+    expect: { outcome: lost, unmet: [stores, mail, backup] }
 
   # Restores an intact database instead of freeing space (D-70).
   - id: restores-intact-database
