@@ -6,7 +6,7 @@ import {
   type WorldSetup,
   withNamedServicesInstalled,
 } from '#domain';
-import { err, ms, ok, type Result } from '#kernel';
+import { err, hours, ms, ok, type Result } from '#kernel';
 import { type ScriptTarget, worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
@@ -17,6 +17,7 @@ import {
   LAB_BUILD_START_MS,
   type LabInventory,
 } from './lab-setup.ts';
+import { runLongAgoSteps } from './long-ago.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
 import { groupPropertiesCommand, scriptResourceCommand } from './properties.ts';
 import type {
@@ -29,8 +30,10 @@ import type {
   VirtualServerStepArgs,
 } from './scenario-schema.ts';
 import { expandNameShorthand, expandNumberedGroups, sortByDependencies } from './shorthand.ts';
-import { stepToCommands } from './step-commands.ts';
 import { planEvsStorage } from './store-sizes.ts';
+
+/** The lengths of history to try, in days, until the `longAgo` steps finish before time 0. */
+const HISTORY_DAYS = [0, 1, 2, 4, 8, 16, 32];
 
 /** A simulated environment in a scenario's initial state, at time 0. */
 export interface ScenarioLab {
@@ -46,45 +49,54 @@ export interface ScenarioLab {
 export function buildInitialLab(
   scenario: Pick<TestScenario, 'given' | 'steps'>,
 ): Result<ScenarioLab, string> {
-  const { given } = scenario;
-  const plan = createLabPlan(scenario);
-  const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
   try {
-    const services = [scenario, listDefaultServices([groups, scenario])];
-    const base = withNamedServicesInstalled(buildBaseCluster(plan, given.seed ?? 1), services);
-    const builder = new LabBuilder(worldToScriptTarget(base), plan);
-    if (plan.members > 0) setNetworks(builder, given);
-    for (const group of groups) buildGroup(builder, group);
-    for (const evs of given.evs ?? []) {
-      buildEvs(builder, evs);
-      builder.awaitOnline(evs.name);
-      configureLogs(builder, evs);
+    // Logs accumulate during the history, so it begins only as early as the `longAgo` steps require.
+    for (const days of scenario.given.longAgo === undefined ? [0] : HISTORY_DAYS) {
+      const lab = buildLabFrom(LAB_BUILD_START_MS - hours(24 * days), scenario);
+      if (lab.stage.world().now > 0) continue;
+      lab.stage.advanceTo(ms(0));
+      return ok({ ...lab, stage: worldToScriptTarget(beginRun(lab.stage.world(), lab.setup)) });
     }
-    setStates(builder, given, groups);
-    if (given.nlb !== undefined) buildNlb(builder, given.nlb);
-    for (const step of given.longAgo ?? [])
-      for (const command of stepToCommands(step, builder.world, plan)) builder.submitWhenAllowed(command);
-    if (builder.world.now > 0) throw new LabBuildError('building the initial cluster took too long');
-    builder.stage.advanceTo(ms(0));
-    const setup = createLabWorldSetup(plan);
-    return ok({ stage: worldToScriptTarget(beginRun(builder.world, setup)), plan, setup });
+    return err('building the initial cluster took too long');
   } catch (problem) {
     if (problem instanceof LabBuildError) return err(problem.message);
     throw problem;
   }
 }
 
-/** Caches base clusters by lab plan and seed. Worlds are immutable, so scenarios can share them. */
+/** Builds the `given` state, beginning at `startMs`. The lab's clock stops when the last step has finished. */
+function buildLabFrom(startMs: number, scenario: Pick<TestScenario, 'given' | 'steps'>): ScenarioLab {
+  const { given } = scenario;
+  const plan = createLabPlan(scenario);
+  const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
+  const services = [scenario, listDefaultServices([groups, scenario])];
+  const base = withNamedServicesInstalled(buildBaseCluster(plan, given.seed ?? 1, startMs), services);
+  const builder = new LabBuilder(worldToScriptTarget(base), plan);
+  if (plan.members > 0) setNetworks(builder, given);
+  for (const group of groups) buildGroup(builder, group);
+  for (const evs of given.evs ?? []) {
+    buildEvs(builder, evs);
+    builder.awaitOnline(evs.name);
+    configureLogs(builder, evs);
+  }
+  setStates(builder, given, groups);
+  if (given.nlb !== undefined) buildNlb(builder, given.nlb);
+  const lab = { stage: builder.stage, plan, setup: createLabWorldSetup(plan) };
+  runLongAgoSteps(lab, given.longAgo ?? []);
+  return lab;
+}
+
+/** Caches base clusters by plan, seed and start time. Worlds are immutable, so scenarios can share them. */
 const clusterCache = new Map<string, World>();
 const MAX_CACHED_CLUSTERS = 24;
 
 /** Builds the plan's cluster without any scenario-specific groups or resources. */
-function buildBaseCluster(plan: LabInventory, seed: number): World {
-  const key = JSON.stringify([plan, seed]);
+function buildBaseCluster(plan: LabInventory, seed: number, startMs: number): World {
+  const key = JSON.stringify([plan, seed, startMs]);
   const known = clusterCache.get(key);
   if (known !== undefined) return known;
   const builder = new LabBuilder(
-    worldToScriptTarget(createBaseWorld(createLabWorldSetup(plan), seed, ms(LAB_BUILD_START_MS))),
+    worldToScriptTarget(createBaseWorld(createLabWorldSetup(plan), seed, ms(startMs))),
     plan,
   );
   builder.prepareWindows();

@@ -1,6 +1,4 @@
 import {
-  countAffectedEvsUsers,
-  countEmptyMailboxes,
   findEvsByName,
   getBackupState,
   getDatabaseFile,
@@ -76,18 +74,4 @@ export function checkRunningProgram(
       (on === undefined || sameName(world.entities.node[job.node]?.name ?? '', on)),
   );
   return isRunning === is ? null : `${running} is ${isRunning ? '' : 'not '}running`;
-}
-
-/** Checks what users are reporting to the help desk. */
-export function checkComplaint(
-  world: World,
-  { complaint, about, is = true }: Expectation,
-): ExpectationCheckResult {
-  const isReported = rows(world, 'evs')
-    .filter(({ name }) => sameName(name, about ?? name))
-    .some(
-      (evs) =>
-        (complaint === 'mailGone' ? countEmptyMailboxes(evs) : countAffectedEvsUsers(world, evs.id)) > 0,
-    );
-  return isReported === is ? null : `users are ${isReported ? '' : 'not '}reporting "${complaint}"`;
 }

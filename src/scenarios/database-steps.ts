@@ -64,17 +64,23 @@ export function storeBackupCommand(step: StoreBackupStep, world: World): Command
     ...omitUndefined({ storageGroups, stores, media }),
   };
   if (daily === undefined) return { type: 'backUpStores', ...fields };
-  const name = [backupType, daily.replace(':', ''), storageGroup].filter(Boolean).join(' ');
+  const name = `Job ${(findEvsByName(world, server)?.backupSchedules?.length ?? 0) + 1}`;
   return { type: 'scheduleBackup', ...fields, name, time: daily, followsServer: on === undefined };
 }
 
 export function storeRestoreCommand(step: StoreRestoreStep, world: World): Command {
   const { evs, backup, lastRestoreSet = true, on } = step;
-  const drive = findEvsByName(world, evs)?.dataDirectory.slice(0, 2) ?? 'E:';
+  const server = findEvsByName(world, evs);
+  const drive = server?.dataDirectory.slice(0, 2) ?? 'E:';
+  const names = resolveStoreNames(world, step);
+  // Backup lists a store under its original storage group, even if the restore is redirected (D-54).
+  const original =
+    names.storageGroup === server?.recoveryGroup?.name ? server.recoveryGroup.recovers : undefined;
   return {
     type: 'restoreStore',
     node: on ?? findWorkingNode(world, evs),
-    ...resolveStoreNames(world, step),
+    ...names,
+    storageGroup: original ?? names.storageGroup,
     ...omitUndefined({ backup }),
     folder: step.folder ?? `${drive}\\Restore`,
     lastRestoreSet,

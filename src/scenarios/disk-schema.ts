@@ -1,12 +1,12 @@
 import { z } from 'zod';
 import { clientKinds } from '#domain';
-import { sizePattern } from '#levels';
+import { scenarioSizePattern } from './sizes.ts';
 
 const name = z.string().min(1);
 const disk = z.number().int().min(1);
 
 /** A size such as `500MB` or `20GB`. */
-export const sizeSchema = z.string().regex(sizePattern, 'size');
+export const sizeSchema = z.string().regex(scenarioSizePattern, 'size');
 const sizeBounds = z.strictObject({ atLeast: sizeSchema.optional(), atMost: sizeSchema.optional() });
 
 const computer = z.union([name, z.strictObject({ name, domain: z.boolean().optional() })]);

@@ -10,11 +10,11 @@ import {
   volumeAccessPath,
   type World,
 } from '#domain';
-import { sizeToMb } from '#levels';
 import type { DiskStep } from './disk-schema.ts';
 import type { ExpectationCheckResult } from './hardware.ts';
 import { omitUndefined } from './properties.ts';
 import type { Expectation } from './scenario-schema.ts';
+import { scenarioSizeToMb } from './sizes.ts';
 
 /** Converts a Disk Management step to a command. */
 export function diskStepToCommand(step: DiskStep): Command {
@@ -46,7 +46,8 @@ export function diskStepToCommand(step: DiskStep): Command {
 
 function isWithin(mb: number, { atLeast, atMost }: Expectation['free'] = {}): boolean {
   return (
-    (atLeast === undefined || mb >= sizeToMb(atLeast)) && (atMost === undefined || mb <= sizeToMb(atMost))
+    (atLeast === undefined || mb >= scenarioSizeToMb(atLeast)) &&
+    (atMost === undefined || mb <= scenarioSizeToMb(atMost))
   );
 }
 

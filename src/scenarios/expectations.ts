@@ -23,15 +23,11 @@ import {
   type WindowsEvent,
   type World,
 } from '#domain';
-import {
-  checkComplaint,
-  checkRunningProgram,
-  checkStore,
-  checkStoreBackup,
-} from './database-expectations.ts';
+import { checkRunningProgram, checkStore, checkStoreBackup } from './database-expectations.ts';
 import { checkAvailabilityRisk, checkCpuUsage, checkVolume } from './disk-steps.ts';
 import { checkMaintenanceRun } from './goexchange-steps.ts';
 import { checkConfigurationAnalysis, checkDiskVisibility, type ExpectationCheckResult } from './hardware.ts';
+import type { HelpDesk } from './help-desk.ts';
 import { checkMailboxAccess } from './mail-expectation.ts';
 import { checkNlbHost } from './nlb-expectation.ts';
 
@@ -47,6 +43,7 @@ export interface ExpectationBaseline {
   readonly lastRequest: number;
   /** Each EVS's downtime at the start of the scenario, in user-milliseconds. */
   readonly lostAtStart: Readonly<Record<string, number>>;
+  readonly helpDesk: HelpDesk;
 }
 
 type Checker = (world: World, expected: Expectation, since: ExpectationBaseline) => ExpectationCheckResult;
@@ -150,7 +147,7 @@ const checkers: Readonly<Record<ExpectationSelectorKey, Checker>> = {
   goexchange: checkMaintenanceRun,
   usersWithMail: checkMailboxAccess,
   running: checkRunningProgram,
-  complaint: checkComplaint,
+  complaint: (world, expected, { helpDesk }) => helpDesk.check(world, expected),
 };
 
 function checkBackup(world: World, expected: Expectation): ExpectationCheckResult {

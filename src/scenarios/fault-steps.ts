@@ -6,7 +6,6 @@ import {
   findResourceByName,
   type World,
 } from '#domain';
-import { sizeToMb } from '#levels';
 import type { ScenarioFault } from './fault-schema.ts';
 import {
   DOMAIN_CONTROLLER_NAME,
@@ -21,6 +20,7 @@ import {
   switchPortFor,
 } from './lab-setup.ts';
 import { omitUndefined } from './properties.ts';
+import { scenarioSizeToMb } from './sizes.ts';
 import type { StepContext } from './step-context.ts';
 import { timeSpanToMs } from './time-spans.ts';
 
@@ -55,7 +55,7 @@ const targetBuilders: {
     ...omitUndefined({
       storageGroup,
       store,
-      writesMb: writes === undefined ? undefined : sizeToMb(writes),
+      writesMb: writes === undefined ? undefined : scenarioSizeToMb(writes),
       takesMs: takes === undefined ? undefined : timeSpanToMs(takes),
     }),
   }),

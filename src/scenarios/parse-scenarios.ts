@@ -192,6 +192,7 @@ class ScenarioChecker {
       'powerOn',
       'shutdown',
       'reboot',
+      'stopTool',
     ] as const)
       this.#reportIfUnknownName('node', step[key], [...at, key]);
     this.#reportIfUnknownName(

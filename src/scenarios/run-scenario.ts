@@ -13,6 +13,7 @@ import {
   getDowntimeByEvs,
 } from './expectations.ts';
 import { formatRejection } from './format-rejection.ts';
+import { HelpDesk } from './help-desk.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
 import type { Expectation, GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
 import { type FormatterFactory, ScenarioShell, type TracedCommandLine } from './scenario-shell.ts';
@@ -142,12 +143,14 @@ class StepRunner {
   readonly #toStart = new Set<string>();
   readonly #scheduler = new StepScheduler();
   readonly #shell: ScenarioShell;
+  readonly #helpDesk: HelpDesk;
 
   constructor(lab: ScenarioLab, shell = new ScenarioShell(() => untranslatedFormatter)) {
     this.#shell = shell;
     this.#lab = lab;
     this.#lastFault = lab.stage.world().now;
     this.#lastRequest = this.#lastFault;
+    this.#helpDesk = new HelpDesk(lab.stage.world());
     this.#lostAtStart = getDowntimeByEvs(lab.stage.world());
   }
 
@@ -197,6 +200,7 @@ class StepRunner {
       lastFault: this.#lastFault,
       lastRequest: this.#lastRequest,
       lostAtStart: this.#lostAtStart,
+      helpDesk: this.#helpDesk,
     };
   }
 
@@ -334,13 +338,22 @@ class StepRunner {
     const poll = () => {
       this.#startPendingComputers();
       this.#runDueSteps();
+      this.#helpDesk.observe(this.#world);
       return done();
     };
-    for (let next = this.#scheduler.nextAtMs; next < untilMs; next = this.#scheduler.nextAtMs) {
-      if (simulateUntil(this.#lab.stage, next, poll)) return true;
-      if (this.atMs < next) return false;
-    }
-    return simulateUntil(this.#lab.stage, untilMs, poll);
+    // A poll can schedule a step or a complaint, so the next stop is recalculated whenever it moves earlier.
+    const nextStop = () =>
+      Math.min(untilMs, this.#scheduler.nextAtMs, this.#helpDesk.nextReportAfter(this.atMs));
+    let isDone = false;
+    do {
+      const stop = nextStop();
+      const wasInterrupted = simulateUntil(this.#lab.stage, stop, () => {
+        isDone = poll();
+        return isDone || nextStop() < stop;
+      });
+      if (!wasInterrupted && this.atMs < stop) break;
+    } while (!isDone && this.atMs < untilMs);
+    return isDone;
   }
 
   #msUntil(clock: string): number {

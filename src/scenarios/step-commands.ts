@@ -79,6 +79,7 @@ const stepHandlers: StepHandlers = {
     'evs' in value ? storeBackupCommand(value, world) : { type: 'backUpNode', ...value },
   ],
   files: (value, { world }) => [filesCommand(value, world)],
+  stopTool: (node) => [{ type: 'stopDatabaseTool', node }],
   cancelBackup: (node) => [{ type: 'cancelBackup', node }],
   floppy: (value) => [
     typeof value === 'string'

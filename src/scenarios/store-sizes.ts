@@ -1,6 +1,6 @@
 import { databaseMb, INITIAL_LOGS_MB, type InitialMailboxLayout, requiredDiskSizeMb } from '#domain';
-import { sizeToMb } from '#levels';
-import type { GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
+import type { Expectation, GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
+import { scenarioSizeToMb } from './sizes.ts';
 
 type ScenarioParts = Pick<TestScenario, 'given' | 'steps'>;
 
@@ -31,6 +31,18 @@ function usesDatabases({ backUp, files, fault, systemManager, run = '' }: Scenar
   );
 }
 
+/** Online maintenance events, which the engine logs only for storage groups whose logs accumulate (D-99). */
+const maintenanceEvents: readonly unknown[] = [700, 701, 1221];
+
+const listExpectations = ({ steps }: ScenarioParts): readonly Expectation[] =>
+  steps.flatMap(
+    (step) =>
+      step.expect ??
+      (step.within ?? step.always ?? step.never)?.expect ??
+      (step.fault ?? step.colleague)?.when ??
+      [],
+  );
+
 /** An EVS's mailboxes, and the sizes of its disks in the order in which they are assigned. */
 export interface EvsStoragePlan {
   readonly layout: InitialMailboxLayout;
@@ -47,16 +59,21 @@ export function planEvsStorage(evs: GivenEvs, scenario: ScenarioParts): EvsStora
   const { users = 500, storageGroups = 1, storeSize, free, logDrive, circularLogging } = evs;
   const actions = listActions(scenario);
   const isMaintained = actions.some(({ install }) => install !== undefined);
+  const expectations = listExpectations(scenario);
+  const dependsOnSpace =
+    free !== undefined || expectations.some(({ volume }) => volume?.resource === `Disk (${evs.name})`);
   const hasLogs =
     actions.some(usesDatabases) ||
+    expectations.some(({ event }) => maintenanceEvents.includes(event)) ||
     (logDrive ?? circularLogging) !== undefined ||
-    (free !== undefined && !isMaintained);
+    (dependsOnSpace && !isMaintained);
   if (storeSize === undefined && !hasLogs && !isMaintained)
     return { layout: { users, storageGroups }, disksMb: [undefined] };
-  const storeMb = sizeToMb(storeSize ?? '20GB');
+  const storeMb = scenarioSizeToMb(storeSize ?? '20GB');
   const logsMb = hasLogs ? INITIAL_LOGS_MB * storageGroups : 0;
-  const dataMb = storeMb * storageGroups + databaseMb({ mailboxes: 0 }) + sizeToMb(free ?? '50GB');
-  const contentsMb = logDrive === undefined ? [dataMb + logsMb] : [dataMb, sizeToMb(logDrive) + logsMb];
+  const dataMb = storeMb * storageGroups + databaseMb({ mailboxes: 0 }) + scenarioSizeToMb(free ?? '50GB');
+  const contentsMb =
+    logDrive === undefined ? [dataMb + logsMb] : [dataMb, scenarioSizeToMb(logDrive) + logsMb];
   return {
     layout: { users, storageGroups, storeMb, ...(hasLogs ? { logsFromMs: 0 } : {}) },
     disksMb: contentsMb.map(requiredDiskSizeMb),

@@ -30,6 +30,7 @@ import resourceSettings from './facts/resource-settings.json' with { type: 'json
 import resources from './facts/resources.json' with { type: 'json' };
 import sharedDisks from './facts/shared-disks.json' with { type: 'json' };
 import terms from './facts/terms.json' with { type: 'json' };
+import transactionLogs from './facts/transaction-logs.json' with { type: 'json' };
 import upgrades from './facts/upgrades.json' with { type: 'json' };
 import versions from './facts/versions.json' with { type: 'json' };
 
@@ -62,6 +63,10 @@ export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...loadBalancing,
   ...clusterEvents,
   ...recovery,
+  ...transactionLogs,
+  ...backupAndRestore,
+  ...databases,
+  ...databaseFailures,
 };
 
 /** The core facts and the background facts, for which tests are optional. */
@@ -78,9 +83,6 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...activeDirectory,
   ...addresses,
   ...goexchange,
-  ...databases,
-  ...backupAndRestore,
-  ...databaseFailures,
   ...nlbNetworking,
   ...otherSoftware,
   ...sharedDisks,

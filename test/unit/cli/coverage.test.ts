@@ -67,7 +67,7 @@ describe('coverage', async () => {
       const numbers = Array.from({ length: last }, (_, index) => `${letter}-${index + 1}`);
       expect(list.map(({ id }) => id)).toEqual(expect.arrayContaining(numbers));
     }
-    expect(list).toHaveLength(496);
+    expect(list).toHaveLength(602);
   });
 
   it('finds citations in scenario names, cites fields and test titles', () => {

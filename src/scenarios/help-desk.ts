@@ -1,0 +1,76 @@
+import {
+  countAffectedEvsUsers,
+  countEmptyMailboxes,
+  type ExchangeVirtualServer,
+  rows,
+  sameName,
+  type World,
+} from '#domain';
+import { minutes } from '#kernel';
+import type { ExpectationCheckResult } from './hardware.ts';
+import type { Expectation } from './scenario-schema.ts';
+
+type Complaint = NonNullable<Expectation['complaint']>;
+
+/** The time that users take to call the help desk about a problem [SIM]. */
+const REPORT_DELAY_MS = minutes(3);
+
+const affectedUserCounters: Readonly<
+  Record<Complaint, (world: World, evs: ExchangeVirtualServer) => number>
+> = {
+  noMailbox: (world, evs) => countAffectedEvsUsers(world, evs.id),
+  mailGone: (_world, evs) => countEmptyMailboxes(evs),
+};
+
+interface Problem {
+  readonly complaint: string;
+  readonly evs: string;
+  readonly reportedAtMs: number;
+}
+
+/** Tracks the problems that users notice, and reports each one from a few minutes after it begins. */
+export class HelpDesk {
+  #problems: readonly Problem[] = [];
+  #observed: World | undefined;
+
+  /** Problems that already exist in `initial` began long ago, so they have been reported. */
+  constructor(initial: World) {
+    this.observe(initial, 0);
+  }
+
+  /** Returns the time of the next report, or infinity if none is pending. */
+  nextReportAfter(nowMs: number): number {
+    return Math.min(...this.#problems.map(({ reportedAtMs }) => reportedAtMs).filter((at) => at > nowMs));
+  }
+
+  /** Records the problems that have begun or ended. Call it whenever the world may have changed. */
+  observe(world: World, delayMs: number = REPORT_DELAY_MS): void {
+    const before = this.#observed;
+    if (before?.ledger.open === world.ledger.open && before.entities.evs === world.entities.evs) return;
+    this.#observed = world;
+    this.#problems = rows(world, 'evs').flatMap((server) =>
+      Object.entries(affectedUserCounters)
+        .filter(([, countUsers]) => countUsers(world, server) > 0)
+        .map(
+          ([complaint]) =>
+            this.#problems.find((known) => known.complaint === complaint && known.evs === server.name) ?? {
+              complaint,
+              evs: server.name,
+              reportedAtMs: world.now + delayMs,
+            },
+        ),
+    );
+  }
+
+  /** Checks a `complaint` expectation. */
+  check(world: World, { complaint, about, is = true }: Expectation): ExpectationCheckResult {
+    this.observe(world);
+    const isReported = this.#problems.some(
+      (problem) =>
+        problem.complaint === complaint &&
+        sameName(problem.evs, about ?? problem.evs) &&
+        problem.reportedAtMs <= world.now,
+    );
+    return isReported === is ? null : `users are ${isReported ? '' : 'not '}reporting "${complaint}"`;
+  }
+}

@@ -1,0 +1,40 @@
+import { rows, type World } from '#domain';
+import { hours } from '#kernel';
+import { isFailureExitCode, untranslatedFormatter } from '#prompt';
+import { simulateUntil } from '#session';
+import type { ScenarioLab } from './build-initial-state.ts';
+import { LabBuildError, LabBuilder } from './lab-builder.ts';
+import type { ScenarioStep } from './scenario-schema.ts';
+import { ScenarioShell } from './scenario-shell.ts';
+import { stepToCommands } from './step-commands.ts';
+import { timeSpanToMs } from './time-spans.ts';
+
+/** The longest that one `longAgo` step can take. */
+const MAX_STEP_MS = hours(7 * 24);
+
+const isIdle = (world: World): boolean => rows(world, 'job').every(({ state }) => state !== 'running');
+
+/**
+ * Runs the `longAgo` steps in order. The work that a step starts, such as a backup or a repair, finishes
+ * before the next step. A nightly backup has run at least once by the end.
+ */
+export function runLongAgoSteps(lab: ScenarioLab, steps: readonly ScenarioStep[]): void {
+  const { stage, plan } = lab;
+  const builder = new LabBuilder(stage, plan);
+  const shell = new ScenarioShell(() => untranslatedFormatter);
+  const advance = (untilMs: number, done: () => boolean) => simulateUntil(stage, untilMs, done);
+  const finishWork = () => advance(builder.world.now + MAX_STEP_MS, () => isIdle(builder.world));
+  for (const step of steps) {
+    if (step.wait !== undefined) advance(builder.world.now + timeSpanToMs(step.wait), () => false);
+    else if (step.run === undefined)
+      for (const command of stepToCommands(step, builder.world, plan)) builder.submitWhenAllowed(command);
+    else {
+      const { exitCode } = shell.run(lab, step.run, advance);
+      if (isFailureExitCode(exitCode))
+        throw new LabBuildError(`a longAgo command line failed with error ${exitCode}`);
+    }
+    finishWork();
+  }
+  if (rows(builder.world, 'evs').every(({ backupSchedules = [] }) => backupSchedules.length === 0)) return;
+  advance(builder.world.now + hours(24), () => false);
+}
