@@ -89,7 +89,7 @@ describe('coverage', async () => {
     const { code, out, errors } = await sim();
     expect([code, errors]).toEqual([missing.length === 0 ? 0 : 1, '']);
     for (const { id } of missing) expect(out.split('\n').at(-1)?.split(' ')).toContain(id);
-    expect(out).toMatch(/^all +496 +\d+ +\d+ +\d+$/m);
+    expect(out).toMatch(/^all +602 +\d+ +\d+ +\d+$/m);
   });
 
   it('distinguishes tested, exempt and missing facts', () => {
