@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackedUpStore, Command, ExchangeVirtualServer, StoreBackup } from '#domain';
-import { listAllowedDataDriveLetters } from '#domain/selectors';
+import { driveLetterOfPath, findStoreByName } from '#domain/selectors';
 import { Button, CheckBox, Dialog, TextField } from '#ui';
 import { PropertyList } from '../shared/property-list.tsx';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
@@ -25,8 +25,10 @@ export interface RestoreStoreDialogProps extends BackupContext {
 export function RestoreStoreDialog(props: RestoreStoreDialogProps): ReactNode {
   const { world, evs, backup, entry, onClose } = props;
   const { t } = useTranslation('consoles-backup');
-  const [letter = 'C'] = listAllowedDataDriveLetters(world, evs);
-  const [folder, setFolder] = useState(`${letter}:\\Temp`);
+  const database = findStoreByName(evs, entry.storageGroup, entry.store)?.store.database;
+  const [folder, setFolder] = useState(
+    database === undefined ? '' : `${driveLetterOfPath(database)}:\\Restore`,
+  );
   const [lastRestoreSet, setLastRestoreSet] = useState(false);
   const [mounts, setMounts] = useState(false);
   const mountAfterRestore = lastRestoreSet && mounts;

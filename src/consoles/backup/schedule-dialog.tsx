@@ -28,6 +28,7 @@ export function ScheduleDialog(props: ScheduleDialogProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   const [draft, setDraft] = useState(props.draft);
   const [schedule, setSchedule] = useState(toScheduleDraft(existing));
+  const [tab, setTab] = useState(draft.checkedIds.length === 0 ? 'details' : 'schedule');
   const name = schedule.name.trim();
   const selected = servers.filter((evs) => listCheckedStores(evs, draft).length > 0);
   const tasks = selected.map((evs) => buildScheduleCommand(computer.name, evs, draft, schedule));
@@ -79,6 +80,8 @@ export function ScheduleDialog(props: ScheduleDialogProps): ReactNode {
         { id: 'schedule', label: t('schedule.timing'), content: timing },
         { id: 'details', label: t('schedule.details'), content: details },
       ]}
+      selectedTab={tab}
+      onSelectTab={setTab}
       canOk={blocked === ''}
       blockedReason={blocked}
       onOk={save}

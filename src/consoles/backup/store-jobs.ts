@@ -28,12 +28,17 @@ export function findStoreJob(world: World, ref: StoreJobRef): StoreJob | undefin
   return job !== undefined && isStoreJob(job) ? job : undefined;
 }
 
-/** Lists the running store jobs on every computer, followed by this computer's latest restore if it has ended. */
+/**
+ * Lists the running store jobs on every computer, followed by this computer's latest restore if it has ended
+ * since the level started.
+ */
 export function listVisibleStoreJobs(world: World, computer: ComputerNode): readonly StoreJob[] {
   const jobs = rows(world, 'job').filter(isStoreJob);
   const restore = jobs.findLast(({ jobKind, node }) => jobKind === 'restoreStore' && node === computer.id);
   const running = jobs.filter(({ state }) => state === 'running');
-  return restore === undefined || restore.state === 'running' ? running : [...running, restore];
+  return restore === undefined || restore.state === 'running' || restore.endsAt < 0
+    ? running
+    : [...running, restore];
 }
 
 /** What a restore did. */
