@@ -1,6 +1,6 @@
 import { expect, inject, it } from 'vitest';
 import { minutes, ms } from '#kernel';
-import type { Session } from '#session';
+import { instantiateLevel, type Session } from '#session';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { correctReportFor } from '../support/cases.ts';
 import { mailboxStore } from '../support/database-lab.ts';
@@ -31,6 +31,10 @@ async function listCommandsSince({ page }: DesktopDriver, initial: Session) {
 
 it('restores the damaged store in level 45 through the consoles and finishes at par (D-36, D-40)', async () => {
   const session = corruptDatabaseSession('damaged');
+  // Each run also has a redundancy problem, which is unrelated to the restore.
+  for (const { command } of instantiateLevel(session.level, session.seed).reference)
+    if (command.type === 'connectCable' || command.type === 'setResourceProperties')
+      expect(session.submit(command).ok).toBe(true);
   // A trainee needs time to read the event logs first.
   session.advanceTo(ms(minutes(7)));
   const driver = await openNode1(session);
