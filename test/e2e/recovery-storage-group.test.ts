@@ -65,6 +65,26 @@ async function mergeAndCleanUp(driver: SystemManagerDriver, page: Page): Promise
   expect(await page.getByText('The mailboxes are nearly empty.').count()).toBe(0);
 }
 
+describe('store and storage group properties', () => {
+  it('save the overwrite and circular logging settings', async () => {
+    const submitted = await play(lostDatabaseSession(), async (driver, page) => {
+      await driver.command(driver.treeRow(store), 'Properties');
+      await driver.tab('Database');
+      expect(await page.getByLabel('Time of last full backup').inputValue()).toMatch(/ 08:\d\d:\d\d$/);
+      await page.getByRole('checkbox', { name: 'can be overwritten by a restore' }).press('Space');
+      await driver.press('OK');
+      await driver.command(driver.treeRow('First Storage Group').last(), 'Properties');
+      await page.getByRole('checkbox', { name: 'Enable circular logging' }).press('Space');
+      await page.getByText('only to the time of its last full backup').waitFor();
+      await driver.press('OK');
+    });
+    expect(submitted).toMatchObject([
+      { type: 'setStoreProperties', store, canBeOverwritten: true },
+      { type: 'setStorageGroupProperties', server: 'EVS2', circularLogging: true },
+    ]);
+  });
+});
+
 describe('a recovery storage group', () => {
   it('refills dial-tone mailboxes and can then be deleted', async () => {
     const session = lostDatabaseSession();
