@@ -70,6 +70,8 @@ const names = [
   'file.betweenServers',
   'file.isFolder',
   'file.exists',
+  'ntbackup.badSelection',
+  'ntbackup.started',
 ] as const;
 
 /** A key of the `prompt-database` namespace, without the namespace. */

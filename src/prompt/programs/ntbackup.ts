@@ -1,3 +1,4 @@
+import { backUpStores, isStoreSelection } from '../databases/ntbackup-stores.ts';
 import type { Program } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -7,9 +8,11 @@ const valueSwitches = ['/f', '/j', '/n', '/d', '/m'];
 
 /**
  * Simulates `ntbackup`. Without arguments, it opens the Backup window (A-4). `ntbackup backup systemstate /f
- * "path"` starts a System State backup (A-10). An ASR backup set can only be created in the window.
+ * "path"` starts a System State backup (A-10), and an Exchange selection starts an online backup. An ASR
+ * backup set can only be created in the window.
  */
-export const ntbackup: Program = ({ at, words }) => {
+export const ntbackup: Program = (call) => {
+  const { at, words } = call;
   const args = words.map(stripQuotes);
   const [verb, selection, ...rest] = args.map((word) => word.toLowerCase());
   if (verb === undefined)
@@ -18,6 +21,7 @@ export const ntbackup: Program = ({ at, words }) => {
       opensConsole: 'backup',
     };
   if (verb === '/?') return outputResponse([messageLine('help.ntbackup')]);
+  if (verb === 'backup' && isStoreSelection(selection ?? '')) return backUpStores(call, args[1] ?? '', args.slice(2));
   const media = fileOf(args);
   const invalidArg = rest.find(
     (word, index) => !valueSwitches.includes(word) && !valueSwitches.includes(rest[index - 1] ?? ''),

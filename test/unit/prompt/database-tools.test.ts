@@ -144,6 +144,40 @@ describe('isinteg', () => {
   });
 });
 
+describe('ntbackup', () => {
+  const selection = 'JET EVS1\\Microsoft Information Store';
+
+  test('backs up the storage groups in a selection file, which truncates their logs (D-21)', () => {
+    const prompt = createDatabasePrompt();
+    prompt.type(`echo ${selection}\\First Storage Group\\ > C:\\mail.bks`);
+    const { commands, exitCode } = prompt.type('ntbackup backup "@C:\\mail.bks" /j Mail /v:no /f \\\\dc1\\archive\\mail.bkf');
+    expect(commands).toMatchObject([{ backupType: 'normal', storageGroups: ['First Storage Group'] }]);
+    expect(exitCode).toBe(0);
+    prompt.run.wait(hours(1));
+    expect(prompt.type('dir E0000001.log').exitCode).toBe(1);
+  });
+
+  test('backs up a whole server to tape', () => {
+    expect(createDatabasePrompt().type(`ntbackup backup "${selection}" /m COPY /p "LTO Ultrium" /um`).commands).toEqual([
+      { type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'copy' },
+    ]);
+  });
+
+  it.each([
+    `"${selection}"`,
+    `"${selection}" /m daily /p LTO`,
+    `"${selection}" /f C:\\mail.bkf`,
+    `"${selection}\\Missing" /p LTO`,
+    '"JET NODE1\\Microsoft Information Store" /p LTO',
+    '"JET EVS1" /p LTO',
+    '@missing.bks /p LTO',
+  ])('rejects %s', (rest) => {
+    const { exitCode, verdicts } = createDatabasePrompt().type(`ntbackup backup ${rest}`);
+    expect(exitCode).not.toBe(0);
+    expect(verdicts.filter(({ ok }) => ok)).toEqual([]);
+  });
+});
+
 test('Tab completes the modes, files and servers of the database tools', () => {
   const { world } = createDatabasePrompt().run;
   const choices = (line: string) =>
