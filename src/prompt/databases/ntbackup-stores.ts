@@ -14,20 +14,30 @@ const invalid = (line: PromptOutputItem): ProgramResponse => outputResponse([lin
 export const isStoreSelection = (word: string): boolean => /^(@|JET |\\\\)/i.test(word);
 
 /** Simulates `ntbackup backup {selection | @file.bks} [/m type] {/f file | /p pool | /t tape}` (D-10, D-21 to D-24). */
-export function backUpStores(call: ProgramCall, selection: string, words: readonly string[]): ProgramResponse {
-  const file = selection.startsWith('@') ? readSimulatedFile(call, selection.slice(1)) : { lines: [selection] };
+export function backUpStores(
+  call: ProgramCall,
+  selection: string,
+  words: readonly string[],
+): ProgramResponse {
+  const file = selection.startsWith('@')
+    ? readSimulatedFile(call, selection.slice(1))
+    : { lines: [selection] };
   if (typeof file === 'string') return invalid(fileErrorLine(file));
-  const items = file.lines.filter((line) => line.trim() !== '').map((line) => selectionPattern.exec(line.trim()));
+  const items = file.lines
+    .filter((line) => line.trim() !== '')
+    .map((line) => selectionPattern.exec(line.trim()));
   const server = items[0]?.[1];
   if (server === undefined || !items.every((item) => sameName(item?.[1] ?? '', server)))
     return invalid(databaseLine('ntbackup.badSelection'));
   const known = words.filter((word) => !/^\/(v|r|l|rs|hc|snap):\w+$/i.test(word));
   const switches = parseSwitches(known, ['a', 'um'], ['f', 'j', 'n', 'd', 'm', 'p', 't']);
-  if (typeof switches === 'string') return invalid(databaseLine('tool.badArgument', { word: switches, program: 'ntbackup' }));
+  if (typeof switches === 'string')
+    return invalid(databaseLine('tool.badArgument', { word: switches, program: 'ntbackup' }));
   const backupType = storeBackupTypes.find((type) => sameName(type, switches.get('m')?.[0] ?? 'normal'));
   const [path] = switches.get('f') ?? [];
   const usesTape = switches.has('p') || switches.has('t');
-  if (backupType === undefined || usesTape === (path !== undefined)) return invalid(messageLine('help.ntbackup'));
+  if (backupType === undefined || usesTape === (path !== undefined))
+    return invalid(messageLine('help.ntbackup'));
   const storageGroups = items.flatMap((item) => item?.[2] ?? []);
   const command: Command = {
     type: 'backUpStores',

@@ -11,6 +11,7 @@ import {
   getDatabaseFile,
   getLogPrefix,
   getLogStream,
+  getPartialCopyPath,
   isStoreRunning,
   LOG_FILE_MB,
   type LooseFile,
@@ -75,13 +76,14 @@ function storeFolders(
   const listFiles = () => {
     const file = getDatabaseFile(world, evs, placed);
     if (file === undefined) return [];
+    const partial = { kind: 'other', evs, path: getPartialCopyPath(store) } as const;
     const closedAt = store.file?.currentAt ?? findDismountTime(world, evs, placed);
     const writtenAt = isStoreRunning(world, evs, placed) ? world.now : closedAt;
     return [
       ...databaseFiles({ evs, path, image: toDatabaseImage(store, file), placed }, writtenAt),
       ...(store.halfFileMb === undefined
         ? []
-        : [binaryFile(`tempdfrg-${baseNameOf(path)}`, store.halfFileMb, writtenAt)]),
+        : [binaryFile(baseNameOf(partial.path), store.halfFileMb, writtenAt, partial)]),
     ];
   };
   return [{ path: parentOf(path), listFiles }, ...restoreFolders(world, evs, placed)];

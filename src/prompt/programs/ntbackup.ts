@@ -21,7 +21,8 @@ export const ntbackup: Program = (call) => {
       opensConsole: 'backup',
     };
   if (verb === '/?') return outputResponse([messageLine('help.ntbackup')]);
-  if (verb === 'backup' && isStoreSelection(selection ?? '')) return backUpStores(call, args[1] ?? '', args.slice(2));
+  if (verb === 'backup' && isStoreSelection(selection ?? ''))
+    return backUpStores(call, args[1] ?? '', args.slice(2));
   const media = fileOf(args);
   const invalidArg = rest.find(
     (word, index) => !valueSwitches.includes(word) && !valueSwitches.includes(rest[index - 1] ?? ''),

@@ -150,7 +150,9 @@ describe('ntbackup', () => {
   test('backs up the storage groups in a selection file, which truncates their logs (D-21)', () => {
     const prompt = createDatabasePrompt();
     prompt.type(`echo ${selection}\\First Storage Group\\ > C:\\mail.bks`);
-    const { commands, exitCode } = prompt.type('ntbackup backup "@C:\\mail.bks" /j Mail /v:no /f \\\\dc1\\archive\\mail.bkf');
+    const { commands, exitCode } = prompt.type(
+      'ntbackup backup "@C:\\mail.bks" /j Mail /v:no /f \\\\dc1\\archive\\mail.bkf',
+    );
     expect(commands).toMatchObject([{ backupType: 'normal', storageGroups: ['First Storage Group'] }]);
     expect(exitCode).toBe(0);
     prompt.run.wait(hours(1));
@@ -158,9 +160,9 @@ describe('ntbackup', () => {
   });
 
   test('backs up a whole server to tape', () => {
-    expect(createDatabasePrompt().type(`ntbackup backup "${selection}" /m COPY /p "LTO Ultrium" /um`).commands).toEqual([
-      { type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'copy' },
-    ]);
+    expect(
+      createDatabasePrompt().type(`ntbackup backup "${selection}" /m COPY /p "LTO Ultrium" /um`).commands,
+    ).toEqual([{ type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'copy' }]);
   });
 
   it.each([

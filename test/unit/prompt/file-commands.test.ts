@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest';
-import { countInRanges, getMailCompleteness, listLogFiles } from '#domain';
+import { countInRanges, getMailCompleteness, listLogFiles, RECOVERY_GROUP_NAME } from '#domain';
 import { hours } from '#kernel';
 import { initialShellState } from '#prompt';
 import { createDatabasePrompt, DATA, mailboxStore } from './database-support.ts';
@@ -116,6 +116,41 @@ describe('databases', () => {
     expect(prompt.canMount()).toBe(true);
     expect(mail()).not.toBe('none');
     expect(prompt.type('del dialtone.edb dialtone.stm').verdicts).toMatchObject([{ ok: true }]);
+  });
+
+  test('the documented lines swap a database with the one in the recovery storage group (D-62)', () => {
+    const prompt = createDatabasePrompt();
+    const { node, server } = mailboxStore;
+    prompt.act({
+      type: 'createRecoveryStorageGroup',
+      node,
+      server,
+      logPath: 'S:\\RSG',
+      systemPath: 'S:\\RSG',
+    });
+    prompt.act({ type: 'addToRecovery', ...mailboxStore });
+    for (const type of ['mountStore', 'dismountStore'] as const)
+      prompt.act({ type, ...mailboxStore, storageGroup: RECOVERY_GROUP_NAME });
+    prompt.dismount();
+    const signatures = () =>
+      ['.', 'S:\\RSG'].map((folder) => prompt.type(`eseutil /mh ${folder}\\priv1.edb | find "Rand"`).text);
+    const before = signatures();
+    expect(new Set(before).size).toBe(2);
+    expect(
+      prompt.type('ren priv1.* old.* && move S:\\RSG\\priv1.* && move old.* S:\\RSG\\priv1.*').exitCode,
+    ).toBe(0);
+    expect(signatures()).toEqual(before.toReversed());
+  });
+
+  test('the partial file of an interrupted defragmentation can be deleted (D-83)', () => {
+    const prompt = createDatabasePrompt();
+    prompt.dismount();
+    const before = freeBytes(prompt, '.');
+    prompt.act({ type: 'runDatabaseTool', ...mailboxStore, tool: 'defragment' }, hours(1));
+    prompt.act({ type: 'stopDatabaseTool', node: 'NODE1' });
+    expect(before - freeBytes(prompt, '.')).toBeGreaterThan(1e9);
+    expect(prompt.type('del tempdfrg*').exitCode).toBe(0);
+    expect(before - freeBytes(prompt, '.')).toBeLessThan(1e9);
   });
 
   test('deleting the misplaced backup makes room for the database (D-70)', () => {

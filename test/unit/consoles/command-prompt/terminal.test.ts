@@ -109,6 +109,24 @@ describe('Command Prompt window', () => {
     expect(isWaitOver(waiting, run.world)).toBe(true);
   });
 
+  test.each([
+    ['Ctrl+C', null, -1000],
+    ['a group move', { type: 'moveGroup', group: 'EVS1', to: 'NODE2' }, -1022],
+  ] as const)('reports that %s has ended eseutil (D-83)', (_, command, errorLevel) => {
+    const { run, session } = createPromptFixture();
+    run.do({ type: 'injectFault', fault: 'storeDamaged', target: { kind: 'evs', evs: 'EVS1' } });
+    const { terminal, waiting } = runTerminalLines(session, createTerminal('NODE1'), [
+      'eseutil /k S:\\Exchsrvr\\MDBDATA\\priv1.edb',
+    ]);
+    if (waiting === null) throw new Error('Expected the command to wait.');
+    if (command !== null) run.do(command);
+    run.wait(seconds(300));
+    expect(isWaitOver(waiting, run.world)).toBe(command !== null);
+    const ended = (command === null ? interruptWait : completePendingCommand)(session, terminal, waiting);
+    expect(ended.terminal.place.errorLevel).toBe(errorLevel);
+    expect(waiting.run.waitFor?.done(run.world)).toBe(true);
+  });
+
   test('returns to the prompt after Ctrl+C while the move continues', () => {
     const { run, session } = createPromptFixture();
     const turn = runTerminalLines(session, createTerminal('NODE1'), [
