@@ -28,6 +28,8 @@ export interface SelectedDataFile {
 /** The files that match a path, grouped by the way in which they are moved or deleted. */
 export interface FileSelection {
   readonly folder: Folder;
+  /** The number of usable files that matched, counting the two files of a database separately. */
+  readonly matchCount: number;
   readonly logs: readonly SelectedLogs[];
   readonly logNames: readonly string[];
   readonly dataFiles: readonly SelectedDataFile[];
@@ -81,6 +83,7 @@ export function selectFiles(
   const usable = files.filter((file) => isSupported(file) && !isLocked(file));
   return {
     folder,
+    matchCount: usable.length,
     logs: groupLogs(usable),
     logNames: usable.filter(({ origin }) => origin?.kind === 'log').map(({ name }) => name),
     dataFiles: groupDataFiles(usable),

@@ -66,9 +66,8 @@ function toCommands(selection: FileSelection, target: Destination, verb: Verb): 
 }
 
 function findProblem(selection: FileSelection, { folder, mask }: Destination): PromptOutputItem | null {
-  const { logNames, dataFiles, textFiles } = selection;
-  if (logNames.length + dataFiles.length + textFiles.length > 1 && !hasWildcard(mask))
-    return databaseLine('file.notAFolder', { name: mask });
+  const { matchCount, logNames, dataFiles } = selection;
+  if (matchCount > 1 && !hasWildcard(mask)) return databaseLine('file.notAFolder', { name: mask });
   if (logNames.some((name) => !sameName(applyMask(name, mask), name))) return databaseLine('file.logRenamed');
   const isBetweenServers =
     selection.folder.node.id !== folder.node.id && ![selection.folder, folder].some(isOnArchiveShare);

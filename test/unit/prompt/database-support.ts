@@ -1,5 +1,5 @@
 import { assert } from 'vitest';
-import { type Command, findEvsByName, storesOf } from '#domain';
+import { type Command, findEvsByName, RECOVERY_GROUP_NAME, storesOf } from '#domain';
 import { hours, minutes } from '#kernel';
 import { initialShellState, type ShellState } from '#prompt';
 import { type CommandLineResult, clusterRun, typeLine } from './support.ts';
@@ -45,4 +45,36 @@ export function createDatabasePrompt(...faults: readonly FaultKind[]) {
       return placed;
     },
   };
+}
+
+/** The mailbox store has been restored to `S:\Restore` without hard recovery. */
+export function createRestoredPrompt() {
+  const prompt = createDatabasePrompt();
+  prompt.backUp();
+  prompt.run.wait(hours(3));
+  prompt.dismount();
+  prompt.act({ type: 'setStoreProperties', ...mailboxStore, canBeOverwritten: true });
+  prompt.act(
+    { type: 'restoreStore', ...mailboxStore, folder: 'S:\\Restore', lastRestoreSet: false },
+    hours(2),
+  );
+  return prompt;
+}
+
+/** The mailbox store and its copy in the recovery storage group, in `S:\RSG`, are both dismounted. */
+export function createSwapPrompt() {
+  const prompt = createDatabasePrompt();
+  const { node, server } = mailboxStore;
+  prompt.act({
+    type: 'createRecoveryStorageGroup',
+    node,
+    server,
+    logPath: 'S:\\RSG',
+    systemPath: 'S:\\RSG',
+  });
+  prompt.act({ type: 'addToRecovery', ...mailboxStore });
+  for (const type of ['mountStore', 'dismountStore'] as const)
+    prompt.act({ type, ...mailboxStore, storageGroup: RECOVERY_GROUP_NAME });
+  prompt.dismount();
+  return prompt;
 }

@@ -2,21 +2,8 @@ import { describe, expect, it, test } from 'vitest';
 import { getCheckpointLog } from '#domain';
 import { hours } from '#kernel';
 import { getTabCompletions, initialShellState } from '#prompt';
-import { createDatabasePrompt, DATA, mailboxStore } from './database-support.ts';
+import { createDatabasePrompt, createRestoredPrompt, DATA, mailboxStore } from './database-support.ts';
 import { commandsForLine, typeLine } from './support.ts';
-
-function restoredPrompt() {
-  const prompt = createDatabasePrompt();
-  prompt.backUp();
-  prompt.run.wait(hours(3));
-  prompt.dismount();
-  prompt.act({ type: 'setStoreProperties', ...mailboxStore, canBeOverwritten: true });
-  prompt.act(
-    { type: 'restoreStore', ...mailboxStore, folder: 'S:\\Restore', lastRestoreSet: false },
-    hours(2),
-  );
-  return prompt;
-}
 
 describe('eseutil', () => {
   test('/mh needs a dismounted store and shows its state and last full backup (D-74)', () => {
@@ -112,7 +99,7 @@ describe('eseutil', () => {
     '"S:\\Restore\\First Storage Group"',
     '"\\restore\\first storage group\\restore.env"',
   ])('/cm and /cc find restore.env in %s (D-39)', (folder) => {
-    const prompt = restoredPrompt();
+    const prompt = createRestoredPrompt();
     expect(prompt.type('dir /s /b S:\\Restore').text).toMatch(/Group\\E00\w{5}\.log.*restore\.env/s);
     expect(prompt.type(`eseutil /cm ${folder}`).text).toContain('Database Name: Mailbox Store (EVS1)');
     expect(prompt.type('eseutil /cc S:\\').exitCode).toBe(-1811);
@@ -122,7 +109,7 @@ describe('eseutil', () => {
   });
 
   test('/cc names a gap in the logs, and /t recovers without them (D-41, D-42)', () => {
-    const prompt = restoredPrompt();
+    const prompt = createRestoredPrompt();
     const { store: _store, ...group } = mailboxStore;
     const gap = getCheckpointLog(prompt.run.world, prompt.placed().group) - 2;
     prompt.act({ type: 'deleteLogFiles', ...group, logs: [[gap, gap]] });

@@ -7,6 +7,7 @@ import { createPipedTextFormatter } from '../../../src/consoles/command-prompt/p
 import { findProgramEntry } from '../../../src/prompt/programs/registry.ts';
 import { createServiceAccount } from '../../support/build-cluster.ts';
 import { readLocaleFile } from '../../support/locale-files.ts';
+import { createDatabasePrompt, createRestoredPrompt, createSwapPrompt, DATA } from './database-support.ts';
 import { clusterRun, twoHosts, typeLine } from './support.ts';
 
 const listCodeSpans = (text: string): readonly string[] => [
@@ -46,6 +47,12 @@ const LOG = 'C:\\Windows\\Cluster\\cluster.log';
 
 /** Sample arguments for the commands that the text names without them. */
 const sampleArguments: Readonly<Record<string, string>> = {
+  copy: 'E0000001.log C:\\',
+  del: 'E0000001.log',
+  'eseutil /p': 'priv1.edb',
+  md: 'Old',
+  move: 'E0000001.log C:\\',
+  ren: 'priv1.* old.*',
   dcdiag: '/s:DC1',
   find: `"INFO" ${LOG}`,
   findstr: `INFO ${LOG}`,
@@ -84,13 +91,23 @@ const prerequisites: readonly (readonly [RegExp, readonly string[]])[] = [
   ],
 ];
 
+/** The database states that commands are meant for. These commands are typed in the database folder. */
+const databaseSituations: readonly (readonly [RegExp, typeof createSwapPrompt])[] = [
+  [/^eseutil \/c/, createRestoredPrompt],
+  [/^eseutil \/(ml|r) /, () => createDatabasePrompt('logDriveFull')],
+  [/Quarantine/, () => createDatabasePrompt('logMissing')],
+  [/^(eseutil|isinteg|copy|del|md|move|ren) /, createSwapPrompt],
+];
+
 function expectToSucceed(documented: string): void {
   const [placeholder = /$/, value = ''] = placeholders.find(([pattern]) => pattern.test(documented)) ?? [];
   const line = `${documented.replace(placeholder, value)} ${sampleArguments[documented] ?? ''}`.trim();
   const isNlb = /^(nlb|wlbs)\b/.test(line);
-  const run = isNlb ? twoHosts() : clusterRun();
+  const database = databaseSituations.find(([pattern]) => pattern.test(line))?.[1]();
+  const run = database?.run ?? (isNlb ? twoHosts() : clusterRun());
   const formatter = createPipedTextFormatter(run.world.startsAtMs);
   let place = initialShellState(isNlb ? 'H1' : 'NODE1');
+  if (database !== undefined) place = { ...place, cwd: DATA };
   for (const typed of [...(prerequisites.find(([pattern]) => pattern.test(line))?.[1] ?? []), line]) {
     const result = typeLine(run, typed, place, formatter);
     expect(result.exitCode, `${typed}\n${result.text}`).toBe(0);

@@ -1,8 +1,8 @@
 import { describe, expect, it, test } from 'vitest';
-import { countInRanges, getMailCompleteness, listLogFiles, RECOVERY_GROUP_NAME } from '#domain';
+import { countInRanges, getMailCompleteness, listLogFiles } from '#domain';
 import { hours } from '#kernel';
 import { initialShellState } from '#prompt';
-import { createDatabasePrompt, DATA, mailboxStore } from './database-support.ts';
+import { createDatabasePrompt, createSwapPrompt, DATA, mailboxStore } from './database-support.ts';
 import { typeLine } from './support.ts';
 
 type Prompt = ReturnType<typeof createDatabasePrompt>;
@@ -119,19 +119,7 @@ describe('databases', () => {
   });
 
   test('the documented lines swap a database with the one in the recovery storage group (D-62)', () => {
-    const prompt = createDatabasePrompt();
-    const { node, server } = mailboxStore;
-    prompt.act({
-      type: 'createRecoveryStorageGroup',
-      node,
-      server,
-      logPath: 'S:\\RSG',
-      systemPath: 'S:\\RSG',
-    });
-    prompt.act({ type: 'addToRecovery', ...mailboxStore });
-    for (const type of ['mountStore', 'dismountStore'] as const)
-      prompt.act({ type, ...mailboxStore, storageGroup: RECOVERY_GROUP_NAME });
-    prompt.dismount();
+    const prompt = createSwapPrompt();
     const signatures = () =>
       ['.', 'S:\\RSG'].map((folder) => prompt.type(`eseutil /mh ${folder}\\priv1.edb | find "Rand"`).text);
     const before = signatures();
@@ -184,6 +172,7 @@ it.each([
   ['move E0000001.log Missing\\', /cannot find the path/],
   ['move E0000001.log \\\\NODE2\\c$', /Archive share/],
   ['move E0000001.log \\\\DC1\\Missing', /network name/],
+  ['move priv1.* S:\\Swap', /first create it with md/],
   ['move S:\\Exchsrvr C:\\', /is a folder/],
   ['ren E0000001.log old.log', /keep its name/],
   ['ren priv1.edb C:\\old.edb', /invalid/],
