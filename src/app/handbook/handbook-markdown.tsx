@@ -1,31 +1,43 @@
 import { Fragment, type ReactNode } from 'react';
 
 /**
- * Renders a Markdown subset: paragraphs, lists (`- `), tables (`| `, header row first), *names*, **terms**
- * and `commands`.
+ * Renders a Markdown subset: paragraphs, headings (`## `), lists (`- `, `1. `), tables (`| `, header row
+ * first), *names*, **terms** and `commands`.
  */
 export function HandbookMarkdown({ text }: { readonly text: string }) {
   return text.split('\n\n').map((block) => <Block key={block} lines={block.split('\n')} />);
 }
 
+const LIST_MARKER = /^(?:-|\d+\.) /;
+
 function Block({ lines }: { readonly lines: readonly string[] }) {
-  const first = lines.findIndex((line) => /^(?:- |\|)/.test(line));
-  if (first < 0) return <p>{renderInline(lines.join(' '))}</p>;
-  const intro = lines.slice(0, first).join(' ');
-  const rest = lines.slice(first);
+  const [heading = '', ...below] = lines;
+  if (heading.startsWith('## '))
+    return (
+      <>
+        <h3>{heading.slice(3)}</h3>
+        <Block lines={below} />
+      </>
+    );
+  const first = lines.findIndex((line) => LIST_MARKER.test(line) || line.startsWith('|'));
+  const intro = (first < 0 ? lines : lines.slice(0, first)).join(' ');
+  const rest = first < 0 ? [] : lines.slice(first);
   return (
     <>
       {intro !== '' && <p>{renderInline(intro)}</p>}
-      {rest[0]?.startsWith('|') === true ? (
-        <Table rows={rest} />
-      ) : (
-        <ul>
-          {rest.map((line) => (
-            <li key={line}>{renderInline(line.slice(2))}</li>
-          ))}
-        </ul>
-      )}
+      {rest.length > 0 && (rest[0]?.startsWith('|') === true ? <Table rows={rest} /> : <List items={rest} />)}
     </>
+  );
+}
+
+function List({ items }: { readonly items: readonly string[] }) {
+  const Element = items[0]?.startsWith('-') === true ? 'ul' : 'ol';
+  return (
+    <Element>
+      {items.map((item) => (
+        <li key={item}>{renderInline(item.replace(LIST_MARKER, ''))}</li>
+      ))}
+    </Element>
   );
 }
 

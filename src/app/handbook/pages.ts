@@ -223,7 +223,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about Exchange health checks: E-37, E-40 to E-45, A-54, E-47, E-48
     { id: 'evs-checks', room: 'hang', see: ['resource-monitor', 'restart', 'log-drive'] },
     // Facts about Exchange Virtual Server settings: E-23, E-72 to E-75
-    { id: 'evs-settings', room: 'mta', see: ['evs', 'storage-groups', 'not-clustered'] },
+    {
+      id: 'evs-settings',
+      room: 'mta',
+      see: ['evs', 'storage-groups', 'transaction-logs', 'recovery-storage-group', 'not-clustered'],
+    },
     // Facts about Exchange Virtual Server limits: L-5 to L-10, E-60 to E-62, E-38, N-7
     { id: 'evs-limits', room: 'spare', see: ['active-active', 'evs', 'storage-groups'], drawn: ['standby'] },
     // Facts about storage groups: L-7, A-37, D-6, L-5, E-110 to E-113, Y-174
@@ -240,11 +244,16 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
   ]),
   ...inSection('databases', [
     // Facts about transaction logs: D-1 to D-7, D-69, D-74, D-75
-    { id: 'transaction-logs', room: 'logDrive', see: ['store-backup', 'log-drive', 'storage-groups'] },
+    {
+      id: 'transaction-logs',
+      room: 'shutdownStates',
+      drawn: ['logSequence'],
+      see: ['store-backup', 'log-drive', 'storage-groups'],
+    },
     // Facts about online backups: D-10 to D-12, D-14 to D-19, D-21 to D-26, D-28, D-106
     {
       id: 'store-backup',
-      room: 'logDrive',
+      room: 'truncation',
       see: ['transaction-logs', 'store-restore', 'log-drive', 'backup'],
     },
     // Facts about full drives: D-7, D-18, D-66 to D-70, D-94, V-82
@@ -252,13 +261,19 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about restores: D-35 to D-42, D-44, D-54, D-107
     {
       id: 'store-restore',
-      room: 'stores',
+      room: 'hardRecovery',
+      drawn: ['logSequence'],
       see: ['store-backup', 'recovery-storage-group', 'database-repair'],
     },
     // Facts about recovery storage groups and dial-tone recovery: D-50 to D-56, D-60 to D-63
-    { id: 'recovery-storage-group', room: 'stores', see: ['store-restore', 'database-repair'] },
-    // Facts about repairs: D-74 to D-84, D-93 to D-96, D-100, D-109
-    { id: 'database-repair', room: 'stores', see: ['store-restore', 'transaction-logs', 'goexchange'] },
+    {
+      id: 'recovery-storage-group',
+      room: 'dialTone',
+      drawn: ['dialTone'],
+      see: ['store-restore', 'database-repair'],
+    },
+    // Facts about repairs: D-74 to D-84, D-93 to D-96, D-100, D-109, K-7
+    { id: 'database-repair', room: 'repair', see: ['store-restore', 'transaction-logs', 'goexchange'] },
   ]),
   ...inSection('nlb', [
     // Facts about Network Load Balancing: B-1, B-2, B-34, B-21, B-23 to B-25, B-134, B-135
@@ -344,7 +359,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     {
       id: 'mailboxes-unavailable',
       room: 'logDrive',
-      see: ['troubleshooting', 'evs-checks', 'storage-groups', 'directory'],
+      see: ['troubleshooting', 'evs-checks', 'storage-groups', 'log-drive', 'database-repair', 'directory'],
     },
     // Facts about front-end failures: B-21, J-19, J-25
     {

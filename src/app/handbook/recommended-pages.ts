@@ -1,4 +1,4 @@
-import type { DomainEvent, FaultKind, WeaknessId, World } from '#domain';
+import type { CauseKind, DomainEvent, FaultKind, WeaknessId, World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { PageId } from './pages.ts';
 
@@ -37,6 +37,47 @@ const pageByFault: Readonly<Record<string, PageId>> = {
   quorumLogMissing: 'rescue',
 } satisfies Record<FaultKind, PageId>;
 
+const pageByCause: Readonly<Record<CauseKind, PageId>> = {
+  powerLoss: 'failover',
+  turnedOff: 'node-states',
+  singlePowerFeed: 'hardware',
+  cableUnplugged: 'hardware',
+  hardwareFailure: 'hardware',
+  systemDiskFailure: 'asr',
+  lunMasking: 'hardware',
+  diskFull: 'log-drive',
+  networkPartition: 'network-partitioned',
+  networkRole: 'networks',
+  adapterSettings: 'requirements-networks',
+  gatewayFailure: 'networks',
+  dnsServerAddress: 'directory',
+  dnsRegistration: 'name-and-address',
+  duplicateAddress: 'name-and-address',
+  duplicateName: 'name-and-address',
+  windowsHang: 'heartbeat',
+  clockSkew: 'directory',
+  servicePassword: 'service-account',
+  accountRights: 'service-account',
+  clusterServiceStopped: 'cluster-service',
+  nodePaused: 'node-states',
+  quorumLog: 'rescue',
+  possibleOwners: 'owners',
+  restartPolicy: 'restart',
+  kerberosDisabled: 'name-and-address',
+  takenOffline: 'resource-states',
+  processFailure: 'restart',
+  exchangeMissing: 'before-exchange',
+  storeDismounted: 'storage-groups',
+  logReplay: 'transaction-logs',
+  backupFailure: 'store-backup',
+  databaseCorruption: 'database-repair',
+  logFileMissing: 'database-repair',
+  mailLoop: 'log-drive',
+  recoveryStorageGroup: 'recovery-storage-group',
+  nlbStopped: 'balancing',
+  sslWithoutCertificate: 'evs-settings',
+};
+
 const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
   nodePaused: 'node-states',
   nodeOff: 'node-states',
@@ -69,16 +110,29 @@ const pageByEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {
   'goexchange.started': 'goexchange',
   'goexchange.failed': 'goexchange',
   'backup.made': 'backup',
+  'storeBackup.failed': 'store-backup',
+  'storeBackup.missed': 'store-backup',
+  'logs.notTruncated': 'store-backup',
+  'logs.deleted': 'transaction-logs',
+  'logs.gapFound': 'store-restore',
+  'database.restored': 'store-restore',
+  'database.createdEmpty': 'recovery-storage-group',
+  'database.merged': 'recovery-storage-group',
+  'database.toolFinished': 'database-repair',
   'nlb.converging': 'convergence',
 };
 
 /**
- * Returns the pages for a run's weaknesses, then its faults, then other events, and finally best practices.
+ * Returns the pages for a case's causes, then for the run's weaknesses, faults and other events, and finally
+ * best practices. The causes stay hidden while the run is in progress.
  */
 export function recommendPagesForRun(world: World, weaknesses: readonly WeaknessId[]): readonly PageId[] {
   const events = eventsSinceRunStart(world.events);
+  const { incident, outcome } = world.goal;
+  const causes = outcome === 'running' ? [] : (incident?.causes ?? []);
   return [
     ...new Set<PageId>([
+      ...causes.flatMap(({ kind, occurredAt }) => (occurredAt === null ? [] : pageByCause[kind])),
       ...weaknesses.map((weakness) => pageByWeakness[weakness]),
       ...events.flatMap((event) =>
         event.type === 'fault.struck' ? (pageByFault[event.data.faultKind] ?? []) : [],

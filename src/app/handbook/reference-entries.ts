@@ -55,6 +55,8 @@ const symptomGuides: Readonly<Record<keyof Resources['handbook']['symptoms'], tr
   'network-partitioned': true,
   'failover-is-slow': true,
   'memory-fragmentation': true,
+  'log-drive': true,
+  'database-repair': true,
 };
 
 /** Returns the symptoms that a troubleshooting guide covers, in the words that users and administrators use. */

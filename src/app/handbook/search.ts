@@ -56,13 +56,14 @@ export function buildSearchIndex(translate: Translate): SearchIndex {
       translate(`handbook:page.${id}.${part}`, {}),
     );
     const prose = `${body}\n${today}`;
+    // Also index the text without hyphens so that "standalone" matches "stand-alone".
+    const spellings = `${prose} ${prose.replaceAll('-', '')}`;
     const entries = [...listEventEntries(id, translate), ...listReferenceEntries(id, translate)];
     return {
       id,
       title: normalizeText(title),
-      terms: (prose.match(/\*\*[^*]+\*\*/g) ?? []).map(normalizeText),
-      // Also index the text without hyphens so that "standalone" matches "stand-alone".
-      text: normalizeText(`${title} ${prose} ${prose.replaceAll('-', '')}`),
+      terms: (spellings.match(/\*\*[^*]+\*\*/g) ?? []).map(normalizeText),
+      text: normalizeText(`${title} ${spellings}`),
       sentences: [...toPassages(splitSentences(body), false), ...toPassages(splitSentences(today), true)],
       entries: entries.map(({ names, heading, text, syntax = '' }) => ({
         sentence: `${heading} · ${text}`,
@@ -163,7 +164,7 @@ function toPassages(sentences: readonly string[], isModern: boolean): readonly P
 
 function splitSentences(text: string): readonly string[] {
   return text
-    .replace(/[*`]|^[-| ]+/gm, '')
+    .replace(/[*`]|^(?:[-|# ]+|\d+\. )/gm, '')
     .replaceAll(' | ', ' · ')
     .split(/\n+|(?<=\.) /);
 }

@@ -74,6 +74,20 @@ export const englishSearchTerms: Readonly<Record<string, Terms>> = {
     asr: 'Automated System Recovery, ASR, ASR set, ASR backup, backup media, floppy disk, text-mode, Preparation Wizard',
     backup: 'Backup utility, Backup And Restore Wizard, Advanced Mode',
   },
+  'Exchange databases': {
+    'transaction-logs':
+      'transaction logs, checkpoint, E00.chk, ESE, clean shutdown, dirty shutdown, soft recovery, circular logging, eseutil /mh, eseutil /mk, res1.log, event 301',
+    'store-backup':
+      'online backup, full backup, copy backup, incremental, differential, log truncation, backup schedule, morning check, 8019, event 225',
+    'log-drive': 'mail loop, database drive, -1808, 2013',
+    'store-restore':
+      'Last Restore Set, hard recovery, restore.env, eseutil /cc, roll forward, log gap, overwritten, -543',
+    'recovery-storage-group':
+      'recovery storage group, RSG, dial tone, dialtone, swap, merge, ExMerge, Recover Mailbox Data',
+    'database-repair':
+      'eseutil, eseutil /p, eseutil /d, isinteg, repair, bad page, -1018, error -1811, missing log, quarantine, offline defragmentation',
+    'storage-groups': 'storage group, Move Mailbox',
+  },
   'load balancing': {
     balancing:
       'Network Load Balancing, NLB, NLB cluster, Wlbs.sys, broadcast subnet, scalability, Throughput, host',
@@ -114,6 +128,16 @@ export const germanSearchTerms: Terms = {
   evs: 'EVS',
   filtering: 'Lastgewichtung, Behandlungspriorität',
   'rolling-upgrade': 'Rolling Upgrade',
+  'transaction-logs':
+    'Transaktionsprotokoll, Transaktionsprotokolle, Prüfpunkt, Checkpoint, Dirty Shutdown, Soft Recovery, Umlaufprotokollierung, Circular Logging',
+  'store-backup':
+    'Onlinesicherung, Vollsicherung, inkrementelle Sicherung, differenzielle Sicherung, abschneiden',
+  'log-drive': 'E-Mail-Schleife, Datenbanklaufwerk',
+  'store-restore': 'Restore, Letzter Wiederherstellungssatz, Last Restore Set, Hard Recovery, Protokolllücke',
+  'recovery-storage-group':
+    'Speichergruppe für die Wiederherstellung, Recovery Storage Group, RSG, Dial-Tone, zusammenführen',
+  'database-repair':
+    'eseutil, isinteg, Reparatur, fehlerhafte Seite, -1018, Quarantäne, Offlinedefragmentierung',
 };
 
 /** Symptoms as an administrator would type them, keyed by troubleshooting guide. */
@@ -129,6 +153,8 @@ export const englishSymptoms: Terms = {
   'network-partitioned': "network partitioned, nodes can't see each other, lost heartbeats",
   'failover-is-slow': 'slow failover, failover takes too long',
   'memory-fragmentation': '9582, event 9582, /3GB, memory fragmentation, out of memory',
+  'log-drive': 'log drive full, logs keep growing, out of disk space',
+  'database-repair': "store won't mount, database does not mount, corrupt database",
   commands: 'w32tm, wlbs',
   'error-codes': 'net helpmsg, error 1326, 0x80070005',
 };
@@ -142,5 +168,7 @@ export const germanSymptoms: Terms = {
   'network-partitioned': 'Knoten sehen sich nicht, Netzwerk partitioniert',
   'failover-is-slow': 'Failover ist langsam',
   'memory-fragmentation': '9582, /3GB, Speicherfragmentierung',
+  'log-drive': 'Protokolllaufwerk voll, Protokolle werden nicht gelöscht',
+  'database-repair': 'Speicher lässt sich nicht bereitstellen, Datenbank beschädigt',
   'error-codes': 'Fehler 1326',
 };

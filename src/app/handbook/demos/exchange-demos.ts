@@ -132,15 +132,6 @@ export const exchangeDemos = {
       ],
     ],
   },
-  logDrive: {
-    given: activePassiveCluster,
-    before: [{ fault: { kind: 'logDriveFull', evs: 'EVS1' } }, { wait: '1m' }],
-    holds: [groupOnlineExpectation('A'), store(false), { event: 428 }],
-    acts: [
-      [{ move: { group: 'EVS1', to: 'B' } }, { wait: '5m' }, staysTrueStep(store(false))],
-      [{ heal: { kind: 'logDriveFull', evs: 'EVS1' } }, waitUntilStep(store(true))],
-    ],
-  },
   upgrade: {
     given: { ...activePassiveCluster, profile: 'exchange2000' },
     holds: [groupOnlineExpectation('A'), { node: 'B', exchange: true }],

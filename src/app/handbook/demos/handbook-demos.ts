@@ -1,6 +1,7 @@
 import { err, type Result } from '#kernel';
 import { buildLabFromDefinition, createStepRunner, type ScenarioLab, type ScenarioStep } from '#scenarios';
 import type { DemoId } from '../pages.ts';
+import { databaseDemos } from './database-demos.ts';
 import type { HandbookDemo } from './demo-definition.ts';
 import { exchangeDemos } from './exchange-demos.ts';
 import { groupDemos } from './group-demos.ts';
@@ -12,6 +13,7 @@ export const handbookDemos: Readonly<Record<DemoId, HandbookDemo>> = {
   ...groupDemos,
   ...nodeDemos,
   ...exchangeDemos,
+  ...databaseDemos,
   ...nlbDemos,
 };
 

@@ -1,6 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DrawingId } from '../pages.ts';
+import { databaseDrawings } from './databases.ts';
 import { topologyDrawings } from './layouts.ts';
 import { stateAndTimingDrawings } from './sequences.ts';
 import { DRAWING_WIDTH, type LabeledShape, type LineShape, type Shapes, TEXT_LINE_HEIGHT } from './shapes.ts';
@@ -9,6 +10,7 @@ import './drawing.css';
 const drawings: Readonly<Record<DrawingId, () => Shapes>> = {
   ...topologyDrawings,
   ...stateAndTimingDrawings,
+  ...databaseDrawings,
 };
 
 /** A diagram with a caption that describes it. */
