@@ -49,6 +49,13 @@ const pageByClusterObject: Readonly<Record<Extract<HelpTopicRef, { kind: 'cluste
     node: 'node-states',
   };
 
+const pageByDatabaseTask: Readonly<Record<Extract<HelpTopicRef, { kind: 'databaseTask' }>['id'], PageId>> = {
+  manageStores: 'storage-groups',
+  backUp: 'store-backup',
+  restore: 'store-restore',
+  recoverMail: 'recovery-storage-group',
+};
+
 const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAndId[] } = {
   failover: ['ClusSvc 1153', 'EventLog 6008'],
   directory: [
@@ -146,5 +153,6 @@ export const listWindowsEventsForPage = (page: PageId): readonly string[] => eve
 export function getPageForHelpTopic(topic: HelpTopicRef): PageId {
   if (topic.kind === 'console') return pageByConsole[topic.id];
   if (topic.kind === 'clusterObject') return pageByClusterObject[topic.id];
+  if (topic.kind === 'databaseTask') return pageByDatabaseTask[topic.id];
   return handbookPages.find(({ id }) => listWindowsEventsForPage(id).includes(topic.id))?.id ?? 'events';
 }

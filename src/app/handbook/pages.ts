@@ -226,12 +226,16 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     {
       id: 'evs-settings',
       room: 'mta',
-      see: ['evs', 'storage-groups', 'transaction-logs', 'recovery-storage-group', 'not-clustered'],
+      see: ['evs', 'storage-groups', 'not-clustered'],
     },
     // Facts about Exchange Virtual Server limits: L-5 to L-10, E-60 to E-62, E-38, N-7
     { id: 'evs-limits', room: 'spare', see: ['active-active', 'evs', 'storage-groups'], drawn: ['standby'] },
     // Facts about storage groups: L-7, A-37, D-6, L-5, E-110 to E-113, Y-174
-    { id: 'storage-groups', room: 'stores', see: ['evs-limits', 'transaction-logs', 'goexchange'] },
+    {
+      id: 'storage-groups',
+      room: 'stores',
+      see: ['evs-limits', 'transaction-logs', 'store-restore', 'database-repair', 'goexchange'],
+    },
     // Facts about components that cannot be clustered: L-17 to L-28, E-7, E-67
     { id: 'not-clustered', room: 'mta', see: ['evs-limits', 'front-end'] },
     // Facts about rolling upgrades: E-76, E-77, N-11, Y-10 to Y-20, Y-170, Y-171, E-37, N-29
@@ -263,7 +267,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       id: 'store-restore',
       room: 'hardRecovery',
       drawn: ['logSequence'],
-      see: ['store-backup', 'recovery-storage-group', 'database-repair'],
+      see: ['store-backup', 'recovery-storage-group', 'database-repair', 'backup'],
     },
     // Facts about recovery storage groups and dial-tone recovery: D-50 to D-56, D-60 to D-63
     {

@@ -5,9 +5,11 @@ import { canReachDomainController, findNodeByName } from '#domain/selectors';
 import { ConsoleFrame, findTreeNode, ListView, type MenuEntry, SplitPane, StatusBar, TreeView } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { useRegisterHelpTopic } from '../shared/help.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { MailboxSummaryPane } from './mailbox-summary-pane.tsx';
 import { ManagerDialog } from './manager-dialog.tsx';
+import { getManagerHelpTopic } from './manager-help.ts';
 import { createManagerFormatters, type ManagerFormatters } from './manager-labels.ts';
 import { buildManagerRows, getDetailColumnKind, type ManagerRow } from './manager-list.ts';
 import { buildManagerMenu, type ManagerDialogRequest } from './manager-menu.ts';
@@ -47,6 +49,7 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
   const menuOf = (at: TreeLocation) =>
     buildManagerMenu({ place: at, world, node, commands, t, open: setDialog });
   const menuTarget = selected === null ? place : parseTreeNodeId(selected);
+  useRegisterHelpTopic('exchange-system-manager', getManagerHelpTopic(world, menuTarget));
   const count = place.kind === 'mailboxes' ? '' : t('objects', { count: rows.length });
   return (
     <ConsoleFrame

@@ -6,6 +6,7 @@ import type { ClusterObject } from '../cluster-administrator/model/cluster-objec
 export type HelpTopicRef =
   | { readonly kind: 'console'; readonly id: ConsoleId }
   | { readonly kind: 'clusterObject'; readonly id: ClusterObject['kind'] }
+  | { readonly kind: 'databaseTask'; readonly id: 'manageStores' | 'backUp' | 'restore' | 'recoverMail' }
   | { readonly kind: 'event'; readonly id: string };
 
 /** Provides the callback that opens help. It is undefined when help is unavailable, as in an exam. */

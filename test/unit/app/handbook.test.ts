@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listEventsInReferenceEntry } from '#content';
+import type { World } from '#domain';
 import { sessionToScriptTarget } from '#session';
 import {
   buildHandbookDemo,
@@ -94,6 +95,33 @@ describe('links to the handbook', () => {
     ).toEqual([]);
     expect(getPageForHelpTopic({ kind: 'event', id: 'ESE 428' })).toBe('log-drive');
     expect(getPageForHelpTopic({ kind: 'event', id: 'EventLog 6013' })).toBe('events');
+  });
+
+  it.each([
+    ['ESE 301', 'transaction-logs'],
+    ['ESE 225', 'store-backup'],
+    ['ESE 452', 'store-restore'],
+    ['ESE 474', 'database-repair'],
+    ['VirusScanner 51', 'database-repair'],
+  ])('lead from %s to %s', (id, page) => {
+    expect(getPageForHelpTopic({ kind: 'event', id })).toBe(page);
+  });
+
+  it('cover failed backups and the way in which a store was recovered', () => {
+    expect(recommendPagesForRun(runSandbox('truncation').world, [])).toContain('store-backup');
+    expect(recommendPagesForRun(runSandbox('dialTone').world, [])).toEqual(
+      expect.arrayContaining(['recovery-storage-group', 'store-restore']),
+    );
+  });
+
+  it("start with a case's cause, but only after the run has ended", () => {
+    const { world } = runSandbox('move');
+    const cause = { kind: 'recoveryStorageGroup', occurredAt: world.now };
+    const incident = { causes: [cause, { kind: 'mailLoop', occurredAt: null }] };
+    const recommend = (outcome: string) =>
+      recommendPagesForRun({ ...world, goal: { ...world.goal, incident, outcome } } as World, []);
+    expect(recommend('lost')).toEqual(['recovery-storage-group', ...recommend('running')]);
+    expect(recommend('running')).not.toContain('recovery-storage-group');
   });
 
   it("cover a run's weaknesses, faults and their effects, but not its setup steps", () => {
