@@ -95,6 +95,50 @@ it('help for a console or an event opens over the run and pauses it', async () =
   await page.context().close();
 });
 
+it('the dial-tone exercise runs to its end, and F1 follows the task in each console', async () => {
+  const page = await open('#/handbook');
+  await page.getByRole('searchbox', { name: 'Search' }).fill('dial tone');
+  await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
+  const title = 'Recovery storage group and dial-tone recovery';
+  await waitForTopic(page, title);
+  await page.getByRole('heading', { level: 3, name: 'Dial-tone recovery' }).waitFor();
+  expect(await page.getByRole('article').locator('ol').last().getByRole('listitem').count()).toBe(6);
+  await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
+  const runStep = async (step: number) => {
+    await page.getByRole('button', { name: `Run: ${step}.` }).press('Enter');
+    await expect.poll(() => page.locator('.try-completed').count()).toBe(step);
+  };
+  for (const step of [1, 2, 3, 4]) await runStep(step);
+
+  const desk = new DesktopDriver(page);
+  const expectHelp = async (topic: string) => {
+    await page.keyboard.press('F1');
+    await waitForTopic(page, topic);
+    await desk.escape();
+  };
+  await desk.openScreen('A');
+  await desk.start('All Programs', 'Microsoft Exchange', 'Exchange System Manager');
+  const tree = page.getByRole('treegrid', { name: 'Organization' });
+  await tree.getByText('First Storage Group', { exact: true }).click();
+  await expectHelp('Storage groups and stores');
+  await tree.getByText('Recovery Storage Group', { exact: true }).click();
+  await expectHelp(title);
+
+  await desk.start('All Programs', 'Accessories', 'System Tools', 'Backup');
+  await desk.press('Advanced Mode');
+  for (const [tab, topic] of [
+    ['Welcome', 'Backup strategy'],
+    ['Restore and Manage Media', 'Restoring an Exchange store'],
+    ['Schedule Jobs', 'Backing up Exchange stores'],
+  ] as const) {
+    await desk.tab(tab);
+    await expectHelp(topic);
+  }
+  await runStep(5);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
 it('a debrief links to related handbook topics', async () => {
   const page = await open('#/course');
   await importRun(page, wonSession());

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { listEventsInReferenceEntry } from '#content';
-import type { World } from '#domain';
-import { sessionToScriptTarget } from '#session';
+import { ms } from '#kernel';
+import { createSession, sessionToScriptTarget } from '#session';
 import {
   buildHandbookDemo,
   handbookDemos,
@@ -14,6 +14,7 @@ import { recommendPagesForRun } from '../../../src/app/handbook/recommended-page
 import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
 import de from '../../../src/i18n/locales/de/handbook.json' with { type: 'json' };
 import en from '../../../src/i18n/locales/en/handbook.json' with { type: 'json' };
+import { getBuiltInLevel } from '../../levels/support.ts';
 
 /** Opens a handbook sandbox and performs its actions, as the handbook panel does. */
 function runSandbox(id: DemoId) {
@@ -115,13 +116,13 @@ describe('links to the handbook', () => {
   });
 
   it("start with a case's cause, but only after the run has ended", () => {
-    const { world } = runSandbox('move');
-    const cause = { kind: 'recoveryStorageGroup', occurredAt: world.now };
-    const incident = { causes: [cause, { kind: 'mailLoop', occurredAt: null }] };
-    const recommend = (outcome: string) =>
-      recommendPagesForRun({ ...world, goal: { ...world.goal, incident, outcome } } as World, []);
-    expect(recommend('lost')).toEqual(['recovery-storage-group', ...recommend('running')]);
-    expect(recommend('running')).not.toContain('recovery-storage-group');
+    const level = getBuiltInLevel('45-corrupt-database');
+    const session = createSession({ level, seed: 1 });
+    const recommend = () => recommendPagesForRun(session.frame().world, []);
+    expect(recommend()).not.toContain('database-repair');
+    session.advanceTo(ms(level.horizonMs));
+    expect(session.frame().world.goal.outcome).toBe('lost');
+    expect(recommend()[0]).toBe('database-repair');
   });
 
   it("cover a run's weaknesses, faults and their effects, but not its setup steps", () => {

@@ -40,6 +40,8 @@ const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
   await check('course, unknown route');
   await openRoute(page, baseUrl, '#/handbook/quorum');
   await check('handbook');
+  await openRoute(page, baseUrl, '#/handbook/database-repair');
+  await check('handbook, procedures');
   await openRoute(page, baseUrl, '#/settings');
   await check('settings');
   await page.getByRole('button', { name: 'Reset everything' }).click();
