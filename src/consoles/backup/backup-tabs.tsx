@@ -2,8 +2,9 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import { Button, Icon, TabPages } from '#ui';
+import { useRegisterHelpTopic } from '../shared/help.ts';
 import { type BackupContext, defaultDestination } from './backup-model.ts';
-import { type BackupDraft, listBackupServers } from './backup-selection.ts';
+import { type BackupDraft, listBackupServers, SYSTEM_STATE_ID } from './backup-selection.ts';
 import { BackupTab } from './backup-tab.tsx';
 import { RestoreTab } from './restore-tab.tsx';
 import { ScheduleTab } from './schedule-tab.tsx';
@@ -34,6 +35,8 @@ export function BackupTabs({
   const { t } = useTranslation('consoles-backup');
   const [draft, setDraft] = useState(emptyDraft);
   const hasServers = listBackupServers(world, computer).length > 0;
+  const backsUpStores =
+    tab === 'schedule' || (tab === 'backup' && !draft.checkedIds.includes(SYSTEM_STATE_ID));
   const tabs = [
     { id: 'welcome', label: t('tabs.welcome'), content: <WelcomeTab onWizard={onWizard} onTab={onTab} /> },
     {
@@ -62,8 +65,15 @@ export function BackupTabs({
     <div className="k-tabs">
       <TabPages label={t('tabs.label')} selectedTab={tab} onSelectTab={onTab} tabs={tabs} />
       {hasServers ? <StoreJobBar world={world} computer={computer} onShow={onShow} /> : null}
+      {hasServers && backsUpStores ? <StoreBackupHelp /> : null}
     </div>
   );
+}
+
+/** Makes F1 open the topic on store backups while this component is mounted. */
+function StoreBackupHelp(): ReactNode {
+  useRegisterHelpTopic('backup', { kind: 'databaseTask', id: 'backUp' });
+  return null;
 }
 
 function WelcomeTab({

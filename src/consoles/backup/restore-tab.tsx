@@ -2,6 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { listComputerBackups } from '#domain/selectors';
 import { Select } from '#ui';
+import { useRegisterHelpTopic } from '../shared/help.ts';
 import { listBackupServers } from './backup-selection.ts';
 import { StoreRestore, type StoreRestoreProps } from './store-restore.tsx';
 import { SystemStateRestore } from './system-state-restore.tsx';
@@ -16,6 +17,10 @@ export function RestoreTab(props: Omit<StoreRestoreProps, 'evs'>): ReactNode {
     return (backedUp ?? (listComputerBackups(computer).length > 0 ? computer : (servers[0] ?? computer))).id;
   });
   const evs = servers.find(({ id }) => id === source);
+  useRegisterHelpTopic(
+    'backup',
+    evs === undefined ? { kind: 'console', id: 'backup' } : { kind: 'databaseTask', id: 'restore' },
+  );
   return (
     <div className="bk-tab">
       {servers.length === 0 ? null : (
