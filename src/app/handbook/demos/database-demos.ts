@@ -10,7 +10,7 @@ import {
 const evs = 'EVS1';
 const RECOVERY_GROUP = 'Recovery Storage Group';
 const PUBLIC_STORE = 'Public Folder Store (EVS1)';
-const DATA_FOLDER = 'E:\\EXCHSRVR\\MDBDATA';
+const DATA_FOLDER = 'E:\\Exchsrvr\\MDBDATA';
 const DATABASE = `${DATA_FOLDER}\\priv1.edb`;
 
 /** The store is small, so that each demo fits into a working day. */
@@ -123,6 +123,7 @@ export const databaseDemos = {
       ],
       [
         dismount,
+        { run: 'md E:\\Swap' },
         { run: `move ${DATA_FOLDER}\\priv1.* E:\\Swap` },
         { run: `move E:\\RSG\\priv1.* ${DATA_FOLDER}` },
         { run: 'move E:\\Swap\\priv1.* E:\\RSG' },
