@@ -21,7 +21,8 @@ export function useRegisterHelpTopic(id: ConsoleId, topic: HelpTopicRef): void {
   useEffect(() => {
     topics?.set(id, topic);
     return () => {
-      topics?.delete(id);
+      // A tab page can unmount after the next one has registered its topic.
+      if (topics?.get(id) === topic) topics.delete(id);
     };
   }, [topics, id, topic]);
 }
