@@ -96,7 +96,7 @@ it('help for a console or an event opens over the run and pauses it', async () =
 });
 
 it('the dial-tone exercise runs to its end, and F1 follows the task in each console', async () => {
-  const page = await open('#/handbook');
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
   await page.getByRole('searchbox', { name: 'Search' }).fill('dial tone');
   await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
   const title = 'Recovery storage group and dial-tone recovery';
