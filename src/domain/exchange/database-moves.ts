@@ -4,8 +4,10 @@ import { findEvsByName, findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { startJob } from '../windows/jobs.ts';
+import { findDiskContainingPath } from '../windows/volumes.ts';
 import type { JobOf } from '../windows/world.ts';
-import { transferLogFiles } from './databases/log-transfers.ts';
+import { addLogFiles, transferLogFiles } from './databases/log-transfers.ts';
+import { findLooseLogs, replaceLooseFile } from './databases/loose-files.ts';
 import { freeSpaceAtPathMb } from './free-space.ts';
 import { mailServiceState } from './mail-state.ts';
 import { patchStorageGroup, patchStore } from './store-updates.ts';
@@ -49,17 +51,22 @@ function withNewLogs(group: StorageGroup, { logPath, systemPath }: NewPaths): St
   return halted === true && isSameDrive ? { ...next, halted } : next;
 }
 
-/** Leaves the committed logs in the old folder if the new drive is too small for them [SIM]. */
-function leaveLogsThatDoNotFit(tx: Tx, id: EvsId, before: StorageGroup): void {
+/**
+ * Adopts the group's logs that were already in the new log folder. If the new drive is too small, the committed
+ * logs stay in the old folder [SIM].
+ */
+function settleMovedLogs(tx: Tx, id: EvsId, before: StorageGroup): void {
   const evs = tx.get('evs', id);
   const group = findStorageGroupByName(evs, before.name);
-  if (
-    group?.logs === undefined ||
-    group.logPath === before.logPath ||
-    freeSpaceAtPathMb(tx.world, group.logPath) > 0
-  )
-    return;
-  transferLogFiles(tx, evs, group, [{ path: group.logPath }, { path: before.logPath }], 'committed');
+  if (group?.logs === undefined || group.logPath === before.logPath) return;
+  const [from, to] = [{ path: before.logPath }, { path: group.logPath }];
+  const existing = findLooseLogs(evs, group, to);
+  if (existing?.signature === group.logs.signature) addLogFiles(tx, evs, group, to, existing);
+  if (existing !== undefined) replaceLooseFile(tx, evs, existing, undefined);
+  const isSameDisk =
+    findDiskContainingPath(tx.world, from.path) === findDiskContainingPath(tx.world, to.path);
+  if (!isSameDisk && freeSpaceAtPathMb(tx.world, to.path) === 0)
+    transferLogFiles(tx, evs, group, [to, from], 'committed');
 }
 
 declare module '../windows/world.ts' {
@@ -79,7 +86,7 @@ export function finishMoveDatabase(tx: Tx, job: JobOf<'moveDatabase'>): string |
   if (store !== undefined && database !== undefined)
     patchStore(tx, evs, paths.storageGroup, store, (one) => ({ ...one, database }));
   else patchStorageGroup(tx, evs, paths.storageGroup, (one) => withNewLogs(one, paths));
-  leaveLogsThatDoNotFit(tx, evs.id, group);
+  settleMovedLogs(tx, evs.id, group);
   const path = database ?? paths.logPath ?? '';
   tx.emit('database.moved', evs.id, { server: evs.name, store: store ?? group.name, path });
   return null;

@@ -6,6 +6,7 @@ import type { JobOf } from '../windows/world.ts';
 import { getMailCompleteness } from './databases/database-files.ts';
 import { updateGroup } from './databases/tracking.ts';
 import { withLogsWritten } from './databases/transaction-logs.ts';
+import type { DatabaseFile } from './databases/world.ts';
 import { patchStore } from './store-updates.ts';
 import { findStorageGroupByName, findStoreByName, getDismountReason, MAILBOX_MB } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
@@ -160,6 +161,12 @@ function moveOneMailbox(tx: Tx, state: MoveState): MoveState {
   return { ...state, known, moved: state.moved + 1, skippedItems: state.skippedItems + items };
 }
 
+/** A mailbox brings its own losses with it. Those of an empty database no longer affect anyone. */
+function withReceivedMailbox(file: DatabaseFile, mailboxes: number, isComplete: boolean): DatabaseFile {
+  const { mailGaps: _gaps, itemsDiscarded: _items, ...intact } = file;
+  return { ...(mailboxes === 0 ? intact : file), ...(isComplete ? {} : { itemsDiscarded: true }) };
+}
+
 /** Adds a mailbox to the target store, which writes all of its contents to the logs (D-6). */
 function receiveMailbox(tx: Tx, to: ExchangeVirtualServer, move: Move, isComplete: boolean): void {
   const isTracked = findStorageGroupByName(to, move.toStorageGroup)?.logs !== undefined;
@@ -168,7 +175,7 @@ function receiveMailbox(tx: Tx, to: ExchangeVirtualServer, move: Move, isComplet
   patchStore(tx, tx.get('evs', to.id), move.toStorageGroup, move.toStore, (one) => ({
     ...one,
     mailboxes: one.mailboxes + 1,
-    ...(isComplete || one.file === undefined ? {} : { file: { ...one.file, itemsDiscarded: true } }),
+    ...(one.file === undefined ? {} : { file: withReceivedMailbox(one.file, one.mailboxes, isComplete) }),
   }));
 }
 

@@ -56,11 +56,11 @@ export const phaseEffects: Readonly<
     store,
     report: withPasses(report, 'diagnose', errorsIn(store, now)),
   }),
-  correct({ store, report }, now) {
+  correct({ store, report }, now, signature) {
     const repaired = withLogicalErrors(withPagesRepaired(store), 0);
     const hasDiscarded = store.file !== undefined && countPageErrors(store) > 0;
     return {
-      store: { ...repaired, correctedAt: now },
+      store: { ...(hasDiscarded ? withNewSignature(repaired, signature()) : repaired), correctedAt: now },
       report: {
         ...withPasses(report, 'correct', errorsIn(store, now)),
         ...(hasDiscarded ? { discarded: true } : {}),

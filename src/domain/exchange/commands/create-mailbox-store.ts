@@ -44,7 +44,7 @@ function checkStoreLimits(world: World, { server, storageGroup }: NewStore) {
 export function checkNewStore(world: World, command: NewStore): CheckResult {
   const { server, storageGroup, store, database } = command;
   const isTaken = (): boolean =>
-    findStoreByName(getEvsByName(world, server), storageGroup, store) !== undefined;
+    findStoreByName(getEvsByName(world, server), storageGroup, store.trim()) !== undefined;
   return (
     checkStorageGroupExists(world, server, storageGroup) ??
     checkStoreLimits(world, command) ??

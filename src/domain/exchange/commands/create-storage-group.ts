@@ -49,7 +49,7 @@ export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
       () => checkNameValid(storageGroup, 64),
       () =>
         rejectIf(
-          findStorageGroupByName(getEvsByName(world, server), storageGroup) !== undefined,
+          findStorageGroupByName(getEvsByName(world, server), storageGroup.trim()) !== undefined,
           'name.taken',
           {
             name: storageGroup,

@@ -2,8 +2,7 @@ import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { toDatabaseImage } from '../databases/database-files.ts';
-import { replaceLooseFile } from '../databases/loose-files.ts';
+import { replaceLooseFile, toLooseDatabase } from '../databases/loose-files.ts';
 import {
   hasLastPublicStoreInAdminGroup,
   hasServerRole,
@@ -82,15 +81,13 @@ export const deleteStore: CommandSpec<DeleteStore> = {
       stores: one.stores.filter((row) => row !== deleted),
     }));
     // The files of a recovered database can still be swapped in, or added to the recovery storage group again.
-    if (isRecoveryGroup(evs, group) && deleted.file !== undefined) {
-      const image = toDatabaseImage(deleted, deleted.file);
-      replaceLooseFile(tx, evs, undefined, {
-        kind: 'database',
-        path: deleted.database,
-        writtenAt: tx.world.now,
-        image,
-      });
-    }
+    if (isRecoveryGroup(evs, group) && deleted.file !== undefined)
+      replaceLooseFile(
+        tx,
+        evs,
+        undefined,
+        toLooseDatabase(tx.world, evs, { group, store: deleted }, deleted.file),
+      );
     const data = { server: evs.name, storageGroup: group.name, store: deleted.name, path: deleted.database };
     tx.emit('store.deleted', evs.id, data);
   },

@@ -152,14 +152,17 @@ export function checkDatabasePath(
   server: string,
   database: string,
   self: StoreWithStorageGroup['store'] | null,
+  existingFile: 'reject' | 'allow' = 'reject',
 ): CheckResult {
+  const exists = getEvsByName(world, server).looseFiles?.some(({ path }) => sameName(path, database));
   const other = listAllStores(getEvsByName(world, server)).find(
     ({ store }) => store !== self && sameName(store.database, database),
   );
   return (
     checkDataPath(world, server, database) ??
     rejectIf(!/\\[^\\]+\.edb$/i.test(database), 'path.noDatabase', { path: database }) ??
-    rejectIf(other !== undefined, 'path.taken', { path: database, store: other?.store.name ?? '' })
+    rejectIf(other !== undefined, 'path.taken', { path: database, store: other?.store.name ?? '' }) ??
+    rejectIf(exists === true && existingFile === 'reject', 'file.exists', { path: database })
   );
 }
 

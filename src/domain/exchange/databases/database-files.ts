@@ -6,7 +6,7 @@ import { databaseMb, type StoreWithStorageGroup, storesOf } from '../stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../world.ts';
 import { mergeRanges, subtractRanges } from './ranges.ts';
 import { getCheckpointLog, getCurrentLog, getLogStream, listLogFiles } from './transaction-logs.ts';
-import type { DatabaseFile, DatabaseImage, Range } from './world.ts';
+import type { DatabaseFile, DatabaseImage, DatabaseUsage, Range } from './world.ts';
 
 /** A time before any mail arrived. A gap that starts here means that the mailboxes were emptied. */
 export const BEFORE_ALL_MAIL = ms(-hours(24 * 3650));
@@ -83,9 +83,27 @@ export function toDatabaseImage(store: MessageStore, file: DatabaseFile): Databa
   return store.damaged === true ? { ...image, damaged: true } : image;
 }
 
+/** Describes an open database as it is now. */
+export function toDatabaseUsage(
+  world: World,
+  { group, store }: StoreWithStorageGroup,
+  file: DatabaseFile,
+): DatabaseUsage {
+  const { signature, mailGaps, itemsDiscarded } = file;
+  return {
+    signature,
+    ...(mailGaps === undefined ? {} : { mailGaps }),
+    ...(itemsDiscarded === undefined ? {} : { itemsDiscarded }),
+    sizeMb: databaseMb(store),
+    logSignature: getLogStream(world, group).signature,
+    log: getCurrentLog(world, group),
+    at: world.now,
+  };
+}
+
 /** Removes a store's database files, which leaves it dismounted. */
 export function withoutDatabase(store: MessageStore): MessageStore {
-  const { file: _file, damaged: _damaged, halfFileMb: _half, needsSpace: _space, ...rest } = store;
+  const { file: _file, damaged: _damaged, halfFileMb: _half, ...rest } = store;
   return { ...rest, dismounted: true, filesMissing: true };
 }
 

@@ -1,13 +1,13 @@
 import { ms, seconds } from '#kernel';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { findOriginalStore, type StoreWithStorageGroup } from '../stores.ts';
+import { databaseMb, findOriginalStore, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { isDatabaseOpen } from './database-files.ts';
+import { isDatabaseOpen, toDatabaseUsage, withDatabaseSize } from './database-files.ts';
 import { describeStore } from './mounting.ts';
 import { intersectRanges, mergeRanges } from './ranges.ts';
 import { updateStore } from './tracking.ts';
-import { getCurrentLog, getLogStream, listLogFiles } from './transaction-logs.ts';
+import { getLogStream, listLogFiles } from './transaction-logs.ts';
 import type { DatabaseFile, DatabaseUsage, Range } from './world.ts';
 
 /** Replaying a day's 200 logs takes 10 minutes (D-107). */
@@ -15,7 +15,7 @@ export const LOG_REPLAY_MS = seconds(3);
 
 /** The outcome of hard recovery: the recovered database, or the logs whose absence stops it (D-42). */
 export type ReplayOutcome =
-  | { readonly logs: number; readonly file: DatabaseFile }
+  | { readonly logs: number; readonly file: DatabaseFile; readonly sizeMb?: number }
   | { readonly logs: number; readonly gap: Range };
 
 /** Returns the point at which a database last served the store's mailboxes. */
@@ -26,8 +26,7 @@ function findEndOfUse(
 ): DatabaseUsage | undefined {
   if (!isDatabaseOpen(store) || store.file?.signature !== signature)
     return store.usage?.find((one) => one.signature === signature);
-  const logSignature = getLogStream(world, group).signature;
-  return { signature, logSignature, log: getCurrentLog(world, group), at: world.now };
+  return toDatabaseUsage(world, { group, store }, store.file);
 }
 
 /**
@@ -60,7 +59,12 @@ export function planLogReplay(
   if (afterGap !== undefined) return { logs, gap: [last + 1, afterGap[0] - 1] };
   const anchor = sets.reduce((best, set) => (set.logs[1] > best.logs[1] && set.logs[1] <= last ? set : best));
   const currentAt = end?.at ?? anchor.closedAt;
-  if (last === lastNeeded) return { logs, file: { ...file, currentAt } };
+  if (end !== undefined && last === lastNeeded) {
+    // The logs also contain the mailbox moves and merges since the backup.
+    const { sizeMb, logSignature: _sequence, log: _log, at: _at, ...contents } = end;
+    const { mailGaps: _gaps, itemsDiscarded: _items, ...rest } = file;
+    return { logs, sizeMb, file: { ...rest, ...contents, currentAt } };
+  }
   // The logs after the last restored one are assumed to have been written at a constant rate [SIM].
   const share = (last - anchor.logs[1]) / (lastNeeded - anchor.logs[1]);
   const reachedAt = ms(anchor.closedAt + Math.floor((currentAt - anchor.closedAt) * share));
@@ -87,7 +91,9 @@ export function hardRecover(
     tx.emit('logs.gapFound', evs.id, { ...names, first: outcome.gap[0], last: outcome.gap[1] }, 'error');
     return 'logGap';
   }
-  updateStore(tx, evs.id, placed, (store) => ({ ...store, file: outcome.file }));
+  updateStore(tx, evs.id, placed, (store) =>
+    withDatabaseSize({ ...store, file: outcome.file }, outcome.sizeMb ?? databaseMb(store)),
+  );
   tx.emit('logs.replayed', evs.id, { ...names, logs: outcome.logs });
   return null;
 }

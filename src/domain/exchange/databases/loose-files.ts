@@ -1,10 +1,12 @@
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { isRecoveryGroup, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
+import { toDatabaseImage } from './database-files.ts';
 import { countInRanges, mergeRanges } from './ranges.ts';
 import { LOG_FILE_MB } from './transaction-logs.ts';
-import type { LooseFile, Range } from './world.ts';
+import type { DatabaseFile, LooseFile, Range } from './world.ts';
 
 /** The folder to which a file-level virus scanner moves a file that it suspects (K-7) [SIM]. */
 export const QUARANTINE_FOLDER = 'C:\\Quarantine';
@@ -34,6 +36,26 @@ export function looseFileMb(file: LooseFile): number {
   if (file.kind === 'logs') return countInRanges(file.logs) * LOG_FILE_MB;
   return file.kind === 'database' ? file.image.sizeMb : file.sizeMb;
 }
+
+/** Whether a file is a database of this store, which must not be in a recovery storage group. */
+export const isDatabaseOf = (file: LooseFile, original: StoreWithStorageGroup | undefined): boolean =>
+  file.kind === 'database' &&
+  file.storageGroup === original?.group.name &&
+  file.image.store === original.store.name;
+
+/** Describes a store's database as a file that can be moved. */
+export const toLooseDatabase = (
+  { now }: World,
+  evs: ExchangeVirtualServer,
+  { group, store }: StoreWithStorageGroup,
+  file: DatabaseFile,
+): LooseFile => ({
+  kind: 'database',
+  path: store.database,
+  writtenAt: now,
+  storageGroup: isRecoveryGroup(evs, group) ? (evs.recoveryGroup?.recovers ?? '') : group.name,
+  image: toDatabaseImage(store, file),
+});
 
 export type LooseLogs = Extract<LooseFile, { kind: 'logs' }>;
 

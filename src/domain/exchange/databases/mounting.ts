@@ -6,7 +6,13 @@ import type { World } from '../../core/world.ts';
 import { freeSpaceAtPathMb } from '../free-space.ts';
 import { findStoreByName, isRecoveryGroup, listAllStores, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from '../world.ts';
-import { isDatabaseOpen, listMailGaps, listMissingLogs, withDatabase } from './database-files.ts';
+import {
+  isDatabaseOpen,
+  listMailGaps,
+  listMissingLogs,
+  toDatabaseUsage,
+  withDatabase,
+} from './database-files.ts';
 import { countInRanges } from './ranges.ts';
 import { canWriteStoreFiles, getHostName, getStoreServiceState, isStoreRunning } from './store-host.ts';
 import { updateGroup, updateStore } from './tracking.ts';
@@ -146,7 +152,7 @@ export function closeDatabase(
     const file = shutdown === 'clean' ? closed : { ...closed, requiredLogs };
     if (isRecoveryGroup(evs, placed.group)) return { ...store, file, dismounted: true };
     const earlier = (store.usage ?? []).filter(({ signature }) => signature !== file.signature);
-    const usage = [...earlier, { signature: file.signature, logSignature, log, at: world.now }];
+    const usage = [...earlier, toDatabaseUsage(world, { ...placed, store }, file)];
     return { ...store, file: { ...file, currentAt: world.now }, usage: usage.slice(-MAX_USAGE_ENTRIES) };
   });
 }

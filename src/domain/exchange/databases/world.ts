@@ -57,9 +57,9 @@ export interface DatabaseFile {
   readonly logicalErrors?: number;
 }
 
-/** The last time that a database served a store's mailboxes, and its position in the log sequence. */
-export interface DatabaseUsage {
-  readonly signature: number;
+/** The last time that a database served a store's mailboxes. Replaying all its logs leads to this state. */
+export interface DatabaseUsage extends Pick<DatabaseFile, 'signature' | 'mailGaps' | 'itemsDiscarded'> {
+  readonly sizeMb: number;
   readonly logSignature: number;
   readonly log: number;
   readonly at: SimTime;
@@ -102,7 +102,12 @@ export type LooseFile = {
       readonly signature: number;
       readonly logs: readonly Range[];
     }
-  | { readonly kind: 'database'; readonly image: DatabaseImage }
+  | {
+      readonly kind: 'database';
+      /** The storage group of the store that the database belongs to. */
+      readonly storageGroup: string;
+      readonly image: DatabaseImage;
+    }
   | { readonly kind: 'other'; readonly sizeMb: number }
 );
 

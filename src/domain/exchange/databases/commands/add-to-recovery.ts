@@ -1,7 +1,6 @@
 import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
-import { sameName } from '../../../core/tables.ts';
 import type { World } from '../../../core/world.ts';
 import {
   checkDatabasePath,
@@ -15,7 +14,7 @@ import {
 import { findStoreByName, RECOVERY_GROUP_NAME } from '../../stores.ts';
 import type { MessageStore } from '../../world.ts';
 import { withDatabase } from '../database-files.ts';
-import { isAtLocation, replaceLooseFile } from '../loose-files.ts';
+import { isAtLocation, isDatabaseOf, replaceLooseFile } from '../loose-files.ts';
 import { updateGroup } from '../tracking.ts';
 import type { LooseFile } from '../world.ts';
 
@@ -43,7 +42,8 @@ function findFileAtPath(world: World, command: AddToRecovery): LooseFile | undef
 function checkExistingFile(world: World, command: AddToRecovery): CheckResult {
   const file = findFileAtPath(world, command);
   const isUsable =
-    file === undefined || (file.kind === 'database' && sameName(file.image.store, command.store));
+    file === undefined ||
+    isDatabaseOf(file, getStoreByName(world, command.server, command.storageGroup, command.store));
   return rejectIf(!isUsable, 'database.otherStore', { path: file?.path ?? '', store: command.store });
 }
 
@@ -71,7 +71,7 @@ export const addToRecovery: CommandSpec<AddToRecovery> = {
       () => checkServerManageable(world, command.node, command.server),
       () => checkStoreExists(world, command.server, command.storageGroup, command.store),
       () => checkStoreEligible(world, command),
-      () => checkDatabasePath(world, command.server, getDatabasePath(world, command), null),
+      () => checkDatabasePath(world, command.server, getDatabasePath(world, command), null, 'allow'),
       () => checkExistingFile(world, command),
     ]),
   execute(tx, command) {

@@ -10,15 +10,21 @@ import {
   type ServerRefFields,
   serverRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { isStorageGroupBeingMoved, listAllStores, type StoreWithStorageGroup } from '../../stores.ts';
 import {
-  getDatabaseFile,
-  getPartialCopyPath,
-  toDatabaseImage,
-  withDatabase,
-  withoutDatabase,
-} from '../database-files.ts';
-import { isAtLocation, locateFile, looseFileMb, replaceLooseFile } from '../loose-files.ts';
+  findOriginalStore,
+  isStorageGroupBeingMoved,
+  listAllStores,
+  type StoreWithStorageGroup,
+} from '../../stores.ts';
+import { getDatabaseFile, getPartialCopyPath, withDatabase, withoutDatabase } from '../database-files.ts';
+import {
+  isAtLocation,
+  isDatabaseOf,
+  locateFile,
+  looseFileMb,
+  replaceLooseFile,
+  toLooseDatabase,
+} from '../loose-files.ts';
 import { isStoreRunning } from '../store-host.ts';
 import { updateStore } from '../tracking.ts';
 import type { LooseFile } from '../world.ts';
@@ -48,7 +54,7 @@ function resolve(world: World, { node, server }: ServerRefFields, path: string) 
   const file: LooseFile | undefined =
     placed === undefined || database === undefined
       ? evs.looseFiles?.find((one) => one.kind !== 'logs' && isAtLocation(one, location))
-      : { kind: 'database', path, writtenAt: world.now, image: toDatabaseImage(placed.store, database) };
+      : toLooseDatabase(world, evs, placed, database);
   return { evs, location, placed, file };
 }
 
@@ -117,7 +123,8 @@ export const moveDataFile: CommandSpec<MoveDataFile> = {
     const { node, path, destination } = command;
     const target = resolve(world, command, destination);
     const store = target.placed?.store.name;
-    const belongsThere = store === undefined || (file.kind === 'database' && file.image.store === store);
+    const belongsThere =
+      target.placed === undefined || isDatabaseOf(file, findOriginalStore(target.evs, target.placed));
     return runChecks([
       () => checkDestination(world, node, destination, looseFileMb(file), path),
       () => rejectIf(target.file !== undefined, 'file.exists', { path: destination }),
