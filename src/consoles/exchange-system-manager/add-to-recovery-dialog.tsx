@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { freeSpaceAtPathMb } from '#domain/selectors';
 import { formatNumber } from '#i18n';
-import { Button, Dialog, Select, TextField } from '#ui';
+import { PropertySheet, Select, TextField } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { buildAddToRecoveryCommand, listMailboxStores } from './recovery-forms.ts';
 import type { StorageGroupSheetProps } from './storage-group-sheet.tsx';
@@ -12,7 +12,7 @@ import { RejectionOrWarnings } from './warning-notes.tsx';
 /** Adds a mailbox store to the recovery storage group, so that a restore can put its database there (D-51). */
 export function AddToRecoveryDialog(props: Omit<StorageGroupSheetProps, 'group'>): ReactNode {
   const { evs, world, node, commands, onClose } = props;
-  const { t } = useTranslation(['consoles-esm', 'ui']);
+  const { t } = useTranslation('consoles-esm');
   const choices = listMailboxStores(evs).map((placed) => ({
     id: `${placed.group.name} / ${placed.store.name}`,
     command: buildAddToRecoveryCommand(evs, placed, node),
@@ -25,37 +25,29 @@ export function AddToRecoveryDialog(props: Omit<StorageGroupSheetProps, 'group'>
   const command = { ...chosen.command, database: path.trim() };
   const verdict = commands.query(command);
   const freeMb = formatNumber(freeSpaceAtPathMb(world, command.database));
+  const content = (
+    <div className="k-stack">
+      <Select
+        label={t('move.store')}
+        value={chosen.id}
+        onChange={choose}
+        options={choices.map(({ id }) => ({ id, label: id }))}
+      />
+      <TextField label={t('store.databasePath')} value={path} onChange={setTypedPath} />
+      <TextField label={t('store.streamingPath')} value={getStreamingFilePath(command.database)} isReadOnly />
+      {verdict.ok ? <p className="k-note">{t('recovery.addNote', { freeMb })}</p> : null}
+      <RejectionOrWarnings verdict={verdict} />
+    </div>
+  );
   return (
-    <Dialog
+    <PropertySheet
       title={t('recovery.add')}
+      tabs={[{ id: 'database', label: t('store.database'), content }]}
       width={32}
-      onClose={onClose}
-      onSubmit={() => verdict.ok && commands.submit(command).ok && onClose()}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
-            {t('ui:button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
-    >
-      <div className="k-stack">
-        <Select
-          label={t('move.store')}
-          value={chosen.id}
-          onChange={choose}
-          options={choices.map(({ id }) => ({ id, label: id }))}
-        />
-        <TextField label={t('store.databasePath')} value={path} onChange={setTypedPath} />
-        <TextField
-          label={t('store.streamingPath')}
-          value={getStreamingFilePath(command.database)}
-          isReadOnly
-        />
-        {verdict.ok ? <p className="k-note">{t('recovery.addNote', { freeMb })}</p> : null}
-        <RejectionOrWarnings verdict={verdict} />
-      </div>
-    </Dialog>
+      canOk={verdict.ok}
+      blockedReason={getRejectionMessage(verdict)}
+      onOk={() => commands.submit(command).ok && onClose()}
+      onCancel={onClose}
+    />
   );
 }
