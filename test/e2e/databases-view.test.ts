@@ -48,6 +48,7 @@ it('reports empty mailboxes in the top bar', async () => {
   await page.getByRole('banner').getByText('Empty mailboxes').waitFor();
   await page.getByText('Help desk: Mailboxes are empty').first().waitFor();
   await waitForWall(page, /300 mailboxes are empty.*Restore to the recovery storage group/);
+  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
   expect(await findScreenProblems(page, 'sandbox-dial-tone')).toEqual([]);
   await page.context().close();
 });
