@@ -3,11 +3,10 @@ import {
   createBaseWorld,
   findNetworkByName,
   type World,
-  type WorldSetup,
   withNamedServicesInstalled,
 } from '#domain';
 import { err, hours, ms, ok, type Result } from '#kernel';
-import { type ScriptTarget, worldToScriptTarget } from '#session';
+import { worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
@@ -20,6 +19,7 @@ import {
 import { runLongAgoSteps } from './long-ago.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
 import { groupPropertiesCommand, scriptResourceCommand } from './properties.ts';
+import type { ScenarioLab } from './scenario-lab.ts';
 import type {
   GivenEvs,
   GivenGroup,
@@ -34,14 +34,6 @@ import { planEvsStorage } from './store-sizes.ts';
 
 /** The lengths of history to try, in days, until the `longAgo` steps finish before time 0. */
 const HISTORY_DAYS = [0, 1, 2, 4, 8, 16, 32];
-
-/** A simulated environment in a scenario's initial state, at time 0. */
-export interface ScenarioLab {
-  readonly stage: ScriptTarget;
-  readonly plan: LabInventory;
-  /** The hardware setup, before any commands were run. */
-  readonly setup: WorldSetup;
-}
 
 /**
  * Builds a scenario's `given` state using only commands, so that it is always a state a trainee could reach.

@@ -1,4 +1,3 @@
-export type { ScenarioLab } from './build-initial-state.ts';
 export {
   buildLabFromDefinition,
   type LabDefinition,
@@ -13,5 +12,6 @@ export {
   type StepFailure,
   transcribeCommandLines,
 } from './run-scenario.ts';
+export type { ScenarioLab } from './scenario-lab.ts';
 export { type ScenarioStep, scenarioJsonSchema, type TestScenario } from './scenario-schema.ts';
 export { formatTimeSpan, timeSpanToMs } from './time-spans.ts';

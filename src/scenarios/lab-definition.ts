@@ -1,8 +1,9 @@
 import type { Command } from '#domain';
 import type { Result } from '#kernel';
 import { worldToScriptTarget } from '#session';
-import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
+import { buildInitialLab } from './build-initial-state.ts';
 import { createStepRunner } from './run-scenario.ts';
+import type { ScenarioLab } from './scenario-lab.ts';
 import type { InitialState, ScenarioStep } from './scenario-schema.ts';
 import { stepToCommands } from './step-commands.ts';
 

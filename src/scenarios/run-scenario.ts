@@ -4,7 +4,7 @@ import { timeOfDayToMs } from '#levels';
 import { isFailureExitCode, toWindowsErrorCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';
-import { buildInitialLab, type ScenarioLab } from './build-initial-state.ts';
+import { buildInitialLab } from './build-initial-state.ts';
 import {
   checkResourceStateHistory,
   type ExpectationBaseline,
@@ -15,6 +15,7 @@ import {
 import { formatRejection } from './format-rejection.ts';
 import { HelpDesk } from './help-desk.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
+import type { ScenarioLab } from './scenario-lab.ts';
 import type { Expectation, GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
 import { type FormatterFactory, ScenarioShell, type TracedCommandLine } from './scenario-shell.ts';
 import { expandNameShorthand } from './shorthand.ts';

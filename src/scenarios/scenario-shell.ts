@@ -12,8 +12,8 @@ import {
   renderOutput,
   type ShellState,
 } from '#prompt';
-import type { ScenarioLab } from './build-initial-state.ts';
 import { chooseDefaultComputer } from './default-computer.ts';
+import type { ScenarioLab } from './scenario-lab.ts';
 import type { ScenarioStep } from './scenario-schema.ts';
 
 /** Creates the formatter for prompt output, given the world's `startsAtMs`. */

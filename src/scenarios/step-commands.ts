@@ -35,7 +35,7 @@ import type {
 } from './scenario-schema.ts';
 import { expandNameShorthand, expandNumberedGroups, sortByDependencies } from './shorthand.ts';
 import type { StepContext } from './step-context.ts';
-import { systemManagerCommand } from './system-manager.ts';
+import { systemManagerCommand } from './system-manager-steps.ts';
 import { applicationWizardCommands } from './virtual-server.ts';
 
 type StepHandlers = {

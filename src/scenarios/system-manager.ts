@@ -1,15 +1,5 @@
 import { z } from 'zod';
-import {
-  assignableRoles,
-  type Command,
-  findNodeByName,
-  isWindowsRunning,
-  mailProtocols,
-  nodeId,
-  parseCommand,
-  type World,
-} from '#domain';
-import { findWorkingNode, resolveStoreNames } from './database-steps.ts';
+import { assignableRoles, mailProtocols, parseCommand } from '#domain';
 
 const name = z.string().min(1);
 
@@ -79,7 +69,7 @@ const storageGroupActions: readonly string[] = [
   'deleteStorageGroup',
   'setStorageGroupProperties',
 ];
-const storeActions: readonly string[] = [
+export const storeActions: readonly string[] = [
   'createMailboxStore',
   'mountStore',
   'dismountStore',
@@ -93,7 +83,7 @@ const storeActions: readonly string[] = [
 ];
 
 /** Builds a step's unvalidated command. Omitted names default to the first storage group and store. */
-function commandValue({ do: type, on, ...rest }: SystemManagerStep, node: string): unknown {
+export function commandValue({ do: type, on, ...rest }: SystemManagerStep, node: string): unknown {
   const { server, toServer = server } = rest;
   const group = { storageGroup: firstGroup };
   const store = { ...group, store: `Mailbox Store (${server})` };
@@ -112,19 +102,4 @@ function commandValue({ do: type, on, ...rest }: SystemManagerStep, node: string
     ...(type === 'recoverMailboxData' ? { store: store.store } : {}),
     ...rest,
   };
-}
-
-/**
- * Converts a step to a command. Unless the step specifies `on`, it runs on `firstNode`, or on another node if
- * that one is down.
- */
-export function systemManagerCommand(step: SystemManagerStep, firstNode: string, world: World): Command {
-  const isRunning = isWindowsRunning(world, findNodeByName(world, firstNode)?.id ?? nodeId(firstNode));
-  const { server: evs, storageGroup, store } = step;
-  const { server: _server, ...names } = resolveStoreNames(world, { evs, storageGroup, store });
-  const usesStore = storeActions.includes(step.do) && !step.do.startsWith('create');
-  const node = isRunning ? firstNode : findWorkingNode(world, evs);
-  const command = parseCommand(commandValue(usesStore ? { ...step, ...names } : step, node));
-  if (!command.ok) throw new Error(command.error.message);
-  return command.value;
 }

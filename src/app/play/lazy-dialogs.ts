@@ -3,8 +3,10 @@ import { lazyView } from '#ui';
 
 /** Loads the dialogs and the wiring list, which the room does not show until the trainee opens one. */
 async function loadDialogs() {
-  const [dialogs] = await Promise.all([import('./dialogs.ts'), loadTranslations('game')]);
-  return dialogs;
+  const text = loadTranslations('game');
+  const { BriefingDialog, HelpDialog, PartsShelfDialog, WiringPanel } = await import('./dialogs.ts');
+  await text;
+  return { BriefingDialog, HelpDialog, PartsShelfDialog, WiringPanel };
 }
 
 export const BriefingDialog = lazyView(async () => (await loadDialogs()).BriefingDialog);

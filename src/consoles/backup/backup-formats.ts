@@ -2,15 +2,16 @@ import type { TFunction } from 'i18next';
 import { toCalendarDate } from '#content';
 import type { World } from '#domain';
 import { currentLanguage, formatClock, formatDuration } from '#i18n';
-import { hours } from '#kernel';
 import { formatDate } from '../shared/calendar.ts';
+
+const DAY_MS = 86_400_000;
 
 /** The days of the week, where 0 is Monday. */
 export const weekdays: readonly number[] = [0, 1, 2, 3, 4, 5, 6];
 
 export const formatWeekday = (day: number, weekday: 'long' | 'short'): string =>
   new Intl.DateTimeFormat(currentLanguage().tag, { weekday, timeZone: 'UTC' }).format(
-    toCalendarDate(day * hours(24)),
+    toCalendarDate(day * DAY_MS),
   );
 
 export const formatTimestamp = ({ startsAtMs }: World, at: number): string =>

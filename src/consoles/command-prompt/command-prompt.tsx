@@ -50,8 +50,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   }, [startedConsoles, session, openConsole]);
   useInitialFocus(input);
   useLayoutEffect(() => {
-    const last = terminal.nextId;
-    if (last > 0 && screen.current !== null) screen.current.scrollTop = screen.current.scrollHeight;
+    if (terminal.nextId > 0 && screen.current) screen.current.scrollTop = screen.current.scrollHeight;
   }, [terminal.nextId]);
   const keys = useLineKeys({ control, line, setLine, session });
   const isWaiting = waiting !== null;
