@@ -48,12 +48,13 @@ export function findLastBackedUpLog(
   placed: StoreWithStorageGroup,
 ): number | null {
   const logSignature = getLogStream(world, placed.group).signature;
-  const chain = (evs.backups ?? []).flatMap((backup) => {
+  const isInChain = (backup: StoreBackup): boolean => {
     const saved = truncatesLogs(backup.backupType) ? findSavedStore(backup, placed) : undefined;
-    const matches = saved?.signature === placed.store.file?.signature && saved?.logSignature === logSignature;
-    return matches ? [saved] : [];
-  });
-  return chain.some(({ image }) => image !== undefined) ? (chain.at(-1)?.logs[1] ?? null) : null;
+    return saved?.signature === placed.store.file?.signature && saved?.logSignature === logSignature;
+  };
+  const full = evs.backups?.findLast((backup) => backup.backupType === 'normal' && isInChain(backup));
+  const last = full === undefined ? undefined : evs.backups?.findLast(isInChain);
+  return last === undefined ? null : (findSavedStore(last, placed)?.logs[1] ?? null);
 }
 
 /** Whether the backups and the logs on disk would restore a store to its present state (D-40). */
