@@ -10,6 +10,7 @@ mailUsers: 300
 mailboxes:
   EVS1: { users: 300, logsSince: 144h }
 certification: [70-284.storage, 70-293.plan-backups]
+examLab: false
 tools:
   - cluster-administrator
   - event-viewer

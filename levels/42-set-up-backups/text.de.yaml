@@ -14,7 +14,8 @@ briefing:
     entfernen Sie diese Gruppe anschließend. Fällt in dieser Woche eine Datenbank aus, stellen Sie sie aus der
     Sicherung am ursprünglichen Speicherort wieder her.
   - >-
-    Vorgaben: Sicherung und Test dürfen den Betrieb nicht unterbrechen. Der nächtliche Auftrag darf sich nicht
+    Vorgaben: Sie haben zwei Tage Zeit.
+    Sicherung und Test dürfen den Betrieb nicht unterbrechen. Der nächtliche Auftrag darf sich nicht
     mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden. Zugestellte E-Mails dürfen nicht verloren
     gehen.
 plan:

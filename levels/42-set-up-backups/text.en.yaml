@@ -10,7 +10,8 @@ briefing:
     the mailbox store to a recovery storage group, and then remove that group. If a database fails this week,
     restore it from backup to its original location.
   - >-
-    Constraints: The backups and the test must not interrupt users. The nightly job must not overlap online
+    Constraints: Finish within two days.
+    The backups and the test must not interrupt users. The nightly job must not overlap online
     maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
 plan:
   - { label: EVS1, value: '300 users, on NODE1' }

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 43-log-drive-filling-up
-chapter: cases
+chapter: call
 course: { minutes: 25, difficulty: 2, skills: [diagnosis, backup, exchange], buildsOn: [42-set-up-backups, 31-half-the-house] }
 weekday: friday
 starts: "09:00"
@@ -8,6 +8,7 @@ deadline: 12h
 horizon: 24h
 mailUsers: 500
 certification: [70-284.storage, 70-293.plan-backups]
+examLab: false
 monitoring: alarms
 tools:
   - cluster-administrator
@@ -258,4 +259,4 @@ causes:
     required: true
     clues: [{ kind: emptyPort, name: ARRAY1/psu2 }]
   - { id: disk-full, for: drive-full, role: trigger, kind: diskFull, components: ["Disk L:", EVS1] }
-  - { id: damage, role: test, kind: databaseCorruption, fault: failure, fixed: [{ kind: mailRecovered, evs: EVS1 }] }
+  - { id: damage, role: test, kind: databaseCorruption, fault: failure, fixed: [{ kind: faultMended, fault: failure }] }

@@ -14,7 +14,8 @@ briefing:
     schützt. Beseitigen Sie außerdem alles, was eine Wiederherstellung behindert oder die Redundanz
     einschränkt, und beheben Sie weitere Störungen, die heute auftreten.
   - >-
-    Vorgaben: Sobald Laufwerk L voll ist, hebt Exchange die Bereitstellung aller Informationsspeicher der
+    Vorgaben: Sie haben bis 21:00 Uhr Zeit.
+    Sobald Laufwerk L voll ist, hebt Exchange die Bereitstellung aller Informationsspeicher der
     Speichergruppe auf. Jeder Informationsspeicher muss sich ohne Verlust von E-Mails wiederherstellen lassen.
 plan:
   - { label: EVS1, value: 'Auf NODE1, eine Speichergruppe' }
@@ -257,7 +258,7 @@ tickets:
     from: Jan Peters, Vertrieb
     says: >-
       Meine Weiterleitungsregel und die automatische Antwort eines Kunden haben sich seit heute früh unseren
-      Katalog hin- und hergeschickt. Ich habe die Regel gelöscht. Das war hoffentlich nicht schlimm.
+      Katalog hin- und hergeschickt. Ich habe die Regel gelöscht, aber einige Nachrichten warten noch.
   failure:
     from: Sekretariat der Geschäftsleitung
     says: >-

@@ -12,7 +12,8 @@ briefing:
     nightly backup protects every store. Also fix anything that would hinder a restore or reduce redundancy,
     and handle any other failure that occurs today.
   - >-
-    Constraints: When drive L is full, Exchange dismounts every store in the storage group. You must be able
+    Constraints: Finish by 9:00 PM.
+    When drive L is full, Exchange dismounts every store in the storage group. You must be able
     to restore each store without losing email.
 plan:
   - { label: EVS1, value: 'On NODE1, one storage group' }
@@ -219,7 +220,7 @@ tickets:
     from: Jan Peters, Sales
     says: >-
       My forwarding rule and a customer's auto-reply have been sending our catalog back and forth since early
-      this morning. I've deleted the rule. I hope that didn't cause any trouble.
+      this morning. I've deleted the rule, but some messages are still queued.
   failure:
     from: Executive office
     says: None of the managers can open their mailboxes. They need this week's email for the board meeting.

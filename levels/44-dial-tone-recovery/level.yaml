@@ -10,6 +10,7 @@ mailUsers: 500
 mailboxes:
   EVS1: { users: 500, storeSize: 60GB }
 certification: [70-284.storage, 70-293.plan-backups]
+examLab: false
 tools:
   - cluster-administrator
   - event-viewer

@@ -16,7 +16,8 @@ briefing:
     Sie zum Schluss die Speichergruppe für die Wiederherstellung und erstellen Sie eine vollständige
     Sicherung.
   - >-
-    Vorgaben: Es dürfen keine E-Mails verloren gehen, auch keine, die während der Arbeiten eintreffen.
+    Vorgaben: Sie haben bis Mitternacht Zeit.
+    Es dürfen keine E-Mails verloren gehen, auch keine, die während der Arbeiten eintreffen.
     Verschieben oder löschen Sie keine Transaktionsprotokolle. Die Zeit mit leerem Postfach zählt zu 30 % als
     Ausfallzeit. Der Tausch erfordert eine zweite Unterbrechung. Bereiten Sie ihn vor, damit sie kurz bleibt.
 plan:

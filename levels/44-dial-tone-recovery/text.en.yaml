@@ -13,7 +13,8 @@ briefing:
     into a recovery storage group. Then swap the two databases and merge the new email into the original
     database. Finally, delete the recovery storage group and run a full backup.
   - >-
-    Constraints: Do not lose any email, including messages that arrive during the recovery. Do not move or
+    Constraints: Finish by midnight.
+    Do not lose any email, including messages that arrive during the recovery. Do not move or
     delete the transaction logs. Time with an empty mailbox counts as 30% downtime. The swap requires a second
     outage, so prepare for it and keep it short.
 plan:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 45-corrupt-database
-chapter: cases
+chapter: call
 course: { minutes: 20, difficulty: 3, skills: [diagnosis, exchange, backup], buildsOn: [42-set-up-backups, 31-half-the-house] }
 weekday: thursday
 starts: "08:30"
@@ -10,6 +10,7 @@ mailUsers: 500
 mailboxes:
   EVS1: { users: 500, storageGroups: 2 }
 certification: [70-284.storage, 70-293.plan-backups]
+examLab: false
 monitoring: alarms
 tools:
   - cluster-administrator
@@ -134,7 +135,7 @@ causes:
     role: root
     kind: databaseCorruption
     components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:"]
-    fixed: [{ kind: storesHealthy, evs: EVS1 }, { kind: mailRecovered, evs: EVS1 }]
+    fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues: [{ kind: store, name: EVS1 }, { kind: event, id: 447, computer: NODE1 }]
   - id: damaged-with-recovery-group
@@ -142,7 +143,7 @@ causes:
     role: root
     kind: databaseCorruption
     components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:"]
-    fixed: [{ kind: storesHealthy, evs: EVS1 }, { kind: mailRecovered, evs: EVS1 }]
+    fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues: [{ kind: store, name: EVS1 }, { kind: event, id: 447, computer: NODE1 }]
   - id: recovery-group
@@ -158,7 +159,7 @@ causes:
     role: root
     kind: logFileMissing
     components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk L:", NODE1]
-    fixed: [{ kind: storesHealthy, evs: EVS1 }, { kind: mailRecovered, evs: EVS1 }]
+    fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues:
       - { kind: store, name: EVS1 }
@@ -169,7 +170,7 @@ causes:
     role: root
     kind: databaseCorruption
     components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:", ARRAY1]
-    fixed: [{ kind: storesHealthy, evs: EVS1 }, { kind: mailRecovered, evs: EVS1 }]
+    fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues: [{ kind: event, id: 474, computer: NODE1 }, { kind: event, id: 8012, computer: NODE1 }]
   - id: drive-full
@@ -177,7 +178,7 @@ causes:
     role: root
     kind: diskFull
     components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1)]
-    fixed: [{ kind: storesHealthy, evs: EVS1 }, { kind: mailRecovered, evs: EVS1 }]
+    fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues:
       - { kind: store, name: EVS1 }

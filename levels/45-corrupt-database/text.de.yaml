@@ -13,7 +13,8 @@ briefing:
     und sämtliche E-Mails enthalten. Erstellen Sie danach eine neue vollständige Sicherung und sorgen Sie für
     vollständige Redundanz.
   - >-
-    Vorgaben: Es dürfen keine zugestellten E-Mails verloren gehen. Second Storage Group muss verfügbar
+    Vorgaben: Sie haben bis 16:30 Uhr Zeit.
+    Es dürfen keine zugestellten E-Mails verloren gehen. Second Storage Group muss verfügbar
     bleiben, denn auch dort zählt jede Unterbrechung als Ausfallzeit.
 plan:
   - { label: EVS1, value: 'Auf NODE1, Datenbanken auf Laufwerk S, Transaktionsprotokolle auf Laufwerk L' }
@@ -52,14 +53,12 @@ objectives:
           Wählen Sie im Kontextmenü der neuen Gruppe „Wiederherzustellende Datenbank hinzufügen“ und fügen Sie
           Mailbox Store (EVS1) hinzu.
         - >-
-          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
-          danach „Erweiterter Modus“.
+          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann „Erweiterter Modus“.
         - >-
           Zeigen Sie auf der Registerkarte „Medien wiederherstellen und verwalten“ die Sicherungen von EVS1
-          an. Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin diesen
-          Speicher. Wählen Sie „Wiederherstellung starten“.
+          an. Markieren Sie die letzte normale Sicherung, die Mailbox Store (EVS1) enthält, und darin den Speicher. Wählen Sie „Wiederherstellung starten“.
         - >-
-          Geben Sie S:\Restore als temporären Speicherort an. Aktivieren Sie „Letzter Wiederherstellungssatz“
+          Geben Sie S:\Restore als temporären Speicherort ein. Aktivieren Sie „Letzter Wiederherstellungssatz“
           und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
         - >-
           Wählen Sie im Kontextmenü des Postfachspeichers unter Recovery Storage Group „Postfachdaten
@@ -84,8 +83,7 @@ objectives:
         Stellen Sie alle Informationsspeicher bereit und führen Sie eine normale Sicherung beider
         Speichergruppen aus. Inkrementelle und differenzielle Sicherungen enthalten nur die Protokolle.
       - - >-
-          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und
-          danach „Erweiterter Modus“.
+          Wählen Sie auf NODE1 „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ > „Sicherung“ und dann „Erweiterter Modus“.
         - >-
           Wählen Sie auf der Registerkarte „Sichern“ unter „Microsoft Exchange Server“ den Server EVS1 aus.
           Wählen Sie die Sicherungsart „Normal“ und danach „Sicherung starten“.

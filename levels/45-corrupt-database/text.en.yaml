@@ -12,7 +12,8 @@ briefing:
     Task: Find the cause, and return every store to a healthy state with all of its email. Then run a new full
     backup, and make sure that the cluster is fully redundant.
   - >-
-    Constraints: Do not lose any delivered email. Keep Second Storage Group available, because any
+    Constraints: Finish by 4:30 PM.
+    Do not lose any delivered email. Keep Second Storage Group available, because any
     interruption for its users also counts as downtime.
 plan:
   - { label: EVS1, value: 'On NODE1, databases on drive S, transaction logs on drive L' }
@@ -48,13 +49,13 @@ objectives:
           for both paths.
         - Right-click the new group, select “Add Database to Recover”, and add Mailbox Store (EVS1).
         - >-
-          On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
-          select “Advanced Mode”.
+          On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and
+          switch to “Advanced Mode”.
         - >-
           On the “Restore and Manage Media” tab, show the backups of EVS1. Select the most recent normal
-          backup that contains Mailbox Store (EVS1), select that store, and then select “Start Restore”.
+          backup that contains Mailbox Store (EVS1), select the store, and then select “Start Restore”.
         - >-
-          Enter S:\Restore as the temporary location. Select “Last Restore Set” and “Mount Database After
+          For the temporary location, enter S:\Restore. Select “Last Restore Set” and “Mount Database After
           Restore”, and then select “OK”.
         - Right-click the store under Recovery Storage Group and select “Recover Mailbox Data”.
   redundancy:
@@ -77,8 +78,8 @@ objectives:
         Mount all stores, and then run a normal backup of both storage groups. An incremental or differential
         backup saves only the logs.
       - - >-
-          On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and then
-          select “Advanced Mode”.
+          On NODE1, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and
+          switch to “Advanced Mode”.
         - >-
           On the “Backup” tab, under “Microsoft Exchange Server”, select the check box for EVS1. Set the
           backup type to “Normal”, and then select “Start Backup”.

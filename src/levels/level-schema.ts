@@ -147,6 +147,7 @@ export const levelSchema = z.strictObject({
     .describe('The level details shown on the course map.'),
   weekday: z.enum(weekdays).describe('The day of the week on which the level starts.'),
   starts: timeOfDay,
+  examLab: z.boolean().optional().describe('Set to false to keep exams from drawing this level.'),
   deadline: durationSchema.describe('The time limit for completing the level.'),
   horizon: durationSchema.describe('The service period over which availability is calculated.'),
   mailUsers: z.int().min(1).max(100_000),

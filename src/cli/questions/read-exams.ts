@@ -34,12 +34,14 @@ export function readExamLabIfEligible(folder: string): readonly ExamLab[] {
   const {
     id,
     coach,
+    examLab,
     certification = [],
     course,
   } = (readYamlFile(joinIgnoringCase(folder, 'level.yaml')).value ?? {}) as Partial<LevelFileInput>;
   // Exam tasks look up a level by folder name, so the ID must match it.
   return id !== basename(folder) ||
     coach === 'on' ||
+    examLab === false ||
     typeof course?.minutes !== 'number' ||
     !Array.isArray(certification)
     ? []

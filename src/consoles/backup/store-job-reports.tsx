@@ -24,6 +24,9 @@ interface BackupReportProps {
   readonly backup: StoreBackup;
 }
 
+/** Log file names contain the generation in hexadecimal (D-2). */
+const formatGeneration = (log: number): string => `${log} (0x${log.toString(16).toUpperCase()})`;
+
 /** The report on a finished backup. It lists the stores that were not saved first, each with the reason. */
 export function BackupReport({ world, server, backup }: BackupReportProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
@@ -107,7 +110,11 @@ function RestoreAdvice({ result, folder }: { result: RestoreResult; folder: stri
       {failure === undefined || gap !== undefined ? null : (
         <p>{t('result.interrupted', { reason: localizeEventParams(failure, translate).reason })}</p>
       )}
-      {gap === undefined ? null : <p>{t('result.gap', { first: gap.first, last: gap.last, folder })}</p>}
+      {gap === undefined ? null : (
+        <p>
+          {t('result.gap', { first: formatGeneration(gap.first), last: formatGeneration(gap.last), folder })}
+        </p>
+      )}
       {isPending && gap === undefined ? <p>{t('result.pending', { folder })}</p> : null}
       {isRestored && result.isInRecoveryGroup ? <p>{t('result.recoveryGroup')}</p> : null}
     </>

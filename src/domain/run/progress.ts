@@ -5,6 +5,7 @@ import { findEvsByName, findGroupByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
+import { countDismountedMailboxes } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import type { Predicate } from './predicate.ts';
@@ -113,7 +114,10 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   faultSurvived: (world, { fault }) => ({
-    parts: onlineEvsItems(world),
+    parts: evsItems(
+      world,
+      (evs) => mailServiceState(world, evs.id) === 'up' && countDismountedMailboxes(world, evs) === 0,
+    ),
     isAwaited: isFaultPending(world, fault),
   }),
   faultMended: (world, { fault }) => ({ parts: [], isAwaited: isFaultPending(world, fault) }),
