@@ -8,6 +8,7 @@ import { formatDate } from '../shared/calendar.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { buildCancelCommand } from './backup-model.ts';
 import { BackupProgressDialog } from './backup-progress.tsx';
+import { YesNoPrompt } from './yes-no-prompt.tsx';
 
 export interface BackupJobDialogProps {
   readonly job: Job;
@@ -37,17 +38,11 @@ export function BackupJobDialog(props: BackupJobDialogProps): ReactNode {
 function RestartPrompt({ computer, commands, onClose }: BackupJobDialogProps): ReactNode {
   const { t } = useTranslation('consoles-backup');
   return (
-    <MessageBox
-      kind="question"
-      title={t('title')}
-      buttons={['yes', 'no']}
-      onAnswer={(answer) => {
-        onClose();
-        if (answer === 'yes') commands.submit({ type: 'restartComputer', node: computer.name });
-      }}
-    >
-      {t('progress.restart')}
-    </MessageBox>
+    <YesNoPrompt
+      question={t('progress.restart')}
+      onYes={() => void commands.submit({ type: 'restartComputer', node: computer.name })}
+      onClose={onClose}
+    />
   );
 }
 

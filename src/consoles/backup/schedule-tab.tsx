@@ -2,12 +2,13 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackupSchedule, ExchangeVirtualServer, World } from '#domain';
 import { listSelectedStores, msUntilScheduledBackup } from '#domain/selectors';
-import { Button, type ListColumn, ListView, MessageBox } from '#ui';
+import { Button, type ListColumn, ListView } from '#ui';
 import { PropertyList } from '../shared/property-list.tsx';
 import { formatMedia, formatTimestamp, formatWeekday } from './backup-formats.ts';
 import { type BackupContext, toDestination } from './backup-model.ts';
 import { getDefaultStoreFile, listBackupServers, toBackupDraft } from './backup-selection.ts';
 import { ScheduleDialog, type ScheduleDialogProps } from './schedule-dialog.tsx';
+import { YesNoPrompt } from './yes-no-prompt.tsx';
 
 interface ScheduleRow {
   readonly id: string;
@@ -96,17 +97,11 @@ function EditDialog({
 function DeletePrompt(props: ScheduleRow & { onDelete: () => void; onClose: () => void }): ReactNode {
   const { t } = useTranslation('consoles-backup');
   return (
-    <MessageBox
-      kind="question"
-      title={t('title')}
-      buttons={['yes', 'no']}
-      onAnswer={(answer) => {
-        props.onClose();
-        if (answer === 'yes') props.onDelete();
-      }}
-    >
-      {t('jobs.confirmDelete', { name: props.schedule.name, server: props.evs.name })}
-    </MessageBox>
+    <YesNoPrompt
+      question={t('jobs.confirmDelete', { name: props.schedule.name, server: props.evs.name })}
+      onYes={props.onDelete}
+      onClose={props.onClose}
+    />
   );
 }
 

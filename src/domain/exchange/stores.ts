@@ -129,6 +129,10 @@ export function countDismountedMailboxes(world: World, evs: ExchangeVirtualServe
     .reduce((sum, { store }) => sum + store.mailboxes, 0);
 }
 
+/** Whether the server is up and every store that contains mailboxes is mounted. */
+export const areAllMailboxesMounted = (world: World, evs: ExchangeVirtualServer): boolean =>
+  mailServiceState(world, evs.id) === 'up' && countDismountedMailboxes(world, evs) === 0;
+
 /** Lists the running mailbox moves whose source is this server. */
 function movesFrom(world: World, evs: ExchangeVirtualServer): readonly JobOf<'moveMailboxes'>[] {
   return listJobsByKind(world, 'moveMailboxes').filter(
@@ -196,6 +200,8 @@ export function listAllowedDataDriveLetters(world: World, evs: ExchangeVirtualSe
     return letter === undefined ? [] : [letter];
   });
 }
+
+export const folderOfPath = (path: string): string => path.replace(/\\[^\\]*$/, '');
 
 /** Returns the uppercase drive letter of a path, or an empty string if it has none. */
 export function driveLetterOfPath(path: string): string {

@@ -1,4 +1,6 @@
 import type { DomainEventType } from '../core/event-types.ts';
+import { savesDatabases } from '../exchange/databases/backup-history.ts';
+import type { StoreBackupType } from '../exchange/databases/world.ts';
 import type { LogData, LogStatus } from './log-context.ts';
 import type { routineEventDefinitions } from './routine-events.ts';
 
@@ -50,7 +52,7 @@ const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean 
   rights.split(',').includes('logOnAsService');
 
 const isFullBackup = ({ backupType }: { readonly backupType: string }): boolean =>
-  backupType === 'normal' || backupType === 'copy';
+  savesDatabases(backupType as StoreBackupType);
 
 /** A failed logon (1069), a missing group membership (5) or a missing privilege (1314). */
 export function missingRightsStatus(data: LogData<'service.rightsMissing'>): number {

@@ -16,6 +16,7 @@ import {
 import { getEvsMonitoringStatus } from '../exchange/exchange-servers.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import {
+  areAllMailboxesMounted,
   countDismountedMailboxes,
   getDismountReason,
   logsShareDatabaseDisk,
@@ -39,11 +40,7 @@ type Evaluator<K extends PredicateKind> = (
  * its storage groups is dismounted (L-6).
  */
 const allMailboxesAvailable = (world: World): boolean =>
-  listScoredEvss(world).every(
-    (evs) =>
-      evs.users === 0 ||
-      (mailServiceState(world, evs.id) === 'up' && countDismountedMailboxes(world, evs) === 0),
-  );
+  listScoredEvss(world).every((evs) => evs.users === 0 || areAllMailboxesMounted(world, evs));
 
 /** Whether the group is online, idle and not about to move, as it may be when a node has just come up. */
 function isGroupStable(world: World, group: Group): boolean {

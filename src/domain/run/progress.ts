@@ -5,7 +5,7 @@ import { findEvsByName, findGroupByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
-import { countDismountedMailboxes } from '../exchange/stores.ts';
+import { areAllMailboxesMounted } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import type { Predicate } from './predicate.ts';
@@ -114,10 +114,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   faultSurvived: (world, { fault }) => ({
-    parts: evsItems(
-      world,
-      (evs) => mailServiceState(world, evs.id) === 'up' && countDismountedMailboxes(world, evs) === 0,
-    ),
+    parts: evsItems(world, (evs) => areAllMailboxesMounted(world, evs)),
     isAwaited: isFaultPending(world, fault),
   }),
   faultMended: (world, { fault }) => ({ parts: [], isAwaited: isFaultPending(world, fault) }),

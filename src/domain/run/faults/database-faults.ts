@@ -30,7 +30,7 @@ import {
   withLogs,
 } from '../../exchange/databases/transaction-logs.ts';
 import { freeSpaceAtPathMb } from '../../exchange/free-space.ts';
-import { storesOf } from '../../exchange/stores.ts';
+import { folderOfPath, storesOf } from '../../exchange/stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../../exchange/world.ts';
 import type { FaultTarget } from '../goal.ts';
 import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
@@ -187,7 +187,7 @@ const dataDriveFull: FaultSpec = {
   ...onServer,
   inject: injectIntoStore((tx, located) => {
     const { evs, store } = located;
-    const path = `${store.database.replace(/\\[^\\]*$/, '')}\\${FILLER_NAME}`;
+    const path = `${folderOfPath(store.database)}\\${FILLER_NAME}`;
     const old = evs.looseFiles?.find((file) => sameName(file.path, path));
     const addedMb = Math.max(0, freeSpaceAtPathMb(tx.world, path) - DATABASE_GROWTH_MB + LOG_FILE_MB);
     const sizeMb = addedMb + (old?.kind === 'other' ? old.sizeMb : 0);

@@ -17,7 +17,13 @@ import {
 } from '../../commands/exchange-support.ts';
 import { freeSpaceAtPathMb } from '../../free-space.ts';
 import { findUnresolvedStorePath } from '../../store-paths.ts';
-import { databaseMb, getStoreDismountReason, isStorageGroupBeingMoved, listAllStores } from '../../stores.ts';
+import {
+  databaseMb,
+  folderOfPath,
+  getStoreDismountReason,
+  isStorageGroupBeingMoved,
+  listAllStores,
+} from '../../stores.ts';
 import { findSavedStore } from '../backup-history.ts';
 import { hasMediaProblem } from '../backups.ts';
 import { isOnSystemDrive } from '../loose-files.ts';
@@ -64,7 +70,7 @@ function checkFolder(world: World, { evs, store }: LocatedStore, folder: string)
   const isInUse = listAllStores(evs).some(
     (other) =>
       sameName(other.group.logPath, folder) ||
-      sameName(other.store.database.replace(/\\[^\\]*$/, ''), folder) ||
+      sameName(folderOfPath(other.store.database), folder) ||
       (other.store !== store && sameName(other.store.file?.pendingRestore?.folder ?? '', folder)),
   );
   return (
