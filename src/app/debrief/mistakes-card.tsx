@@ -68,7 +68,7 @@ const isOverPar = ({ lostUserMs, floorUserMs }: ScoreReport): boolean =>
 function NoMistakes({ report }: Pick<Props, 'report'>) {
   const { t } = useTranslation('debrief');
   const own = minutesOf(report, 'ownAction');
-  if (report.dataLoss) return <p>{t('mistakes.lostMail')}</p>;
+  if (report.dataLoss && report.outcome !== 'running') return <p>{t('mistakes.lostMail')}</p>;
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
   if (own === 0) return <p>{t('mistakes.none')}</p>;
   const key = isOverPar(report) ? 'mistakes.ownOverPar' : 'mistakes.ownWithinPar';
