@@ -31,6 +31,7 @@ const failures: Readonly<Record<TranslationKeyOf<'cluster-log', 'failure'>, true
   exchangeMissing: true,
   exchangeOlder: true,
   evsNotUpgraded: true,
+  exchangePartlyUpdated: true,
   serviceDisabled: true,
   serviceMissing: true,
   secondEvsOnNode: true,

@@ -165,7 +165,10 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   removeExchange: ({ node }) => node,
   recordSetup: ({ node, file }) => `${node}, ${file}`,
   removeVirtualServer: ({ resource }) => resource,
-  upgradeVirtualServer: ({ resource }) => resource,
+  upgradeVirtualServer: ({ resource, together = [] }) => [resource, ...together].join(', '),
+  cancelVirtualServerUpgrade: ({ server }) => server,
+  installExchangeServicePack: ({ node, pack }) => `${node}, SP${pack}`,
+  cancelExchangeServicePack: ({ node }) => node,
   createStorageGroup: ({ server, storageGroup }) => `${server}, ${storageGroup}`,
   createMailboxStore: ({ server, store }) => `${server}, ${store}`,
   backUpStores: ({ server, backupType }, _, translate) =>

@@ -24,6 +24,7 @@ const reasons: readonly string[] = [
   'exchangeMissing',
   'exchangeOlder',
   'evsNotUpgraded',
+  'exchangePartlyUpdated',
   'secondEvsOnNode',
   'directoryUnreachable',
   'folderMissing',

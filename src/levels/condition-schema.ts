@@ -11,12 +11,15 @@ const resourceTypes = [
 ] as const;
 
 const count = z.int().min(1).max(8);
+const pack = z.int().min(1).max(2).describe('The Exchange service pack number.');
 
 /** A condition that completes an objective or triggers a fault. */
 export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('clusterFormed'), nodes: count }),
   z.strictObject({ kind: z.literal('resourceTypeOnline'), resourceType: z.enum(resourceTypes) }),
   z.strictObject({ kind: z.literal('exchangeInstalled'), nodes: count }),
+  z.strictObject({ kind: z.literal('nodesUpdated'), pack, nodes: count }),
+  z.strictObject({ kind: z.literal('evsUpgraded'), evs: evsNameSchema, pack }),
   z.strictObject({ kind: z.literal('evsOnline'), count }),
   z.strictObject({ kind: z.literal('everyoneServed') }),
   z.strictObject({ kind: z.literal('shiftOver') }),

@@ -94,6 +94,7 @@ function buildBaseCluster(plan: LabInventory, seed: number, startMs: number): Wo
   builder.prepareWindows();
   builder.buildCluster();
   if (plan.exchange) builder.installExchange();
+  if (plan.exchange && plan.servicePack !== undefined) builder.installExchangeServicePack(plan.servicePack);
   const [oldest] = clusterCache.keys();
   if (clusterCache.size >= MAX_CACHED_CLUSTERS && oldest !== undefined) clusterCache.delete(oldest);
   clusterCache.set(key, builder.world);
@@ -137,8 +138,9 @@ function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>):
     quorum: kind,
     witness: typeof given.quorum === 'object' && given.quorum.witness === true,
     disks: given.nodes.length === 0 ? 0 : ownDisks + forDtc + 1,
-    exchange: evs.length > 0,
+    exchange: evs.length > 0 || (given.servicePack ?? 0) > 0,
     version: given.profile === 'exchange2000' ? '2000' : null,
+    servicePack: given.servicePack === 0 ? undefined : given.servicePack,
     recipientPolicies: given.recipientPolicies ?? [],
     prepared: given.prepared ?? 'all',
     editions: given.editions ?? {},

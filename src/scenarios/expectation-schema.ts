@@ -70,6 +70,7 @@ export const expectSchema = z.strictObject({
   mounted: z.boolean().optional(),
   mailboxes: count.optional(),
   exchangeServers: z.array(name).optional(),
+  servicePack: z.union([z.strictObject({ node: name }), z.strictObject({ evs: name })]).optional(),
   monitoring: z.strictObject({ evs: name }).optional(),
   status: z.enum(['available', 'critical', 'unreachable']).optional(),
   ...environmentExpectationFields,

@@ -7,11 +7,9 @@ import {
   findNetworkByName,
   findNodeByName,
   findResourceByName,
-  getEvsMonitoringStatus,
   groupState,
   interfaceState,
   isRunningAsClusterMember,
-  listExchangeVirtualServers,
   listWindowsEvents,
   lostUserMsForEvs,
   networkState,
@@ -25,6 +23,7 @@ import {
 } from '#domain';
 import { checkRunningProgram, checkStore, checkStoreBackup } from './database-expectations.ts';
 import { checkAvailabilityRisk, checkCpuUsage, checkVolume } from './disk-steps.ts';
+import { checkMonitoring, checkServers, checkServicePack } from './exchange-expectations.ts';
 import { checkMaintenanceRun } from './goexchange-steps.ts';
 import { checkConfigurationAnalysis, checkDiskVisibility, type ExpectationCheckResult } from './hardware.ts';
 import type { HelpDesk } from './help-desk.ts';
@@ -87,6 +86,7 @@ const selectors = [
   'usersWithMail',
   'running',
   'complaint',
+  'servicePack',
 ] as const;
 
 /** A key that identifies the subject of an expectation. */
@@ -146,6 +146,7 @@ const checkers: Readonly<Record<ExpectationSelectorKey, Checker>> = {
   risk: checkAvailabilityRisk,
   goexchange: checkMaintenanceRun,
   usersWithMail: checkMailboxAccess,
+  servicePack: checkServicePack,
   running: checkRunningProgram,
   complaint: (world, expected, { helpDesk }) => helpDesk.check(world, expected),
 };
@@ -313,19 +314,6 @@ function checkStartOrder(
   const inOrder = firsts.every((place, index) => index === 0 || place > (firsts[index - 1] ?? -1));
   const order = firsts.toSorted((a, b) => a - b).map((place) => starts[place]?.name);
   return inOrder ? null : `the resources started in this order: ${order.join(', ')}`;
-}
-
-/** Checks the Servers list in Exchange System Manager. */
-function checkServers(world: World, { exchangeServers: wanted = [] }: Expectation): ExpectationCheckResult {
-  const found = listExchangeVirtualServers(world).map((evs) => evs.name);
-  return found.join() === wanted.join() ? null : `the Exchange servers are ${found.join(', ')}`;
-}
-
-function checkMonitoring(world: World, { monitoring, status }: Expectation): ExpectationCheckResult {
-  const evs = findEvsByName(world, monitoring?.evs ?? '');
-  if (evs === undefined) return `EVS ${monitoring?.evs} does not exist`;
-  const { state } = getEvsMonitoringStatus(world, evs);
-  return status === undefined || status === state ? null : `${evs.name} is ${state}`;
 }
 
 /** Checks an EVS's downtime since the start of the scenario, in user-minutes. */

@@ -147,6 +147,20 @@ export class LabBuilder {
     }
   }
 
+  /** Updates one node at a time, and then returns the Cluster Group to its owner (Y-9). */
+  installExchangeServicePack(pack: 1 | 2): void {
+    const owner = this.ownerOf('Cluster Group');
+    for (const node of this.#members) {
+      this.submitWhenAllowed({ type: 'installExchangeServicePack', node, pack });
+      this.waitForJobs(node);
+      this.waitUntil(`node ${node} restarts`, () => this.stateOf(node) === 'Down');
+      this.waitUntil(`node ${node} is Up`, () => this.stateOf(node) === 'Up');
+      this.awaitOnline('Cluster Group');
+    }
+    this.moveTo('Cluster Group', owner);
+    this.awaitOnline('Cluster Group');
+  }
+
   /** Creates a resource with its specified properties and leaves it offline. */
   addResource(group: string, resource: GivenResource): void {
     const { behaviour: _later, ...plain } = resource;

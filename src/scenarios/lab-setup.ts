@@ -51,6 +51,8 @@ export interface LabInventory {
   readonly exchange: boolean;
   /** The Exchange version to install: `2000`, or null for Exchange 2003 (E-77). */
   readonly version: '2000' | null;
+  /** The Exchange service pack on every node, if any. */
+  readonly servicePack?: 1 | 2 | undefined;
   /** SMTP domains of recipient policies (E-36). */
   readonly recipientPolicies: readonly string[];
   /** Which of ForestPrep and DomainPrep have been run. */

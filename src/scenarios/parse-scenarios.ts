@@ -206,7 +206,8 @@ class ScenarioChecker {
         this.#reportIfUnknownName('evs', value.evs, [...at, key, 'evs']);
     }
     this.#reportIfUnknownName('evs', step.removeEvs, [...at, 'removeEvs']);
-    this.#reportIfUnknownName('evs', step.upgradeEvs, [...at, 'upgradeEvs']);
+    for (const evs of [step.upgradeEvs].flat()) this.#reportIfUnknownName('evs', evs, [...at, 'upgradeEvs']);
+    this.#reportIfUnknownName('evs', step.cancelUpgrade, [...at, 'cancelUpgrade']);
     this.#reportIfUnknownName('node', step.certificate, [...at, 'certificate']);
     this.#reportIfUnknownName('node', typeof step.setup === 'object' ? step.setup.node : step.setup, [
       ...at,

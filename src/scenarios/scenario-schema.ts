@@ -111,6 +111,8 @@ const quorumSchema = z.union([
 
 const givenSchema = z.strictObject({
   profile: z.enum(['exchange2003', 'exchange2000']).optional(),
+  /** The Exchange service pack on every node and EVS. */
+  servicePack: z.literal([0, 1, 2]).optional(),
   startsAt: clock.optional(),
   seed: z.number().int().min(0).max(0xffffffff).optional(),
   /** The cluster nodes. Empty if the scenario has only an NLB cluster or non-clustered computers. */
@@ -217,6 +219,8 @@ const simpleStep = {
     .union([
       name,
       z.strictObject({ node: name, do: setupAction, administrator: name.optional(), path: name.optional() }),
+      z.strictObject({ node: name, do: z.literal('servicePack'), number: z.literal([1, 2]) }),
+      z.strictObject({ node: name, do: z.literal('cancelServicePack') }),
     ])
     .optional(),
   ...accountSteps,
@@ -238,7 +242,8 @@ const simpleStep = {
   create: createSchema.optional(),
   delete: z.strictObject({ resource: name.optional(), group: name.optional() }).optional(),
   removeEvs: name.optional(),
-  upgradeEvs: name.optional(),
+  upgradeEvs: z.union([name, z.array(name).min(1).max(8)]).optional(),
+  cancelUpgrade: name.optional(),
   certificate: name.optional(),
   addDependency: z.strictObject({ from: name, on: name }).optional(),
   zones: z.record(name, z.array(name)).optional(),

@@ -47,16 +47,23 @@ type StepHandlers = {
 
 type SetupStep = Exclude<NonNullable<ScenarioStep['setup']>, string>;
 
-const setupHandlers = {
-  install: (node: string, { path }: SetupStep) => ({
-    ...installExchangeCommand(node),
-    ...omitUndefined({ path }),
-  }),
-  remove: (node: string) => ({ type: 'removeExchange', node }) as const,
-  forestPrep: (node: string, { administrator }: SetupStep) =>
-    ({ type: 'prepareForest', node, ...omitUndefined({ administrator }) }) as const,
-  domainPrep: (node: string) => ({ type: 'prepareDomain', node }) as const,
-};
+function setupCommand(step: SetupStep): Command {
+  const { node } = step;
+  switch (step.do) {
+    case 'install':
+      return { ...installExchangeCommand(node), ...omitUndefined({ path: step.path }) };
+    case 'remove':
+      return { type: 'removeExchange', node };
+    case 'forestPrep':
+      return { type: 'prepareForest', node, ...omitUndefined({ administrator: step.administrator }) };
+    case 'domainPrep':
+      return { type: 'prepareDomain', node };
+    case 'servicePack':
+      return { type: 'installExchangeServicePack', node, pack: step.number };
+    case 'cancelServicePack':
+      return { type: 'cancelExchangeServicePack', node };
+  }
+}
 
 const stepHandlers: StepHandlers = {
   pause: (node) => [{ type: 'pauseNode', node }],
@@ -64,9 +71,7 @@ const stepHandlers: StepHandlers = {
   evict: (node) => [{ type: 'evictNode', node }],
   add: (node) => [{ type: 'addNode', node, password: servicePassword }],
   installComponents: (value) => [{ type: 'installWindowsComponents', ...value }],
-  setup: (value) => [
-    typeof value === 'string' ? installExchangeCommand(value) : setupHandlers[value.do](value.node, value),
-  ],
+  setup: (value) => [typeof value === 'string' ? installExchangeCommand(value) : setupCommand(value)],
   ...accountStepHandlers,
   ...goExchangeStepHandlers,
   startService: (value) => [
@@ -112,7 +117,11 @@ const stepHandlers: StepHandlers = {
   nlb: (step, { plan, world }) => nlbStepToCommands(step, plan, world),
   create: createCommands,
   removeEvs: (evs, { world }) => [{ type: 'removeVirtualServer', resource: attendantName(world, evs) }],
-  upgradeEvs: (evs, { world }) => [{ type: 'upgradeVirtualServer', resource: attendantName(world, evs) }],
+  upgradeEvs(servers, { world }) {
+    const [resource = '', ...together] = [servers].flat().map((evs) => attendantName(world, evs));
+    return [{ type: 'upgradeVirtualServer', resource, ...(together.length === 0 ? {} : { together }) }];
+  },
+  cancelUpgrade: (server) => [{ type: 'cancelVirtualServerUpgrade', server }],
   certificate: (node) => [{ type: 'installCertificate', node }],
   addDependency: ({ from, on }, { world }) => [
     {

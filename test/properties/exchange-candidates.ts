@@ -60,6 +60,23 @@ export const exchangeCommandGenerators = {
     })),
   removeVirtualServer: (world) =>
     each(attendants(world), (resource) => ({ type: 'removeVirtualServer', resource })),
-  upgradeVirtualServer: (world) =>
-    each(attendants(world), (resource) => ({ type: 'upgradeVirtualServer', resource })),
+  upgradeVirtualServer: (world, pick) =>
+    each(attendants(world), (resource) => ({
+      type: 'upgradeVirtualServer',
+      resource,
+      ...(pick % 3 === 0 ? { together: [...attendants(world)] } : {}),
+    })),
+  cancelVirtualServerUpgrade: (world) =>
+    each(Object.values(world.entities.evs), ({ name }) => ({
+      type: 'cancelVirtualServerUpgrade',
+      server: name,
+    })),
+  installExchangeServicePack: (world, pick) =>
+    each(nodeNames(world), (node) => ({
+      type: 'installExchangeServicePack',
+      node,
+      pack: pick % 2 === 0 ? 1 : 2,
+    })),
+  cancelExchangeServicePack: (world) =>
+    each(nodeNames(world), (node) => ({ type: 'cancelExchangeServicePack', node })),
 } as const satisfies Readonly<Record<string, CommandGenerator>>;

@@ -55,6 +55,9 @@ const resources = [
   'removeRegistryCheckpoint',
   'removeVirtualServer',
   'upgradeVirtualServer',
+  'cancelVirtualServerUpgrade',
+  'installExchangeServicePack',
+  'cancelExchangeServicePack',
 ] as const;
 const building = [
   'setNetworkPriority',

@@ -63,7 +63,7 @@ cases:
 
   - id: D-60-dial-tone-recovery-restores-service-first-and-mail-later
     cites: [D-60, D-61, D-63, D-56]
-    given: &largeDisk { nodes: [A, B], evs: [{ name: EVS1, owner: A, free: 100GB }] }
+    given: &largeDisk { nodes: [A, B], servicePack: 1, evs: [{ name: EVS1, owner: A, free: 100GB }] }
     steps:
       - *backUp
       - wait: 4h

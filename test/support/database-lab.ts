@@ -21,7 +21,11 @@ type GivenEvs = NonNullable<LabDefinition['given']['evs']>[number];
 
 /** Builds a two-node cluster at 09:00 on Monday whose EVS has a log drive and growing logs. */
 export function buildDatabaseWorld(evs: Partial<GivenEvs> = {}): World {
-  const given = { nodes: ['A', 'B'], evs: [{ name: 'EVS1', owner: 'A', logDrive: '10GB', ...evs }] };
+  const given = {
+    nodes: ['A', 'B'],
+    servicePack: 1 as const,
+    evs: [{ name: 'EVS1', owner: 'A', logDrive: '10GB', ...evs }],
+  };
   const lab = buildLabFromDefinition({ given, steps: [], deeds: {}, checks: [] });
   if (!lab.ok) throw new Error(lab.error);
   return lab.value.stage.world();

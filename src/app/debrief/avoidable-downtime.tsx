@@ -21,6 +21,7 @@ const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'servi
   nodeOff: 'room',
   serviceStopped: 'cluster',
   exchangeMissing: 'services',
+  exchangeVersion: 'services',
   ownerExcluded: 'cluster',
   protocolDisabled: 'services',
   singleFeed: 'room',

@@ -318,6 +318,17 @@ export interface DomainEventDataByType extends DatabaseEventDataByType {
   'evs.removed': { evs: string; group: string };
   /** The virtual server was upgraded from Exchange 2000 to Exchange 2003 (E-77). */
   'evs.upgraded': { evs: string; group: string };
+  'evs.servicePackApplied': { evs: string; node: string; pack: number };
+  'evs.upgradeBlocked': { evs: string; node: string };
+  'exchange.servicePackInstalled': { node: string; pack: number };
+  'exchange.versionMismatch': {
+    resource: string;
+    group: string;
+    node: string;
+    evs: string;
+    nodeBuild: string;
+    serverBuild: string;
+  };
   'users.connected': { evs: string; users: number };
   /** The database files for these mailboxes were permanently lost. */
   'mail.destroyed': { evs: string; mailboxes: number };

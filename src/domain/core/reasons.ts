@@ -1,4 +1,5 @@
 import { databaseReasonCodes } from './database-reasons.ts';
+import { exchangeUpdateReasonCodes } from './exchange-update-reasons.ts';
 import { goExchangeReasonCodes } from './goexchange-reasons.ts';
 import { storageReasonCodes } from './storage-reasons.ts';
 
@@ -328,6 +329,7 @@ export const reasonCodes = [
   'exchange.alreadyDelegated',
   ...storageReasonCodes,
   ...databaseReasonCodes,
+  ...exchangeUpdateReasonCodes,
   ...goExchangeReasonCodes,
   // faults
   'fault.noTarget',

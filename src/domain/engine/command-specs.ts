@@ -78,7 +78,7 @@ import { setServerRole } from '../exchange/commands/set-server-role.ts';
 import { setServiceStartType } from '../exchange/commands/set-service-start-type.ts';
 import { setStorageGroupPaths } from '../exchange/commands/set-storage-group-paths.ts';
 import { setStorePath } from '../exchange/commands/set-store-path.ts';
-import { upgradeVirtualServer } from '../exchange/commands/upgrade-virtual-server.ts';
+import { exchangeUpdateCommands } from '../exchange/commands/update-commands.ts';
 import { databaseCommands } from '../exchange/databases/commands/database-commands.ts';
 import { createMaintenanceJob } from '../goexchange/commands/create-maintenance-job.ts';
 import { deleteMaintenanceJob } from '../goexchange/commands/delete-maintenance-job.ts';
@@ -249,7 +249,7 @@ export const commandSpecs = {
   recordSetup,
   removeExchange,
   removeVirtualServer,
-  upgradeVirtualServer,
+  ...exchangeUpdateCommands,
   createStorageGroup,
   createMailboxStore,
   mountStore,

@@ -7,6 +7,7 @@ import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { settleBlockedUpgrades } from '../exchange/commands/upgrade-virtual-server.ts';
 import { settleDatabases } from '../exchange/databases/settle-databases.ts';
 import { trackDirectoryOutages } from '../exchange/directory-outage.ts';
 import { settleGoExchange } from '../goexchange/settle-goexchange.ts';
@@ -36,6 +37,7 @@ export function settleDerivedState(tx: Tx): void {
   settleCluster(tx);
   convergeOnNlbMembershipChange(tx);
   trackDirectoryOutages(tx);
+  settleBlockedUpgrades(tx);
   settleGoExchange(tx);
   settleDatabases(tx);
   settleLedger(tx);

@@ -16,6 +16,7 @@ import { assertDefined } from '../core/checks.ts';
 import type { DeviceId, FaultId, GroupId, JobId, NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { finishInstallExchange } from '../exchange/commands/install-exchange.ts';
+import { finishInstallExchangeServicePack } from '../exchange/commands/install-exchange-service-pack.ts';
 import { finishPrepareDomain } from '../exchange/commands/prepare-domain.ts';
 import { finishPrepareForest } from '../exchange/commands/prepare-forest.ts';
 import { finishRemoveExchange } from '../exchange/commands/remove-exchange.ts';
@@ -54,6 +55,7 @@ const finishers: { readonly [K in JobKind]: (tx: Tx, job: JobOf<K>) => string | 
   createCluster: finishCreateCluster,
   addNode: finishAddNode,
   installExchange: finishInstallExchange,
+  installExchangeServicePack: finishInstallExchangeServicePack,
   installWindows: finishInstallWindows,
   installWindowsComponents: finishInstallWindowsComponents,
   installServicePack: finishInstallServicePack,

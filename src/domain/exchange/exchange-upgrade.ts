@@ -1,10 +1,11 @@
-import { isInformationStore } from '../cluster/resources/resource-types.ts';
+import { isInformationStore, isSystemAttendant } from '../cluster/resources/resource-types.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import type { Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { findEvsInGroup } from './exchange-resources.ts';
+import { canRunExchangeVersion, compareExchangeVersions } from './versions.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
 /**
@@ -16,30 +17,39 @@ export function isExchange2000Resource(world: World, { group }: Pick<Resource, '
 }
 
 /**
- * Returns a failure code if the node and the EVS have different Exchange versions, or null otherwise (E-77).
+ * Returns a failure code if the node's program files cannot run the EVS, or null otherwise (E-77, Y-18, Y-19,
+ * Y-23).
  */
 export function findExchangeVersionMismatch(world: World, resource: Resource, owner: NodeId): string | null {
   const node = world.entities.node[owner];
   const evs = findEvsInGroup(world, { id: resource.group });
-  if (evs === undefined || node?.exchange == null || evs.version === node.exchange.version) return null;
-  return evs.version === '2000' ? 'evsNotUpgraded' : 'exchangeOlder';
+  if (evs === undefined || node?.exchange == null || canRunExchangeVersion(node, evs)) return null;
+  if (node.exchange.partlyUpdated === true) return 'exchangePartlyUpdated';
+  return compareExchangeVersions(evs, node.exchange) < 0 ? 'evsNotUpgraded' : 'exchangeOlder';
 }
 
-/**
- * Upgrades an EVS to Exchange 2003. Its protocol resources then depend on the System Attendant instead of the
- * Information Store (E-16 to E-19, Z-7).
- */
-export function upgradeEvsTo2003(tx: Tx, evs: ExchangeVirtualServer, attendant: Resource): void {
-  const group = tx.get('group', evs.group);
-  const { version: _old, ...upgraded } = evs;
-  tx.put('evs', evs.id, upgraded);
-  const store = listGroupResources(tx.world, group).find(isInformationStore);
-  for (const { id, dependsOn, resourceType } of listGroupResources(tx.world, group)) {
-    if (store === undefined || !dependsOn.includes(store.id) || !isProtocol(resourceType)) continue;
+/** In Exchange 2003, protocol resources depend on the System Attendant (E-16 to E-19, Z-7). */
+function rewireProtocols(tx: Tx, resources: readonly Resource[]): void {
+  const [store, attendant] = [resources.find(isInformationStore), resources.find(isSystemAttendant)];
+  if (store === undefined || attendant === undefined) return;
+  for (const { id, dependsOn, resourceType } of resources) {
+    if (!dependsOn.includes(store.id) || !isProtocol(resourceType)) continue;
     const others = dependsOn.filter((other) => other !== store.id && other !== attendant.id);
     tx.patch('resource', id, { dependsOn: [attendant.id, ...others] });
   }
-  tx.emit('evs.upgraded', evs.id, { evs: evs.name, group: group.name });
+}
+
+/** Upgrades an EVS to the Exchange version of the node that owns it (E-77, Y-11). */
+export function upgradeEvs(tx: Tx, { version, ...evs }: ExchangeVirtualServer): void {
+  const group = tx.get('group', evs.group);
+  const { name: node, exchange } = tx.get('node', group.owner);
+  const pack = exchange?.servicePack;
+  tx.put('evs', evs.id, pack === undefined ? evs : { ...evs, servicePack: pack });
+  if (version === '2000') {
+    rewireProtocols(tx, listGroupResources(tx.world, group));
+    tx.emit('evs.upgraded', evs.id, { evs: evs.name, group: group.name });
+  }
+  if (pack !== undefined) tx.emit('evs.servicePackApplied', evs.id, { evs: evs.name, node, pack });
 }
 
 function isProtocol(resourceType: string): boolean {

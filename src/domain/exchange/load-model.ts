@@ -23,6 +23,7 @@ export const serverLoadParameters = {
     createCluster: 12,
     addNode: 12,
     installExchange: 45,
+    installExchangeServicePack: 45,
     formatVolume: 6,
     repairVolume: 10,
     backUpStores: 12,

@@ -74,7 +74,7 @@ const exchange2000Instances: readonly Instance[] = [
  */
 export function provisionEvs(tx: Tx, attendant: Resource, group: Group, networkName: string): void {
   const hasMta = rows(tx.world, 'resource').some((row) => row.resourceType === MTA_TYPE);
-  const version = tx.world.entities.node[group.owner]?.exchange?.version;
+  const { version, servicePack } = tx.world.entities.node[group.owner]?.exchange ?? {};
   let store: ResourceId = attendant.id;
   for (const { resourceType, name, under } of version === undefined ? instances : exchange2000Instances) {
     if (resourceType === MTA_TYPE && hasMta) continue;
@@ -91,7 +91,11 @@ export function provisionEvs(tx: Tx, attendant: Resource, group: Group, networkN
   const orphan = findEvsByName(tx.world, networkName);
   if (orphan === undefined) addServer(tx, attendant, group, networkName);
   else reuseServer(tx, orphan, attendant, group);
-  if (version !== undefined) tx.patch('evs', orphan?.id ?? `evs:${networkName}`, { version });
+  const id = orphan?.id ?? `evs:${networkName}`;
+  if (version !== undefined) tx.patch('evs', id, { version });
+  // A server object that is reused keeps a later service pack, because it cannot be downgraded (Y-7).
+  if (servicePack !== undefined && servicePack > (orphan?.servicePack ?? 0))
+    tx.patch('evs', id, { servicePack });
 }
 
 function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string): void {

@@ -1,5 +1,6 @@
 import type { SimTime } from '#kernel';
 import type { EvsId, NodeId } from '../core/ids.ts';
+import type { ServicePack } from '../windows/world.ts';
 import type { LogStream, ServerDatabaseFields, StoreDatabaseFields } from './databases/world.ts';
 
 /** A mailbox or public folder database (L-7). */
@@ -112,6 +113,10 @@ export interface ExchangeVirtualServer extends ServerDatabaseFields {
   readonly mtaUnwatched?: boolean;
   /** Set for an Exchange 2000 server that has not been upgraded. Absent for Exchange 2003 (E-77). */
   readonly version?: '2000';
+  /** The service pack that Active Directory records for the server (Y-11). Absent for the original release. */
+  readonly servicePack?: ServicePack;
+  /** The node on which an upgrade of this server is blocked by another upgrade (Y-15). */
+  readonly upgradeBlockedOn?: NodeId;
   /**
    * How long the server has run without a domain controller, in whole minutes (O-52 to O-57). Absent if there
    * is no directory outage.

@@ -27,6 +27,7 @@ export const statusByFailureReason: Readonly<Record<string, number>> = {
   exchangeMissing: 5079,
   exchangeOlder: 1306,
   evsNotUpgraded: 1306,
+  exchangePartlyUpdated: 1306,
   secondEvsOnNode: 5018, // P-23
   folderMissing: 3,
   shareNameTaken: 2118,

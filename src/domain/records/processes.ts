@@ -118,6 +118,8 @@ const clusteredProgram = (
 const ATTENDANT = 'Microsoft Exchange System Attendant';
 const DTC = 'Distributed Transaction Coordinator';
 
+const updateKinds: readonly Job['jobKind'][] = ['installServicePack', 'installExchangeServicePack'];
+
 /** Jobs performed by Exchange Setup. */
 const setupKinds: readonly Job['jobKind'][] = [
   'installExchange',
@@ -189,8 +191,8 @@ const programs: readonly Program[] = [
   }),
   windowsProgram('update.exe', 21_500, {
     user: 'administrator',
-    runs: ({ jobs }) => jobs.some(({ jobKind }) => jobKind === 'installServicePack'),
-    cpu: (facts) => jobCpu(facts, ['installServicePack']),
+    runs: ({ jobs }) => jobs.some(({ jobKind }) => updateKinds.includes(jobKind)),
+    cpu: (facts) => jobCpu(facts, updateKinds),
   }),
   windowsProgram('ntbackup.exe', 10_700, {
     user: 'administrator',

@@ -3,6 +3,10 @@ export type Predicate =
   | { readonly kind: 'clusterFormed'; readonly nodes: number }
   | { readonly kind: 'resourceTypeOnline'; readonly resourceType: string }
   | { readonly kind: 'exchangeInstalled'; readonly nodes: number }
+  /** At least `nodes` members have this Exchange service pack or a later one (Y-9). */
+  | { readonly kind: 'nodesUpdated'; readonly pack: number; readonly nodes: number }
+  /** The EVS has been upgraded to this service pack or a later one, and users can access it (Y-11). */
+  | { readonly kind: 'evsUpgraded'; readonly evs: string; readonly pack: number }
   | { readonly kind: 'evsOnline'; readonly count: number }
   | { readonly kind: 'everyoneServed' }
   | { readonly kind: 'shiftOver' }

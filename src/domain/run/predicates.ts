@@ -23,6 +23,7 @@ import {
   type StoreWithStorageGroup,
   storesOf,
 } from '../exchange/stores.ts';
+import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
@@ -74,6 +75,11 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   exchangeInstalled: (world, { nodes }) =>
     rows(world, 'node').filter(({ exchange }) => exchange !== null && exchange.version === undefined)
       .length >= nodes,
+  nodesUpdated: (world, { pack, nodes }) =>
+    listClusterNodes(world).filter((node) => hasExchangeServicePack(node, pack)).length >= nodes,
+  evsUpgraded: onServer(
+    (world, evs, { pack }) => (evs.servicePack ?? 0) >= pack && mailServiceState(world, evs.id) === 'up',
+  ),
   evsOnline: (world, { count }) =>
     listScoredEvss(world).filter((evs) => mailServiceState(world, evs.id) === 'up').length >= count,
   everyoneServed: (world) =>

@@ -6,6 +6,7 @@ import type { World } from '../core/world.ts';
 import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import { areAllMailboxesMounted } from '../exchange/stores.ts';
+import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import type { Predicate } from './predicate.ts';
@@ -87,6 +88,14 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     ),
     wanted: nodes,
   }),
+  nodesUpdated: (world, { pack, nodes }) => ({
+    parts: listClusterNodes(world).map((node) => ({
+      name: node.name,
+      isSatisfied: hasExchangeServicePack(node, pack),
+    })),
+    wanted: nodes,
+  }),
+  evsUpgraded: allOrNothing,
   evsOnline: (world, { count }) => ({ parts: onlineEvsItems(world), wanted: count }),
   everyoneServed: (world) => ({ parts: fullyAvailableEvsItems(world) }),
   shiftOver: (world) => ({

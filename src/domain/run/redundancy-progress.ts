@@ -11,6 +11,7 @@ const risks: Readonly<Record<WeaknessId, RiskReason | null>> = {
   nodeOff: 'node',
   serviceStopped: 'node',
   exchangeMissing: 'node',
+  exchangeVersion: 'node',
   ownerExcluded: 'node',
   protocolDisabled: null,
   singleFeed: 'power',

@@ -13,6 +13,7 @@ import { listScoredEvss } from '../exchange/availability.ts';
 import { listEvsUserCountsOnNode } from '../exchange/connected-users.ts';
 import { serverLoadParameters } from '../exchange/load-model.ts';
 import { MAX_STORAGE_GROUPS } from '../exchange/stores.ts';
+import { canRunExchangeVersion } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
 import { fcAndScsiPorts, hasStoragePath, storagePathCount } from '../windows/storage.ts';
@@ -77,8 +78,7 @@ function lacksFailoverTarget(world: World, evs: ExchangeVirtualServer): boolean 
   return !listClusterNodes(world).some(
     (node) =>
       node.id !== group.owner &&
-      node.exchange !== null &&
-      node.exchange.version === evs.version &&
+      canRunExchangeVersion(node, evs) &&
       isUp(world, node) &&
       owners.includes(node.id) &&
       !lacksCapacity(world, node, evs) &&

@@ -85,6 +85,10 @@ export interface InstalledExchange {
   readonly components: readonly ExchangeComponent[];
   /** The Exchange version: set for Exchange 2000 and absent for Exchange 2003 (E-77). */
   readonly version?: '2000';
+  /** The Exchange 2003 service pack, if any (Y-2, Y-3). */
+  readonly servicePack?: ServicePack;
+  /** Set from the start of service pack Setup until it completes. An interrupted Setup leaves it set (F2-28). */
+  readonly partlyUpdated?: true;
 }
 
 /** Saved options for unattended Exchange Setup (`/createunattend`, `/unattendfile`). */
@@ -98,7 +102,7 @@ export interface AnswerFile {
 /** A Windows Server 2003 edition (L-1 to L-4). */
 export type WindowsEdition = 'enterprise' | 'datacenter' | 'standard' | 'web';
 
-/** A Windows Server 2003 service pack number. */
+/** A service pack number of Windows Server 2003 or Exchange Server 2003. */
 export type ServicePack = 1 | 2;
 
 /** An Exchange prerequisite: .NET Framework, ASP.NET, or the IIS WWW, SMTP or NNTP service (E-33). */
@@ -239,6 +243,7 @@ export type JobStep =
   | 'addNode.startService'
   | 'addNode.join'
   | 'exchange.checkPrerequisites'
+  | 'exchange.stopServices'
   | 'exchange.copyFiles'
   | 'exchange.registerTypes'
   | 'exchange.finish'

@@ -15,6 +15,7 @@ const DATABASE = `${DATA_FOLDER}\\priv1.edb`;
 
 /** The store is small, so that each demo fits into a working day. */
 const given: HandbookDemo['given'] = {
+  servicePack: 1,
   nodes: ['A', 'B'],
   evs: [{ name: evs, owner: 'A', storeSize: '2GB', circularLogging: false }],
 };

@@ -1,6 +1,8 @@
 import type { ResourceId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
+import { findEvsInGroup } from '../../exchange/exchange-resources.ts';
+import { getExchangeBuild } from '../../exchange/versions.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
 import type { Resource } from '../world.ts';
 
@@ -18,6 +20,16 @@ function wasOnline({ world }: Tx, id: ResourceId): boolean {
     (event) => event.type === 'resource.stateChanged' && event.subject === id && event.data.to === 'online',
   );
 }
+
+const reportVersionMismatch: Report = (tx, { id, group }, names) => {
+  const [evs, files] = [
+    findEvsInGroup(tx.world, { id: group }),
+    findNodeByName(tx.world, names.node)?.exchange,
+  ];
+  if (evs === undefined || files == null) return;
+  const builds = { nodeBuild: getExchangeBuild(files), serverBuild: getExchangeBuild(evs) };
+  tx.emit('exchange.versionMismatch', id, { ...names, evs: evs.name, ...builds }, 'error');
+};
 
 /** The additional events that Windows logs for each failure reason. */
 const reports: Readonly<Record<string, Report>> = {
@@ -48,6 +60,8 @@ const reports: Readonly<Record<string, Report>> = {
   adapterInvalid: (tx, { id }, names) => tx.emit('resource.adapterInvalid', id, { ...names }, 'error'),
   diskNotFound: (tx, { id }, names) => tx.emit('resource.diskNotFound', id, { ...names }, 'error'),
   reservationLost: (tx, { id }, names) => tx.emit('resource.reservationLost', id, { ...names }, 'error'),
+  exchangeOlder: reportVersionMismatch, // Y-18
+  evsNotUpgraded: reportVersionMismatch, // Y-19
   directoryUnreachable: (tx, { id }, names) => tx.emit('exchange.noDirectory', id, { ...names }, 'error'),
 };
 

@@ -1,11 +1,9 @@
 import { z } from 'zod/mini';
-import { checkNodeIsMember } from '../../cluster/commands/cluster-checks.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
-import { isRunningAsClusterMember, resourceState } from '../../cluster/states.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
-import { rows, sameName } from '../../core/tables.ts';
+import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import {
@@ -19,7 +17,12 @@ import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { ComputerNode, ExchangeComponent, JobOf } from '../../windows/world.ts';
 import { listNonOrphanedEvss } from '../exchange-resources.ts';
-import { checkNoConcurrentSetup, checkNoEvsOnNode, checkSetupOptions } from './setup-support.ts';
+import {
+  checkNoConcurrentSetup,
+  checkNoEvsOnNode,
+  checkSetupOptions,
+  clusterSetupChecks,
+} from './setup-support.ts';
 
 /**
  * The command to install Exchange 2003 on `node`, or to upgrade the node from Exchange 2000 (E-77). A level's
@@ -77,24 +80,7 @@ function validateInstall(world: World, command: CommandPayload<InstallExchange>)
     () => rejectIf(!world.directory.domainPrepared, 'exchange.domainNotPrepared'),
     () => rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),
     () => checkExchangeFullAdmin(world, node), // E-35
-    () => checkNodeIsMember(world, node),
-    () =>
-      rejectIf(
-        !isRunningAsClusterMember(world, getNodeByName(world, node).id),
-        'exchange.serviceNotRunning',
-        {
-          node,
-        },
-      ), // E-37: The Cluster service must be running.
-    () =>
-      rejectIf(
-        !rows(world, 'resource').some(
-          (row) =>
-            row.resourceType === 'Distributed Transaction Coordinator' &&
-            resourceState(world, row.id) === 'Online',
-        ),
-        'exchange.noMsdtc',
-      ), // E-34: An MSDTC resource must be online.
+    ...clusterSetupChecks(world, node),
     () => checkSetupOptions(world, { components, path }),
     () => checkNoEvsOnNode(world, getNodeByName(world, node)), // E-76: Move any EVS off the node first.
     () => checkEvsCount(world),

@@ -1,14 +1,36 @@
+import { checkNodeIsMember } from '../../cluster/commands/cluster-checks.ts';
+import { isRunningAsClusterMember, resourceState } from '../../cluster/states.ts';
 import { type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findDiskByLetter, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import type { ComputerNode, ExchangeComponent } from '../../windows/world.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import type { ComputerNode, ExchangeComponent, JobKind } from '../../windows/world.ts';
 import { findSystemAttendant } from '../exchange-resources.ts';
 
-/** Checks that Setup is not installing or removing Exchange on another node (E-39a). */
+const setupJobKinds: readonly JobKind[] = ['installExchange', 'installExchangeServicePack', 'removeExchange'];
+
+/** The checks that cluster-aware Setup makes on the cluster. */
+export const clusterSetupChecks = (world: World, node: string): readonly (() => CheckResult)[] => [
+  () => checkNodeIsMember(world, node),
+  () =>
+    rejectIf(!isRunningAsClusterMember(world, getNodeByName(world, node).id), 'exchange.serviceNotRunning', {
+      node,
+    }), // E-37: The Cluster service must be running.
+  () =>
+    rejectIf(
+      !rows(world, 'resource').some(
+        (row) =>
+          row.resourceType === 'Distributed Transaction Coordinator' &&
+          resourceState(world, row.id) === 'Online',
+      ),
+      'exchange.noMsdtc',
+    ), // E-34: An MSDTC resource must be online.
+];
+
+/** Checks that Setup is not installing, updating or removing Exchange on another node (E-39a). */
 export function checkNoConcurrentSetup(world: World, { id }: ComputerNode): CheckResult {
   const isBusy = rows(world, 'job').some(
-    ({ jobKind, state, node }) =>
-      (jobKind === 'installExchange' || jobKind === 'removeExchange') && state === 'running' && node !== id,
+    ({ jobKind, state, node }) => setupJobKinds.includes(jobKind) && state === 'running' && node !== id,
   );
   return rejectIf(isBusy, 'exchange.otherNodeInstalling');
 }

@@ -1,8 +1,17 @@
+import { z } from 'zod/mini';
 import { getResourceByName } from '../../cluster/commands/cluster-checks.ts';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import type { Verdict } from '../../core/reasons.ts';
+import { findEvsByName, rows } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { upgradeEvsTo2003 } from '../exchange-upgrade.ts';
+import { isWindowsRunning } from '../../windows/computers.ts';
+import type { ComputerNode } from '../../windows/world.ts';
+import { findSystemAttendant } from '../exchange-resources.ts';
+import { upgradeEvs } from '../exchange-upgrade.ts';
+import { compareExchangeVersions, getExchangeBuild } from '../versions.ts';
+import type { ExchangeVirtualServer } from '../world.ts';
 import {
   type EvsCommandFields,
   evsCommandSchema,
@@ -10,33 +19,107 @@ import {
   getEvsByAttendant,
 } from './virtual-server-support.ts';
 
-/** The command to upgrade an EVS to Exchange 2003. `resource` names the EVS's System Attendant (E-77). */
+/** The command to upgrade an EVS to its owner's version. `resource` names its System Attendant (E-77, Y-11). */
 export interface UpgradeVirtualServer extends EvsCommandFields {
   readonly type: 'upgradeVirtualServer';
+  /** The System Attendants of other servers whose upgrades start at the same moment. */
+  readonly together?: string[] | undefined;
 }
 
-/** Rejects the upgrade if the node that hosts the EVS still runs Exchange 2000. */
-function checkOwnerUpgraded(world: World, resource: string): CheckResult {
-  const group = assertDefined(world.entities.group[getResourceByName(world, resource).group]);
-  const owner = assertDefined(world.entities.node[group.owner]);
-  return rejectIf(owner.exchange?.version === '2000', 'exchange.nodeOld', { node: owner.name });
+/** The command to close an upgrade that has stopped responding. The EVS keeps its old version (F2-29). */
+export interface CancelVirtualServerUpgrade {
+  readonly type: 'cancelVirtualServerUpgrade';
+  readonly server: string;
 }
 
-/** Upgrades an EVS. Afterward, it can run only on nodes that have Exchange 2003 installed (E-77). */
+const ownerOf = (world: World, resource: string): ComputerNode =>
+  assertDefined(
+    world.entities.node[assertDefined(world.entities.group[getResourceByName(world, resource).group]).owner],
+  );
+
+/** Lists the servers whose upgrades have stopped responding (Y-15). */
+export const listBlockedUpgrades = (world: World): readonly ExchangeVirtualServer[] =>
+  rows(world, 'evs').filter(({ upgradeBlockedOn }) => upgradeBlockedOn !== undefined);
+
+/** Checks that the owner has complete program files that are newer than the EVS. */
+function checkOwnerIsNewer(world: World, resource: string): CheckResult {
+  const evs = getEvsByAttendant(world, resource);
+  const { name: node, exchange } = ownerOf(world, resource);
+  const files = assertDefined(exchange ?? undefined);
+  const isNewer = compareExchangeVersions(files, evs) > 0;
+  return (
+    rejectIf(files.partlyUpdated === true, 'exchangeUpdate.incomplete', { node }) ??
+    rejectIf(!isNewer && evs.version === '2000', 'exchange.nodeOld', { node }) ??
+    rejectIf(!isNewer, 'exchange.evsNotOld', { evs: evs.name, node, build: getExchangeBuild(evs) }) ??
+    rejectIf(evs.upgradeBlockedOn !== undefined, 'exchangeUpdate.upgradeBlocked', { evs: evs.name })
+  );
+}
+
+const upgradeChecks = (world: World, fields: EvsCommandFields): readonly (() => CheckResult)[] => [
+  ...evsRemovalOrUpgradeChecks(world, fields),
+  () => checkOwnerIsNewer(world, fields.resource),
+];
+
+/** Whether the upgrades would overlap, either with each other or with one that is already blocked. */
+const overlaps = (world: World, resources: readonly string[]): boolean =>
+  new Set(resources.map((name) => getEvsByAttendant(world, name))).size + listBlockedUpgrades(world).length >
+  1;
+
+function validateUpgrade(world: World, { together = [], ...fields }: UpgradeVirtualServer): Verdict {
+  const resources = [fields.resource, ...together];
+  const verdict = runChecks(resources.flatMap((resource) => upgradeChecks(world, { ...fields, resource })));
+  return verdict.ok && overlaps(world, resources)
+    ? { ok: true, warnings: [{ reason: 'exchangeUpdate.oneAtATime', params: {} }] }
+    : verdict;
+}
+
+/** Upgrades an EVS. Afterward, it can run only on nodes with the same version (E-77, Y-18). */
 export const upgradeVirtualServer: CommandSpec<UpgradeVirtualServer> = {
   type: 'upgradeVirtualServer',
-  schema: evsCommandSchema,
+  schema: () =>
+    z.extend(evsCommandSchema(), { together: z.optional(z.array(z.string()).check(z.maxLength(7))) }),
   place: 'Cluster Administrator ▸ System Attendant ▸ Upgrade Exchange Virtual Server',
-  query: (world, { resource, ...source }) =>
-    runChecks([
-      ...evsRemovalOrUpgradeChecks(world, { resource, ...source }),
-      () => {
-        const { name: evs, version } = getEvsByAttendant(world, resource);
-        return rejectIf(version !== '2000', 'exchange.evsNotOld', { evs });
-      },
-      () => checkOwnerUpgraded(world, resource),
-    ]),
-  execute(tx, { resource }) {
-    upgradeEvsTo2003(tx, getEvsByAttendant(tx.world, resource), getResourceByName(tx.world, resource));
+  query: validateUpgrade,
+  execute(tx, { resource, together = [] }) {
+    const resources = [resource, ...together];
+    if (!overlaps(tx.world, resources)) return upgradeEvs(tx, getEvsByAttendant(tx.world, resource));
+    for (const name of resources) {
+      const [evs, owner] = [getEvsByAttendant(tx.world, name), ownerOf(tx.world, name)];
+      tx.patch('evs', evs.id, { upgradeBlockedOn: owner.id });
+      tx.emit('evs.upgradeBlocked', evs.id, { evs: evs.name, node: owner.name }, 'warning');
+    }
   },
+};
+
+function closeUpgrade(tx: Tx, { upgradeBlockedOn: _node, ...evs }: ExchangeVirtualServer): void {
+  tx.put('evs', evs.id, evs);
+}
+
+/**
+ * Ends the blocked upgrades on nodes that have stopped. An upgrade that is no longer blocked by another
+ * completes, unless its EVS was started or moved in the meantime.
+ */
+export function settleBlockedUpgrades(tx: Tx): void {
+  if (!tx.changed('evs') && !tx.ran('computer')) return;
+  for (const evs of listBlockedUpgrades(tx.world))
+    if (!isWindowsRunning(tx.world, assertDefined(evs.upgradeBlockedOn))) closeUpgrade(tx, evs);
+  const [last, ...others] = listBlockedUpgrades(tx.world);
+  if (last === undefined || others.length > 0) return;
+  closeUpgrade(tx, last);
+  const resource = findSystemAttendant(tx.world, last)?.name ?? '';
+  if (runChecks(upgradeChecks(tx.world, { resource })).ok) upgradeEvs(tx, tx.get('evs', last.id));
+}
+
+export const cancelVirtualServerUpgrade: CommandSpec<CancelVirtualServerUpgrade> = {
+  type: 'cancelVirtualServerUpgrade',
+  schema: () => z.strictObject({ server: z.string().check(z.minLength(1)) }),
+  place: 'Cluster Administrator ▸ Upgrade Exchange Virtual Server ▸ Cancel',
+  query: (world, { server }) =>
+    runChecks([
+      () =>
+        rejectIf(findEvsByName(world, server)?.upgradeBlockedOn === undefined, 'exchangeUpdate.noUpgrade', {
+          evs: server,
+        }),
+    ]),
+  execute: (tx, { server }) => closeUpgrade(tx, assertDefined(findEvsByName(tx.world, server))),
 };

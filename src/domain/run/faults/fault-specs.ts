@@ -9,6 +9,7 @@ import { hardwareFaults } from './hardware-faults.ts';
 import { networkFaults } from './network-faults.ts';
 import { quorumFaults } from './quorum-faults.ts';
 import { resourceFaults } from './resource-faults.ts';
+import { softwareFaults } from './software-faults.ts';
 import { storeFaults } from './store-faults.ts';
 import { resolveTargetToObjectName } from './targets.ts';
 
@@ -23,6 +24,7 @@ export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
   ...databaseFaults,
   ...storeFaults,
   ...quorumFaults,
+  ...softwareFaults,
 };
 
 /**

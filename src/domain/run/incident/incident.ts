@@ -34,6 +34,7 @@ export const causeKinds = [
   'takenOffline',
   'processFailure',
   'exchangeMissing',
+  'exchangeVersion',
   'storeDismounted',
   'logReplay',
   'backupFailure',

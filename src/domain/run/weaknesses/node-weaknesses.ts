@@ -3,10 +3,12 @@ import { nodeState } from '../../cluster/states.ts';
 import { chartStatePath } from '../../core/charts.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { listNonOrphanedEvss } from '../../exchange/exchange-resources.ts';
+import { hasExchangeServicePack } from '../../exchange/versions.ts';
 import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
 import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
-import type { ComputerNode } from '../../windows/world.ts';
+import type { ComputerNode, ServicePack } from '../../windows/world.ts';
 import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
 
 const memberNamesWhere = (world: World, matches: (node: ComputerNode) => boolean): readonly string[] =>
@@ -57,5 +59,31 @@ export const exchangeMissingWeakness: WeaknessSpec = {
       ...prepare,
       { type: 'installExchange', node, components: ['messaging', 'systemManagement'], path },
     ];
+  },
+};
+
+/** Returns the latest service pack on any member or EVS, or undefined if none has one. */
+function findLatestServicePack(world: World): ServicePack | undefined {
+  const installed = [
+    ...listClusterNodes(world).map(({ exchange }) => exchange),
+    ...listNonOrphanedEvss(world),
+  ];
+  return ([2, 1] as const).find((pack) => installed.some((one) => one?.servicePack === pack));
+}
+
+/** The node lacks an Exchange service pack that the rest of the cluster has, so a failover can fail (Y-20). */
+export const exchangeVersionWeakness: WeaknessSpec = {
+  standing(world) {
+    const pack = findLatestServicePack(world) ?? 0;
+    return memberNamesWhere(world, (node) => node.exchange !== null && !hasExchangeServicePack(node, pack));
+  },
+  remedy(world, node) {
+    const pack = findLatestServicePack(world);
+    const id = findNodeByName(world, node)?.id;
+    // Updating the node that runs a server would cause the outage that the remedy is meant to prevent.
+    const isActive = listNonOrphanedEvss(world).some(
+      ({ group }) => world.entities.group[group]?.owner === id,
+    );
+    return pack === undefined || isActive ? [] : [{ type: 'installExchangeServicePack', node, pack }];
   },
 };

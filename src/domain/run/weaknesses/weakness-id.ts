@@ -7,6 +7,7 @@ export type WeaknessId =
   | 'nodeOff'
   | 'serviceStopped'
   | 'exchangeMissing'
+  | 'exchangeVersion'
   | 'ownerExcluded'
   | 'protocolDisabled'
   | 'singleFeed'

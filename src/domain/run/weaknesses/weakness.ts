@@ -5,6 +5,7 @@ import type { SetResourceProperties } from '../../cluster/commands/set-resource-
 import type { StartClusterService } from '../../cluster/commands/start-cluster-service.ts';
 import type { World } from '../../core/world.ts';
 import type { InstallExchange } from '../../exchange/commands/install-exchange.ts';
+import type { InstallExchangeServicePack } from '../../exchange/commands/install-exchange-service-pack.ts';
 import type { SetServiceStartType } from '../../exchange/commands/set-service-start-type.ts';
 import type { ConnectCable } from '../../hardware/commands/connect-cable.ts';
 import type { DisconnectCable } from '../../hardware/commands/disconnect-cable.ts';
@@ -16,6 +17,7 @@ export type RemedyCommand =
   | ConnectCable
   | DisconnectCable
   | InstallExchange
+  | InstallExchangeServicePack
   | InstallWindowsComponents
   | PressPowerButton
   | ResumeNode

@@ -2,6 +2,7 @@ import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
 import {
   exchangeMissingWeakness,
+  exchangeVersionWeakness,
   nodeOffWeakness,
   nodePausedWeakness,
   serviceStoppedWeakness,
@@ -24,6 +25,7 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   nodeOff: nodeOffWeakness,
   serviceStopped: serviceStoppedWeakness,
   exchangeMissing: exchangeMissingWeakness,
+  exchangeVersion: exchangeVersionWeakness,
   ownerExcluded: ownerExcludedWeakness,
   protocolDisabled: protocolDisabledWeakness,
   singleFeed: singlePowerFeedWeakness,

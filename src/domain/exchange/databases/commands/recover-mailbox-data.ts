@@ -51,6 +51,12 @@ export const recoverMailboxData: CommandSpec<RecoverMailboxData> = {
   query(world, command) {
     const verdict = runChecks([
       () => checkServerManageable(world, command.node, command.server),
+      () =>
+        rejectIf(
+          getEvsByName(world, command.server).servicePack === undefined,
+          'exchangeUpdate.needsServicePack',
+          { evs: command.server },
+        ), // Y-26
       () => checkStoreExists(world, command.server, RECOVERY_GROUP_NAME, command.store, 'anyGroup'),
       () => checkStores(world, locateSource(world, command)),
     ]);

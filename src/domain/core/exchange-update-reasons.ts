@@ -1,0 +1,12 @@
+/** Rejection and warning codes for Exchange service packs. */
+export const exchangeUpdateReasonCodes = [
+  'exchangeUpdate.installed',
+  'exchangeUpdate.incomplete',
+  'exchangeUpdate.activeNode',
+  'exchangeUpdate.notRunning',
+  'exchangeUpdate.leavesMixedFiles',
+  'exchangeUpdate.oneAtATime',
+  'exchangeUpdate.upgradeBlocked',
+  'exchangeUpdate.noUpgrade',
+  'exchangeUpdate.needsServicePack',
+] as const;
