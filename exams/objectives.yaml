@@ -88,8 +88,8 @@ objectives:
 outside:
   - exam: "70-284"
     text:
-      en: "Backing up and restoring mailbox stores, including individual mailbox recovery"
-      de: "Sichern und Wiederherstellen von Postfachspeichern, einschließlich einzelner Postfächer"
+      en: "Reconnecting deleted mailboxes, using ExMerge, and restoring to a recovery server"
+      de: "Erneutes Verbinden gelöschter Postfächer, Arbeiten mit ExMerge und Einsatz eines Wiederherstellungsservers"
   - exam: "70-284"
     text:
       en: "Installing service packs"
@@ -132,8 +132,8 @@ outside:
       de: "Sicherheitskonzepte"
   - exam: "70-285"
     text:
-      en: "Planning backup and recovery for mailbox stores"
-      de: "Planen der Sicherung und Wiederherstellung von Postfachspeichern"
+      en: "Planning snapshot backups and standby recovery servers"
+      de: "Planen von Snapshotsicherungen und Standbyservern für die Wiederherstellung"
   - exam: "70-285"
     text:
       en: "Server planning outside a cluster"
@@ -144,8 +144,8 @@ outside:
       de: "Ermitteln von Systemengpässen"
   - exam: "70-293"
     text:
-      en: "Backup types and volume shadow copies"
-      de: "Sicherungsarten und Volumeschattenkopien"
+      en: "Backup types for files, and volume shadow copies"
+      de: "Sicherungsarten für Dateien sowie Volumeschattenkopien"
   - exam: "70-293"
     text:
       en: "All network infrastructure topics other than server availability, which make up most of the exam"
