@@ -69,7 +69,7 @@ directory:
 
 # EVS1 has been in production for six days without a backup.
 past:
-  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, evs-with-log-drive]
+  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, exchange-sp1, first-evs, evs-with-log-drive]
   lasts: 150h
 
 objectives:

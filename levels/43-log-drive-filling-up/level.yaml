@@ -68,7 +68,7 @@ directory:
 
 # The history begins on Sunday, and that night's backup succeeds. The logs of four working days fill 95% of L (D-6).
 past:
-  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, evs-with-log-drive]
+  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, exchange-sp1, first-evs, evs-with-log-drive]
   steps:
     - wait: 10m
       do:

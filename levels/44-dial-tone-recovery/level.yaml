@@ -69,7 +69,7 @@ directory:
 
 # A normal backup runs every night at 01:00. The only mailbox store fails shortly before the level starts (D-60).
 past:
-  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, evs-with-log-drive]
+  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, exchange-sp1, first-evs, evs-with-log-drive]
   steps:
     - wait: 10m
       do: { type: scheduleBackup, node: NODE1, server: EVS1, name: Nightly, backupType: normal, time: "01:00", followsServer: true }

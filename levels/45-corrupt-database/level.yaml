@@ -70,7 +70,7 @@ directory:
 
 # EVS1 has two storage groups with 250 mailboxes each. A normal backup runs every night at 01:00.
 past:
-  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs, evs-with-log-drive]
+  presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, exchange-sp1, first-evs, evs-with-log-drive]
   steps:
     - wait: 10m
       patience: 30m

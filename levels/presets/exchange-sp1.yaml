@@ -1,5 +1,5 @@
-# Installs Exchange Service Pack 1 on NODE1 and then on NODE2 (Y-9). Use it before first-evs, which then
-# creates a virtual server with that version.
+# Installs Exchange Service Pack 1 on NODE1 and then on NODE2 (Y-9), and tests a move. Use it before
+# first-evs, which then creates a virtual server with that version.
 steps:
   - { patience: 1h, do: { type: installExchangeServicePack, node: NODE1, pack: 1 } }
   - { wait: 35m, patience: 1h, do: { type: installExchangeServicePack, node: NODE2, pack: 1 } }

@@ -67,10 +67,10 @@ export const exchangeCommandGenerators = {
       ...(pick % 3 === 0 ? { together: [...attendants(world)] } : {}),
     })),
   cancelVirtualServerUpgrade: (world) =>
-    each(Object.values(world.entities.evs), ({ name }) => ({
-      type: 'cancelVirtualServerUpgrade',
-      server: name,
-    })),
+    each(
+      Object.values(world.entities.evs).map(({ name }) => name),
+      (server) => ({ type: 'cancelVirtualServerUpgrade', server }),
+    ),
   installExchangeServicePack: (world, pick) =>
     each(nodeNames(world), (node) => ({
       type: 'installExchangeServicePack',

@@ -30,11 +30,26 @@ export function submitAndWait(session: Session, ...commands: readonly Command[])
   return session;
 }
 
+/** Level 12 with Service Pack 1 on NODE2 and EVS2, which Recover Mailbox Data requires. */
+function updatedEvsSession(): Session {
+  const session = fullEvsSession();
+  const steps: readonly Command[] = [
+    { type: 'offlineGroup', group: 'EVS2' },
+    { type: 'installExchangeServicePack', node: 'NODE2', pack: 1 },
+    { type: 'moveGroup', group: 'EVS2', to: 'NODE2' },
+    { type: 'upgradeVirtualServer', resource: 'EVS2 System Attendant' },
+    { type: 'onlineGroup', group: 'EVS2' },
+  ];
+  for (const step of steps)
+    submitAndWait(session, step).advanceTo(ms(session.frame().world.now + minutes(10)));
+  return session;
+}
+
 /** Level 12 after a backup of EVS2, whose mailbox database has since been deleted. */
 export function lostDatabaseSession(): Session {
   const { node, server } = smallStore;
   return submitAndWait(
-    fullEvsSession(),
+    updatedEvsSession(),
     { type: 'backUpStores', node, server, backupType: 'normal' },
     { type: 'dismountStore', ...smallStore },
     { type: 'deleteDataFile', node, server, path: 'T:\\Exchsrvr\\MDBDATA\\priv1.edb' },

@@ -24,10 +24,14 @@ export const SANDBOX_SEED = 1;
 
 /** Returns a design as a level with all consoles, no objectives and no planned faults. */
 export function createDesignLevel(id: DesignId, texts: CompiledLevel['texts'] = {}): CompiledLevel {
-  const steps = listSetupCommands(designs[id]).map((command) => ({
+  const steps = listSetupCommands(designs[id]).map((command, index, all) => ({
     name: '',
     // System Manager accepts the move while the server is still starting, but the move would then fail.
-    waitMs: command.type === 'setStorageGroupPaths' ? HOUR_MS : 0,
+    // Likewise, service pack Setup must finish and restart its node before the next step.
+    waitMs:
+      command.type === 'setStorageGroupPaths' || all[index - 1]?.type === 'installExchangeServicePack'
+        ? HOUR_MS
+        : 0,
     patienceMs: 2 * HOUR_MS,
     untilObjective: null,
     command,

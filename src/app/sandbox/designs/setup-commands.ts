@@ -42,6 +42,10 @@ export function listSetupCommands(design: Design): readonly Command[] {
         path: 'C:\\Program Files\\Exchsrvr',
       }),
     ),
+    // Recover Mailbox Data requires Service Pack 1 (Y-26).
+    ...(design.hasLogDrive ? nodes : []).map(
+      (node): Command => ({ type: 'installExchangeServicePack', node, pack: 1 }),
+    ),
     ...design.evsOwners.flatMap((owner, index) => createEvs(design, owner, index)),
     ...(design.hasLogDrive ? moveLogsAndScheduleBackup() : []),
     ...listDevices(design, 'WEB').flatMap(addNlbHost),
