@@ -105,6 +105,16 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     height: 460,
     load: lazyView(async () => (await import('./exchange-setup/exchange-setup.tsx')).ExchangeSetup),
   },
+  'exchange-service-pack': {
+    icon: 'exchange',
+    folder: 'exchangeCd',
+    width: 620,
+    height: 460,
+    load: lazyView(
+      async () =>
+        (await import('./exchange-service-pack/exchange-service-pack.tsx')).ExchangeServicePackSetup,
+    ),
+  },
   'exchange-system-manager': {
     icon: 'exchange',
     folder: 'microsoftExchange',

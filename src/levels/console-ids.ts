@@ -12,6 +12,7 @@ export const consoleIds = [
   'disk-management',
   'users-and-computers',
   'exchange-setup',
+  'exchange-service-pack',
   'exchange-system-manager',
   'task-manager',
   'windows-components',

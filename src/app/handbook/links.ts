@@ -19,6 +19,7 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'exchange-system-manager': 'evs-settings',
   'task-manager': 'active-active',
   'service-pack': 'rolling-upgrade',
+  'exchange-service-pack': 'rolling-upgrade',
   'date-and-time': 'directory',
   'system-properties': 'requirements',
   'windows-setup': 'requirements',

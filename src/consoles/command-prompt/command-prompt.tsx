@@ -11,6 +11,7 @@ import {
   useState,
 } from 'react';
 import { useTranslation } from 'react-i18next';
+import { consoleIds } from '#levels';
 import { formatPromptString, type PromptOutputItem, renderOutput } from '#prompt';
 import { useCloseWindow, VisuallyHidden } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -46,8 +47,8 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   useEffect(() => {
     const started = startedConsoles.slice(opened.current);
     opened.current = startedConsoles.length;
-    for (const id of session.level.tools.filter((tool) => started.includes(tool))) openConsole(id);
-  }, [startedConsoles, session, openConsole]);
+    for (const id of consoleIds.filter((tool) => started.includes(tool))) openConsole(id);
+  }, [startedConsoles, openConsole]);
   useInitialFocus(input);
   useLayoutEffect(() => {
     if (terminal.nextId > 0 && screen.current) screen.current.scrollTop = screen.current.scrollHeight;

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { clockOffset, findNodeByName, loggedOnUser } from '#domain/selectors';
 import { formatClock } from '#i18n';
-import type { ConsoleId } from '#levels';
+import { type ConsoleId, consoleIds } from '#levels';
 import type { Session } from '#session';
 import {
   Button,
@@ -36,7 +36,7 @@ export interface WindowsDesktopProps {
 /** A running server's desktop, with icons, the Start menu and console windows. */
 export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): ReactNode {
   const installed = useWorldValue(session, (world) => installedConsoles(tools, world, node).join());
-  const ids = useMemo(() => tools.filter((id) => installed.split(',').includes(id)), [tools, installed]);
+  const ids = useMemo(() => consoleIds.filter((id) => installed.split(',').includes(id)), [installed]);
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
   const { topics, helpOf } = useHelp();
@@ -195,7 +195,7 @@ function useConsoleTitle(): (id: ConsoleId) => string {
 }
 
 function useStartMenu(
-  consoleIds: readonly ConsoleId[],
+  installed: readonly ConsoleId[],
   user: string,
   openConsole: (id: ConsoleId) => void,
   onLeave: (exitAction: ExitAction) => void,
@@ -203,7 +203,7 @@ function useStartMenu(
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
   return useMemo(() => {
-    const folders = groupByStartMenuFolder(consoleIds).map(({ folder, ids }) => ({
+    const folders = groupByStartMenuFolder(installed).map(({ folder, ids }) => ({
       id: folder,
       label: t(`desktop.folder.${folder}`),
       icon: <Icon name="folder" />,
@@ -230,5 +230,5 @@ function useStartMenu(
         onAction: () => onLeave('shutDown'),
       },
     ];
-  }, [consoleIds, user, t, titleOf, openConsole, onLeave]);
+  }, [installed, user, t, titleOf, openConsole, onLeave]);
 }

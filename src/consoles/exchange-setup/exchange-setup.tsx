@@ -3,7 +3,9 @@ import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Job, Verdict, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { MessageBox, RadioGroup, useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
+import { PrerequisiteCheckPage } from '../shared/check-page.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { ExchangeProgressPage } from '../shared/exchange-progress-page.tsx';
 import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWizardMachine, type WizardMachine } from '../shared/use-wizard-machine.ts';
@@ -12,9 +14,7 @@ import {
   ForestPrepAccountPage,
   getProposedFullAdministrator,
 } from './account-page.tsx';
-import { PrerequisiteCheckPage } from './check-page.tsx';
 import { ComponentPage } from './component-page.tsx';
-import { ProgressPage } from './progress-page.tsx';
 import {
   buildExchangeSetupCommand,
   getCompletionMessageKey,
@@ -130,7 +130,7 @@ function renderPageContents(props: {
     account: <ForestPrepAccountPage world={world} form={fields} onChange={change} />,
     checks: <PrerequisiteCheckPage verdict={verdict} action={fields.action} />,
     summary: <SummaryPage form={fields} world={world} computer={computer} />,
-    progress: job === null ? null : <ProgressPage node={node} job={job} now={world.now} />,
+    progress: job === null ? null : <ExchangeProgressPage node={node} job={job} now={world.now} />,
     completion: <CompletionPage node={node} job={job} world={world} />,
   };
 }

@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { findNodeByName, hasSystemManager } from '#domain/selectors';
+import { findNodeByName, hasSystemManager, rows } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 
 /** The conditions for the consoles that are not installed on every server. */
@@ -9,13 +9,19 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
     return computer !== undefined && hasSystemManager(computer);
   },
   'service-pack': ({ servicePacks }) => servicePacks !== undefined,
+  'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
-/** Filters a level's consoles to those installed on a server. */
+/** Whether someone else has started a service pack rollout, which the trainee must be able to finish (F2-27). */
+const hasPartialUpdate = (world: World): boolean =>
+  rows(world, 'fault').some(({ faultKind, hit }) => faultKind === 'partialUpdate' && hit !== null);
+
+/** Lists the consoles on a server: those of the level that are installed, and any that a fault requires. */
 export function installedConsoles(
   allowed: readonly ConsoleId[],
   world: World,
   node: string,
 ): readonly ConsoleId[] {
-  return allowed.filter((id) => installConditions[id]?.(world, node) !== false);
+  const added: readonly ConsoleId[] = hasPartialUpdate(world) ? ['exchange-service-pack'] : [];
+  return [...new Set([...allowed, ...added])].filter((id) => installConditions[id]?.(world, node) !== false);
 }

@@ -2,12 +2,6 @@ import { describe, expect, it } from 'vitest';
 import { allowedVerdict, findNodeByName, type Job, rejectedVerdict, type World } from '#domain';
 import { ms } from '#kernel';
 import {
-  findPrerequisiteByReason,
-  listPrerequisitesForAction,
-  prerequisites,
-  verdictToPrerequisiteResults,
-} from '../../../../src/consoles/exchange-setup/prerequisites.ts';
-import {
   buildExchangeSetupCommand,
   defaultExchangeSetupForm,
   getActionLabelKey,
@@ -25,6 +19,12 @@ import {
   type ExchangeSetupPageId,
   getVisiblePage,
 } from '../../../../src/consoles/exchange-setup/setup-wizard-model.ts';
+import {
+  findPrerequisiteByReason,
+  listPrerequisitesForAction,
+  prerequisites,
+  verdictToPrerequisiteResults,
+} from '../../../../src/consoles/shared/prerequisites.ts';
 import { findLatestJob, getSetupProgress } from '../../../../src/consoles/shared/setup-progress.ts';
 import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';

@@ -2,10 +2,10 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Job } from '#domain';
 import { formatDuration } from '#i18n';
-import { SetupProgressPage } from '../shared/setup-progress-page.tsx';
+import { SetupProgressPage } from './setup-progress-page.tsx';
 
 /** Shows the progress of Exchange Setup. */
-export function ProgressPage({ node, job, now }: { node: string; job: Job; now: number }): ReactNode {
+export function ExchangeProgressPage({ node, job, now }: { node: string; job: Job; now: number }): ReactNode {
   const { t } = useTranslation(['consoles-exchange', 'consoles-cluadmin']);
   return (
     <SetupProgressPage

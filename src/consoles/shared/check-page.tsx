@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { TaskList, type TaskListItem } from '#ui';
-import { translateReason } from '../shared/reason-text.ts';
 import {
+  type CheckedAction,
   listPrerequisitesForAction,
   type PrerequisiteResult,
   verdictToPrerequisiteResults,
 } from './prerequisites.ts';
-import type { SetupAction } from './setup-form.ts';
+import { translateReason } from './reason-text.ts';
 
 const taskStatus = { ok: 'ok', warning: 'warning', error: 'error', notChecked: 'waiting' } as const;
 
@@ -18,12 +18,12 @@ export function PrerequisiteCheckPage({
   action,
 }: {
   verdict: Verdict;
-  action: SetupAction;
+  action: CheckedAction;
 }): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   const tasks = verdictToPrerequisiteResults(verdict, listPrerequisitesForAction(action)).map(
-    (result): TaskListItem => ({
-      id: result.id,
+    (result, index): TaskListItem => ({
+      id: `${result.id}:${index}`, // A node with several virtual servers has one warning for each.
       label: labelOf(result),
       status: taskStatus[result.status],
       ...detailOf(result),

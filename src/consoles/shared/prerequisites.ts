@@ -1,5 +1,4 @@
 import type { ReasonCode, ReasonParams, Verdict } from '#domain';
-import type { SetupAction } from './setup-form.ts';
 
 /** Setup's prerequisite checks in display order, each with the reason codes that it covers (E-33 to E-39). */
 export const prerequisites = [
@@ -27,6 +26,8 @@ export const prerequisites = [
   },
   { id: 'msdtc', codes: ['exchange.noMsdtc'] },
   { id: 'virtualServers', codes: ['exchange.evsOnNode', 'exchange.evsStillThere', 'exchange.tooManyEvs'] },
+  { id: 'version', codes: ['exchangeUpdate.installed', 'exchange.nodeOld'] },
+  { id: 'passiveNode', codes: ['exchangeUpdate.activeNode'] },
   { id: 'oneAtATime', codes: ['exchange.otherNodeInstalling', 'exchange.otherNodePreparing'] },
   {
     id: 'target',
@@ -49,18 +50,34 @@ export interface PrerequisiteResult {
   readonly params: ReasonParams;
 }
 
+/** The Setup action to check. `update` installs a service pack. */
+export type CheckedAction =
+  | 'typical'
+  | 'custom'
+  | 'upgrade'
+  | 'remove'
+  | 'forestPrep'
+  | 'domainPrep'
+  | 'update';
+
+/** The checks that only service pack Setup makes (Y-7, Y-23). */
+const updateChecks: readonly PrerequisiteId[] = ['version', 'passiveNode'];
+const installChecks = prerequisites.map(({ id }) => id).filter((id) => !updateChecks.includes(id));
+
 /** Lists the checks for a Setup action. ForestPrep and DomainPrep affect only Active Directory (E-39b). */
-export function listPrerequisitesForAction(action: SetupAction): readonly PrerequisiteId[] {
+export function listPrerequisitesForAction(action: CheckedAction): readonly PrerequisiteId[] {
   if (action === 'forestPrep') return ['computer', 'directory', 'permissions', 'oneAtATime'];
   if (action === 'domainPrep') return ['computer', 'directory', 'permissions', 'preparation', 'oneAtATime'];
   if (action === 'remove') return ['computer', 'directory', 'clusterService', 'virtualServers', 'oneAtATime'];
-  return prerequisites.map(({ id }) => id);
+  if (action === 'update')
+    return ['computer', 'directory', 'permissions', 'clusterService', 'msdtc', 'oneAtATime', ...updateChecks];
+  return installChecks;
 }
 
 /** Derives the check results from the engine's verdict on the command that Setup will submit. */
 export function verdictToPrerequisiteResults(
   verdict: Verdict,
-  shown: readonly PrerequisiteId[] = prerequisites.map(({ id }) => id),
+  shown: readonly PrerequisiteId[] = installChecks,
 ): readonly PrerequisiteResult[] {
   if (verdict.ok) {
     const warned = verdict.warnings.map((warning) => ({

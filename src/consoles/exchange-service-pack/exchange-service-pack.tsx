@@ -1,0 +1,145 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ComputerNode, Job, ServicePack, Verdict } from '#domain';
+import { findNodeByName } from '#domain/selectors';
+import { formatDuration } from '#i18n';
+import { MessageBox, useCloseWindow, Wizard, type WizardPage } from '#ui';
+import { PrerequisiteCheckPage } from '../shared/check-page.tsx';
+import type { ConsoleProps } from '../shared/console-props.ts';
+import { ExchangeProgressPage } from '../shared/exchange-progress-page.tsx';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
+import { findLatestJob } from '../shared/setup-progress.ts';
+import { useCommands } from '../shared/use-commands.tsx';
+import { SelectionPage, SummaryPage, WelcomePage } from './update-pages.tsx';
+import '../shared/windows-consoles.css';
+
+/**
+ * The Exchange service pack wizard, update.exe (Y-9). Setup continues if the window is closed, and it restarts
+ * the node when it completes.
+ */
+export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps): ReactNode {
+  const { t } = useTranslation('consoles-exchange');
+  const commands = useCommands(session);
+  const close = useCloseWindow();
+  const [pack, setPack] = useState<ServicePack>(2);
+  const [page, setPage] = useState('welcome');
+  const [isCanceling, setCanceling] = useState(false);
+  const computer = findNodeByName(world, node);
+  const job = computer === undefined ? null : findLatestJob(world, computer, ['installExchangeServicePack']);
+  const isRunning = job?.state === 'running';
+  // Setup can also be started elsewhere, for example at the command prompt.
+  if (isRunning && page !== 'progress') setPage('progress');
+  const install = { type: 'installExchangeServicePack', node, pack } as const;
+  const cancel = { type: 'cancelExchangeServicePack', node } as const;
+  const pages = usePages({
+    computer,
+    job,
+    now: world.now,
+    pack,
+    verdict: commands.query(install),
+    onPack: setPack,
+    onInstall: () => commands.submit(install),
+  });
+  if (pages.length === 0) return null;
+  return (
+    <>
+      <Wizard
+        title={t('update.title')}
+        presentation="window"
+        pages={pages}
+        pageId={page === 'progress' && !isRunning ? 'completion' : page}
+        onPageChange={setPage}
+        onFinish={close}
+        onCancel={isRunning ? () => setCanceling(true) : close}
+      />
+      {isCanceling && isRunning ? (
+        <MessageBox
+          kind="warning"
+          title={t('update.title')}
+          buttons={['yes', 'no']}
+          defaultButton="no"
+          onAnswer={(answer) => {
+            setCanceling(false);
+            if (answer === 'yes') commands.submit(cancel);
+          }}
+        >
+          <p>{warningTexts(commands.query(cancel)).join(' ')}</p>
+          <p>{t('update.confirmCancel')}</p>
+        </MessageBox>
+      ) : null}
+    </>
+  );
+}
+
+interface PageInputs {
+  readonly computer: ComputerNode | undefined;
+  readonly job: Job | null;
+  readonly now: number;
+  readonly pack: ServicePack;
+  readonly verdict: Verdict;
+  readonly onPack: (pack: ServicePack) => void;
+  readonly onInstall: () => void;
+}
+
+function usePages(inputs: PageInputs): readonly WizardPage[] {
+  const { t } = useTranslation('consoles-exchange');
+  const { computer, job, now, pack, verdict } = inputs;
+  if (computer === undefined) return [];
+  const node = computer.name;
+  const guard = { canNext: verdict.ok, nextDisabledReason: getRejectionMessage(verdict) };
+  const duration = formatDuration(((verdict.ok ? verdict.simSeconds : undefined) ?? 0) * 1000);
+  const isDone = job?.state === 'done';
+  return [
+    {
+      id: 'welcome',
+      kind: 'welcome',
+      title: t('update.welcome'),
+      content: <WelcomePage computer={computer} />,
+    },
+    {
+      id: 'selection',
+      title: t('update.selection'),
+      subtitle: t('update.selectionSub'),
+      content: <SelectionPage pack={pack} onPack={inputs.onPack} />,
+    },
+    {
+      id: 'checks',
+      title: t('setup.checks'),
+      subtitle: t('setup.checksSub'),
+      content: <PrerequisiteCheckPage verdict={verdict} action="update" />,
+      ...guard,
+    },
+    {
+      id: 'summary',
+      title: t('setup.summary'),
+      subtitle: t('setup.summarySub'),
+      content: verdict.ok ? (
+        <SummaryPage node={node} pack={pack} duration={duration} warnings={warningTexts(verdict)} />
+      ) : (
+        <PrerequisiteCheckPage verdict={verdict} action="update" />
+      ),
+      ...guard,
+      onNext: () => {
+        inputs.onInstall();
+        return false;
+      },
+    },
+    {
+      id: 'progress',
+      title: t('setup.progress'),
+      subtitle: t('update.progressSub', { node }),
+      content: job === null ? null : <ExchangeProgressPage node={node} job={job} now={now} />,
+      canNext: false,
+      nextDisabledReason: t('setup.working'),
+      canBack: false,
+    },
+    {
+      id: 'completion',
+      kind: 'finish',
+      title: isDone ? t('setup.completion') : t('setup.failed'),
+      content: <p>{isDone ? t('update.done', { node }) : t('update.interrupted', { node })}</p>,
+      canBack: false,
+      canCancel: false,
+    },
+  ];
+}
