@@ -28,6 +28,7 @@ import recovery from './facts/recovery.json' with { type: 'json' };
 import requirements from './facts/requirements.json' with { type: 'json' };
 import resourceSettings from './facts/resource-settings.json' with { type: 'json' };
 import resources from './facts/resources.json' with { type: 'json' };
+import servicePacks from './facts/service-packs.json' with { type: 'json' };
 import sharedDisks from './facts/shared-disks.json' with { type: 'json' };
 import terms from './facts/terms.json' with { type: 'json' };
 import transactionLogs from './facts/transaction-logs.json' with { type: 'json' };
@@ -67,6 +68,7 @@ export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...backupAndRestore,
   ...databases,
   ...databaseFailures,
+  ...servicePacks,
 };
 
 /** The core facts and the background facts, for which tests are optional. */
