@@ -242,9 +242,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     {
       id: 'rolling-upgrade',
       room: 'upgrade',
-      see: ['node-states', 'evs', 'best-practice'],
+      see: ['service-packs', 'node-states', 'evs', 'best-practice'],
       drawn: ['upgradeSpare', 'upgradeMove', 'upgradeRest'],
     },
+    // Facts about Exchange service packs: Y-1 to Y-3, Y-6 to Y-15, Y-18 to Y-24, Y-26, F2-27 to F2-29
+    { id: 'service-packs', room: 'servicePack', see: ['rolling-upgrade', 'msdtc', 'store-backup'] },
   ]),
   ...inSection('databases', [
     // Facts about transaction logs: D-1 to D-7, D-69, D-74, D-75

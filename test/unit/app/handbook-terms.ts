@@ -25,6 +25,7 @@ export const englishSearchTerms: Readonly<Record<string, Terms>> = {
     'cluster-service': 'Cluster service, Windows Cluster service',
     'requirements-storage': 'shared disc system, mount point',
     'rolling-upgrade': 'rolling upgrade, maintenance',
+    'service-packs': 'service pack, SP1, SP2, version mismatch, Upgrade Exchange Virtual Server',
     resource: 'cluster resources, registry checkpoint',
     'virtual-server': 'virtual servers',
     node: 'nodes, physical node',
@@ -128,6 +129,7 @@ export const germanSearchTerms: Terms = {
   evs: 'EVS',
   filtering: 'Lastgewichtung, Behandlungspriorität',
   'rolling-upgrade': 'Rolling Upgrade',
+  'service-packs': 'Service Pack, SP2, Versionskonflikt',
   'transaction-logs':
     'Transaktionsprotokoll, Transaktionsprotokolle, Prüfpunkt, Checkpoint, Dirty Shutdown, Soft Recovery, Umlaufprotokollierung, Circular Logging',
   'store-backup':

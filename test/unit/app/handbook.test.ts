@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { listEventsInReferenceEntry } from '#content';
+import { getExchangeBuild } from '#domain/selectors';
 import { ms } from '#kernel';
 import { createSession, sessionToScriptTarget } from '#session';
 import {
@@ -35,6 +36,16 @@ describe('handbook', () => {
     expect(new Set(handbookPages.flatMap(({ drawn = [] }) => drawn))).toEqual(
       new Set(Object.keys(en.drawing)),
     );
+  });
+
+  it('lists the builds that the simulator reports for each service pack (Y-1, Y-2, Y-3)', () => {
+    const builds = [
+      getExchangeBuild({}),
+      ...([1, 2] as const).map((servicePack) => getExchangeBuild({ servicePack })),
+    ];
+    expect(builds).toEqual(['6.5.6944.4', '6.5.7226.6', '6.5.7638.2']);
+    for (const texts of [en, de])
+      for (const build of builds) expect(texts.page['service-packs'].body).toContain(build.slice(0, -2));
   });
 
   it('contains no fact IDs in its text', () => {
@@ -113,6 +124,10 @@ describe('links to the handbook', () => {
     expect(recommendPagesForRun(runSandbox('dialTone').world, [])).toEqual(
       expect.arrayContaining(['recovery-storage-group', 'store-restore']),
     );
+  });
+
+  it('cover an Exchange service pack installation', () => {
+    expect(recommendPagesForRun(runSandbox('servicePack').world, [])).toContain('service-packs');
   });
 
   it("start with a case's cause, but only after the run has ended", () => {

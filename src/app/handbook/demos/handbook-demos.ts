@@ -7,12 +7,14 @@ import { exchangeDemos } from './exchange-demos.ts';
 import { groupDemos } from './group-demos.ts';
 import { nlbDemos } from './nlb-demos.ts';
 import { nodeDemos } from './node-demos.ts';
+import { servicePackDemos } from './service-pack-demos.ts';
 
 /** All handbook demos by ID. The ID is also the translation key. */
 export const handbookDemos: Readonly<Record<DemoId, HandbookDemo>> = {
   ...groupDemos,
   ...nodeDemos,
   ...exchangeDemos,
+  ...servicePackDemos,
   ...databaseDemos,
   ...nlbDemos,
 };
