@@ -138,7 +138,7 @@ function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>):
     quorum: kind,
     witness: typeof given.quorum === 'object' && given.quorum.witness === true,
     disks: given.nodes.length === 0 ? 0 : ownDisks + forDtc + 1,
-    exchange: evs.length > 0 || (given.servicePack ?? 0) > 0,
+    exchange: evs.length > 0 || (given.nodes.length > 0 && (given.servicePack ?? 0) > 0),
     version: given.profile === 'exchange2000' ? '2000' : null,
     servicePack: given.servicePack === 0 ? undefined : given.servicePack,
     recipientPolicies: given.recipientPolicies ?? [],

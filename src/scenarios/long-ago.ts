@@ -1,5 +1,5 @@
 import { rows, type World } from '#domain';
-import { hours } from '#kernel';
+import { hours, minutes } from '#kernel';
 import { isFailureExitCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil } from '#session';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
@@ -14,8 +14,14 @@ const MAX_STEP_MS = hours(7 * 24);
 
 const isIdle = (world: World): boolean => rows(world, 'job').every(({ state }) => state !== 'running');
 
+/** A node or group that is still changing its state after this long is assumed to be failing repeatedly. */
+const MAX_SETTLE_MS = minutes(30);
+
+const isSettled = ({ queue }: World): boolean =>
+  !queue.some(({ to }) => /^(computer|clussvc|group|resource):/.test(to));
+
 /**
- * Runs the `longAgo` steps in order. The work that a step starts, such as a backup or a repair, finishes
+ * Runs the `longAgo` steps in order. The work that a step starts, such as a backup or a restart, finishes
  * before the next step. A nightly backup has run at least once by the end.
  */
 export function runLongAgoSteps(lab: ScenarioLab, steps: readonly ScenarioStep[]): void {
@@ -23,7 +29,10 @@ export function runLongAgoSteps(lab: ScenarioLab, steps: readonly ScenarioStep[]
   const builder = new LabBuilder(stage, plan);
   const shell = new ScenarioShell(() => untranslatedFormatter);
   const advance = (untilMs: number, done: () => boolean) => simulateUntil(stage, untilMs, done);
-  const finishWork = () => advance(builder.world.now + MAX_STEP_MS, () => isIdle(builder.world));
+  const finishWork = () => {
+    advance(builder.world.now + MAX_STEP_MS, () => isIdle(builder.world));
+    advance(builder.world.now + MAX_SETTLE_MS, () => isSettled(builder.world));
+  };
   for (const step of steps) {
     if (step.wait !== undefined) advance(builder.world.now + timeSpanToMs(step.wait), () => false);
     else if (step.run === undefined)

@@ -2,6 +2,7 @@
 export const exchangeUpdateReasonCodes = [
   'exchangeUpdate.installed',
   'exchangeUpdate.incomplete',
+  'exchangeUpdate.repeatSetup',
   'exchangeUpdate.activeNode',
   'exchangeUpdate.notRunning',
   'exchangeUpdate.leavesMixedFiles',

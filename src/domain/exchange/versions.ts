@@ -1,3 +1,5 @@
+import { rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
 import type { ComputerNode, InstalledExchange } from '../windows/world.ts';
 
 /** The version of a node's program files or of an EVS. */
@@ -24,3 +26,16 @@ export const canRunExchangeVersion = ({ exchange }: ComputerNode, server: Exchan
 /** Whether the node has complete program files with this service pack or a later one. */
 export const hasExchangeServicePack = ({ exchange }: ComputerNode, pack: number): boolean =>
   exchange?.partlyUpdated !== true && (exchange?.servicePack ?? 0) >= pack;
+
+/**
+ * Returns the earliest service pack that Setup accepts. Service packs cannot be removed (Y-7), so an
+ * interrupted update must be repeated with at least the same one.
+ */
+export function getLowestInstallablePack(world: World, { id, exchange }: ComputerNode): number {
+  const installed = exchange?.servicePack ?? 0;
+  if (exchange?.partlyUpdated !== true) return installed + 1;
+  const attempts = rows(world, 'job').flatMap((job) =>
+    job.jobKind === 'installExchangeServicePack' && job.node === id ? [job.payload.pack] : [],
+  );
+  return attempts.at(-1) ?? installed + 1;
+}

@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { minutes } from '#kernel';
 import { resourceChartId, resourceState } from '../../cluster/states.ts';
+import { deliverStatechartEvent } from '../../core/chart-runner.ts';
 import {
   assertDefined,
   type CheckResult,
@@ -19,13 +20,14 @@ import {
   getNodeByName,
 } from '../../windows/commands/computer-checks.ts';
 import { checkExchangeFullAdmin, checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
+import { computerMachineSpec } from '../../windows/computer-actions.ts';
 import { runningJobs } from '../../windows/computers.ts';
 import { failJob } from '../../windows/failed-jobs.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { ComputerNode, Job, JobOf, ServicePack } from '../../windows/world.ts';
 import { findSystemAttendant, listNonOrphanedEvss } from '../exchange-resources.ts';
-import { hasExchangeServicePack } from '../versions.ts';
+import { getLowestInstallablePack } from '../versions.ts';
 import { checkNoConcurrentSetup, clusterSetupChecks } from './setup-support.ts';
 
 /** The command to install an Exchange 2003 service pack on a node, which restarts at the end (Y-9). */
@@ -57,31 +59,34 @@ const listActiveAttendants = (world: World, { id }: ComputerNode) =>
     .map((evs) => ({ evs, attendant: assertDefined(findSystemAttendant(world, evs)) }))
     .filter(({ attendant }) => resourceState(world, attendant.id).startsWith('Online'));
 
-/** A service pack is cumulative and cannot be removed (Y-7), but Setup can finish an interrupted update. */
-function checkInstallation(node: ComputerNode, pack: ServicePack): CheckResult {
+function checkInstallation(world: World, node: ComputerNode, pack: ServicePack): CheckResult {
   const { name, exchange } = node;
+  const lowest = getLowestInstallablePack(world, node);
   return (
     rejectIf(exchange === null, 'exchange.notInstalled', { node: name }) ??
     rejectIf(exchange?.version === '2000', 'exchange.nodeOld', { node: name }) ??
-    rejectIf(
-      hasExchangeServicePack(node, pack) || (exchange?.servicePack ?? 0) > pack,
-      'exchangeUpdate.installed',
-      {
-        node: name,
-        pack: exchange?.servicePack ?? 0,
-      },
-    )
+    rejectIf(pack < lowest && exchange?.partlyUpdated === true, 'exchangeUpdate.repeatSetup', {
+      node: name,
+      pack: lowest,
+    }) ??
+    rejectIf(pack < lowest, 'exchangeUpdate.installed', { node: name, pack: lowest - 1 })
   );
 }
 
-/** Completes Setup and restarts the node. */
-export function finishInstallExchangeServicePack(tx: Tx, job: JobOf<'installExchangeServicePack'>): null {
+/** Completes Setup and restarts the node. Returns a failure code if the cluster is no longer ready (Y-24). */
+export function finishInstallExchangeServicePack(
+  tx: Tx,
+  job: JobOf<'installExchangeServicePack'>,
+): string | null {
   const { id, name, exchange } = tx.get('node', job.node);
+  const verdict = runChecks(clusterSetupChecks(tx.world, name));
+  if (!verdict.ok) return verdict.reason;
   const { partlyUpdated: _done, ...files } = assertDefined(exchange ?? undefined);
   const { pack } = job.payload;
   tx.patch('node', id, { exchange: { ...files, servicePack: pack } });
   tx.emit('exchange.servicePackInstalled', id, { node: name, pack });
-  tx.ask(`computer:${id}`, { type: 'RESTART' });
+  // The shutdown begins in this transaction, so that the node never appears ready before its restart.
+  deliverStatechartEvent(tx, `computer:${id}`, computerMachineSpec, { type: 'RESTART' });
   return null;
 }
 
@@ -96,7 +101,7 @@ export const installExchangeServicePack: CommandSpec<InstallExchangeServicePack>
     const verdict = runChecks([
       () => checkNodeRunning(world, node),
       () => checkNoRunningJob(world, node),
-      () => checkInstallation(getNodeByName(world, node), pack),
+      () => checkInstallation(world, getNodeByName(world, node), pack),
       () => checkLocalAdmin(world, node, node),
       () =>
         rejectIf(!canReachDomainController(world, getNodeByName(world, node).id), 'directory.unreachable'),

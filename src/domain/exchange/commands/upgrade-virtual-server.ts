@@ -1,11 +1,13 @@
 import { z } from 'zod/mini';
 import { getResourceByName } from '../../cluster/commands/cluster-checks.ts';
+import { resourceState } from '../../cluster/states.ts';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import { findEvsByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import type { ComputerNode } from '../../windows/world.ts';
 import { findSystemAttendant } from '../exchange-resources.ts';
@@ -57,6 +59,10 @@ function checkOwnerIsNewer(world: World, resource: string): CheckResult {
 
 const upgradeChecks = (world: World, fields: EvsCommandFields): readonly (() => CheckResult)[] => [
   ...evsRemovalOrUpgradeChecks(world, fields),
+  () => {
+    const { name } = ownerOf(world, fields.resource);
+    return checkLocalAdmin(world, fields.from ?? name, name); // Y-12
+  },
   () => checkOwnerIsNewer(world, fields.resource),
 ];
 
@@ -95,14 +101,22 @@ function closeUpgrade(tx: Tx, { upgradeBlockedOn: _node, ...evs }: ExchangeVirtu
   tx.put('evs', evs.id, evs);
 }
 
-/**
- * Ends the blocked upgrades on nodes that have stopped. An upgrade that is no longer blocked by another
- * completes, unless its EVS was started or moved in the meantime.
- */
+/** Whether the node that runs the upgrade has stopped, or the EVS has been moved or started. */
+function isUpgradeAbandoned(world: World, evs: ExchangeVirtualServer): boolean {
+  const node = assertDefined(evs.upgradeBlockedOn);
+  const attendant = findSystemAttendant(world, evs);
+  return (
+    !isWindowsRunning(world, node) ||
+    world.entities.group[evs.group]?.owner !== node ||
+    attendant === undefined ||
+    resourceState(world, attendant.id) === 'Online'
+  );
+}
+
+/** Closes abandoned upgrades. An upgrade that is no longer blocked by another completes. */
 export function settleBlockedUpgrades(tx: Tx): void {
-  if (!tx.changed('evs') && !tx.ran('computer')) return;
   for (const evs of listBlockedUpgrades(tx.world))
-    if (!isWindowsRunning(tx.world, assertDefined(evs.upgradeBlockedOn))) closeUpgrade(tx, evs);
+    if (isUpgradeAbandoned(tx.world, evs)) closeUpgrade(tx, evs);
   const [last, ...others] = listBlockedUpgrades(tx.world);
   if (last === undefined || others.length > 0) return;
   closeUpgrade(tx, last);

@@ -4,11 +4,15 @@ import { chartStatePath } from '../../core/charts.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listNonOrphanedEvss } from '../../exchange/exchange-resources.ts';
-import { hasExchangeServicePack } from '../../exchange/versions.ts';
+import {
+  canRunExchangeVersion,
+  getLowestInstallablePack,
+  hasExchangeServicePack,
+} from '../../exchange/versions.ts';
 import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
 import { missingExchangePrerequisites } from '../../windows/components.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
-import type { ComputerNode, ServicePack } from '../../windows/world.ts';
+import type { ComputerNode } from '../../windows/world.ts';
 import type { RemedyCommand, WeaknessSpec } from './weakness.ts';
 
 const memberNamesWhere = (world: World, matches: (node: ComputerNode) => boolean): readonly string[] =>
@@ -62,28 +66,24 @@ export const exchangeMissingWeakness: WeaknessSpec = {
   },
 };
 
-/** Returns the latest service pack on any member or EVS, or undefined if none has one. */
-function findLatestServicePack(world: World): ServicePack | undefined {
-  const installed = [
-    ...listClusterNodes(world).map(({ exchange }) => exchange),
-    ...listNonOrphanedEvss(world),
-  ];
-  return ([2, 1] as const).find((pack) => installed.some((one) => one?.servicePack === pack));
-}
-
-/** The node lacks an Exchange service pack that the rest of the cluster has, so a failover can fail (Y-20). */
+/** The node has a different service pack than an Exchange 2003 EVS, which cannot fail over to it (Y-20). */
 export const exchangeVersionWeakness: WeaknessSpec = {
   standing(world) {
-    const pack = findLatestServicePack(world) ?? 0;
-    return memberNamesWhere(world, (node) => node.exchange !== null && !hasExchangeServicePack(node, pack));
-  },
-  remedy(world, node) {
-    const pack = findLatestServicePack(world);
-    const id = findNodeByName(world, node)?.id;
-    // Updating the node that runs a server would cause the outage that the remedy is meant to prevent.
-    const isActive = listNonOrphanedEvss(world).some(
-      ({ group }) => world.entities.group[group]?.owner === id,
+    const servers = listNonOrphanedEvss(world).filter(({ version }) => version === undefined);
+    return memberNamesWhere(
+      world,
+      (node) => node.exchange !== null && servers.some((evs) => !canRunExchangeVersion(node, evs)),
     );
-    return pack === undefined || isActive ? [] : [{ type: 'installExchangeServicePack', node, pack }];
+  },
+  // Only a node that is behind can be fixed without downtime. A node that is ahead needs the EVS to be upgraded.
+  remedy(world, node) {
+    const row = findNodeByName(world, node);
+    const servers = listNonOrphanedEvss(world);
+    const pack = ([2, 1] as const).find((one) => servers.some(({ servicePack }) => servicePack === one));
+    if (row === undefined || pack === undefined || hasExchangeServicePack(row, pack)) return [];
+    const isActive = servers.some(({ group }) => world.entities.group[group]?.owner === row.id);
+    return isActive || getLowestInstallablePack(world, row) > pack
+      ? []
+      : [{ type: 'installExchangeServicePack', node, pack }];
   },
 };
