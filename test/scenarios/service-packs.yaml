@@ -358,3 +358,38 @@ cases:
       - refused:
           step: { systemManager: { do: recoverMailboxData, server: EVS1 } }
           code: exchangeUpdate.needsServicePack
+
+  - id: Y-7-an-interrupted-update-cannot-be-rolled-back
+    cites: [Y-7, F2-28]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
+    steps:
+      - setup: { node: B, do: servicePack, number: 2 }
+      - wait: 10m
+      - setup: { node: B, do: cancelServicePack }
+      - refused: { step: { setup: { node: B, do: servicePack, number: 1 } }, code: exchangeUpdate.repeatSetup }
+      - setup: { node: B, do: servicePack, number: 2 }
+      - within: { time: 1h, expect: { servicePack: { node: B }, is: 2 } }
+
+  - id: Y-24-setup-fails-if-msdtc-goes-offline-before-it-ends
+    cites: [Y-24]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
+    steps:
+      - setup: { node: B, do: servicePack, number: 1 }
+      - offline: { resource: MSDTC }
+      - always: { for: 1h, expect: { servicePack: { node: B }, is: 0 } }
+      - expect: { risk: node }
+
+  - id: Y-11-a-rollout-in-the-history-waits-for-the-restart
+    cites: [Y-9, Y-11]
+    given:
+      nodes: [A, B]
+      evs: [{ name: EVS1, owner: A }]
+      longAgo:
+        - setup: { node: B, do: servicePack, number: 1 }
+        - offline: { group: EVS1 }
+        - move: { group: EVS1, to: B }
+        - upgradeEvs: EVS1
+        - online: { group: EVS1 }
+    steps:
+      - expect: { servicePack: { evs: EVS1 }, is: 1 }
+      - expect: { group: EVS1, state: Online, owner: B }

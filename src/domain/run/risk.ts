@@ -23,7 +23,9 @@ import { singlePowerFeedWeakness } from './weaknesses/wiring-weaknesses.ts';
 
 /** Whether the node's Cluster service is actually up and the cluster also reports the node as Up. */
 const isUp = (world: World, { id }: ComputerNode): boolean =>
-  chartStatePath(world, `clussvc:${id}`) === 'up' && nodeState(world, id) === 'Up';
+  isWindowsRunning(world, id) &&
+  chartStatePath(world, `clussvc:${id}`) === 'up' &&
+  nodeState(world, id) === 'Up';
 
 function disksOf(world: World, evs: ExchangeVirtualServer): readonly DiskId[] {
   const group = world.entities.group[evs.group];
