@@ -102,8 +102,9 @@ const factIds = {
   'exchange.serviceDied': 'R-36',
   'exchange.checkFailed': 'R-35',
   'exchange.noDirectory': 'F-27',
+  'exchange.versionMismatch': 'Y-18',
 } as const satisfies Readonly<
-  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F'}-${number}`>
+  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'Y'}-${number}`>
 >;
 
 /** Returns a localized explanation of a cluster.log line type and the ID of the related fact. */

@@ -122,6 +122,11 @@ const translatedEventIds = {
   447: 1,
   482: 1,
   2013: 1,
+  1001: 1,
+  1002: 1,
+  1027: 1,
+  1028: 1,
+  1029: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */
@@ -144,6 +149,7 @@ type Variant = keyof Resources['windows-events']['variant'];
 /** Alternative texts for event IDs that are shared by several sources, event types or new states (`to`). */
 const variants: readonly (WindowsEventSelector & { readonly to?: string; readonly text: Variant })[] = [
   { eventId: 1000, source: 'ClusSvc', text: 'clusterFatal' },
+  { eventId: 1000, source: 'MSExchangeSetup', text: 'servicePackStarted' },
   { eventId: 1063, type: 'node.cleanedUp', text: 'cleanedUp' },
   { eventId: 1207, type: 'resource.kerberosMissing', text: 'kerberosMissing' },
   { eventId: 7031, type: 'exchange.serviceDied', text: 'exchangeService' },

@@ -34,6 +34,7 @@ const names = [
   'summary.tasklist',
   'summary.time',
   'summary.type',
+  'summary.update',
   'summary.ver',
   'summary.w32tm',
   'summary.whoami',
@@ -71,6 +72,8 @@ const names = [
   'tasklist.column.memory',
   'tasklist.column.user',
   'tasklist.column.services',
+  'update.started',
+  'update.badSwitch',
   'share.name',
   'share.resource',
   'share.remark',
@@ -162,6 +165,7 @@ const names = [
   'help.gpresult',
   'help.diskpart',
   'help.start',
+  'help.update',
   'help.diskpartCommands',
 ] as const;
 

@@ -32,6 +32,8 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'Remove Exchange from a node': 5,
     'Upgrade an Exchange 2000 virtual server': 6,
     'Run Exchange Setup with an answer file': 3,
+    'Install an Exchange service pack': 5,
+    'Recover from an interrupted Exchange update': 3,
   },
   windows: {
     'Install a Windows service pack': 4,

@@ -87,7 +87,7 @@ describe('removing and upgrading a virtual server', () => {
     await driver.command(window, tree, 'EVS1', ['Move Group', 'NODE2']);
     await rowWithText(list, 'Disk S:').filter({ hasText: 'NODE2' }).waitFor();
     await driver.command(window, list, 'EVS1 System Attendant', ['Upgrade Exchange Virtual Server']);
-    await window.getByText(/only nodes running Exchange Server 2003/).waitFor();
+    await window.getByText(/from Version 6\.0 .* to Version 6\.5 \(Build 6944\.4\)/).waitFor();
     await answerMessageBox(driver, window, 'Yes');
     const { log } = await exportRun(page);
     expect(log.map(({ command }) => command.type)).toEqual([

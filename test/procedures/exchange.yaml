@@ -173,3 +173,39 @@
       where: Command Prompt, `setup /unattendfile:FILE`
       commands: [installExchange]
       tests: [answer-files]
+- procedure: Install an Exchange service pack
+  steps:
+    - do: Run Setup on each node while it is passive
+      where: Exchange CD ▸ Exchange Service Pack Setup, or `update /sp:2`
+      commands: [installExchangeServicePack]
+      tests: [exchange-update, exchange-update-browser]
+    - do: Take the virtual server offline
+      where: Group ▸ Take Offline
+      commands: [offlineGroup]
+      tests: [exchange-update]
+    - do: Move the virtual server to the updated node
+      where: Group ▸ Move Group
+      commands: [moveGroup]
+      tests: [exchange-update]
+    - do: Upgrade the virtual server
+      where: System Attendant ▸ Upgrade Exchange Virtual Server
+      commands: [upgradeVirtualServer]
+      tests: [exchange-update, exchange-update-browser]
+    - do: Bring the virtual server online
+      where: Group ▸ Bring Online
+      commands: [onlineGroup]
+      tests: [exchange-update]
+- procedure: Recover from an interrupted Exchange update
+  steps:
+    - do: Cancel Setup
+      where: Exchange CD ▸ Exchange Service Pack Setup ▸ Cancel, or Task Manager ▸ End Process
+      commands: [cancelExchangeServicePack]
+      tests: [exchange-update, exchange-update-browser]
+    - do: Run Setup again
+      where: Exchange CD ▸ Exchange Service Pack Setup
+      commands: [installExchangeServicePack]
+      tests: [exchange-update]
+    - do: Cancel a blocked upgrade
+      where: Cluster Administrator ▸ Cancel Upgrade
+      commands: [cancelVirtualServerUpgrade]
+      tests: [exchange-update-browser]

@@ -62,3 +62,5 @@ teams: test/unit/domain/hardware/teams.test.ts
 chkdsk: test/unit/prompt/chkdsk.test.ts
 rebuilding-cases: test/scenarios/rebuilding-a-cluster.yaml
 maintenance-cases: test/scenarios/maintenance-mode.yaml
+exchange-update: test/unit/consoles/exchange/service-pack.test.ts
+exchange-update-browser: test/e2e/exchange-service-pack.test.ts

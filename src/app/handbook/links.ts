@@ -144,6 +144,14 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   ],
   'store-restore': ['NTBackup 8003', 'ESE 452', 'ESE 454'],
   'database-repair': ['ESE 447', 'ESE 455', 'ESE 474', 'VirusScanner 51'],
+  'rolling-upgrade': [
+    'MSExchangeSetup 1000',
+    'MSExchangeSetup 1001',
+    'MSExchangeSetup 1002',
+    'MSExchangeCluster 1027',
+    'MSExchangeCluster 1028',
+    'MSExchangeCluster 1029',
+  ],
   'before-exchange': ['Exchange Server Setup 1000'],
 };
 

@@ -35,6 +35,7 @@ import {
 import { getNameIfRenamable } from './model/rename.ts';
 import { countPendingGroups } from './model/states.ts';
 import { buildClusterTree, findChildRow, findRow } from './model/tree.ts';
+import { buildAttendantsMenu } from './model/upgrades.ts';
 import { type BarVisibility, buildClusterMenuBar, buildClusterToolbar } from './views/cluster-menus.ts';
 import {
   type ClusterPaneId,
@@ -43,10 +44,12 @@ import {
   countListedObjects,
   findContainingPane,
   initialSelection,
+  listSelectedAttendants,
   selectedObject,
   selectionShowing,
 } from './views/cluster-panes.tsx';
 import { toMenuEntries } from './views/menu-entries.tsx';
+import { UpgradeNotices } from './views/upgrade-notices.tsx';
 import { useRowDragAndDrop } from './views/use-group-drag.tsx';
 import './cluster-administrator.css';
 
@@ -84,16 +87,8 @@ export function ClusterAdministrator(props: ConsoleProps): ReactNode {
         shown.statusBar ? <Status world={world} isConnected={isConnected} selection={selection} /> : undefined
       }
     >
-      <CommandPanes
-        world={world}
-        isConnected={isConnected}
-        commands={commands}
-        itemsIn={itemsIn}
-        run={run}
-        setDialog={setDialog}
-        selection={selection}
-        setSelection={setSelection}
-      />
+      {isConnected ? <UpgradeNotices world={world} commands={commands} /> : null}
+      <CommandPanes {...{ world, isConnected, commands, itemsIn, run, setDialog, selection, setSelection }} />
       {connection !== null && problem !== null ? (
         <LostConnection
           problem={problem}
@@ -129,7 +124,19 @@ function getPaneMenu(
   commands: CommandRunner,
 ): readonly MenuItemModel[] {
   const object = selectedObject(world, selection, pane);
-  return object === null ? [] : buildFileMenu(world, object, commands.query);
+  return object === null ? [] : getObjectMenu({ world, selection, commands }, object, buildFileMenu);
+}
+
+/** Returns an object's menu, or the shared menu if it is one of several selected System Attendants. */
+function getObjectMenu(
+  { world, selection, commands }: Pick<CommandPanesProps, 'world' | 'selection' | 'commands'>,
+  object: ClusterObject,
+  build: typeof buildContextMenu,
+): readonly MenuItemModel[] {
+  const attendants = listSelectedAttendants(world, selection);
+  return object.kind === 'resource' && attendants.some(({ id }) => id === object.id)
+    ? buildAttendantsMenu(attendants, commands.query)
+    : build(world, object, commands.query);
 }
 
 /** The status bar: object count, number of pending groups and cluster name. */
@@ -209,7 +216,7 @@ interface CommandPanesProps {
 
 /** The tree and list panes, with context menus, keyboard shortcuts and drag and drop. */
 function CommandPanes(props: CommandPanesProps): ReactNode {
-  const { world, isConnected, commands, itemsIn, run, setDialog, selection, setSelection } = props;
+  const { world, isConnected, itemsIn, run, setDialog, selection, setSelection } = props;
   const { t } = useTranslation('consoles-cluadmin');
   useSelectionHelp(props);
   const { onPointerDown, drag } = useRowDragAndDrop({
@@ -254,7 +261,7 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
           world={world}
           selection={selection}
           onSelection={setSelection}
-          menuOf={(target) => toMenuEntries(buildContextMenu(world, target, commands.query), t, run)}
+          menuOf={(target) => toMenuEntries(getObjectMenu(props, target, buildContextMenu), t, run)}
           onOpen={onOpen}
         />
       ) : (

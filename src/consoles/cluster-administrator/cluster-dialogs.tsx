@@ -2,13 +2,13 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findNodeByName } from '#domain/selectors';
 import { MessageBox } from '#ui';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ClusterDialogProps } from './cluster-dialog-props.ts';
 import type { DialogRequest } from './dialog-request.ts';
 import { type ClusterConnectionTarget, connectToCluster } from './model/connection.ts';
 import { PropertiesDialog } from './properties/properties-dialog.tsx';
 import { OpenConnectionDialog } from './views/open-connection-dialog.tsx';
 import { RenameDialog } from './views/rename-dialog.tsx';
+import { UpgradeSummary } from './views/upgrade-notices.tsx';
 import { AddNodesWizard } from './wizards/add-nodes-wizard.tsx';
 import { ApplicationWizard } from './wizards/application-wizard.tsx';
 import { NewClusterWizard } from './wizards/new-cluster-wizard.tsx';
@@ -115,13 +115,10 @@ function tryToConnect(
 
 function ConfirmationBox({
   dialog,
+  world,
   commands,
   onClose,
-}: {
-  dialog: Extract<DialogRequest, { kind: 'question' }>;
-  commands: CommandRunner;
-  onClose: () => void;
-}): ReactNode {
+}: ClusterDialogProps & { dialog: Extract<DialogRequest, { kind: 'question' }> }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { question, warnings } = dialog;
   return (
@@ -138,6 +135,9 @@ function ConfirmationBox({
       {warnings.map((warning) => (
         <p key={warning}>{warning}</p>
       ))}
+      {dialog.command.type === 'upgradeVirtualServer' ? (
+        <UpgradeSummary world={world} command={dialog.command} />
+      ) : null}
       {question === null ? null : (
         <p>{t(`question.${question.key}`, { name: question.name, others: question.others.join(', ') })}</p>
       )}

@@ -160,10 +160,15 @@ interface DetailsPaneProps {
 function DetailsPane(props: DetailsPaneProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const { world, place, open, rows, selected, onSelect, onOpen, menuOf } = props;
-  if (place.kind === 'mailboxes') return <MailboxSummaryPane world={world} place={place} open={open} />;
+  if (place.kind === 'mailboxes') {
+    const merge = menuOf({ ...place, kind: 'store' }).find(({ id }) => id === 'merge');
+    const reason = merge !== undefined && 'reason' in merge ? merge.reason : undefined;
+    return <MailboxSummaryPane world={world} place={place} open={open} mergeReason={reason ?? ''} />;
+  }
   return (
     <ListView
-      key={getDetailColumnKind(place)}
+      key={place.kind === 'servers' ? place.kind : getDetailColumnKind(place)}
+      fitsColumns={place.kind === 'servers'}
       label={t('list', { place: createManagerFormatters(t).place(place) })}
       rows={rows}
       columns={columnsOf(place, t)}
@@ -196,5 +201,8 @@ function columnsOf(place: TreeLocation, t: Translate) {
             ...(isCount ? { sortBy: (row: ManagerRow) => Number(row.detail) } : {}),
           },
         ]),
+    ...(place.kind === 'servers'
+      ? [{ id: 'version', label: t('column.version'), text: (row: ManagerRow) => row.version ?? '' }]
+      : []),
   ];
 }

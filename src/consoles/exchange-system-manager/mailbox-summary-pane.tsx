@@ -22,6 +22,8 @@ export interface MailboxSummaryPaneProps {
   readonly world: World;
   readonly place: TreeLocation;
   readonly open: (dialog: ManagerDialogRequest) => void;
+  /** Why Recover Mailbox Data is unavailable, or an empty string (Y-26). */
+  readonly mergeReason: string;
 }
 
 /** Shows the number and size of a store's mailboxes, their tasks and the progress of the latest task. */
@@ -62,14 +64,21 @@ function Sizes({ sizes }: Pick<MailboxSizes, 'sizes'>): ReactNode {
   );
 }
 
-function RecoveryTasks({ world, place, open }: MailboxSummaryPaneProps): ReactNode {
+function RecoveryTasks({ world, place, open, mergeReason }: MailboxSummaryPaneProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const job = findLatestMerge(world, place);
   return (
     <>
       <div className="k-row">
-        <Button onPress={() => open({ kind: 'merge', place })}>{t('menu.merge')}</Button>
+        <Button
+          isDisabled={mergeReason !== ''}
+          reason={mergeReason}
+          onPress={() => open({ kind: 'merge', place })}
+        >
+          {t('menu.merge')}
+        </Button>
       </div>
+      {mergeReason === '' ? null : <p>{mergeReason}</p>}
       <p className="k-note">{t('recovery.noLogon')}</p>
       {job === undefined ? null : (
         <GroupBox label={t('merge.title')}>

@@ -14,6 +14,7 @@ import {
   resourceState,
 } from '#domain/selectors';
 import { findTreeNode, type TreeNode } from '#ui';
+import { describeExchangeVersion } from '../shared/exchange-version.ts';
 import type { ManagerFormatters } from './manager-labels.ts';
 import { getLocationIcon, getServerStatusBadge } from './manager-tree.ts';
 import { createTreeLocation, parseTreeNodeId, type TreeLocation, toTreeNodeId } from './tree-location.ts';
@@ -24,6 +25,8 @@ export interface ManagerRow {
   readonly name: string;
   readonly state: string;
   readonly detail: string;
+  /** A server's Exchange version and build (Y-13). */
+  readonly version?: string;
   readonly icon: NonNullable<TreeNode['icon']>;
   readonly mark: TreeNode['state'];
 }
@@ -100,6 +103,7 @@ function serverRow(
     ...baseRow(createTreeLocation('server', { server: evs.name }), texts),
     state: texts.serverState(state),
     detail: at.kind === 'status' ? stopped.map(texts.service).join(', ') : String(evs.users),
+    version: describeExchangeVersion(evs),
     mark: getServerStatusBadge(world, evs),
   };
 }

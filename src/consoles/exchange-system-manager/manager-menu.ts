@@ -106,6 +106,7 @@ const blockingReasons: readonly string[] = [
   'store.beingMoved',
   'recoveryGroup.exists',
   'recoveryGroup.notMounted',
+  'exchangeUpdate.needsServicePack',
   'exchange.noSystemManager',
   'server.unknown',
 ];

@@ -8,6 +8,7 @@ import {
   isMonitoredServiceRunning,
 } from '#domain/selectors';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
+import { describeExchangeVersion } from '../shared/exchange-version.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
@@ -61,6 +62,7 @@ function GeneralPage({ evs, world }: Pick<ServerSheetProps, 'evs' | 'world'>): R
   const texts = useManagerFormatters();
   const lines = [
     [t('server.name'), evs.name],
+    [t('column.version'), describeExchangeVersion(evs)],
     [t('column.state'), texts.serverState(getEvsMonitoringStatus(world, evs).state)],
     [t('column.address'), getEvsIpAddress(world, evs)],
     [t('server.adminGroup'), evs.administrativeGroup],

@@ -2,23 +2,30 @@ import type { CommandOf } from '#domain';
 import type { Process, ProcessCategory } from '#domain/selectors';
 
 /** The reason that a process cannot be ended, as a translation key. */
-export type EndProcessDisabledReason = Exclude<ProcessCategory, 'self'>;
+export type EndProcessDisabledReason = Exclude<ProcessCategory, 'self' | 'exchangeUpdate'>;
 
 /** Returns the database tool that a process is running, if any. Generic Application resources do not count. */
 function findDatabaseTool({ image, owner }: Process) {
   return (['eseutil', 'isinteg'] as const).find((name) => owner === 'windows' && image === `${name}.exe`);
 }
 
-/** Builds the command that ends `eseutil` or `isinteg`. Returns null for any other process. */
-export function buildEndProcessCommand(process: Process, node: string): CommandOf<'stopDatabaseTool'> | null {
+/** Builds the command that ends `eseutil`, `isinteg` or Exchange service pack Setup, or returns null. */
+export function buildEndProcessCommand(
+  process: Process,
+  node: string,
+): CommandOf<'stopDatabaseTool'> | CommandOf<'cancelExchangeServicePack'> | null {
+  if (process.owner === 'exchangeUpdate') return { type: 'cancelExchangeServicePack', node };
   const program = findDatabaseTool(process);
   return program === undefined ? null : { type: 'stopDatabaseTool', node, program };
 }
 
 /**
- * Returns why End Process is disabled, or null for the database tools and for Task Manager's own process. The
- * engine cannot end other processes, so each reason's message explains how to stop them cleanly.
+ * Returns why End Process is disabled, or null for the database tools, Exchange service pack Setup and Task
+ * Manager itself. The engine cannot end other processes, so each message explains how to stop them cleanly.
  */
 export function getEndProcessDisabledReason(process: Process): EndProcessDisabledReason | null {
-  return process.owner === 'self' || findDatabaseTool(process) !== undefined ? null : process.owner;
+  const { owner } = process;
+  return owner === 'self' || owner === 'exchangeUpdate' || findDatabaseTool(process) !== undefined
+    ? null
+    : owner;
 }

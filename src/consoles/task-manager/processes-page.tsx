@@ -57,7 +57,11 @@ export function ProcessesPage({ node, processes, account, commands }: ProcessesP
             else commands.submit(command);
           }}
         >
-          {command === null ? t('processes.endSelf') : t('processes.endTool', { image: ending.image })}
+          {command === null
+            ? t('processes.endSelf')
+            : t(ending.owner === 'exchangeUpdate' ? 'processes.endUpdate' : 'processes.endTool', {
+                image: ending.image,
+              })}
         </MessageBox>
       )}
     </div>

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, WindowsComponent } from '#domain';
 import { CheckBox } from '#ui';
+import { describeExchangeVersion } from '../shared/exchange-version.ts';
 import { areExchangePrerequisitesInstalled, componentGroups, toggleComponent } from './component-choice.ts';
 
 export interface ComponentSelectionPageProps {
@@ -13,8 +14,16 @@ export interface ComponentSelectionPageProps {
 /** Lists the components by group, with descriptions. Installed components are selected and disabled. */
 export function ComponentSelectionPage({ node, chosen, onChange }: ComponentSelectionPageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
+  const { exchange } = node;
   return (
     <div className="k-stack">
+      {exchange === null ? null : (
+        <p>
+          {t(exchange.partlyUpdated === true ? 'components.exchangeIncomplete' : 'components.exchange', {
+            version: describeExchangeVersion(exchange),
+          })}
+        </p>
+      )}
       <p>
         {areExchangePrerequisitesInstalled(node)
           ? t('components.allInstalled', { node: node.name })

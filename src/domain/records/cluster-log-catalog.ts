@@ -313,6 +313,7 @@ const catalog = {
   'exchange.checkFailed': [
     { ...DLL, ...err, ...onNode, text: 'exchange.checkFailed', status: (d) => d.causeStatus },
   ],
+  'exchange.versionMismatch': [{ ...DLL, ...err, ...onNode, text: 'exchange.versionMismatch', status: 1306 }],
   'exchange.noDirectory': [{ ...DLL, ...err, ...onNode, text: 'exchange.noDirectory', status: 1355 }],
 } as const satisfies Catalog;
 

@@ -27,9 +27,9 @@ export type ProcessUser = 'system' | 'networkService' | 'localService' | 'admini
 
 /**
  * The category of a process, which determines whether it can be ended. A `clustered` process belongs to a
- * cluster resource, and `self` is Task Manager.
+ * cluster resource, `exchangeUpdate` is Exchange service pack Setup, and `self` is Task Manager.
  */
-export type ProcessCategory = 'core' | 'windows' | 'cluster' | 'clustered' | 'self';
+export type ProcessCategory = 'core' | 'windows' | 'cluster' | 'clustered' | 'exchangeUpdate' | 'self';
 
 /** A running Windows process. */
 export interface Process {
@@ -118,7 +118,14 @@ const clusteredProgram = (
 const ATTENDANT = 'Microsoft Exchange System Attendant';
 const DTC = 'Distributed Transaction Coordinator';
 
-const updateKinds: readonly Job['jobKind'][] = ['installServicePack', 'installExchangeServicePack'];
+/** Describes update.exe, which installs both Windows and Exchange service packs. */
+const updateProgram = (kind: Job['jobKind'], owner: ProcessCategory): Program =>
+  windowsProgram('update.exe', 21_500, {
+    user: 'administrator',
+    owner,
+    runs: ({ jobs }) => jobs.some(({ jobKind }) => jobKind === kind),
+    cpu: (facts) => jobCpu(facts, [kind]),
+  });
 
 /** Jobs performed by Exchange Setup. */
 const setupKinds: readonly Job['jobKind'][] = [
@@ -189,11 +196,7 @@ const programs: readonly Program[] = [
     runs: ({ jobs }) => jobs.some(({ jobKind }) => jobKind === 'installWindowsComponents'),
     cpu: (facts) => jobCpu(facts, ['installWindowsComponents']),
   }),
-  windowsProgram('update.exe', 21_500, {
-    user: 'administrator',
-    runs: ({ jobs }) => jobs.some(({ jobKind }) => updateKinds.includes(jobKind)),
-    cpu: (facts) => jobCpu(facts, updateKinds),
-  }),
+  updateProgram('installServicePack', 'windows'),
   windowsProgram('ntbackup.exe', 10_700, {
     user: 'administrator',
     runs: ({ jobs }) => jobs.some(({ jobKind }) => backupKinds.includes(jobKind)),
@@ -202,6 +205,7 @@ const programs: readonly Program[] = [
   windowsProgram('spoolsv.exe', 5_100),
   databaseProgram('eseutil'),
   databaseProgram('isinteg'),
+  updateProgram('installExchangeServicePack', 'exchangeUpdate'),
 ];
 
 /**

@@ -37,6 +37,8 @@ const controlManager = { source: 'Service Control Manager', log: 'System' } as c
 const dsAccess = { source: 'MSExchangeDSAccess', log: 'Application' } as const;
 const security = { source: 'Security', log: 'Security', level: 'successAudit' } as const;
 const store = { source: 'MSExchangeIS', log: 'Application' } as const;
+const exchangeCluster = { source: 'MSExchangeCluster', log: 'Application', loggedOn: 'node' } as const;
+const exchangeSetup = { source: 'MSExchangeSetup', log: 'Application', loggedOn: 'node' } as const;
 const ese = { source: 'ESE', log: 'Application', loggedOn: 'node' } as const;
 const ntBackup = { source: 'NTBackup', log: 'Application', loggedOn: 'on' } as const;
 const wlbs = { source: 'WLBS', log: 'System', level: 'information' } as const;
@@ -53,6 +55,9 @@ const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean 
 
 const isFullBackup = ({ backupType }: { readonly backupType: string }): boolean =>
   savesDatabases(backupType as StoreBackupType);
+
+const isExchangeUpdate = ({ jobKind }: { readonly jobKind: string }): boolean =>
+  jobKind === 'installExchangeServicePack';
 
 /** A failed logon (1069), a missing group membership (5) or a missing privilege (1314). */
 export function missingRightsStatus(data: LogData<'service.rightsMissing'>): number {
@@ -251,6 +256,13 @@ const catalog = {
   'exchange.installed': [
     { eventId: 1000, source: 'Exchange Server Setup', log: 'Application', ...information, ...onNode }, // [SIM]
   ],
+  // Service packs. The MSExchangeSetup IDs are those that Microsoft documents for Exchange 2010 [SIM].
+  'job.started': [{ eventId: 1000, ...exchangeSetup, ...information, when: isExchangeUpdate }],
+  'exchange.servicePackInstalled': [{ eventId: 1001, ...exchangeSetup, ...information }],
+  'job.failed': [{ eventId: 1002, ...exchangeSetup, ...error, when: isExchangeUpdate }],
+  'exchange.versionMismatch': [{ eventId: 1027, ...exchangeCluster, ...error, status: 1306 }], // Y-18; the ID is [SIM]
+  'evs.servicePackApplied': [{ eventId: 1028, ...exchangeCluster, ...information }], // [SIM]
+  'evs.upgradeBlocked': [{ eventId: 1029, ...exchangeCluster, ...warning }], // [SIM]
   // Backups and databases
   'storeBackup.started': [
     { eventId: 8000, ...ntBackup, ...information }, // D-25

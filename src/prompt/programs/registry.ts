@@ -33,6 +33,7 @@ import { systeminfo } from './systeminfo.ts';
 import { tasklist } from './tasklist.ts';
 import { moreProgram, textSearchProgram, typeProgram } from './text-files.ts';
 import { timeProgram, w32tm } from './time.ts';
+import { exchangeUpdateProgram } from './update.ts';
 
 /** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programTable: Readonly<Record<string, ProgramEntry>> = {
@@ -94,6 +95,12 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     summary: 'prompt-system:summary.type',
     stderrFromExitCode: 1,
     takesPaths: 'files',
+  },
+  update: {
+    run: exchangeUpdateProgram,
+    summary: 'prompt-system:summary.update',
+    console: 'exchange-service-pack',
+    complete: () => ['/sp:1', '/sp:2'],
   },
   ver: { run: shellBuiltins.ver, summary: 'prompt-system:summary.ver' },
   w32tm: { run: w32tm, summary: 'prompt-system:summary.w32tm' },

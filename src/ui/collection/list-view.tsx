@@ -28,6 +28,11 @@ export interface ListViewProps<Row extends { readonly id: string }> {
   readonly icon?: (row: Row) => RowIcon;
   readonly selectedId?: string | null;
   readonly onSelect?: (id: string | null) => void;
+  /** Lets the user select several rows with Ctrl or Shift. `onSelect` still reports a single row. */
+  readonly multiple?: {
+    readonly ids: readonly string[];
+    readonly onSelect: (ids: readonly string[]) => void;
+  };
   /** Called on double-click or Enter. */
   readonly onOpen?: (id: string) => void;
   /** Called when Delete is pressed while a row is selected. */
@@ -51,14 +56,14 @@ export function ListView<Row extends { readonly id: string }>(props: ListViewPro
   const sort = props.sort === undefined ? internalSort : props.sort;
   const rows = sortRows(props.rows, props.columns, sort, currentLanguage().tag);
   const sizes = useColumnSizes(props.label, props.columns, rows, props.fitsColumns === true);
+  const selection = getSelectionProps(props);
   const menu = useContextMenu((target) => {
     if (props.contextMenu === undefined || target.closest('.c-list-head') !== null) return [];
     const id = findRowKey(target);
     const isRow = id !== null && props.rows.some((row) => row.id === id);
-    if (isRow) props.onSelect?.(id);
+    if (isRow && props.multiple?.ids.includes(id) !== true) props.onSelect?.(id);
     return props.contextMenu(isRow ? id : null);
   });
-  const onSelection = (selection: Selection) => props.onSelect?.(firstOf(selection));
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     menu.props.onKeyDown?.(event);
     if (event.key !== 'Delete' || !props.selectedId || event.defaultPrevented) return;
@@ -71,11 +76,9 @@ export function ListView<Row extends { readonly id: string }>(props: ListViewPro
         <Table
           className="c-list"
           aria-label={props.label}
-          selectionMode="single"
           selectionBehavior="replace"
           disallowEmptySelection
-          selectedKeys={props.selectedId ? [props.selectedId] : []}
-          onSelectionChange={onSelection}
+          {...selection}
           {...(sort === null ? {} : { sortDescriptor: sort })}
           onSortChange={(next: SortDescriptor) => {
             const requested = { column: String(next.column), direction: next.direction };
@@ -114,9 +117,18 @@ export function ListView<Row extends { readonly id: string }>(props: ListViewPro
   );
 }
 
-function firstOf(selection: Selection): string | null {
-  const [first] = selection === 'all' ? [] : selection;
-  return first === undefined ? null : String(first);
+function getSelectionProps<Row extends { readonly id: string }>(props: ListViewProps<Row>) {
+  const { multiple, selectedId } = props;
+  const single = selectedId ? [selectedId] : [];
+  return {
+    selectionMode: multiple === undefined ? 'single' : 'multiple',
+    selectedKeys: multiple?.ids.length ? multiple.ids : single,
+    onSelectionChange(selection: Selection) {
+      const ids = selection === 'all' ? props.rows.map(({ id }) => id) : [...selection].map(String);
+      if (ids.length > 1) multiple?.onSelect(ids);
+      else props.onSelect?.(ids[0] ?? null);
+    },
+  } as const;
 }
 
 /** Shows the full text as a tooltip if it is truncated. */

@@ -55,7 +55,8 @@ export interface Confirmation {
     | 'stopService'
     | 'changeGroup'
     | 'removeEvs'
-    | 'upgradeEvs';
+    | 'upgradeEvs'
+    | 'upgradeSeveral';
   readonly name: string;
   /** The other names in the message: the affected resources or groups, or the destination group. */
   readonly others: readonly string[];

@@ -1,10 +1,11 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ResourceId, World } from '#domain';
+import type { Resource, ResourceId, World } from '#domain';
 import { type ListColumn, ListView, type MenuEntry, SplitPane, type TreeNode, TreeView } from '#ui';
 import type { ClusterObject } from '../model/cluster-object.ts';
 import { buildDetailsList, type ColumnId, type DetailsList, type ListRow } from '../model/list.ts';
 import { buildClusterTree, defaultExpandedKeys, findRow, type TreeRow } from '../model/tree.ts';
+import { listAttendants } from '../model/upgrades.ts';
 import {
   type ClusterAdminTranslator,
   formatListCell,
@@ -18,6 +19,8 @@ export interface ClusterSelection {
   readonly treeKey: string;
   /** The key of the selected list row, or null if there is none. */
   readonly listKey: string | null;
+  /** The keys of all selected rows, including `listKey`, if several System Attendants are selected. */
+  readonly listKeys?: readonly string[];
   readonly expanded: readonly string[] | null;
   /** The active pane. Menu commands apply to its selection. */
   readonly pane: ClusterPaneId;
@@ -95,13 +98,41 @@ export function ClusterPanes({
           label={formatObjectDisplayName(t, row.label)}
           list={list}
           selectedKey={selection.listKey}
-          onSelect={(listKey) => onSelection({ ...selection, listKey, pane: 'list' })}
+          onSelect={(listKey) => onSelection({ ...selection, listKey, listKeys: [], pane: 'list' })}
+          {...(menuOf ? getMultipleSelection(world, list, selection, onSelection) : {})}
           {...(menuOf ? { menuOf: (key: string | null) => menuOf(objectIn(key)) } : {})}
           {...(onOpen ? { onOpen: (key: string) => onOpen(objectIn(key)) } : {})}
         />
       }
     />
   );
+}
+
+/** Returns the selected System Attendants if there are several, and an empty list otherwise. */
+export function listSelectedAttendants(world: World, selection: ClusterSelection): readonly Resource[] {
+  const { listKey, listKeys = [] } = selection;
+  const attendants = listKey !== null && listKeys.includes(listKey) ? listAttendants(world, listKeys) : [];
+  return attendants.length > 1 ? attendants : [];
+}
+
+/** Allows several System Attendants to be selected. No other objects have a command that acts on several. */
+function getMultipleSelection(
+  world: World,
+  list: DetailsList,
+  selection: ClusterSelection,
+  onSelection: (selection: ClusterSelection) => void,
+): Pick<ObjectListProps, 'multiple'> {
+  const keysOf = (resources: readonly Resource[]) => resources.map(({ id }) => id);
+  const listed = list.rows.map(({ key }) => key);
+  if (listAttendants(world, listed).length < 2) return {};
+  const onSelect = (keys: readonly string[]) => {
+    const listKeys = keysOf(listAttendants(world, keys));
+    const added = keys.findLast((key) => key !== selection.listKey) ?? null;
+    const next =
+      listKeys.length > 1 ? { listKey: listKeys[0] ?? null, listKeys } : { listKey: added, listKeys: [] };
+    onSelection({ ...selection, ...next, pane: 'list' });
+  };
+  return { multiple: { ids: keysOf(listSelectedAttendants(world, selection)), onSelect } };
 }
 
 /** Counts the list rows for the selected tree item. */
@@ -137,13 +168,18 @@ interface ObjectListProps {
   readonly list: DetailsList;
   readonly selectedKey: string | null;
   readonly onSelect: (key: string | null) => void;
+  readonly multiple?: {
+    readonly ids: readonly string[];
+    readonly onSelect: (keys: readonly string[]) => void;
+  };
   readonly menuOf?: (key: string | null) => readonly MenuEntry[];
   readonly onOpen?: (key: string) => void;
 }
 
 type IdentifiedRow = ListRow & { readonly id: string };
 
-function ObjectList({ label, list, selectedKey, onSelect, menuOf, onOpen }: ObjectListProps): ReactNode {
+function ObjectList(props: ObjectListProps): ReactNode {
+  const { label, list, selectedKey, onSelect, multiple, menuOf, onOpen } = props;
   const { t } = useTranslation('consoles-cluadmin');
   const rows = list.rows.map((row): IdentifiedRow => ({ ...row, id: row.key }));
   const columnKey = list.columns.join();
@@ -161,6 +197,7 @@ function ObjectList({ label, list, selectedKey, onSelect, menuOf, onOpen }: Obje
       icon={(row) => ({ name: getObjectIcon(row.object), state: row.badge ?? undefined })}
       selectedId={selectedKey}
       onSelect={onSelect}
+      {...(multiple ? { multiple } : {})}
       {...(menuOf ? { contextMenu: menuOf } : {})}
       {...(onOpen ? { onOpen } : {})}
     />

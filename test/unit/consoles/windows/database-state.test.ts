@@ -42,7 +42,7 @@ describe('Task Manager', () => {
         (process) => getEndProcessDisabledReason(process) === null,
       );
     const commands = listEndable().map((process) => buildEndProcessCommand(process, node));
-    expect(commands.map((command) => command?.program)).toEqual([undefined, 'eseutil', 'isinteg']);
+    expect(commands).toMatchObject([null, { program: 'eseutil' }, { program: 'isinteg' }]);
     lab.attempt(commands[1] as Command);
     expect(listEndable().map(({ image }) => image)).toEqual(['taskmgr.exe', 'isinteg.exe']);
   });
