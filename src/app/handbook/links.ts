@@ -19,7 +19,7 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'exchange-system-manager': 'evs-settings',
   'task-manager': 'active-active',
   'service-pack': 'rolling-upgrade',
-  'exchange-service-pack': 'rolling-upgrade',
+  'exchange-service-pack': 'service-packs',
   'date-and-time': 'directory',
   'system-properties': 'requirements',
   'windows-setup': 'requirements',
@@ -144,7 +144,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   ],
   'store-restore': ['NTBackup 8003', 'ESE 452', 'ESE 454'],
   'database-repair': ['ESE 447', 'ESE 455', 'ESE 474', 'VirusScanner 51'],
-  'rolling-upgrade': [
+  'service-packs': [
     'MSExchangeSetup 1000',
     'MSExchangeSetup 1001',
     'MSExchangeSetup 1002',

@@ -14,7 +14,11 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
 
 /** Whether someone else has started a service pack rollout, which the trainee must be able to finish (F2-27). */
 const hasPartialUpdate = (world: World): boolean =>
-  rows(world, 'fault').some(({ faultKind, hit }) => faultKind === 'partialUpdate' && hit !== null);
+  // This runs on every frame, so search the events only if a node shows the fault's effect.
+  rows(world, 'node').some(
+    ({ exchange }) => exchange?.partlyUpdated === true || exchange?.servicePack === 2,
+  ) &&
+  world.events.some((event) => event.type === 'fault.struck' && event.data.faultKind === 'partialUpdate');
 
 /** Lists the consoles on a server: those of the level that are installed, and any that a fault requires. */
 export function installedConsoles(

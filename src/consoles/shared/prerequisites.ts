@@ -1,7 +1,7 @@
 import type { ReasonCode, ReasonParams, Verdict } from '#domain';
 
 /** Setup's prerequisite checks in display order, each with the reason codes that it covers (E-33 to E-39). */
-export const prerequisites = [
+const prerequisites = [
   { id: 'computer', codes: ['node.unknown', 'node.notRunning', 'node.notInDomain', 'job.running'] },
   { id: 'edition', codes: ['node.editionCannotCluster'] },
   { id: 'directory', codes: ['directory.unreachable'] },

@@ -22,7 +22,6 @@ import {
 import {
   findPrerequisiteByReason,
   listPrerequisitesForAction,
-  prerequisites,
   verdictToPrerequisiteResults,
 } from '../../../../src/consoles/shared/prerequisites.ts';
 import { findLatestJob, getSetupProgress } from '../../../../src/consoles/shared/setup-progress.ts';
@@ -123,9 +122,11 @@ describe('Setup actions', () => {
 });
 
 describe('prerequisites', () => {
+  const prerequisites = listPrerequisitesForAction('typical');
+
   it('are all met when the command is allowed', () => {
     const results = verdictToPrerequisiteResults({ ok: true, warnings: [] });
-    expect(results.map((result) => result.id)).toEqual(prerequisites.map(({ id }) => id));
+    expect(results.map((result) => result.id)).toEqual(prerequisites);
     expect(results.every((result) => result.status === 'ok')).toBe(true);
   });
 

@@ -85,7 +85,7 @@ describe('Exchange service pack Setup', () => {
     run.wait(minutes(5));
     run.try({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
     run.wait(minutes(1));
-    const resource = 'EVS1 System Attendant';
+    const resource = 'SA (EVS1)';
     expect(listPlannedUpgrades(run.world, [resource])).toMatchObject([{ target: { servicePack: 2 } }]);
     run.do({ type: 'upgradeVirtualServer', resource });
     run.do({ type: 'onlineGroup', group: 'EVS1' });
