@@ -92,8 +92,8 @@ outside:
       de: "Erneutes Verbinden gelöschter Postfächer, Arbeiten mit ExMerge und Einsatz eines Wiederherstellungsservers"
   - exam: "70-284"
     text:
-      en: "Installing service packs"
-      de: "Installieren von Service Packs"
+      en: "Installing hotfixes, and installing service packs on front-end servers"
+      de: "Installieren von Hotfixes sowie von Service Packs auf Front-End-Servern"
   - exam: "70-284"
     text:
       en: "Computer objects for virtual servers in Active Directory"
@@ -156,5 +156,5 @@ outside:
       de: "Besonderheiten von Windows 2000 (die simulierten Cluster verwenden Windows Server 2003)"
   - exam: "70-223"
     text:
-      en: "Installing service packs on cluster nodes"
-      de: "Installieren von Service Packs auf Clusterknoten"
+      en: "Installing Windows service packs on cluster nodes"
+      de: "Installieren von Windows Service Packs auf Clusterknoten"
