@@ -140,7 +140,7 @@ it('the dial-tone exercise runs to its end, and F1 follows the task in each cons
 });
 
 it('the service pack exercise updates both nodes and the virtual server', async () => {
-  const page = await open('#/handbook');
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
   await page.getByRole('searchbox', { name: 'Search' }).fill('SP2');
   await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
   await waitForTopic(page, 'Exchange service packs');
