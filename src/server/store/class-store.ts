@@ -74,6 +74,9 @@ export class ClassStore {
    * Returns a setting, creating it if necessary. If several servers try to create it, the first value wins.
    */
   async getOrCreateSetting(name: string, create: () => string): Promise<string> {
+    // Creating a value can be slow, as it is for an RSA key.
+    const [stored] = await this.database.all('select value from facts where name = $1', name);
+    if (stored !== undefined) return text(stored, 'value');
     await this.database.all(
       'insert into facts values ($1, $2) on conflict (name) do nothing',
       name,

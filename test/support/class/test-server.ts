@@ -3,6 +3,7 @@ import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierPr
 import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
 import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 import type { ClassServerOptions } from '../../../src/server/class-server.ts';
+import { loadToolKey } from '../../../src/server/lti/tool-key.ts';
 import { RunVerifier } from '../../../src/server/verifier/run-verifier.ts';
 import {
   handleVerifierRequest,
@@ -39,12 +40,22 @@ export interface TestServer extends ClassServer {
   readonly log: readonly string[];
 }
 
+/** Generating an RSA key takes about half a second, so LTI servers reuse the first server's key. */
+let ltiKey: string | undefined;
+
+async function shareLtiKey(store: ClassStore): Promise<void> {
+  const shared = ltiKey;
+  if (shared !== undefined) await store.getOrCreateSetting('ltiKey', () => shared);
+  else ltiKey = (await loadToolKey(store)).secret.export({ type: 'pkcs8', format: 'pem' }).toString();
+}
+
 /** A class server in this process, with an in-memory database and a signed-in instructor. */
 export async function startTestServer(
   parts: Partial<ClassServerOptions> = {},
   port = 0,
 ): Promise<TestServer> {
   const store = await ClassStore.open(openSqlite(':memory:'));
+  if (parts.lti !== undefined) await shareLtiKey(store);
   const log: string[] = [];
   const server = await createClassServer({
     store,
