@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { fastExportsPlugin } from './scripts/vite/fast-exports-plugin.ts';
 import { levelFilesPlugin } from './scripts/vite/level-files-plugin.ts';
 import { levelsPlugin } from './scripts/vite/levels-plugin.ts';
 import { performanceTasksPlugin } from './scripts/vite/performance-tasks-plugin.ts';
@@ -53,7 +54,7 @@ const SOAK_TESTS = [
 ];
 const SOAK_BROWSER_TESTS = ['test/e2e/classroom.test.ts'];
 
-/** Groups run sequentially, so that browser tests do not compete with other tests for CPU time. */
+/** Groups run sequentially, so that the slow tier's browser tests do not compete with Node.js tests. */
 const GROUP = { node: 0, browser: 1, canvas: 2 };
 
 /** Defines a project whose tests do not need a browser. */
@@ -93,7 +94,15 @@ function browserProject(name: string, include: readonly string[], without: reado
 const FAST_TIER = [
   nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...ARCH_TESTS, ...SLOW_TESTS]),
   { ...nodeProject('arch', ARCH_TESTS, SLOW_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
-  { ...browserProject('smoke', SMOKE_TESTS), retry: 0 },
+  // The smoke test mostly waits for the build and the game clock, so it runs alongside the Node.js tests. It
+  // occupies a worker, which leaves a core free for the build and the browser.
+  {
+    ...browserProject('smoke', SMOKE_TESTS),
+    retry: 0,
+    hookTimeout: 300_000,
+    maxWorkers: '100%',
+    sequence: { groupOrder: GROUP.node },
+  },
 ];
 
 /** The projects for `npm run test:slow`. */
@@ -122,6 +131,7 @@ const SOAK = [nodeProject('soak', SOAK_TESTS), browserProject('soak-browser', SO
 
 export default defineConfig(({ mode }) => ({
   plugins: [
+    fastExportsPlugin(),
     levelsPlugin({ root }),
     levelFilesPlugin({ root }),
     performanceTasksPlugin({ root }),

@@ -1,7 +1,14 @@
-import { expect, inject, it } from 'vitest';
+import { beforeAll, expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { hasBrowser } from '../support/find-chromium.ts';
 import { followCoach } from '../support/play/follow-coach.ts';
+
+// The server responds once the build has ended.
+beforeAll(async () => {
+  if (!hasBrowser()) return;
+  const response = await fetch(inject('baseUrl'));
+  expect(response.status, await response.text()).toBe(200);
+});
 
 it.runIf(hasBrowser())(
   'a new player follows the coach by keyboard from the title screen to a medal',

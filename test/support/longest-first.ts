@@ -3,6 +3,8 @@ import { BaseSequencer, type TestSpecification } from 'vitest/node';
 
 /** The slowest test files, in descending order of duration. */
 const SLOWEST_FILES = [
+  // This test also waits for the build, which starts with the run.
+  'test/e2e/first-five-minutes.test.ts',
   'test/levels/validate-levels.slow.test.ts',
   'test/properties/harmless-extras.slow.test.ts',
   'test/modes/matrix.slow.test.ts',

@@ -1,5 +1,6 @@
+import { execFile } from 'node:child_process';
 import { createServer } from 'node:net';
-import { build, type PreviewServer, preview } from 'vite';
+import { type Plugin, type PreviewServer, preview } from 'vite';
 import type { TestProject } from 'vitest/node';
 import { findChromium, hasBrowser } from './find-chromium.ts';
 
@@ -24,30 +25,55 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
     return async () => {};
   }
   built.clusterRoom ??= buildForProduction();
-  await built.clusterRoom;
-  const server = await servePreview();
+  const build = built.clusterRoom;
+  // The Node.js tests need no build, so `npm test` starts them without waiting for it.
+  const failure = project.name === 'smoke' ? null : await build;
+  if (failure !== null) throw new Error(failure);
+  const server = await servePreview([holdRequestsUntil(build)]);
   project.provide('baseUrl', getPreviewUrl(server));
-  return () => server.close();
+  return async () => {
+    await build;
+    await server.close();
+  };
 }
 
-/** Each browser test project reloads this module, so the shared build is cached globally. */
-const built = globalThis as { clusterRoom?: Promise<void> };
+/** Resolves to the output of a failed build, or to null if the build succeeds. */
+type Build = Promise<string | null>;
 
-/** Overrides the test runner's NODE_ENV, which would select React's development build. */
-async function buildForProduction(): Promise<void> {
-  const before = process.env['NODE_ENV'];
-  process.env['NODE_ENV'] = 'production';
-  try {
-    await build({ logLevel: 'warn' });
-  } finally {
-    process.env['NODE_ENV'] = before;
-  }
+/** Each browser test project reloads this module, so the shared build is cached globally. */
+const built = globalThis as { clusterRoom?: Build };
+
+/** Builds in a child process, because the test runner's process must keep serving modules to its workers. */
+function buildForProduction(): Build {
+  const args = ['--max-semi-space-size=64', 'node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'];
+  // The test runner's NODE_ENV would select React's development build.
+  const env = { ...process.env, NODE_ENV: 'production' };
+  return new Promise((resolve) => {
+    execFile(process.execPath, args, { env, maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
+      if (error === null) process.stderr.write(stdout + stderr);
+      resolve(error === null ? null : `The build failed. ${error.message}${stdout}`);
+    });
+  });
+}
+
+/** Delays every response until the build ends. If it failed, responds with its output instead of old files. */
+function holdRequestsUntil(build: Build): Plugin {
+  return {
+    name: 'hold-requests-until-built',
+    configurePreviewServer({ middlewares }) {
+      middlewares.use(async (_request, response, next) => {
+        const failure = await build;
+        if (failure === null) next();
+        else response.writeHead(500).end(failure);
+      });
+    },
+  };
 }
 
 /** Serves `dist` on a free loopback port. */
-export async function servePreview(): Promise<PreviewServer> {
+export async function servePreview(plugins: Plugin[] = []): Promise<PreviewServer> {
   const port = await findFreePort();
-  return preview({ logLevel: 'warn', preview: { host: '127.0.0.1', port, strictPort: true } });
+  return preview({ logLevel: 'warn', plugins, preview: { host: '127.0.0.1', port, strictPort: true } });
 }
 
 /** Returns a preview server's URL, with a trailing slash. */
