@@ -56,7 +56,7 @@ function buildForProduction(): Build {
   });
 }
 
-/** Delays every response until the build ends. If it failed, responds with its output instead of old files. */
+/** Delays every response until the build ends. After a failed build, responds with the build output. */
 function holdRequestsUntil(build: Build): Plugin {
   return {
     name: 'hold-requests-until-built',
