@@ -15,6 +15,7 @@ import { serverLoadParameters } from '../exchange/load-model.ts';
 import { MAX_STORAGE_GROUPS } from '../exchange/stores.ts';
 import { canRunExchangeVersion } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
+import { isWindowsRunning } from '../windows/computers.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
 import { fcAndScsiPorts, hasStoragePath, storagePathCount } from '../windows/storage.ts';
 import type { ComputerNode } from '../windows/world.ts';
