@@ -1,6 +1,7 @@
 import { describe, expect } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
+import { lostDatabaseSession, smallStore } from '../support/screens/recovery-sessions.ts';
 import { partialUpdateSession } from '../support/screens/service-pack-sessions.ts';
 import { SystemManagerDriver } from '../support/screens/system-manager-driver.ts';
 import { desktopTour } from '../support/screens/tours/tour.ts';
@@ -31,11 +32,8 @@ const blockedUpgrade = desktopTour(
     await check('upgrade, blocked');
     await page.getByRole('button', { name: 'Cancel Upgrade of EVS1' }).press('Enter');
     await page.getByText(/^The upgrade of EVS2 is not responding/).waitFor({ state: 'detached' });
-    await new SystemManagerDriver(page).open();
-    await page.getByRole('treegrid').last().getByText('Servers', { exact: true }).first().click();
-    await driver.row('EVS2').getByText('Version 6.5 (Build 7638.2: Service Pack 2)').waitFor();
-    await driver.row('EVS1').getByText('Version 6.5 (Build 6944.4)').waitFor();
-    await check('upgrade, server versions');
+    // The remaining upgrade completes, so NODE2 can now run EVS2.
+    await page.getByText(/does not match/).waitFor({ state: 'detached' });
     expect(pageProblems(page)).toEqual([]);
   },
 );
@@ -64,4 +62,15 @@ const canceledSetup = desktopTour('Canceled Setup', partialUpdateSession, 'NODE1
   expect(pageProblems(page)).toEqual([]);
 });
 
-describe('Exchange service packs', () => defineScreenTests([blockedUpgrade, canceledSetup]));
+const versions = desktopTour(
+  'Server versions',
+  lostDatabaseSession,
+  smallStore.node,
+  async (driver, check) => {
+    await new SystemManagerDriver(driver.page).open();
+    await driver.row('EVS2').getByText('Version 6.5 (Build 7226.6: Service Pack 1)').waitFor();
+    await check('server versions');
+  },
+);
+
+describe('Exchange service packs', () => defineScreenTests([blockedUpgrade, canceledSetup, versions]));
