@@ -9,7 +9,7 @@ import {
 import { t } from '#i18n';
 import type { Size, WallDrawing } from '#rack/model';
 import { describeUsers } from './cards.ts';
-import { drawDatabases } from './layout-databases.ts';
+import { arrangeDatabaseCards, drawDatabaseCards } from './layout-databases.ts';
 import { drawExpandedGroup } from './layout-group.ts';
 import { drawNetworks, getLanesHeight, LANE_PITCH, type PlacedRow, TRUNK_PITCH } from './layout-networks.ts';
 import { drawNlb } from './layout-nlb.ts';
@@ -24,6 +24,7 @@ const USERS = { y: 31, height: 28, width: 270 };
 const DESIGN_SIZE = { width: 600, height: 580 };
 /** The height that is set aside for two rows of database cards. */
 const DATABASES_HEIGHT = 100;
+const CARD_KEY = 'database';
 /** A large cluster is not enlarged until this many nodes or NLB hosts of this width fit in a row. */
 const MAX_COLUMNS = 8;
 const COLUMN_WIDTH = 136;
@@ -56,11 +57,21 @@ export interface WallLayout {
 
 /** Lays out the cluster view along the path of a mail request: users, networks, nodes, resources and disks. */
 export function layoutWall(input: WallLayoutInput): WallLayout {
-  const normal = drawWall(input, 'normal');
+  const layout = fitWall(input, false);
+  const { figures, scale } = layout.drawing;
+  const hidesCards = figures.some(
+    ({ key, bounds }) => key.startsWith(CARD_KEY) && (bounds.y + bounds.height) * scale > input.size.height,
+  );
+  // Nothing else warns of a filling log drive or an old backup, so those cards must not need scrolling.
+  return hidesCards ? fitWall(input, true) : layout;
+}
+
+function fitWall(input: WallLayoutInput, hasOverview: boolean): WallLayout {
+  const normal = drawWall(input, 'normal', hasOverview);
   if (input.snapshot.model.nodes.length > 2 || isQuorumInView(normal, input.size)) return normal;
   // On a short display, a small cluster gives up space to show quorum arbitration without scrolling.
   for (const variant of ['tight', 'treeLast'] as const) {
-    const layout = drawWall(input, variant);
+    const layout = drawWall(input, variant, hasOverview);
     if (isQuorumInView(layout, input.size)) return layout;
   }
   return normal;
@@ -71,7 +82,7 @@ function isQuorumInView({ drawing, hotspots }: WallLayout, { height }: Size): bo
   return bounds === undefined || (bounds.y + bounds.height) * drawing.scale <= height;
 }
 
-function drawWall(input: WallLayoutInput, variant: Variant): WallLayout {
+function drawWall(input: WallLayoutInput, variant: Variant, hasOverview: boolean): WallLayout {
   const { snapshot, logDisks = [], selection, size, textScale, now, formatTime } = input;
   const isTight = variant === 'tight';
   const { model } = snapshot;
@@ -98,8 +109,11 @@ function drawWall(input: WallLayoutInput, variant: Variant): WallLayout {
     hotspots: [],
     pulsePaths: [],
   };
-  const summary = drawHeader(sketch);
-  let y = USERS.y + USERS.height;
+  const { above, below, texts } = arrangeDatabaseCards(sketch, hasOverview);
+  const usersTop =
+    USERS.y + (above.length === 0 ? 0 : drawDatabaseCards(sketch, 'overview', above, USERS.y) + GAP);
+  const summary = drawHeader(sketch, usersTop);
+  let y = usersTop + USERS.height;
   if (model.nlb !== null) {
     drawClientPath(sketch, y, y + GAP + 4);
     y += GAP + 4 + drawNlb(sketch, model.nlb, y + GAP + 4);
@@ -113,7 +127,9 @@ function drawWall(input: WallLayoutInput, variant: Variant): WallLayout {
     chooseExpandedGroup(snapshot, selection),
     variant,
   );
-  const { bottom, texts } = drawDatabases(sketch, clusterBottom);
+  const bottom =
+    clusterBottom +
+    (below.length === 0 ? 0 : GAP + drawDatabaseCards(sketch, CARD_KEY, below, clusterBottom + GAP));
   const { figures, pulsePaths, hotspots } = sketch;
   return {
     drawing: { width, height: Math.ceil(bottom + (isTight ? 2 : MARGIN)), scale, figures, pulsePaths },
@@ -163,14 +179,14 @@ function describeStatus({ status, nodes }: ClusterViewModel): string {
 }
 
 /** Draws the cluster's name and status and the users. Returns the same information as text. */
-function drawHeader(sketch: Sketch): string {
+function drawHeader(sketch: Sketch, usersTop: number): string {
   const { model, left, width } = sketch;
   const [name, status] = [model.name ?? t('cluster-view:cluster'), describeStatus(model)];
   const users = describeUsers(model.users);
   const pillWidth = Math.min(width, USERS.width);
   const pill = {
     x: left + Math.round((width - pillWidth) * 0.8),
-    y: USERS.y,
+    y: usersTop,
     width: pillWidth,
     height: USERS.height,
   };
@@ -183,7 +199,7 @@ function drawHeader(sketch: Sketch): string {
   };
   sketch.figures.push({
     key: 'header',
-    bounds: { x: left, y: 0, width, height: USERS.y + USERS.height },
+    bounds: { x: left, y: 0, width, height: usersTop + USERS.height },
     boxes: [{ ...pill, color: users.tone, style: 'tinted' }],
     wires: [],
     texts: [

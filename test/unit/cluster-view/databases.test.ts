@@ -53,6 +53,25 @@ describe('logs and backups in the cluster view', () => {
     expect(freeAfter(hours(1))).toBeGreaterThan(morning);
   });
 
+  it('moves the log and backup cards to the top only if they would need scrolling', () => {
+    const run = startBackupDesign();
+    run.inject('tapeDrive');
+    run.wait(hours(72));
+    const world = run.world();
+    const snapshot = getClusterSnapshot(world, fullDisclosure);
+    const logDisks = projectLogDisks(world, fullDisclosure);
+    const findCardBottoms = (width: number, height: number) => {
+      const input = { snapshot, logDisks, selection: null, textScale: 1, now: world.now, formatTime: String };
+      const { figures, scale } = layoutWall({ ...input, size: { width, height } }).drawing;
+      return figures
+        .filter(({ texts }) => texts.some(({ text }) => /^Logs on|EVS1 backup/.test(text)))
+        .map(({ bounds }) => (bounds.y + bounds.height) * scale);
+    };
+    expect(findCardBottoms(360, 400).map((bottom) => bottom < 130)).toEqual([true, true]);
+    expect(findCardBottoms(700, 450).map((bottom) => bottom < 130)).toEqual([true, true]);
+    expect(findCardBottoms(700, 1000).map((bottom) => bottom > 500 && bottom < 1000)).toEqual([true, true]);
+  });
+
   it('predicts when the log drive fills up if backups fail', () => {
     const run = startBackupDesign();
     run.inject('tapeDrive');
