@@ -2,7 +2,7 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
-import { MAX_SEED } from '../routes/route.ts';
+import { hrefOf, MAX_SEED } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -46,11 +46,15 @@ function StartForm({ levelId, seed: linkedSeed, isCase }: BriefingProps & { read
   const [realTime, setRealTime] = useState(false);
   const id = useId();
   const [seed, setSeed] = useState(String(linkedSeed ?? ''));
-  const hasRun = runs?.some((run) => run.levelId === levelId && run.outcome === 'running') === true;
-  const isRunning = hasRun && linkedSeed === undefined;
+  const services = useServices();
+  const outcome = runs?.find((run) => run.levelId === levelId)?.outcome;
+  const isFinished = outcome === 'won' || outcome === 'lost';
+  const isRunning = outcome === 'running' && linkedSeed === undefined;
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
-  const start = () => {
+  const start = async () => {
     if (!isValid) return;
+    // A finished run stays open for its debrief, and the same seed would lead back to it.
+    if (isFinished) await (await import('../game/active-game.ts')).closeAndArchiveRun(services, levelId);
     navigate({ screen: 'play', levelId, seed: seed.trim() === '' ? null : Number(seed), realTime });
   };
   return (
@@ -58,11 +62,11 @@ function StartForm({ levelId, seed: linkedSeed, isCase }: BriefingProps & { read
       className="app-card briefing-start"
       onSubmit={(event) => {
         event.preventDefault();
-        start();
+        void start();
       }}
     >
       <button type="submit" className="app-button briefing-enter" data-kind="primary">
-        {isRunning ? t('brief.goOn') : t('brief.start')}
+        {isRunning ? t('brief.goOn') : t(isFinished ? 'brief.again' : 'brief.start')}
       </button>
       {!isRunning && (
         <div className="briefing-seed">
@@ -81,6 +85,11 @@ function StartForm({ levelId, seed: linkedSeed, isCase }: BriefingProps & { read
             {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
           </p>
           {isCase && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
+          {isFinished && (
+            <a className="app-button briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
+              {t('course.lastDebrief')}
+            </a>
+          )}
         </div>
       )}
     </form>

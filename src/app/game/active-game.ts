@@ -48,10 +48,12 @@ onRunLockRequested(({ levelId, isUrgent }) => {
   });
 });
 
-/** Returns the active game if it is a solo run of this level, or null. A null `seed` matches any seed. */
+/** Returns the active game if it is a solo run of this level, or null. A null `seed` matches any unfinished run. */
 export function findActiveSoloGame(levelId: string, seed: number | null): Game | null {
   if (current === null || current.home !== null || current.session.level.id !== levelId) return null;
-  return seed === null || current.session.seed === seed ? current : null;
+  const { session } = current;
+  const isMatch = seed === null ? session.frame().world.goal.outcome === 'running' : session.seed === seed;
+  return isMatch ? current : null;
 }
 
 /** Returns the route at which the session can be resumed. */
