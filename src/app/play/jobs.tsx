@@ -1,3 +1,4 @@
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatJobName } from '#content';
 import type { World } from '#domain';
@@ -5,6 +6,9 @@ import { computerState, findActiveMaintenanceRun, maintenanceEndTime, rows } fro
 import { formatDuration, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { usePace } from '../game/use-frame.ts';
+import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
+
+const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
 
 /** Returns the running Windows jobs and GOexchange maintenance runs. */
 function listRunningJobs(world: World) {
@@ -28,8 +32,9 @@ function listRunningJobs(world: World) {
 /** Shows running jobs and servers that are starting or shutting down, with a button to skip ahead. */
 export function RunningJobsPanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('room');
-  const pace = usePace(game.pacer);
   const jobs = listRunningJobs(world);
+  const { outcome, deadlineMs } = world.goal;
+  const isLate = ({ endsAt }: { readonly endsAt: number }) => outcome === 'running' && endsAt >= deadlineMs;
   const transitions = rows(world, 'node').flatMap((node) => {
     const state = computerState(world, node.id);
     return state === 'starting' || state === 'shuttingDown' ? [{ node, state }] : [];
@@ -50,15 +55,14 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
             <div key={job.id} className="job">
               <span>{name}</span>
               <span className="job-left">
-                {t('jobs.left', {
-                  duration: formatDuration(Math.ceil((job.endsAt - world.now) / 1000) * 1000),
-                })}
+                {t('jobs.left', { duration: formatRemaining(job.endsAt - world.now) })}
               </span>
               <progress
                 aria-label={name}
                 max={job.endsAt - job.startedAt}
                 value={world.now - job.startedAt}
               />
+              {isLate(job) && <strong className="job-late">{t('jobs.tooLate')}</strong>}
             </div>
           );
         })}
@@ -67,16 +71,43 @@ export function RunningJobsPanel({ game, world }: { readonly game: Game; readonl
             <span>{t(`jobs.${state}`, { node: node.name })}</span>
           </div>
         ))}
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          aria-disabled={pace === 'nextEvent'}
-          onClick={() => game.pacer.setPace('nextEvent')}
-        >
-          {t('jobs.skip')}
-        </button>
+        <SkipButton game={game} world={world} isToLimit={transitions.length === 0 && jobs.every(isLate)} />
       </div>
     </section>
+  );
+}
+
+/** An ordinary skip approaches the time limit in small steps. A skip to the limit ends the level, so it asks first. */
+function SkipButton(props: { readonly game: Game; readonly world: World; readonly isToLimit: boolean }) {
+  const { t } = useTranslation('room');
+  const { game, world, isToLimit } = props;
+  const pace = usePace(game.pacer);
+  const [isConfirming, setIsConfirming] = useState(false);
+  const { deadlineMs } = world.goal;
+  const skipToLimit = () => {
+    setIsConfirming(false);
+    game.pacer.setPace('nextEvent', deadlineMs - game.session.frame().world.now);
+  };
+  return (
+    <>
+      <button
+        type="button"
+        className="app-button"
+        data-size="small"
+        aria-disabled={pace === 'nextEvent'}
+        onClick={() => (isToLimit ? setIsConfirming(true) : game.pacer.setPace('nextEvent'))}
+      >
+        {t(isToLimit ? 'jobs.skipToLimit' : 'jobs.skip')}
+      </button>
+      {isConfirming && isToLimit && (
+        <ConfirmDialog
+          title={t('jobs.skipToLimit')}
+          body={t('jobs.limitBody', { duration: formatRemaining(deadlineMs - world.now) })}
+          confirm={t('jobs.limitConfirm')}
+          onConfirm={skipToLimit}
+          onCancel={() => setIsConfirming(false)}
+        />
+      )}
+    </>
   );
 }
