@@ -9,6 +9,7 @@ export {
   computeCounterfactualsStepwise,
 } from './counterfactual/compute-counterfactuals.ts';
 export type * from './counterfactual/counterfactual-types.ts';
+export { listMailLossCauses, listRequiredDismounts } from './counterfactual/database-actions.ts';
 export { findMistakes, findMistakesStepwise } from './counterfactual/find-mistakes.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';

@@ -6,6 +6,7 @@ import { formatNumber, translate } from '#i18n';
 import type { Session } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { useRequiredDowntime } from './required-downtime.ts';
 
 const USER_MS_PER_SECOND = 1000;
 
@@ -17,6 +18,7 @@ export function DowntimeCauseTable(props: {
 }) {
   const { t } = useTranslation('debrief');
   const { session, world, report } = props;
+  const required = useRequiredDowntime(session, report);
   if (report.causes.length === 0) return <p>{t('ledger.none')}</p>;
   const sum = report.causes.reduce((total, line) => total + line.userMs, 0);
   return (
@@ -39,7 +41,11 @@ export function DowntimeCauseTable(props: {
         <tbody>
           {report.causes.map((line) => (
             <tr key={`${line.fromMs}.${line.toMs}.${line.kind}`}>
-              <th scope="row">{translate(downtimeKindMessageKey(line.kind), {})}</th>
+              <th scope="row">
+                {required.includes(line)
+                  ? t('ledger.required')
+                  : translate(downtimeKindMessageKey(line.kind), {})}
+              </th>
               <td>{describeCause(line.cause, session, world)}</td>
               <td className="ledger-time">
                 <span>

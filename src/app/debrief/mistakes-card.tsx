@@ -1,16 +1,19 @@
+import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import type { DowntimeKind, ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
-import type { Mistake } from '#session';
+import { listMailLossCauses, type Mistake, type Session, type TimedCommand } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { listProcessNotes } from './process-notes.ts';
+import { useRequiredDowntime } from './required-downtime.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
 import './case-cards.css';
 
 interface Props {
+  readonly session: Session;
   readonly search: CounterfactualSearchState;
   readonly world: World;
   readonly report: ScoreReport;
@@ -23,16 +26,18 @@ const MAX_LISTED = 3;
 
 const formatMinutes = (value: number) => formatNumber(value, value < 10 ? 1 : 0);
 
-/** Shows the trainee's actions that added downtime, costliest first. */
+/** Shows the trainee's actions that lost mail, and then those that added downtime, costliest first. */
 export function MistakesCard(props: Props) {
   const { t } = useTranslation('debrief');
-  const { search } = props;
+  const { session, search, report } = props;
   const mistakes = search.kind === 'found' ? search.mistakes.slice(0, MAX_LISTED) : [];
+  const lossCauses = useMemo(() => (report.dataLoss ? listMailLossCauses(session) : []), [session, report]);
+  const requiredMinutes =
+    useRequiredDowntime(session, report).reduce((sum, { userMs }) => sum + userMs, 0) / USER_MS_PER_MINUTE;
+  const count = lossCauses.length + mistakes.length;
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="mistakes-title">
-      <h2 id="mistakes-title">
-        {mistakes.length === 0 ? t('mistakes.neutralTitle') : t('mistakes.title', { count: mistakes.length })}
-      </h2>
+      <h2 id="mistakes-title">{count === 0 ? t('mistakes.neutralTitle') : t('mistakes.title', { count })}</h2>
       {search.kind === 'failed' && <p className="app-text">{t('spared.failed')}</p>}
       {search.kind === 'searching' && (
         <div role="status" className="spared-search">
@@ -40,9 +45,16 @@ export function MistakesCard(props: Props) {
           <progress value={search.share} aria-label={t('spared.searching')} />
         </div>
       )}
-      {search.kind === 'found' && mistakes.length === 0 && <NoMistakes report={props.report} />}
-      {mistakes.length > 0 && (
+      {search.kind === 'found' && count === 0 && (
+        <NoMistakes report={report} requiredMinutes={requiredMinutes} />
+      )}
+      {count > 0 && (
         <ol className="spared-list">
+          {lossCauses.map((cause) => (
+            <ActionItem key={cause.kind} {...props} actions={[cause]}>
+              <p>{t(`mistakes.lossCause.${cause.kind}`)}</p>
+            </ActionItem>
+          ))}
           {mistakes.map((mistake) => (
             <MistakeItem
               key={`${mistake.at} ${JSON.stringify(mistake.command)}`}
@@ -53,6 +65,10 @@ export function MistakesCard(props: Props) {
         </ol>
       )}
       {mistakes.length > 0 && <p className="debrief-when">{t('mistakes.aboutReplay')}</p>}
+      {report.dataLoss && report.outcome !== 'running' && <p>{t('mistakes.lostMail')}</p>}
+      {requiredMinutes > 0 && (
+        <p>{t('mistakes.requiredDismount', { minutes: formatMinutes(requiredMinutes) })}</p>
+      )}
       {search.kind === 'found' && <ProcessNotes {...props} />}
     </section>
   );
@@ -65,10 +81,13 @@ const isOverPar = ({ lostUserMs, floorUserMs }: ScoreReport): boolean =>
   lostUserMs > (floorUserMs ?? 0) + USER_MS_PER_MINUTE;
 
 /** Accounts for the downtime of a run in which no action could simply have been left out. */
-function NoMistakes({ report }: Pick<Props, 'report'>) {
+function NoMistakes({
+  report,
+  requiredMinutes,
+}: Pick<Props, 'report'> & { readonly requiredMinutes: number }) {
   const { t } = useTranslation('debrief');
-  const own = minutesOf(report, 'ownAction');
-  if (report.dataLoss && report.outcome !== 'running') return <p>{t('mistakes.lostMail')}</p>;
+  const own = minutesOf(report, 'ownAction') - requiredMinutes;
+  if (report.dataLoss && report.outcome !== 'running') return null;
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
   if (own === 0) return <p>{t('mistakes.none')}</p>;
   const key = isOverPar(report) ? 'mistakes.ownOverPar' : 'mistakes.ownWithinPar';
@@ -83,18 +102,11 @@ function ProcessNotes({ report, world }: Pick<Props, 'report' | 'world'>) {
   return [...slow, ...listProcessNotes(world)].map((note) => <p key={note}>{note}</p>);
 }
 
-function MistakeItem({ mistake, world, onSeek }: Props & { readonly mistake: Mistake }) {
+function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake }) {
   const { t } = useTranslation('debrief');
   const { together = [], lostUserMinutes: lost, without } = mistake;
-  const time = (at: number) => t('mistakes.at', { time: formatSimulatedClock(world, at) });
   return (
-    <li className="spared-line">
-      {[mistake, ...together].map(({ command, at }) => (
-        <p key={`${at} ${JSON.stringify(command)}`}>
-          <strong>{describeCommand(command, translate)}</strong>{' '}
-          <span className="debrief-when">{time(at)}</span>
-        </p>
-      ))}
+    <ActionItem {...props} actions={[mistake, ...together]}>
       <p>
         {t('mistakes.without', {
           count: 1 + together.length,
@@ -105,8 +117,30 @@ function MistakeItem({ mistake, world, onSeek }: Props & { readonly mistake: Mis
       <div className="spared-bar" aria-hidden="true">
         <span style={{ inlineSize: `${(100 * without) / lost}%` }} />
       </div>
+    </ActionItem>
+  );
+}
+
+interface ActionItemProps extends Pick<Props, 'world' | 'onSeek'> {
+  readonly actions: readonly [TimedCommand, ...TimedCommand[]];
+  /** The consequence of the actions. */
+  readonly children: ReactNode;
+}
+
+function ActionItem({ actions, children, world, onSeek }: ActionItemProps) {
+  const { t } = useTranslation('debrief');
+  const time = (at: number) => t('mistakes.at', { time: formatSimulatedClock(world, at) });
+  return (
+    <li className="spared-line">
+      {actions.map(({ command, at }) => (
+        <p key={`${at} ${JSON.stringify(command)}`}>
+          <strong>{describeCommand(command, translate)}</strong>{' '}
+          <span className="debrief-when">{time(at)}</span>
+        </p>
+      ))}
+      {children}
       <div className="app-row">
-        <button type="button" className="app-button" data-size="small" onClick={() => onSeek(mistake.at)}>
+        <button type="button" className="app-button" data-size="small" onClick={() => onSeek(actions[0].at)}>
           {t('mistakes.show')}
         </button>
       </div>

@@ -20,9 +20,6 @@ export function RecoveryCard({ session, world }: { readonly session: Session; re
   if (recoveries.length === 0 && losses.length === 0) return null;
   const weight = formatPercent(EMPTY_MAILBOX_WEIGHT_PERCENT / 100, 0);
   const isUnfinished = recoveries.some(({ completeAt }) => completeAt === null);
-  const deletion = losses.some(({ extent }) => extent === 'period')
-    ? world.events.find(({ type, at }) => type === 'logs.deleted' && at >= 0)
-    : undefined;
   const noLoss = world.ledger.dataLoss === true ? 'untracked' : isUnfinished ? 'undecided' : 'none';
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="recovery-title">
@@ -35,16 +32,13 @@ export function RecoveryCard({ session, world }: { readonly session: Session; re
         />
       ))}
       <div>
-        <h3>{t('recovery.lostMail')}</h3>
+        <h3>{t(world.goal.outcome === 'running' ? 'recovery.missingMail' : 'recovery.lostMail')}</h3>
         {losses.length === 0 && <p>{t(`recovery.loss.${noLoss}`)}</p>}
         {[...new Set(losses.map((loss) => describeLoss(world, loss)))].map((text) => (
           <p key={text}>
             <ToneIcon tone="alarm" /> {text}
           </p>
         ))}
-        {deletion !== undefined && (
-          <p>{t('recovery.logsDeleted', { time: formatTime(world, deletion.at) })}</p>
-        )}
       </div>
       {recoveries.some(({ emptyMs }) => emptyMs > 0) && (
         <p className="app-text">{t('recovery.weight', { weight })}</p>

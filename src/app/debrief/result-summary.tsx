@@ -47,12 +47,7 @@ export function ResultSummary({
           value={formatDuration(report.timeAtRiskMs)}
           note={t('debrief:note.atRisk')}
         />
-        {report.served && (
-          <Statistic
-            label={t('debrief:figure.data')}
-            value={t(report.dataLoss ? 'debrief:data.lost' : 'debrief:data.kept')}
-          />
-        )}
+        {report.served && <MailboxData report={report} />}
         <Statistic label={t('debrief:figure.duration')} value={formatDuration(report.endedAtMs)} />
         <Statistic label={t('debrief:figure.seed')} value={String(report.seed)} />
         {report.takenBack !== undefined && (
@@ -65,6 +60,15 @@ export function ResultSummary({
       </dl>
     </section>
   );
+}
+
+/** Mail that is missing, as it is during dial tone, can be recovered until the run ends. */
+function MailboxData({ report: { dataLoss, outcome } }: { readonly report: ScoreReport }) {
+  const { t } = useTranslation('debrief');
+  const label = t('figure.data');
+  if (dataLoss && outcome === 'running')
+    return <Statistic label={label} value={t('data.incomplete')} note={t('note.incomplete')} />;
+  return <Statistic label={label} value={t(dataLoss ? 'data.lost' : 'data.kept')} />;
 }
 
 function medalText(

@@ -51,7 +51,7 @@ export function RunReview(props: Props) {
           <ResultSummary report={report} unfixed={[]} />
           <RecoveryCard session={session} world={world} />
           {variants.length > 0 && summary}
-          {report.lostUserMs > 0 && <MistakesCard {...props} />}
+          {(report.lostUserMs > 0 || report.dataLoss) && <MistakesCard {...props} />}
         </>
       ) : (
         <CaseReview {...props} findings={findings} />

@@ -48,3 +48,8 @@ export interface Mistake extends TimedCommand, DowntimeComparison {
   /** The later actions that the replay also omitted, because they repeated or undid this one. */
   readonly together?: readonly TimedCommand[];
 }
+
+/** An action that caused mail to be missing: `eseutil /p`, or a removal of logs that a recovery needed. */
+export interface MailLossCause extends TimedCommand {
+  readonly kind: 'repair' | 'deletedLogs' | 'circularLogging';
+}

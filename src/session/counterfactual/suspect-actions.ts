@@ -11,6 +11,7 @@ import { canStartLevel } from '../initial-world.ts';
 import { runScript } from '../play-script.ts';
 import type { Session } from '../session-types.ts';
 import { listTestsCoveredByPar } from '../unavoidable-loss.ts';
+import { listRequiredDismounts } from './database-actions.ts';
 import { type LogEntry, listAcceptedEntries } from './replay-without.ts';
 
 /** The maximum number of actions to analyze, because each needs replays. */
@@ -73,7 +74,9 @@ export function listSuspectActions(session: Session): readonly LogEntry[] {
     .filter((action) => Number.isFinite(leadTime(action)));
   if (actions.length === 0) return [];
   const tests = new Set(listTestsCoveredByPar(session).map(({ seq }) => seq));
+  const required = new Set(listRequiredDismounts(session).map(({ seq }) => seq));
   return withoutReferenceSteps(session, actions)
+    .filter(({ entry }) => !required.has(entry.seq))
     .filter(({ entry }) => !(tests.has(entry.seq) && testCommands.includes(entry.command.type)))
     .toSorted((a, b) => b.loss - a.loss || leadTime(a) - leadTime(b))
     .slice(0, MAX_ANALYZED_ACTIONS)

@@ -1,0 +1,74 @@
+import type { Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { hours, ms } from '#kernel';
+import type { Session } from '#session';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { playDialToneLevel, repairBadPage } from '../support/database-runs.ts';
+import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+async function openRun(session: Session): Promise<Page> {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
+  await importRun(page, session);
+  return page;
+}
+
+it('does not declare mail lost during dial tone', async () => {
+  const { session } = playDialToneLevel('dismount');
+  const page = await openRun(session);
+  await page.goto(`${inject('baseUrl')}#/debrief/${session.level.id}`);
+  expect(await page.getByRole('region', { name: 'Result', exact: true }).textContent()).toContain(
+    'Mailbox dataincomplete',
+  );
+  await page.getByRole('heading', { name: 'Missing mail' }).waitFor();
+  await page.getByText('found no unnecessary action').waitFor();
+  expect(await page.getByText('Mail was lost in this run').count()).toBe(0);
+  await page.context().close();
+});
+
+it('blames lost mail on the repair, and not on the dismount before it', async () => {
+  const { session } = repairBadPage();
+  session.advanceTo(ms(session.level.setup.deadlineMs));
+  const page = await openRun(session);
+  const card = page.getByRole('region', { name: 'Your costliest mistake' });
+  await card.getByRole('progressbar').waitFor({ state: 'detached' });
+  expect(await card.getByRole('listitem').allTextContents()).toEqual([expect.stringContaining('eseutil /p')]);
+  expect(await card.textContent()).toMatch(/Mail was lost in this run.*dismount was not a mistake/);
+  expect(await page.getByRole('region', { name: 'Result', exact: true }).textContent()).toContain(
+    'Mailbox datalost',
+  );
+  await page.getByRole('rowheader', { name: 'Required for recovery' }).first().waitFor();
+  await card.scrollIntoViewIfNeeded();
+  expect(await findScreenProblems(page, 'debrief-repair')).toEqual([]);
+  await page.context().close();
+});
+
+it('skips to the time limit if a merge cannot finish, and then restarts from the briefing', async () => {
+  const run = playDialToneLevel('dismount');
+  const { id, setup } = run.session.level;
+  run.session.advanceTo(ms(setup.deadlineMs - hours(2)));
+  run.merge();
+  const page = await openRun(run.session);
+  await page.getByText('Will not finish within the time limit').waitFor();
+  await button(page, 'Skip ahead to the time limit').press('Enter');
+  await page.getByText('The time limit expires in 2 h').waitFor();
+  expect(await findScreenProblems(page, 'skip-to-limit')).toEqual([]);
+  await button(page, 'Skip ahead').press('Enter');
+  await page.getByRole('link', { name: 'View debrief' }).waitFor();
+
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.locator('.menu-list a[href="#/course"]').click();
+  await page.locator(`a[href$="/${id}"]:not([href*="debrief"])`).first().click();
+  await button(page, 'Restart level').waitFor();
+  await page.locator(`a[href="#/debrief/${id}"]`).scrollIntoViewIfNeeded();
+  expect(await findScreenProblems(page, 'briefing-finished')).toEqual([]);
+  await page.getByLabel('Seed').fill(String(run.session.seed));
+  await button(page, 'Restart level').click();
+  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+  expect(await page.getByRole('link', { name: 'View debrief' }).count()).toBe(0);
+  expect(await findScreenProblems(page, 'database-cards')).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});

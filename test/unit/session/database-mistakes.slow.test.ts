@@ -1,0 +1,75 @@
+import { describe, expect, it } from 'vitest';
+import { hours, minutes } from '#kernel';
+import { findMistakes, listMailLossCauses, listRequiredDismounts, type Session } from '#session';
+import { mailboxStore, startBackupDesign } from '../../support/backup-design.ts';
+import {
+  playDialToneLevel,
+  playFaultyVariant,
+  repairBadPage,
+  startCorruptDatabaseLevel,
+} from '../../support/database-runs.ts';
+
+const listMistakes = (session: Session) => findMistakes(session).map(({ command }) => command.type);
+const listCauses = (session: Session) => listMailLossCauses(session).map(({ kind }) => kind);
+const { store: _store, ...storageGroup } = mailboxStore;
+
+describe('a dismount', () => {
+  it('is not a mistake during a database swap, however long the swap takes', () => {
+    const run = playDialToneLevel('swap');
+    run.wait(hours(1));
+    expect(listRequiredDismounts(run.session).map(({ command }) => command)).toEqual([
+      { type: 'dismountStore', ...mailboxStore },
+    ]);
+    expect(listMistakes(run.session)).toEqual([]);
+  });
+
+  it('is not blamed for the repair that followed it', () => {
+    const { session } = repairBadPage();
+    expect(listMistakes(session)).toEqual([]);
+    expect(listCauses(session)).toEqual(['repair']);
+  });
+
+  it('is a mistake if the store is mounted again unchanged', () => {
+    const run = playDialToneLevel('swap');
+    run.wait(hours(1));
+    run.submit({ type: 'mountStore', ...mailboxStore });
+    run.wait(minutes(1));
+    expect(listMistakes(run.session)).toEqual(['dismountStore']);
+  });
+
+  it('is not required for the restore of a healthy store', () => {
+    const run = startBackupDesign();
+    run.wait(minutes(1));
+    run.submit({ type: 'dismountStore', ...mailboxStore });
+    run.restoreInPlace();
+    run.finishJobs();
+    expect(listRequiredDismounts(run.session)).toEqual([]);
+  });
+});
+
+describe('the causes of lost mail', () => {
+  it.each([
+    ['43-log-drive-filling-up', 'deletes-logs', ['deletedLogs']],
+    ['43-log-drive-filling-up', 'circular-logging', ['circularLogging']],
+    ['44-dial-tone-recovery', 'repairs-database', ['repair']],
+    ['44-dial-tone-recovery', 'skips-merge', []],
+    ['45-corrupt-database', 'repairs-without-log', ['repair']],
+  ])('in %s, %s are %j', (level, id, expected) => {
+    const session = playFaultyVariant(level, id);
+    expect(session.report().dataLoss).toBe(true);
+    expect(listCauses(session)).toEqual(expected);
+  });
+
+  it.each([
+    ['all', ['deletedLogs', 'repair']],
+    ['committed', ['repair']],
+  ] as const)('after deleting %s logs and repairing a dirty database are %j', (logs, expected) => {
+    const run = startCorruptDatabaseLevel('quarantine');
+    run.wait(minutes(1));
+    run.submit({ type: 'deleteLogFiles', ...storageGroup, logs });
+    run.wait(minutes(1));
+    run.submit({ type: 'runDatabaseTool', ...mailboxStore, tool: 'repair' });
+    run.finishJobs();
+    expect(listCauses(run.session)).toEqual(expected);
+  });
+});
