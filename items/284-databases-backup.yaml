@@ -48,10 +48,15 @@ items:
           differential: A differential backup of the storage group
           incremental: An incremental backup of the storage group
         why:
-          copy: A copy backup includes the databases and deletes no logs, so the incremental series stays complete.
-          normal: A normal backup truncates the logs. Some of them would then exist only on the auditors' tape.
-          differential: A differential backup contains only transaction logs. The auditors would have no database.
-          incremental: The tape would contain no database, and your own series would be missing the logs on it.
+          copy: >-
+            A copy backup includes the databases and deletes no logs, so the incremental series stays
+            complete.
+          normal: >-
+            A normal backup truncates the logs. Some of them would then exist only on the auditors' tape.
+          differential: >-
+            A differential backup contains only transaction logs. The auditors would have no database.
+          incremental: >-
+            The tape would contain no database, and your own series would be missing the logs on it.
       de:
         question: >-
           Ein Versicherungsmakler sichert den virtuellen Exchange-Server EVS1 sonntags normal und an jedem
@@ -66,10 +71,17 @@ items:
           differential: Eine differenzielle Sicherung der Speichergruppe
           incremental: Eine inkrementelle Sicherung der Speichergruppe
         why:
-          copy: Die Kopiesicherung enthält die Datenbanken und löscht keine Protokolle. Die Sicherungskette bleibt vollständig.
-          normal: Die normale Sicherung schneidet die Protokolle ab. Einige gäbe es dann nur noch auf dem Band der Prüfer.
-          differential: Eine differenzielle Sicherung enthält nur Transaktionsprotokolle. Den Prüfern fehlt die Datenbank.
-          incremental: Das Band enthält keine Datenbank, und die darauf gesicherten Protokolle fehlen in Ihrer Sicherungskette.
+          copy: >-
+            Die Kopiesicherung enthält die Datenbanken und löscht keine Protokolle. Die Sicherungskette bleibt
+            vollständig.
+          normal: >-
+            Die normale Sicherung schneidet die Protokolle ab. Einige gäbe es dann nur noch auf dem Band der
+            Prüfer.
+          differential: >-
+            Eine differenzielle Sicherung enthält nur Transaktionsprotokolle. Den Prüfern fehlt die Datenbank.
+          incremental: >-
+            Das Band enthält keine Datenbank, und die darauf gesicherten Protokolle fehlen in Ihrer
+            Sicherungskette.
 
   - id: 284-disk-warning-after-tape-repair
     kind: multiple
@@ -123,7 +135,8 @@ items:
           delete: Delete the logs that are older than the checkpoint.
         why:
           normal: A normal backup saves the databases and then truncates the committed logs on drive F.
-          incremental: An incremental backup saves the logs of the last three days to tape and then truncates them.
+          incremental: >-
+            An incremental backup saves the logs of the last three days to tape and then truncates them.
           differential: A differential backup saves the logs but leaves them on the drive.
           copy: A copy backup never truncates logs, so the drive continues to fill.
           delete: This frees space, but you need those logs to roll the last backup forward.
@@ -144,11 +157,17 @@ items:
           copy: Eine Kopiesicherung der Speichergruppe ausführen.
           delete: Die Protokolle löschen, die älter als der Prüfpunkt sind.
         why:
-          normal: Die normale Sicherung erfasst die Datenbanken und löscht danach die übernommenen Protokolle auf Laufwerk F.
-          incremental: Die inkrementelle Sicherung schreibt die Protokolle der letzten drei Tage auf Band und löscht sie danach.
-          differential: Die differenzielle Sicherung erfasst die Protokolle, belässt sie aber auf dem Laufwerk.
+          normal: >-
+            Die normale Sicherung erfasst die Datenbanken und löscht danach die übernommenen Protokolle auf
+            Laufwerk F.
+          incremental: >-
+            Die inkrementelle Sicherung schreibt die Protokolle der letzten drei Tage auf Band und löscht sie
+            danach.
+          differential: >-
+            Die differenzielle Sicherung erfasst die Protokolle, belässt sie aber auf dem Laufwerk.
           copy: Eine Kopiesicherung schneidet keine Protokolle ab. Das Laufwerk füllt sich weiter.
-          delete: Das schafft Platz, doch ohne diese Protokolle ist kein Rollforward der letzten Sicherung möglich.
+          delete: >-
+            Das schafft Platz, doch ohne diese Protokolle ist kein Rollforward der letzten Sicherung möglich.
 
   - id: 284-logs-grow-despite-nightly-job
     kind: hotArea
@@ -211,10 +230,17 @@ items:
           first: Mailbox Store (EVS1)
           public: Public Folder Store (EVS1)
         why:
-          interns: The stores in a storage group share one set of logs, which is truncated only after all of them are backed up.
-          sales: Sales writes to the logs of First Storage Group, so it does not hold back the logs of the second group.
-          first: The default mailbox store has no special role in log truncation, and it is in a different storage group.
-          public: The mailbox store uses this store for public folders, but the two do not share transaction logs.
+          interns: >-
+            The stores in a storage group share one set of logs, which is truncated only after all of them are
+            backed up.
+          sales: >-
+            Sales writes to the logs of First Storage Group, so it does not hold back the logs of the second
+            group.
+          first: >-
+            The default mailbox store has no special role in log truncation, and it is in a different storage
+            group.
+          public: >-
+            The mailbox store uses this store for public folders, but the two do not share transaction logs.
       de:
         question: >-
           Sie übernehmen die Sicherung von EVS1 von einem Kollegen. Bisher gibt es nur einen Auftrag, der jede
@@ -230,10 +256,17 @@ items:
           first: Mailbox Store (EVS1)
           public: Public Folder Store (EVS1)
         why:
-          interns: Die Speicher einer Speichergruppe teilen sich die Protokolle. Abgeschnitten wird erst, wenn alle gesichert sind.
-          sales: Sales schreibt in die Protokolle der ersten Speichergruppe und hält die der zweiten nicht zurück.
-          first: Der Standardpostfachspeicher hat hier keine Sonderrolle und gehört zu einer anderen Speichergruppe.
-          public: Der Postfachspeicher nutzt diesen Speicher für Öffentliche Ordner, teilt aber keine Protokolle mit ihm.
+          interns: >-
+            Die Speicher einer Speichergruppe teilen sich die Protokolle. Abgeschnitten wird erst, wenn alle
+            gesichert sind.
+          sales: >-
+            Sales schreibt in die Protokolle der ersten Speichergruppe und hält die der zweiten nicht zurück.
+          first: >-
+            Der Standardpostfachspeicher hat hier keine Sonderrolle und gehört zu einer anderen
+            Speichergruppe.
+          public: >-
+            Der Postfachspeicher nutzt diesen Speicher für Öffentliche Ordner, teilt aber keine Protokolle mit
+            ihm.
 
   - id: 284-setting-left-by-consultant
     objective: 70-284.storage
@@ -292,9 +325,14 @@ items:
           differential: Leave circular logging enabled, and run a differential backup every hour.
           nightly: Leave circular logging enabled, and run a full backup every night.
         why:
-          normal: Roll-forward recovery requires a full backup and an unbroken series of logs from that backup onward.
-          keep: Circular logging has already discarded logs written since Sunday, so that backup cannot be rolled forward.
-          differential: Exchange rejects differential and incremental backups while circular logging is enabled.
+          normal: >-
+            Roll-forward recovery requires a full backup and an unbroken series of logs from that backup
+            onward.
+          keep: >-
+            Circular logging has already discarded logs written since Sunday, so that backup cannot be rolled
+            forward.
+          differential: >-
+            Exchange rejects differential and incremental backups while circular logging is enabled.
           nightly: A restore would return the store to the previous night, and the day's mail would be lost.
       de:
         question: >-
@@ -305,15 +343,25 @@ items:
           Ab morgen müssen Sie den Ausfall des Datenbankdatenträgers ohne Verlust von E-Mails beheben können.
           Was tun Sie?
         options:
-          normal: Umlaufprotokollierung deaktivieren, Informationsspeicher neu starten und danach sofort eine normale Sicherung ausführen.
-          keep: Umlaufprotokollierung deaktivieren, Informationsspeicher neu starten und das Band vom Sonntag bereithalten.
+          normal: >-
+            Umlaufprotokollierung deaktivieren, Informationsspeicher neu starten und danach sofort eine
+            normale Sicherung ausführen.
+          keep: >-
+            Umlaufprotokollierung deaktivieren, Informationsspeicher neu starten und das Band vom Sonntag
+            bereithalten.
           differential: Umlaufprotokollierung beibehalten und stündlich differenziell sichern.
           nightly: Umlaufprotokollierung beibehalten und jede Nacht vollständig sichern.
         why:
-          normal: Ein Rollforward erfordert eine vollständige Sicherung und alle seitdem geschriebenen Protokolle.
-          keep: Seit Sonntag wurden bereits Protokolle verworfen. Ein Rollforward dieser Sicherung ist nicht mehr möglich.
-          differential: Bei aktivierter Umlaufprotokollierung lehnt Exchange differenzielle und inkrementelle Sicherungen ab.
-          nightly: Die Wiederherstellung liefert den Stand der letzten Nacht. Die E-Mails des Tages gehen verloren.
+          normal: >-
+            Ein Rollforward erfordert eine vollständige Sicherung und alle seitdem geschriebenen Protokolle.
+          keep: >-
+            Seit Sonntag wurden bereits Protokolle verworfen. Ein Rollforward dieser Sicherung ist nicht mehr
+            möglich.
+          differential: >-
+            Bei aktivierter Umlaufprotokollierung lehnt Exchange differenzielle und inkrementelle Sicherungen
+            ab.
+          nightly: >-
+            Die Wiederherstellung liefert den Stand der letzten Nacht. Die E-Mails des Tages gehen verloren.
 
   - id: 285-short-weeknight-backup-window
     objective: 70-285.availability
@@ -364,10 +412,15 @@ items:
           copy: Copy backups of the storage group
           circular: Incremental backups of the storage group, with circular logging
         why:
-          differential: Each set holds all logs since Sunday, so you restore only the normal backup and the latest differential.
-          incremental: These fit the window, but a restore needs Sunday's set and every incremental set after it.
+          differential: >-
+            Each set holds all logs since Sunday, so you restore only the normal backup and the latest
+            differential.
+          incremental: >-
+            These fit the window, but a restore needs Sunday's set and every incremental set after it.
           copy: A copy backup reads the entire database and takes as long as a normal backup.
-          circular: Circular logging discards the logs that an incremental backup would save, so Exchange rejects the job.
+          circular: >-
+            Circular logging discards the logs that an incremental backup would save, so Exchange rejects the
+            job.
       de:
         question: >-
           Sie planen die Sicherung des Postfachclusters eines Zeitungsverlags. Die normale Sicherung des 100 GB
@@ -383,10 +436,17 @@ items:
           copy: Kopiesicherungen der Speichergruppe
           circular: Inkrementelle Sicherungen der Speichergruppe mit Umlaufprotokollierung
         why:
-          differential: Jeder Satz enthält alle Protokolle seit Sonntag. Sie brauchen nur die normale und die letzte differenzielle Sicherung.
-          incremental: Das Zeitfenster reicht, aber Sie brauchen den Satz vom Sonntag und jeden inkrementellen Satz danach.
-          copy: Eine Kopiesicherung liest die gesamte Datenbank und dauert so lange wie eine normale Sicherung.
-          circular: Die Umlaufprotokollierung verwirft die zu sichernden Protokolle. Exchange lehnt den Auftrag deshalb ab.
+          differential: >-
+            Jeder Satz enthält alle Protokolle seit Sonntag. Sie brauchen nur die normale und die letzte
+            differenzielle Sicherung.
+          incremental: >-
+            Das Zeitfenster reicht, aber Sie brauchen den Satz vom Sonntag und jeden inkrementellen Satz
+            danach.
+          copy: >-
+            Eine Kopiesicherung liest die gesamte Datenbank und dauert so lange wie eine normale Sicherung.
+          circular: >-
+            Die Umlaufprotokollierung verwirft die zu sichernden Protokolle. Exchange lehnt den Auftrag
+            deshalb ab.
 
   - id: 285-consolidation-onto-small-log-drive
     objective: 70-285.availability
@@ -430,9 +490,12 @@ items:
           normal: Run a normal backup of EVS2 just before the move.
           differential: Run a differential backup of EVS2 every hour during the move.
         why:
-          target: The target logs all of the moved mail. Circular logging discards those logs once they are committed. Disable it before Monday's backup.
+          target: >-
+            The target logs all of the moved mail. Circular logging discards those logs once they are
+            committed. Disable it before Monday's backup.
           source: The source logs little more than the deletions. The 20 GB of logs are written on the target.
-          normal: Even an empty 8 GB drive cannot hold the logs for 20 GB of mail, so the target store dismounts.
+          normal: >-
+            Even an empty 8 GB drive cannot hold the logs for 20 GB of mail, so the target store dismounts.
           differential: Differential backups do not truncate logs, so the drive fills just as quickly.
       de:
         question: >-
@@ -448,7 +511,14 @@ items:
           normal: Für EVS2 unmittelbar vor dem Umzug eine normale Sicherung ausführen.
           differential: Für EVS2 während des Umzugs stündlich eine differenzielle Sicherung ausführen.
         why:
-          target: Das Ziel protokolliert alle verschobenen Daten. Die Umlaufprotokollierung verwirft übernommene Protokolle. Deaktivieren Sie sie vor der Sicherung am Montag.
-          source: Die Quelle protokolliert kaum mehr als die Löschvorgänge. Die 20 GB an Protokollen entstehen auf dem Ziel.
-          normal: Auch ein leeres Laufwerk mit 8 GB fasst nicht die Protokolle für 20 GB. Der Zielspeicher fällt aus.
-          differential: Differenzielle Sicherungen schneiden keine Protokolle ab. Das Laufwerk füllt sich genauso schnell.
+          target: >-
+            Das Ziel protokolliert alle verschobenen Daten. Die Umlaufprotokollierung verwirft übernommene
+            Protokolle. Deaktivieren Sie sie vor der Sicherung am Montag.
+          source: >-
+            Die Quelle protokolliert kaum mehr als die Löschvorgänge. Die 20 GB an Protokollen entstehen auf
+            dem Ziel.
+          normal: >-
+            Auch ein leeres Laufwerk mit 8 GB fasst nicht die Protokolle für 20 GB. Der Zielspeicher fällt
+            aus.
+          differential: >-
+            Differenzielle Sicherungen schneiden keine Protokolle ab. Das Laufwerk füllt sich genauso schnell.

@@ -39,10 +39,16 @@ items:
           backup: Run a normal online backup of the storage group so that the logs are truncated.
           circular: Enable circular logging for the storage group so that the logs are reused.
         why:
-          move: The stores do not need these logs to mount, and you can copy them back for a restore. Run a normal backup next.
-          delete: The stores would mount, but until the next backup finishes, a restore would lose nine days of mail.
+          move: >-
+            The stores do not need these logs to mount, and you can copy them back for a restore. Run a normal
+            backup next.
+          delete: >-
+            The stores would mount, but until the next backup finishes, a restore would lose nine days of
+            mail.
           backup: An online backup requires mounted stores, so it saves nothing and truncates no logs.
-          circular: Circular logging discards committed logs, so the last good backup could no longer be rolled forward.
+          circular: >-
+            Circular logging discards committed logs, so the last good backup could no longer be rolled
+            forward.
       de:
         question: >-
           Die Sicherungen von EVS1 schlagen seit neun Tagen unbemerkt fehl. Heute Morgen ist das
@@ -53,15 +59,26 @@ items:
           Sie müssen Platz schaffen, um die Speicher bereitzustellen. Ein Rollforward der letzten intakten
           Sicherung muss möglich bleiben. Was tun Sie?
         options:
-          move: Mit eseutil /mk den Prüfpunkt ermitteln und ältere Protokolle auf einen Dateiserver verschieben.
+          move: >-
+            Mit eseutil /mk den Prüfpunkt ermitteln und ältere Protokolle auf einen Dateiserver verschieben.
           delete: Mit eseutil /mk den Prüfpunkt ermitteln und alle älteren Protokolle löschen.
-          backup: Eine normale Onlinesicherung der Speichergruppe ausführen, damit die Protokolle abgeschnitten werden.
+          backup: >-
+            Eine normale Onlinesicherung der Speichergruppe ausführen, damit die Protokolle abgeschnitten
+            werden.
           circular: Die Umlaufprotokollierung aktivieren, damit die Protokolle wiederverwendet werden.
         why:
-          move: Zum Bereitstellen sind diese Protokolle nicht nötig, und für eine Wiederherstellung bleiben sie erhalten. Sichern Sie anschließend normal.
-          delete: Die Speicher ließen sich bereitstellen, doch bis zur nächsten Sicherung würde eine Wiederherstellung neun Tage E-Mail kosten.
-          backup: Eine Onlinesicherung setzt bereitgestellte Speicher voraus. Sie sichert nichts und löscht keine Protokolle.
-          circular: Die Umlaufprotokollierung verwirft übernommene Protokolle. Ein Rollforward der letzten Sicherung ist dann unmöglich.
+          move: >-
+            Zum Bereitstellen sind diese Protokolle nicht nötig, und für eine Wiederherstellung bleiben sie
+            erhalten. Sichern Sie anschließend normal.
+          delete: >-
+            Die Speicher ließen sich bereitstellen, doch bis zur nächsten Sicherung würde eine
+            Wiederherstellung neun Tage E-Mail kosten.
+          backup: >-
+            Eine Onlinesicherung setzt bereitgestellte Speicher voraus. Sie sichert nichts und löscht keine
+            Protokolle.
+          circular: >-
+            Die Umlaufprotokollierung verwirft übernommene Protokolle. Ein Rollforward der letzten Sicherung
+            ist dann unmöglich.
 
   - id: 284-outage-after-security-rollout
     objective: 70-284.storage
@@ -103,10 +120,13 @@ items:
           repair: Disable the virus scanner, and run eseutil /p on the databases.
           restore: Disable the virus scanner, and restore the stores from this morning's backup.
         why:
-          release: The missing file is the current transaction log. Once it is back, soft recovery runs when you mount the stores.
+          release: >-
+            The missing file is the current transaction log. Once it is back, soft recovery runs when you
+            mount the stores.
           logs: Only a database in the Clean Shutdown state can mount without its logs.
           repair: A repair discards the transactions that had not yet been written to the databases.
-          restore: Hard recovery can replay only the logs that are present, so the mail in the missing log is lost.
+          restore: >-
+            Hard recovery can replay only the logs that are present, so the mail in the missing log is lost.
       de:
         question: >-
           Das Sicherheitsteam hat gestern auf beiden Clusterknoten einen Dateivirenscanner mit
@@ -123,10 +143,15 @@ items:
           repair: Den Virenscanner deaktivieren und die Datenbanken mit eseutil /p reparieren.
           restore: Den Virenscanner deaktivieren und die Sicherung von heute Morgen wiederherstellen.
         why:
-          release: Es fehlt das aktuelle Transaktionsprotokoll. Sobald es zurück ist, läuft beim Bereitstellen das Soft Recovery.
+          release: >-
+            Es fehlt das aktuelle Transaktionsprotokoll. Sobald es zurück ist, läuft beim Bereitstellen das
+            Soft Recovery.
           logs: Ohne Protokolle lässt sich nur eine Datenbank im Zustand „Clean Shutdown“ bereitstellen.
-          repair: Die Reparatur verwirft die Transaktionen, die noch nicht in die Datenbanken geschrieben wurden.
-          restore: Das Hard Recovery kann nur vorhandene Protokolle wiedergeben. Die E-Mails im fehlenden Protokoll gehen verloren.
+          repair: >-
+            Die Reparatur verwirft die Transaktionen, die noch nicht in die Datenbanken geschrieben wurden.
+          restore: >-
+            Das Hard Recovery kann nur vorhandene Protokolle wiedergeben. Die E-Mails im fehlenden Protokoll
+            gehen verloren.
 
   - id: 284-backup-fails-for-one-store
     objective: 70-284.storage
@@ -200,10 +225,13 @@ items:
           node: Move the EVS1 group to NODE2, and then run the backup there.
           maintenance: Let online defragmentation finish a full pass, and then run the backup.
         why:
-          mailboxes: Error -1018 indicates a damaged page. The move leaves it behind, and each user is affected only while their mailbox moves.
+          mailboxes: >-
+            Error -1018 indicates a damaged page. The move leaves it behind, and each user is affected only
+            while their mailbox moves.
           restore: This removes the damage, but all 250 users are locked out for the entire restore.
           node: The damaged page is in the database file on the shared disk, so NODE2 reads the same page.
-          maintenance: Online defragmentation reorganizes healthy pages. It cannot repair a page that fails its checksum.
+          maintenance: >-
+            Online defragmentation reorganizes healthy pages. It cannot repair a page that fails its checksum.
       de:
         question: >-
           Seit drei Nächten scheitert die normale Sicherung eines 20 GB großen Postfachspeichers von EVS1 (siehe Abbildung).
@@ -215,15 +243,25 @@ items:
           sein. Was tun Sie?
         exhibit: Ereignis aus dem Anwendungsprotokoll von NODE1
         options:
-          mailboxes: Die Postfächer ohne beschädigte Elemente in einen neuen Speicher verschieben und den alten löschen.
+          mailboxes: >-
+            Die Postfächer ohne beschädigte Elemente in einen neuen Speicher verschieben und den alten
+            löschen.
           restore: Die letzte intakte Sicherung wiederherstellen und die Protokolle wiedergeben.
           node: Die Gruppe EVS1 auf NODE2 verschieben und die Sicherung dort ausführen.
           maintenance: Einen vollständigen Lauf der Onlinedefragmentierung abwarten und dann sichern.
         why:
-          mailboxes: Fehler -1018 weist auf eine beschädigte Seite hin. Sie bleibt zurück, und jeder Benutzer ist nur beim Umzug seines Postfachs betroffen.
-          restore: Das beseitigt den Schaden, sperrt aber alle 250 Benutzer während der gesamten Wiederherstellung aus.
-          node: Die beschädigte Seite liegt in der Datenbankdatei auf dem gemeinsamen Datenträger. NODE2 liest dieselbe Seite.
-          maintenance: Die Onlinedefragmentierung ordnet intakte Seiten neu. Eine Seite mit falscher Prüfsumme repariert sie nicht.
+          mailboxes: >-
+            Fehler -1018 weist auf eine beschädigte Seite hin. Sie bleibt zurück, und jeder Benutzer ist nur
+            beim Umzug seines Postfachs betroffen.
+          restore: >-
+            Das beseitigt den Schaden, sperrt aber alle 250 Benutzer während der gesamten Wiederherstellung
+            aus.
+          node: >-
+            Die beschädigte Seite liegt in der Datenbankdatei auf dem gemeinsamen Datenträger. NODE2 liest
+            dieselbe Seite.
+          maintenance: >-
+            Die Onlinedefragmentierung ordnet intakte Seiten neu. Eine Seite mit falscher Prüfsumme repariert
+            sie nicht.
 
   - id: 284-compact-store-on-crowded-disk
     objective: 70-284.storage
@@ -269,10 +307,14 @@ items:
           passive-f: 'On NODE1, run eseutil /d with /tF:\temp.edb.'
           passive-e: 'On NODE1, run eseutil /d with /tE:\temp.edb.'
         why:
-          owner-f: NODE2 owns both disks, and drive F has the recommended 110 percent of the database size free.
-          owner-e: Eseutil writes a complete new database before it replaces the old one, and drive E has no room for it.
+          owner-f: >-
+            NODE2 owns both disks, and drive F has the recommended 110 percent of the database size free.
+          owner-e: >-
+            Eseutil writes a complete new database before it replaces the old one, and drive E has no room for
+            it.
           passive-f: Drive F has enough space, but the passive node cannot access either shared disk.
-          passive-e: The passive node cannot access drive E, which is also too full for the temporary database.
+          passive-e: >-
+            The passive node cannot access drive E, which is also too full for the temporary database.
       de:
         question: >-
           Nach einem Archivierungsprojekt ist etwa ein Viertel des Postfachspeichers von EVS1 ungenutzt. EVS1
@@ -288,10 +330,17 @@ items:
           passive-f: 'Auf NODE1 eseutil /d mit /tF:\temp.edb ausführen.'
           passive-e: 'Auf NODE1 eseutil /d mit /tE:\temp.edb ausführen.'
         why:
-          owner-f: NODE2 besitzt beide Datenträger, und auf Laufwerk F sind die empfohlenen 110 Prozent der Datenbankgröße frei.
-          owner-e: Eseutil schreibt zuerst eine vollständige neue Datenbank. Dafür fehlt auf Laufwerk E der Platz.
-          passive-f: Laufwerk F hat genug Platz, aber der passive Knoten kann auf keinen der beiden Datenträger zugreifen.
-          passive-e: Der passive Knoten hat keinen Zugriff auf Laufwerk E, das zudem zu voll für die temporäre Datenbank ist.
+          owner-f: >-
+            NODE2 besitzt beide Datenträger, und auf Laufwerk F sind die empfohlenen 110 Prozent der
+            Datenbankgröße frei.
+          owner-e: >-
+            Eseutil schreibt zuerst eine vollständige neue Datenbank. Dafür fehlt auf Laufwerk E der Platz.
+          passive-f: >-
+            Laufwerk F hat genug Platz, aber der passive Knoten kann auf keinen der beiden Datenträger
+            zugreifen.
+          passive-e: >-
+            Der passive Knoten hat keinen Zugriff auf Laufwerk E, das zudem zu voll für die temporäre
+            Datenbank ist.
 
   - id: 284-damaged-store-without-backup
     kind: sequence
@@ -331,10 +380,16 @@ items:
           mount: Mount the mailbox store.
           backup: Run a normal online backup.
         why:
-          repair: Eseutil discards unreadable pages and rebuilds the file. Isinteg cannot open the database before that.
-          tables: Isinteg corrects the folder and message tables that the repair left inconsistent. The store must be dismounted.
+          repair: >-
+            Eseutil discards unreadable pages and rebuilds the file. Isinteg cannot open the database before
+            that.
+          tables: >-
+            Isinteg corrects the folder and message tables that the repair left inconsistent. The store must
+            be dismounted.
           mount: Users can connect now that both the physical and the logical damage are repaired.
-          backup: An online backup requires a mounted store. Logs from before the repair no longer match the database.
+          backup: >-
+            An online backup requires a mounted store. Logs from before the repair no longer match the
+            database.
       de:
         question: >-
           Ein Datenträgerfehler hat den Postfachspeicher von EVS1 so stark beschädigt, dass er sich nicht
@@ -349,10 +404,16 @@ items:
           mount: Den Postfachspeicher bereitstellen.
           backup: Eine normale Onlinesicherung ausführen.
         why:
-          repair: Eseutil verwirft unlesbare Seiten und baut die Datei neu auf. Vorher kann Isinteg die Datenbank nicht öffnen.
-          tables: Isinteg korrigiert die nach der Reparatur inkonsistenten Ordner- und Nachrichtentabellen. Der Speicher darf nicht bereitgestellt sein.
+          repair: >-
+            Eseutil verwirft unlesbare Seiten und baut die Datei neu auf. Vorher kann Isinteg die Datenbank
+            nicht öffnen.
+          tables: >-
+            Isinteg korrigiert die nach der Reparatur inkonsistenten Ordner- und Nachrichtentabellen. Der
+            Speicher darf nicht bereitgestellt sein.
           mount: Die physischen und logischen Schäden sind behoben, die Benutzer können sich verbinden.
-          backup: Die Onlinesicherung setzt einen bereitgestellten Speicher voraus. Ältere Protokolle passen nicht mehr zur Datenbank.
+          backup: >-
+            Die Onlinesicherung setzt einen bereitgestellten Speicher voraus. Ältere Protokolle passen nicht
+            mehr zur Datenbank.
 
   - id: 284-database-symptoms-for-runbook
     kind: match
@@ -402,8 +463,11 @@ items:
           header: One store does not mount, and the other keeps working.
           page: Both stores keep working, but normal backups fail.
         why:
-          drive: Res1.log and res2.log provide enough space for the storage group to shut down in an orderly way.
-          log: The stores share the log, and soft recovery cannot run without it. Error -1811 means that a file was not found.
+          drive: >-
+            Res1.log and res2.log provide enough space for the storage group to shut down in an orderly way.
+          log: >-
+            The stores share the log, and soft recovery cannot run without it. Error -1811 means that a file
+            was not found.
           header: Each store has its own database files, so the damage does not affect the other store.
           page: A normal backup verifies the checksum of every page, including pages that users never read.
       de:
@@ -427,6 +491,8 @@ items:
           page: Beide Speicher laufen weiter, aber normale Sicherungen scheitern.
         why:
           drive: Res1.log und res2.log bieten genug Platz, um die Speichergruppe geordnet zu beenden.
-          log: Beide Speicher nutzen das Protokoll, und ohne es ist kein Soft Recovery möglich. Fehler -1811 meldet eine fehlende Datei.
+          log: >-
+            Beide Speicher nutzen das Protokoll, und ohne es ist kein Soft Recovery möglich. Fehler -1811
+            meldet eine fehlende Datei.
           header: Jeder Speicher hat eigene Datenbankdateien. Der Schaden betrifft den anderen Speicher nicht.
           page: Die normale Sicherung prüft die Prüfsumme jeder Seite, auch solcher, die kein Benutzer liest.

@@ -44,7 +44,8 @@ items:
         why:
           dismount: Backup cannot replace the files of a mounted store.
           first: The normal backup supplies the database. Hard recovery must wait until all logs are restored.
-          last: Last Restore Set starts hard recovery, which replays the restored logs and then the current ones.
+          last: >-
+            Last Restore Set starts hard recovery, which replays the restored logs and then the current ones.
           mount: The store can mount only after hard recovery has finished.
       de:
         question: >-
@@ -62,8 +63,12 @@ items:
           mount: Den Speicher bereitstellen und ein Postfach prüfen.
         why:
           dismount: Die Dateien eines bereitgestellten Speichers lassen sich nicht ersetzen.
-          first: Die normale Sicherung liefert die Datenbank. Das Hard Recovery muss warten, bis alle Protokolle vorliegen.
-          last: Die Option startet das Hard Recovery. Es gibt erst die wiederhergestellten, dann die aktuellen Protokolle wieder.
+          first: >-
+            Die normale Sicherung liefert die Datenbank. Das Hard Recovery muss warten, bis alle Protokolle
+            vorliegen.
+          last: >-
+            Die Option startet das Hard Recovery. Es gibt erst die wiederhergestellten, dann die aktuellen
+            Protokolle wieder.
           mount: Der Speicher lässt sich erst nach dem Hard Recovery bereitstellen.
 
   - id: 284-store-does-not-mount-after-restore
@@ -106,10 +111,14 @@ items:
           header: 'eseutil /cm "E:\Restore\First Storage Group"'
           repair: 'eseutil /p E:\Exchsrvr\MDBDATA\priv1.edb'
         why:
-          hard: Restore.env is still present, so hard recovery has not run. This command replays the restored logs and today's logs.
+          hard: >-
+            Restore.env is still present, so hard recovery has not run. This command replays the restored logs
+            and today's logs.
           point: With /t and no path, recovery ignores the logs in the log folder, so today's mail is lost.
           header: This command only displays the contents of Restore.env. It replays no logs.
-          repair: A repair forces the database into a consistent state without replaying logs, so today's mail is lost.
+          repair: >-
+            A repair forces the database into a consistent state without replaying logs, so today's mail is
+            lost.
       de:
         question: >-
           Ein Kollege hat einen beschädigten Postfachspeicher von EVS1 aus der normalen Sicherung der letzten
@@ -122,10 +131,15 @@ items:
         exhibit: Inhalt des temporären Ordners auf NODE1
         options: *recoveryCommands
         why:
-          hard: Restore.env ist noch vorhanden, das Hard Recovery steht also aus. Der Befehl gibt die wiederhergestellten und die heutigen Protokolle wieder.
-          point: Mit /t ohne Pfad bleibt der Protokollordner unberücksichtigt. Die heutigen E-Mails gehen verloren.
+          hard: >-
+            Restore.env ist noch vorhanden, das Hard Recovery steht also aus. Der Befehl gibt die
+            wiederhergestellten und die heutigen Protokolle wieder.
+          point: >-
+            Mit /t ohne Pfad bleibt der Protokollordner unberücksichtigt. Die heutigen E-Mails gehen verloren.
           header: Der Befehl zeigt nur den Inhalt von Restore.env an und gibt keine Protokolle wieder.
-          repair: Die Reparatur erzwingt einen konsistenten Zustand ohne Protokollwiedergabe. Die heutigen E-Mails gehen verloren.
+          repair: >-
+            Die Reparatur erzwingt einen konsistenten Zustand ohne Protokollwiedergabe. Die heutigen E-Mails
+            gehen verloren.
 
   - id: 284-restore-during-business-hours
     objective: 70-284.storage
@@ -170,9 +184,13 @@ items:
           resource: Take only the Information Store resource offline in Cluster Administrator.
           pause: Pause NODE1 in Cluster Administrator, and leave the stores mounted.
         why:
-          store: Only the store that you restore must be dismounted. The other stores remain available, even in the same storage group.
+          store: >-
+            Only the store that you restore must be dismounted. The other stores remain available, even in the
+            same storage group.
           group: The restore would work, but the public folders would be unavailable for no reason.
-          resource: This dismounts every store, and the restore fails because it requires the Information Store service.
+          resource: >-
+            This dismounts every store, and the restore fails because it requires the Information Store
+            service.
           pause: Pausing a node only prevents groups from moving to it. A mounted store cannot be restored.
       de:
         question: >-
@@ -189,10 +207,16 @@ items:
           resource: In der Clusterverwaltung nur die Informationsspeicherressource offline schalten.
           pause: In der Clusterverwaltung NODE1 anhalten und die Speicher bereitgestellt lassen.
         why:
-          store: Nur der betroffene Speicher muss außer Betrieb sein. Die übrigen bleiben verfügbar, auch in derselben Speichergruppe.
+          store: >-
+            Nur der betroffene Speicher muss außer Betrieb sein. Die übrigen bleiben verfügbar, auch in
+            derselben Speichergruppe.
           group: Die Wiederherstellung gelingt, aber die Öffentlichen Ordner fallen unnötig aus.
-          resource: Damit fallen alle Speicher aus, und die Wiederherstellung scheitert, weil sie den Informationsspeicherdienst benötigt.
-          pause: Das Anhalten verhindert nur, dass Gruppen auf den Knoten wechseln. Ein bereitgestellter Speicher lässt sich nicht wiederherstellen.
+          resource: >-
+            Damit fallen alle Speicher aus, und die Wiederherstellung scheitert, weil sie den
+            Informationsspeicherdienst benötigt.
+          pause: >-
+            Das Anhalten verhindert nur, dass Gruppen auf den Knoten wechseln. Ein bereitgestellter Speicher
+            lässt sich nicht wiederherstellen.
 
   - id: 284-purged-contract-folder
     kind: multiple
@@ -245,9 +269,12 @@ items:
           dismount: Dismount the store that contains the mailbox.
           overwrite: Allow the production store to be overwritten by a restore.
         why:
-          recovery: A recovery storage group can mount a second copy of the store while the original remains in use.
+          recovery: >-
+            A recovery storage group can mount a second copy of the store while the original remains in use.
           ordinary: Exchange does not redirect a restore to a regular storage group with a different name.
-          add: Exchange redirects the restore to this database. You can then copy the folder with Recover Mailbox Data or ExMerge.
+          add: >-
+            Exchange redirects the restore to this database. You can then copy the folder with Recover Mailbox
+            Data or ExMerge.
           dismount: This disconnects every user of the store, and the recovery does not require it.
           overwrite: The production database must remain unchanged. Only the recovery database is overwritten.
       de:
@@ -266,11 +293,18 @@ items:
           dismount: Die Bereitstellung des Speichers mit dem Postfach aufheben.
           overwrite: Das Überschreiben des produktiven Speichers bei einer Wiederherstellung zulassen.
         why:
-          recovery: Darin lässt sich eine zweite Kopie des Speichers bereitstellen, während das Original in Betrieb bleibt.
-          ordinary: In eine reguläre Speichergruppe mit anderem Namen leitet Exchange keine Wiederherstellung um.
-          add: Exchange leitet die Wiederherstellung in diese Datenbank um. Den Ordner kopieren Sie dann mit „Postfachdaten wiederherstellen“ oder ExMerge.
+          recovery: >-
+            Darin lässt sich eine zweite Kopie des Speichers bereitstellen, während das Original in Betrieb
+            bleibt.
+          ordinary: >-
+            In eine reguläre Speichergruppe mit anderem Namen leitet Exchange keine Wiederherstellung um.
+          add: >-
+            Exchange leitet die Wiederherstellung in diese Datenbank um. Den Ordner kopieren Sie dann mit
+            „Postfachdaten wiederherstellen“ oder ExMerge.
           dismount: Das trennt alle Benutzer des Speichers und ist hier nicht erforderlich.
-          overwrite: Die produktive Datenbank muss unverändert bleiben. Überschrieben wird nur die Wiederherstellungsdatenbank.
+          overwrite: >-
+            Die produktive Datenbank muss unverändert bleiben. Überschrieben wird nur die
+            Wiederherstellungsdatenbank.
 
   - id: 284-successful-restore-changes-nothing
     objective: 70-284.storage
@@ -331,16 +365,24 @@ items:
 
           You need to return the store to service without losing mail. What should you do before you repeat
           the restore?
-        exhibit: Exchange System Manager shows two storage groups under EVS1, named First Storage Group and Recovery Storage Group.
+        exhibit: >-
+          Exchange System Manager shows two storage groups under EVS1, named First Storage Group and Recovery
+          Storage Group.
         options:
           remove: Delete the recovery storage group and its database.
           files: Move the damaged database files to another folder.
           public: Dismount the other store in the same storage group.
           move: Move the EVS1 group to the other node.
         why:
-          remove: By default, Exchange redirects every restore to the recovery storage group for as long as that group exists.
-          files: The restore is redirected again. If you then mount the production store, Exchange creates an empty database.
-          public: Other stores can stay mounted during a restore. The files would still go to the recovery storage group.
+          remove: >-
+            By default, Exchange redirects every restore to the recovery storage group for as long as that
+            group exists.
+          files: >-
+            The restore is redirected again. If you then mount the production store, Exchange creates an empty
+            database.
+          public: >-
+            Other stores can stay mounted during a restore. The files would still go to the recovery storage
+            group.
           move: The recovery storage group belongs to the EVS and moves with it.
       de:
         question: >-
@@ -352,16 +394,23 @@ items:
 
           Sie müssen den Speicher ohne Verlust von E-Mails wieder in Betrieb nehmen. Was tun Sie vor dem
           nächsten Versuch?
-        exhibit: Der Exchange-System-Manager zeigt unter EVS1 die zwei Speichergruppen First Storage Group und Recovery Storage Group.
+        exhibit: >-
+          Der Exchange-System-Manager zeigt unter EVS1 die zwei Speichergruppen First Storage Group und
+          Recovery Storage Group.
         options:
           remove: Die Recovery Storage Group samt Datenbank löschen.
           files: Die beschädigten Datenbankdateien in einen anderen Ordner verschieben.
           public: Die Bereitstellung des anderen Speichers derselben Speichergruppe aufheben.
           move: Die Gruppe EVS1 auf NODE2 verschieben.
         why:
-          remove: Solange eine Speichergruppe für die Wiederherstellung existiert, leitet Exchange standardmäßig jede Wiederherstellung dorthin um.
-          files: Die Wiederherstellung wird erneut umgeleitet. Beim Bereitstellen des produktiven Speichers entsteht dann eine leere Datenbank.
-          public: Andere Speicher dürfen bereitgestellt bleiben. Die Dateien würden trotzdem wieder umgeleitet.
+          remove: >-
+            Solange eine Speichergruppe für die Wiederherstellung existiert, leitet Exchange standardmäßig
+            jede Wiederherstellung dorthin um.
+          files: >-
+            Die Wiederherstellung wird erneut umgeleitet. Beim Bereitstellen des produktiven Speichers
+            entsteht dann eine leere Datenbank.
+          public: >-
+            Andere Speicher dürfen bereitgestellt bleiben. Die Dateien würden trotzdem wieder umgeleitet.
           move: Die Speichergruppe für die Wiederherstellung gehört zum EVS und wechselt mit ihm den Knoten.
 
   - id: 285-thirty-minute-service-target
@@ -401,10 +450,14 @@ items:
           failover: Move the EVS to the passive node, and mount the store.
           mailboxes: Create a new store, and run the Move Mailbox task for all users.
         why:
-          empty: Mounting a store without its files creates a dial-tone database. Users can work while you restore their old mail to a recovery storage group.
+          empty: >-
+            Mounting a store without its files creates a dial-tone database. Users can work while you restore
+            their old mail to a recovery storage group.
           restore: The store remains dismounted throughout the restore, which takes more than three hours.
-          failover: Both nodes use the same database files on the shared disk, so the damage moves with the EVS.
-          mailboxes: Move Mailbox must read the source mailboxes, which is impossible while their store is dismounted.
+          failover: >-
+            Both nodes use the same database files on the shared disk, so the damage moves with the EVS.
+          mailboxes: >-
+            Move Mailbox must read the source mailboxes, which is impossible while their store is dismounted.
       de:
         question: >-
           Sie schreiben den Notfallplan für den Exchange-Cluster einer Reederei mit zwei Knoten. Der
@@ -416,11 +469,20 @@ items:
           Schritt legen Sie fest?
         options:
           empty: Die beschädigten Dateien auslagern und Exchange eine leere Datenbank anlegen lassen.
-          restore: Die Datenbank aus der letzten normalen Sicherung wiederherstellen und den Speicher bereitstellen.
+          restore: >-
+            Die Datenbank aus der letzten normalen Sicherung wiederherstellen und den Speicher bereitstellen.
           failover: Den EVS auf den passiven Knoten verschieben und den Speicher bereitstellen.
           mailboxes: Einen neuen Speicher erstellen und alle Postfächer dorthin verschieben.
         why:
-          empty: Beim Bereitstellen ohne Dateien entsteht eine Dial-Tone-Datenbank. Die alten E-Mails holen Sie danach über eine Speichergruppe für die Wiederherstellung zurück.
-          restore: Der Speicher steht während der gesamten Wiederherstellung nicht zur Verfügung, also über drei Stunden.
-          failover: Beide Knoten verwenden dieselben Datenbankdateien auf dem gemeinsamen Datenträger. Der Schaden bleibt.
-          mailboxes: Zum Verschieben müssen die Quellpostfächer lesbar sein. Dazu müsste ihr Speicher bereitgestellt sein.
+          empty: >-
+            Beim Bereitstellen ohne Dateien entsteht eine Dial-Tone-Datenbank. Die alten E-Mails holen Sie
+            danach über eine Speichergruppe für die Wiederherstellung zurück.
+          restore: >-
+            Der Speicher steht während der gesamten Wiederherstellung nicht zur Verfügung, also über drei
+            Stunden.
+          failover: >-
+            Beide Knoten verwenden dieselben Datenbankdateien auf dem gemeinsamen Datenträger. Der Schaden
+            bleibt.
+          mailboxes: >-
+            Zum Verschieben müssen die Quellpostfächer lesbar sein. Dazu müsste ihr Speicher bereitgestellt
+            sein.
