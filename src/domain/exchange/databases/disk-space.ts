@@ -46,10 +46,11 @@ export function predictFreeSpaceTime(world: World, disk: Disk, freeMb: number): 
 
 /**
  * Stops the groups whose log drive is full (D-66). When space is available again, their stores stay
- * dismounted until an administrator mounts them (D-67).
+ * dismounted until an administrator mounts them (D-67). Returns whether a group was stopped.
  */
-export function settleFullLogDrives(tx: Tx, id: EvsId): void {
+export function settleFullLogDrives(tx: Tx, id: EvsId): boolean {
   const evs = tx.get('evs', id);
+  let hasStopped = false;
   for (const { name, logs, logPath, halted, stores } of evs.storageGroups) {
     const disk = findDiskContainingPath(tx.world, logPath);
     if (logs === undefined || disk === undefined) continue;
@@ -62,7 +63,9 @@ export function settleFullLogDrives(tx: Tx, id: EvsId): void {
     if (halted === true || !isFull || !stores.some(isDatabaseOpen)) continue;
     updateGroup(tx, id, name, (group) => ({ ...group, halted: true }));
     tx.emit('exchange.logDriveFull', id, { evs: evs.name, node: getHostName(tx.world, evs) }, 'error');
+    hasStopped = true;
   }
+  return hasStopped;
 }
 
 function listTrackedDisks(world: World, evs: ExchangeVirtualServer): readonly Disk[] {

@@ -16,14 +16,20 @@ export function intersectRanges(a: readonly Range[], b: readonly Range[]): reado
 }
 
 export function subtractRanges(from: readonly Range[], removed: readonly Range[]): readonly Range[] {
-  return removed.reduce(
-    (left, [first, last]) =>
-      intersectRanges(left, [
-        [Number.MIN_SAFE_INTEGER, first - 1],
-        [last + 1, Number.MAX_SAFE_INTEGER],
-      ]),
-    from,
-  );
+  if (removed.length === 0) return from;
+  const gaps = mergeRanges(removed);
+  const left: Range[] = [];
+  let index = 0;
+  for (const [first, last] of mergeRanges(from)) {
+    let start = first;
+    for (let gap = gaps[index]; gap !== undefined && gap[0] <= last; gap = gaps[++index]) {
+      if (gap[0] > start) left.push([start, gap[0] - 1]);
+      start = Math.max(start, gap[1] + 1);
+      if (gap[1] > last) break;
+    }
+    if (start <= last) left.push([start, last]);
+  }
+  return left;
 }
 
 export const countInRanges = (ranges: readonly Range[]): number =>

@@ -61,10 +61,8 @@ function settleOperations(tx: Tx, id: EvsId): void {
 export function settleDatabases(tx: Tx): void {
   for (const { id } of rows(tx.world, 'evs').filter(isServerTracked)) {
     settleMounts(tx, id);
-    if (tx.changed('evs', 'disk')) {
-      settleFullLogDrives(tx, id);
-      settleMounts(tx, id);
-    }
+    // A storage group that has just run out of log space must close its databases.
+    if (tx.changed('evs', 'disk') && settleFullLogDrives(tx, id)) settleMounts(tx, id);
     settleOperations(tx, id);
     settleBackups(tx, id);
     if (!tx.changed('evs', 'disk')) continue;

@@ -66,6 +66,15 @@ it('repairs a full log drive after the logs have moved to another folder on it',
   expect(lab.world.ledger.open).toEqual({});
 });
 
+it('closes the databases at the moment that their log drive fills up (D-66)', () => {
+  const target = { kind: 'evs', evs: server, writesMb: 1_000_000 } as const;
+  const lab = new DatabaseLab(start).run({ type: 'injectFault', fault: 'mailLoop', target }).wait(hours(2));
+  const filledAt = lab.world.events.find(({ type }) => type === 'exchange.logDriveFull')?.at;
+  const placed = findStoreByName(lab.evs, storageGroup, store);
+  expect(placed?.group).toMatchObject({ halted: true, logs: { writers: 0 } });
+  expect(placed?.store.usage?.at(-1)?.at).toBe(filledAt);
+});
+
 it('rejects the database of a store that has the same name in another storage group', () => {
   const twin = { ...mailboxStore, storageGroup: 'Twin' };
   const lab = new DatabaseLab(start).run(
