@@ -1,0 +1,138 @@
+import type { Locator } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import { createSession } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
+import type { UiDriver } from '../support/play/ui-driver.ts';
+import {
+  answerMessageBox,
+  button,
+  completedObjective,
+  desktopOf,
+  openConsole,
+  windowByTitle,
+} from '../support/play/ui-steps.ts';
+import { blockRackScene, importRun, openGamePage } from '../support/screens/game-page.ts';
+
+const STORE = 'Mailbox Store (EVS1)';
+const GROUP = 'Recovery Storage Group';
+const MANAGER = 'Exchange System Manager';
+const MAX_SKIPS = 25;
+const level = getBuiltInLevel('42-set-up-backups');
+
+const dialog = ({ page }: UiDriver, name: string | RegExp) => page.getByRole('dialog', { name }).last();
+
+/** Switches to the other of the two open windows with F6. */
+async function switchTo(driver: UiDriver, title: string): Promise<void> {
+  await driver.page.keyboard.press('F6');
+  await windowByTitle(driver, title).and(driver.page.locator(':focus-within')).waitFor();
+}
+
+/** Selects "Next event" until an element appears. */
+async function skipUntil(driver: UiDriver, shown: Locator): Promise<void> {
+  const { page } = driver;
+  for (let skips = 0; !(await shown.first().isVisible()); skips += 1) {
+    expect(skips).toBeLessThan(MAX_SKIPS);
+    await driver.press(page.getByRole('button', { name: 'Next event' }));
+    await page.getByRole('radio', { name: 'Pause', checked: true }).or(shown).first().waitFor();
+  }
+}
+
+async function awaitReport(driver: UiDriver, title: string): Promise<void> {
+  await skipUntil(driver, dialog(driver, title));
+  await driver.press(button(dialog(driver, title), 'Close').last());
+}
+
+async function backUpAndSchedule(driver: UiDriver): Promise<void> {
+  const { page } = driver;
+  await driver.menu(button(desktopOf(driver, 'NODE1'), 'Start'), [
+    'All Programs',
+    'Accessories',
+    'System Tools',
+    'Backup',
+  ]);
+  await driver.press(button(page, 'Advanced Mode'));
+  await driver.press(page.getByRole('tab', { name: 'Backup', exact: true }));
+  const items = page.getByRole('treegrid', { name: 'Select the items to back up' });
+  await driver.selectRow(items, 'Microsoft Information Store');
+  await page.keyboard.press('Space');
+  await driver.press(button(page, 'Start Backup'));
+  await awaitReport(driver, 'Backup Report');
+  await driver.press(button(page, 'Schedule...'));
+  await driver.fill(page.getByLabel('Job name:'), 'Nightly');
+  await driver.fill(page.getByLabel('Start time:'), '22:00');
+  await driver.press(page.getByRole('checkbox', { name: 'Run on whichever node hosts the server' }));
+  await driver.press(button(page, 'OK'));
+}
+
+async function startRestore(driver: UiDriver): Promise<void> {
+  const { page } = driver;
+  await switchTo(driver, 'Backup Utility');
+  await driver.press(page.getByRole('tab', { name: 'Restore and Manage Media' }));
+  await driver.selectRow(page.getByRole('grid', { name: 'Stores in the selected backup' }), STORE);
+  await driver.press(button(page, 'Start Restore'));
+  const form = dialog(driver, 'Restoring Database Store');
+  await driver.fill(form.getByLabel('Temporary location for log and patch files:'), 'S:\\Temp');
+  for (const name of ['Last Restore Set', 'Mount Database After Restore'])
+    await driver.press(form.getByRole('checkbox', { name }));
+  await driver.press(button(form, 'OK'));
+}
+
+async function runCommand(driver: UiDriver, row: string, ...path: readonly string[]): Promise<void> {
+  const manager = windowByTitle(driver, MANAGER);
+  await driver.command(manager, manager.getByRole('treegrid', { name: 'Organization' }), row, path);
+}
+
+/** The restored copy has the same name as the original, so it is selected as the first row of its group. */
+async function confirmOnCopy(driver: UiDriver, command: string): Promise<void> {
+  const { page } = driver;
+  const manager = windowByTitle(driver, MANAGER);
+  await driver.selectRow(manager.getByRole('treegrid', { name: 'Organization' }), GROUP);
+  for (const key of ['ArrowDown', 'Shift+F10']) await page.keyboard.press(key);
+  const item = page.getByRole('menuitem', { name: command, exact: true });
+  await item.waitFor();
+  await page.keyboard.type(command.slice(0, 3));
+  await item.and(page.locator(':focus')).waitFor();
+  await page.keyboard.press('Enter');
+  await answerMessageBox(driver, manager, 'Yes');
+}
+
+async function testRestore(driver: UiDriver): Promise<void> {
+  const manager = await openConsole(driver, 'NODE1', ['All Programs', 'Microsoft Exchange', MANAGER]);
+  await runCommand(driver, 'EVS1', 'New', `${GROUP}...`);
+  await driver.press(button(manager, 'OK'));
+  await runCommand(driver, GROUP, 'Add Database to Recover...');
+  await driver.press(button(manager, 'OK'));
+  await startRestore(driver);
+  await awaitReport(driver, 'Restore Report');
+  await switchTo(driver, MANAGER);
+  for (const command of ['Dismount Store', 'Delete']) await confirmOnCopy(driver, command);
+  await runCommand(driver, GROUP, 'Delete');
+  await answerMessageBox(driver, manager, 'Yes');
+}
+
+it('completes level 42 at par by keyboard alone (D-21, D-40, D-50)', { timeout: 300_000 }, async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await blockRackScene(page);
+  await importRun(page, createSession({ level, seed: 1 }));
+  const driver = createKeyboardDriver(page);
+  await driver.openScreen('NODE1');
+  await backUpAndSchedule(driver);
+  await testRestore(driver);
+  await completedObjective(driver, level.texts.en?.objectives['test-restore']?.title ?? '').waitFor();
+
+  await skipUntil(driver, page.getByText(/Mailbox access lost on EVS1|Petra Lang/));
+  await runCommand(driver, STORE, 'Properties');
+  await driver.press(page.getByRole('tab', { name: 'Database' }));
+  await driver.press(page.getByRole('checkbox', { name: 'This database can be overwritten by a restore' }));
+  await driver.press(button(page, 'OK'));
+  await startRestore(driver);
+  const debrief = page.getByRole('link', { name: 'View debrief' });
+  await skipUntil(driver, debrief);
+  await driver.press(debrief);
+  await page.getByText('Your downtime did not exceed par').waitFor();
+  const blockedScene = /\/scene[^/]*\.js$|^console: Failed to load resource: net::ERR_FAILED$/;
+  expect(pageProblems(page).filter((problem) => !blockedScene.test(problem))).toEqual([]);
+  await page.context().close();
+});
