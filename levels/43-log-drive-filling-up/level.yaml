@@ -160,7 +160,7 @@ causes:
     for: tape-drive
     role: root
     kind: backupFailure
-    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1]
+    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1, First Storage Group]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
@@ -171,7 +171,7 @@ causes:
     for: store-dismounted
     role: root
     kind: storeDismounted
-    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1)]
+    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), First Storage Group, Public Folder Store (EVS1)]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
@@ -182,7 +182,7 @@ causes:
     for: store-omitted
     role: root
     kind: backupFailure
-    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1]
+    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1, First Storage Group, Management]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
@@ -193,7 +193,7 @@ causes:
     for: copy-backups
     role: root
     kind: backupFailure
-    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1]
+    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1, First Storage Group]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
@@ -206,20 +206,21 @@ causes:
     for: mail-loop
     role: root
     kind: mailLoop
-    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1)]
+    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), First Storage Group, Mailbox Store (EVS1), Management]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
       - { kind: backupsScheduled, evs: EVS1 }
     required: true
     clues:
-      - { kind: command, computer: NODE1, line: dir L:\Exchsrvr\mdbdata, shows: E0000700.log }
+      # The timestamps show about 15 logs a minute between 04:38 and 05:38.
+      - { kind: command, computer: NODE1, line: dir L:\Exchsrvr\mdbdata, shows: "05:15" }
       - { kind: event, id: 2013 }
   - id: drive-full
     for: drive-full
     role: root
     kind: backupFailure
-    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1]
+    components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1, First Storage Group]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }

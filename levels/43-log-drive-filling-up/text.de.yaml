@@ -38,8 +38,10 @@ objectives:
       - >-
         Ereignis 224 meldet abgeschnittene Protokolle, 225 nicht abgeschnittene Protokolle und 8012 einen
         nicht gesicherten Informationsspeicher. Prüfen Sie auch die Bereitstellung sowie Art und Auswahl des
-        geplanten Auftrags. Beheben Sie die Ursache und erstellen Sie dann eine normale Sicherung. Ist das
-        Laufwerk bereits voll, müssen Sie zuerst Platz schaffen und die Informationsspeicher bereitstellen.
+        geplanten Auftrags. Funktionieren die Sicherungen, zeigt dir L:\Exchsrvr\mdbdata auf NODE1, wann die
+        Protokolle entstanden sind. Beheben Sie die Ursache und erstellen Sie dann eine normale Sicherung. Ist
+        das Laufwerk bereits voll, müssen Sie zuerst Platz schaffen und die Informationsspeicher
+        bereitstellen.
       - - "{fixes:root}"
   survive:
     title: Nächsten Ausfall beheben

@@ -32,7 +32,8 @@ objectives:
         Application log, check what happened after 10:00 PM on each night this week.
       - >-
         Event 224 means that logs were truncated, 225 that none could be, and 8012 that a store was not backed
-        up. Also check which stores are mounted, and review the type and selection of the scheduled job. Fix
+        up. Also check which stores are mounted, and review the type and selection of the scheduled job. If
+        the backups are working, run dir L:\Exchsrvr\mdbdata on NODE1 to see when the logs were written. Fix
         the cause, and then take a normal backup. If the drive is already full, you must make room and mount
         the stores first.
       - - "{fixes:root}"

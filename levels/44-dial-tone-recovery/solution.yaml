@@ -17,6 +17,9 @@ steps:
 
   # Swap the databases, and merge the new mail into the original database (D-62).
   - { name: dismount, untilObjective: restore, do: { type: dismountStore, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1) } }
+  # Neither store accepts the other's files without this setting. Selecting it first shortens the outage.
+  - { name: allow, wait: 1m, do: { type: setStoreProperties, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1), canBeOverwritten: true } }
+  - { name: allow, wait: 1m, do: { type: setStoreProperties, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1), canBeOverwritten: true } }
   - { name: dismount, wait: 4m, do: { type: dismountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
   - name: swap
     wait: 2m
@@ -27,7 +30,7 @@ steps:
   - name: swap
     wait: 90s
     do: { type: moveDataFile, node: NODE1, server: EVS1, path: S:\Swap\priv1.edb, destination: S:\RSG\priv1.edb }
-  - { name: swap, wait: 1m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
+  - { name: mount, wait: 1m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1) } }
   - { name: merge, wait: 1m, do: { type: mountStore, node: NODE1, server: EVS1, storageGroup: Recovery Storage Group, store: Mailbox Store (EVS1) } }
   - { name: merge, wait: 2m, do: { type: recoverMailboxData, node: NODE1, server: EVS1, store: Mailbox Store (EVS1) } }
 

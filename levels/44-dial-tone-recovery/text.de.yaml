@@ -79,11 +79,17 @@ objectives:
         Die wiederhergestellte Datenbank enthält die alten E-Mails, die Dial-Tone-Datenbank die neuen. Welche
         der beiden lässt sich schneller in die andere übernehmen?
       - >-
+        Ein Postfachspeicher akzeptiert fremde Dateien nur, wenn er bei einer Wiederherstellung überschrieben
+        werden darf. Erlauben Sie das vorab für beide.
         Heben Sie die Bereitstellung beider Postfachspeicher auf und tauschen Sie die Dateien. Stellen Sie
         zuerst den produktiven Postfachspeicher bereit, um den Ausfall zu beenden. Übernehmen Sie dann die
         Daten der kleinen Dial-Tone-Datenbank aus der Speichergruppe für die Wiederherstellung.
       - - >-
           Erstellen Sie in der Eingabeaufforderung auf NODE1 einen Ordner: md S:\Swap
+        - >-
+          Öffnen Sie im Exchange-System-Manager nacheinander die Eigenschaften beider Postfachspeicher.
+          Aktivieren Sie auf der Registerkarte „Datenbank“ die Option „Diese Datenbank kann bei einer
+          Wiederherstellung überschrieben werden“.
         - >-
           Wählen Sie im Exchange-System-Manager „Bereitstellung des Informationsspeichers aufheben“, zuerst
           für den Postfachspeicher unter Recovery Storage Group und dann für den unter First Storage Group.

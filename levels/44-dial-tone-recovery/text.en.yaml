@@ -68,9 +68,13 @@ objectives:
         The restored database contains the old email, and the dial-tone database contains the new email. Which
         of the two is faster to merge?
       - >-
-        Dismount both stores, and exchange their files. Mount the production store first to end the outage.
-        Then merge the small dial-tone database from the recovery storage group.
+        A store mounts another store's files only if it can be overwritten by a restore, so allow that for
+        both stores first. Dismount them, and swap their files. Mount the production store first to end the
+        outage. Then merge the small dial-tone database from the recovery storage group.
       - - At a command prompt on NODE1, run md S:\Swap
+        - >-
+          In Exchange System Manager, open the properties of each of the two mailbox stores. On the “Database”
+          tab, select “This database can be overwritten by a restore”.
         - >-
           In Exchange System Manager, select “Dismount Store” for the store under Recovery Storage Group, and
           then for the mailbox store under First Storage Group.

@@ -134,7 +134,7 @@ causes:
     for: damaged
     role: root
     kind: databaseCorruption
-    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:"]
+    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:", First Storage Group, Mailbox Store (EVS1)]
     fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues: [{ kind: store, name: EVS1 }, { kind: event, id: 447, computer: NODE1 }]
@@ -142,7 +142,7 @@ causes:
     for: recovery-group
     role: root
     kind: databaseCorruption
-    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:"]
+    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:", First Storage Group, Mailbox Store (EVS1)]
     fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues: [{ kind: store, name: EVS1 }, { kind: event, id: 447, computer: NODE1 }]
@@ -158,7 +158,7 @@ causes:
     for: quarantine
     role: root
     kind: logFileMissing
-    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk L:", NODE1]
+    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk L:", NODE1, First Storage Group, Mailbox Store (EVS1)]
     fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues:
@@ -169,7 +169,7 @@ causes:
     for: bad-page
     role: root
     kind: databaseCorruption
-    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:", ARRAY1]
+    components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk S:", ARRAY1, First Storage Group, Mailbox Store (EVS1)]
     fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues: [{ kind: event, id: 474, computer: NODE1 }, { kind: event, id: 8012, computer: NODE1 }]
@@ -177,7 +177,7 @@ causes:
     for: drive-full
     role: root
     kind: diskFull
-    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1)]
+    components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1), First Storage Group, Mailbox Store (EVS1)]
     fixed: [{ kind: storesHealthy, evs: EVS1 }]
     required: true
     clues:

@@ -83,7 +83,7 @@ export function matchesCommandOutput(
   { computer, line, input, shows, lacks }: CommandClue,
 ): boolean | null {
   if (!isRunning(world, computer)) return null;
-  const start = planCommandLine(world, initialShellState(computer), line);
+  const start = planCommandLine(world, initialShellState(computer), line, valuesOnly);
   if (input !== undefined && start.place.interactive === undefined) return null;
   const plan = input === undefined ? start : planCommandLine(world, start.place, input);
   if (plan.commands.length > 0) return null;

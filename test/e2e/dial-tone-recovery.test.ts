@@ -58,6 +58,13 @@ async function confirmCommand(driver: SystemManagerDriver, index: number, comman
   await driver.press('Yes');
 }
 
+async function allowOverwrite(driver: SystemManagerDriver, index: number): Promise<void> {
+  await driver.command(driver.treeRow(STORE).nth(index), 'Properties');
+  await driver.tab('Database');
+  await driver.page.getByText('This database can be overwritten by a restore', { exact: true }).click();
+  await driver.press('OK');
+}
+
 it('completes level 44 at par by following its hints (D-60 to D-63)', async () => {
   const session = createSession({ level, seed: 1 });
   session.advanceTo(ms(minutes(5)));
@@ -72,6 +79,7 @@ it('completes level 44 at par by following its hints (D-60 to D-63)', async () =
   await restoreIntoRecoveryGroup(driver);
 
   await driver.press('Exchange System Manager');
+  for (const index of [1, 0]) await allowOverwrite(driver, index);
   for (const index of [1, 0]) await confirmCommand(driver, index, 'Dismount Store');
   await moveFilesAsHinted(driver, 'mail');
   await driver.press('Exchange System Manager');

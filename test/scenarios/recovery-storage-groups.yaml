@@ -129,9 +129,14 @@ cases:
       - run: 'move E:\Exchsrvr\MDBDATA\priv1.* E:\Swap'
       - run: 'move E:\RSG\priv1.* E:\Exchsrvr\MDBDATA'
       - run: 'move E:\Swap\priv1.* E:\RSG'
+      - refused: { step: *mount, code: database.guidMismatch }
+      - systemManager: { do: setStoreProperties, server: EVS1, canBeOverwritten: true }
       - *mount
       - expect: { store: { evs: EVS1 }, mounted: true, mail: partLost }
       - expect: { complaint: mailGone, about: EVS1, is: false }
+      - refused: { step: *mountRecovery, code: database.guidMismatch }
+      - systemManager:
+          { do: setStoreProperties, server: EVS1, storageGroup: Recovery Storage Group, canBeOverwritten: true }
       - *mountRecovery
       - systemManager: { do: recoverMailboxData, server: EVS1 }
       - within: { time: 15m, expect: { store: { evs: EVS1 }, mail: all } }

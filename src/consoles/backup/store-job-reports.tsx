@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeEventParams } from '#content';
 import type { JobOf, StoreBackup, World } from '#domain';
-import { getBackupState } from '#domain/selectors';
+import { formatLogGeneration, getBackupState } from '#domain/selectors';
 import { formatDuration, formatNumber, translate } from '#i18n';
 import { Icon } from '#ui';
 import { PropertyList } from '../shared/property-list.tsx';
@@ -25,7 +25,7 @@ interface BackupReportProps {
 }
 
 /** Log file names contain the generation in hexadecimal (D-2). */
-const formatGeneration = (log: number): string => `${log} (0x${log.toString(16).toUpperCase()})`;
+const formatGeneration = (log: number): string => `${log} (${formatLogGeneration(log)})`;
 
 /** The report on a finished backup. It lists the stores that were not saved first, each with the reason. */
 export function BackupReport({ world, server, backup }: BackupReportProps): ReactNode {

@@ -28,6 +28,7 @@ export const databaseReasonCodes = [
   'database.noRestorePending',
   'database.logMissing',
   'database.driveFull',
+  'database.guidMismatch',
   'database.otherStore',
   'database.repairLosesMail',
   'database.noToolRunning',

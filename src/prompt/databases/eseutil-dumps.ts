@@ -3,6 +3,7 @@ import {
   findOriginalStore,
   findSavedStore,
   formatLogFileName,
+  formatLogGeneration,
   getCheckpointLog,
   getCurrentLog,
   getLogPrefix,
@@ -45,8 +46,8 @@ export const PAGES_PER_MB = 256;
 const fields = (values: Readonly<Record<string, string | number>>): PromptOutputItem =>
   preformatted(Object.entries(values).map(([name, value]) => `${name.padStart(27)}: ${value}`));
 
-const hex = (generation: number): string => `0x${generation.toString(16).toUpperCase()}`;
-const formatRange = ([first, last]: Range): string => `${first}-${last} (${hex(first)}-${hex(last)})`;
+const formatRange = ([first, last]: Range): string =>
+  `${first}-${last} (${formatLogGeneration(first)}-${formatLogGeneration(last)})`;
 
 /** Derives the random-looking part of a signature from its number and the name of its owner. */
 const formatSignature = (owner: string, signature: number): string =>
@@ -134,7 +135,7 @@ export const dumpCheckpoint = dumpFile('checkpoint', ({ world }, { origin: { evs
   return jetSuccess(
     fields({
       'Checkpoint file': path,
-      Checkpoint: `(${hex(checkpoint)},8,0)`,
+      Checkpoint: `(${formatLogGeneration(checkpoint)},8,0)`,
       Signature: formatSignature(group.name, getLogStream(world, group).signature),
       'Log file path': group.logPath,
       'Circular logging': group.circularLogging === true ? 'on' : 'off',
@@ -149,7 +150,7 @@ const dumpLogHeader = dumpFile('log', (context, { origin, path, writtenAt }) =>
     fields({
       'Log file': path,
       'Base name': getLogPrefix(origin.evs, origin.group),
-      lGeneration: `${origin.generation} (${hex(origin.generation)})`,
+      lGeneration: `${origin.generation} (${formatLogGeneration(origin.generation)})`,
       'Last write': formatTime(context, writtenAt),
       Signature: formatSignature(origin.group.name, origin.signature),
     }),

@@ -19,9 +19,9 @@ const GROWTH_SAMPLES = 96;
 /** A time at which a generation was the current log. */
 type Sample = readonly [generation: number, at: number];
 
-/** The engine keeps no timestamp per log, but mounts, backups and the growth rate reveal some of them. */
+/** The engine keeps no timestamp per log, but mounts, backups, mail loops and growth reveal some. */
 function listSamples(world: World, evs: ExchangeVirtualServer, group: StorageGroup): readonly Sample[] {
-  const { signature, trackedSince, updatedAt, writers } = getLogStream(world, group);
+  const { signature, trackedSince, updatedAt, writers, floodMarks = [] } = getLogStream(world, group);
   const dismounts = group.stores
     .flatMap(({ usage = [] }) => usage)
     .filter(({ logSignature }) => logSignature === signature)
@@ -40,6 +40,7 @@ function listSamples(world: World, evs: ExchangeVirtualServer, group: StorageGro
     ...(signature === 0 ? [[FIRST_TRACKED_LOG, trackedSince] as const] : []),
     ...dismounts,
     ...backups,
+    ...floodMarks.filter((mark) => mark.signature === signature).map(({ log, at }): Sample => [log, at]),
     ...growth,
   ];
   return known.some(([generation]) => generation === current) ? known : [...known, [current, updatedAt]];

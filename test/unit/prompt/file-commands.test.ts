@@ -113,6 +113,8 @@ describe('databases', () => {
       'priv1.edb was included',
     );
     expect(names(prompt, 'dial* priv*')).toEqual(['dialtone.edb', 'dialtone.stm', 'priv1.edb', 'priv1.stm']);
+    expect(prompt.canMount()).toBe(false);
+    prompt.act({ type: 'setStoreProperties', ...mailboxStore, canBeOverwritten: true });
     expect(prompt.canMount()).toBe(true);
     expect(mail()).not.toBe('none');
     expect(prompt.type('del dialtone.edb dialtone.stm').verdicts).toMatchObject([{ ok: true }]);
@@ -186,4 +188,17 @@ it.each([
     exitCode: 1,
     commands: [],
   });
+});
+
+test('dir dates the logs of a mail loop within the hour in which it ran (D-7)', () => {
+  const prompt = createDatabasePrompt();
+  prompt.backUp();
+  const target = { kind: 'evs', evs: 'EVS1', writesMb: 600 } as const;
+  prompt.act({ type: 'injectFault', fault: 'mailLoop', target }, hours(8));
+  // A later change must not spread the timestamps over the whole day.
+  prompt.dismount();
+  const stamps = prompt.type('dir E0*.log').text.match(/^\S+ +\d\d(?=:.*\.log$)/gm) ?? [];
+  const perHour = [...new Set(stamps)].map((hour) => stamps.filter((one) => one === hour).length);
+  const [busiest = 0, second = 0] = perHour.toSorted((a, b) => b - a);
+  expect(busiest + second).toBeGreaterThanOrEqual(120);
 });

@@ -123,6 +123,8 @@ export const databaseDemos = {
         waitUntilStep({ event: 8003, since: 'start' }, '1h'),
       ],
       [
+        { systemManager: { do: 'setStoreProperties', server: evs, canBeOverwritten: true } },
+        { systemManager: { do: 'setStoreProperties', ...copy, canBeOverwritten: true } },
         dismount,
         { run: 'md E:\\Swap' },
         { run: `move ${DATA_FOLDER}\\priv1.* E:\\Swap` },

@@ -32,6 +32,16 @@ export function getDatabaseFile(
 /** Whether the Information Store has the database open. Always false for an untracked group. */
 export const isDatabaseOpen = ({ file }: MessageStore): boolean => file?.openedAtLog !== undefined;
 
+/** Whether the files in the store's place are not the database that Active Directory expects (D-62). */
+export const hasGuidMismatch = ({ file, databaseGuid = 0 }: MessageStore): boolean =>
+  file !== undefined && (file.guid ?? 0) !== databaseGuid;
+
+/** Makes a database the store's own, which uses up the permission to overwrite the store (D-36). */
+export function withAdoptedDatabase({ canBeOverwritten: _allowed, ...store }: MessageStore): MessageStore {
+  if (store.file === undefined || !hasGuidMismatch(store)) return store;
+  return { ...store, file: { ...store.file, guid: store.databaseGuid ?? 0 } };
+}
+
 /** Returns the state that `eseutil /mh` reports (D-74). */
 export const getShutdownState = (file: DatabaseFile): 'clean' | 'dirty' =>
   (file.openedAtLog ?? file.requiredLogs ?? file.pendingRestore) === undefined ? 'clean' : 'dirty';

@@ -7,10 +7,12 @@ import { freeSpaceAtPathMb } from '../free-space.ts';
 import { findStoreByName, isRecoveryGroup, listAllStores, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from '../world.ts';
 import {
+  hasGuidMismatch,
   isDatabaseOpen,
   listMailGaps,
   listMissingLogs,
   toDatabaseUsage,
+  withAdoptedDatabase,
   withDatabase,
 } from './database-files.ts';
 import { countInRanges } from './ranges.ts';
@@ -50,8 +52,10 @@ export function findFileProblem(
     const file = formatLogFileName(getLogPrefix(evs, group), missing[0], getCurrentLog(world, group));
     return { reason: 'database.logMissing', params: { ...params, file } };
   }
-  return store.needsSpace === true && freeSpaceAtPathMb(world, store.database) < DATABASE_GROWTH_MB
-    ? { reason: 'database.driveFull', params: { ...params, path: store.database } }
+  if (store.needsSpace === true && freeSpaceAtPathMb(world, store.database) < DATABASE_GROWTH_MB)
+    return { reason: 'database.driveFull', params: { ...params, path: store.database } };
+  return hasGuidMismatch(store) && store.canBeOverwritten !== true
+    ? { reason: 'database.guidMismatch', params }
     : null;
 }
 
@@ -73,9 +77,10 @@ export function createEmptyDatabase(tx: Tx, evs: ExchangeVirtualServer, placed: 
   const { store } = placed;
   const hadMail = store.mailboxes > 0 || store.storeKind === 'public' || isRecoveryGroup(evs, placed.group);
   const gaps = hadMail ? { mailGaps: listMailGaps(store, now) } : {};
-  const file = { signature: tx.nextNumber(), currentAt: now, ...gaps };
+  const guid = tx.nextNumber();
+  const file = { signature: guid, guid, currentAt: now, ...gaps };
   updateStore(tx, evs.id, placed, (one) =>
-    withDatabase(one, { store: one.name, sizeMb: EMPTY_DATABASE_MB, file }),
+    withDatabase({ ...one, databaseGuid: guid }, { store: one.name, sizeMb: EMPTY_DATABASE_MB, file }),
   );
   tx.emit('database.createdEmpty', evs.id, describeStore(tx.world, evs, placed), 'warning');
   if (store.mailboxes > 0)
@@ -116,6 +121,7 @@ function openDatabase(tx: Tx, evs: ExchangeVirtualServer, placed: StoreWithStora
     return;
   }
   softRecover(tx, evs, placed);
+  if (hasGuidMismatch(placed.store)) updateStore(tx, evs.id, placed, withAdoptedDatabase);
   const group = updateGroup(tx, evs.id, placed.group.name, (one) => withCurrentLog(tx, one));
   const openedAtLog = getCurrentLog(tx.world, group);
   const created = { signature: tx.nextNumber(), currentAt: tx.world.now };

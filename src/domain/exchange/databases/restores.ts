@@ -6,7 +6,7 @@ import { startJob } from '../../windows/jobs.ts';
 import type { ComputerNode, JobOf } from '../../windows/world.ts';
 import { findOriginalStore, findStoreByName, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { withDatabase } from './database-files.ts';
+import { withAdoptedDatabase, withDatabase } from './database-files.ts';
 import { hardRecover, LOG_REPLAY_MS, planLogReplay } from './hard-recovery.ts';
 import { describeStore } from './mounting.ts';
 import {
@@ -64,7 +64,8 @@ function getRestoredFile(
     saved.image === undefined
       ? ([...assertDefined(file.pendingRestore).sets, set] as const)
       : ([set] as const);
-  return { ...file, pendingRestore: { folder, logSignature: saved.logSignature, sets } };
+  const guid = store.databaseGuid ?? 0;
+  return { ...file, guid, pendingRestore: { folder, logSignature: saved.logSignature, sets } };
 }
 
 export function estimateRestoreMs(world: World, target: LocatedStore, plan: RestorePlan): number {
@@ -93,8 +94,8 @@ export function beginRestore(tx: Tx, node: ComputerNode, target: LocatedStore, p
   );
   const { image } = plan.saved;
   if (image !== undefined)
-    updateStore(tx, target.evs.id, target, ({ canBeOverwritten: _allowed, ...store }) =>
-      withDatabase(store, { ...image, damaged: true }),
+    updateStore(tx, target.evs.id, target, (store) =>
+      withAdoptedDatabase(withDatabase(store, { ...image, damaged: true })),
     );
   lockDatabase(tx, target, job);
 }

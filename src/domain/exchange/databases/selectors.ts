@@ -31,6 +31,7 @@ export { findRestoreTarget } from './restores.ts';
 export { getHostName, isStoreRunning } from './store-host.ts';
 export {
   formatLogFileName,
+  formatLogGeneration,
   getCheckpointLog,
   getCurrentLog,
   getLogPrefix,

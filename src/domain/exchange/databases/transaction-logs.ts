@@ -1,3 +1,4 @@
+import { ms } from '#kernel';
 import type { World } from '../../core/world.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from '../world.ts';
 import { writtenKbAt } from './log-growth.ts';
@@ -11,6 +12,8 @@ const LOG_FILE_KB = LOG_FILE_MB * 1024;
 const CHECKPOINT_DEPTH = 4;
 /** The reserve logs `res1.log` and `res2.log` (D-3). */
 const RESERVE_LOGS = 2;
+/** The number of mail loop timestamps that a log sequence retains. */
+const MAX_FLOOD_MARKS = 16;
 /** The number of closed logs in a storage group when tracking begins [SIM]. */
 const INITIAL_CLOSED_LOGS = 12;
 
@@ -62,6 +65,17 @@ export const listCommittedLogs = (world: World, group: StorageGroup): readonly R
 export const logFolderMb = (world: World, group: StorageGroup, at: number = world.now): number =>
   group.logs === undefined ? 0 : (countInRanges(listLogFiles(world, group, at)) + RESERVE_LOGS) * LOG_FILE_MB;
 
+/** Records how far a mail loop has advanced the sequence since it was last brought up to date. */
+function markFlood(world: World, group: StorageGroup): Pick<LogStream, 'floodMarks'> {
+  const { flood, floodMarks = [], signature, updatedAt } = getLogStream(world, group);
+  if (flood === undefined) return {};
+  const times = [updatedAt, ms(Math.min(flood.until, world.now))];
+  const marks = times
+    .map((at) => ({ signature, log: getCurrentLog(world, group, at), at }))
+    .filter(({ at }) => at !== floodMarks.at(-1)?.at);
+  return { floodMarks: [...floodMarks, ...marks].slice(-MAX_FLOOD_MARKS) };
+}
+
 /** Brings a group's log sequence up to date, and then applies `change`. */
 export function withLogs(
   world: World,
@@ -71,6 +85,7 @@ export function withLogs(
   const { flood, ...before } = getLogStream(world, group);
   const logs = {
     ...before,
+    ...markFlood(world, group),
     ...(flood !== undefined && flood.until > world.now ? { flood } : {}),
     writtenKb: writtenKbAt(world, getLogStream(world, group), world.now),
     updatedAt: world.now,
@@ -95,6 +110,11 @@ export function getLogPrefix(evs: ExchangeVirtualServer, { name }: StorageGroup)
   return index < 0 ? 'R00' : `E0${index}`;
 }
 
+const toHex = (generation: number): string => generation.toString(16).toUpperCase();
+
+/** Formats a log generation in hexadecimal, as the database engine reports it. */
+export const formatLogGeneration = (generation: number): string => `0x${toHex(generation)}`;
+
 /** Returns the file name of a log generation (D-2). */
 export const formatLogFileName = (prefix: string, generation: number, current: number): string =>
-  `${prefix}${generation === current ? '' : generation.toString(16).toUpperCase().padStart(5, '0')}.log`;
+  `${prefix}${generation === current ? '' : toHex(generation).padStart(5, '0')}.log`;

@@ -18,6 +18,8 @@ export interface LogStream {
   readonly writers: number;
   /** Additional traffic from a mail loop (D-7). */
   readonly flood?: { readonly kbPerHour: number; readonly until: SimTime; readonly cause: Cause };
+  /** The logs that were current when recent mail loops began and ended. They date the files in between. */
+  readonly floodMarks?: readonly { readonly signature: number; readonly log: number; readonly at: SimTime }[];
   /** The generations that are no longer in the log folder. */
   readonly removed: readonly Range[];
 }
@@ -33,6 +35,8 @@ export interface RestoredLogs {
 export interface DatabaseFile {
   /** Logs replay only into the database that wrote them. A repair or defragmentation changes it (D-81). */
   readonly signature: number;
+  /** Identifies the store that last created, restored or mounted the database. Defaults to 0. */
+  readonly guid?: number;
   /** While the database is mounted, the log generation that was current when it was mounted. */
   readonly openedAtLog?: number;
   /** The time up to which the database has received mail. Not updated while it is mounted. */
@@ -71,6 +75,8 @@ export interface StoreDatabaseFields {
   readonly file?: DatabaseFile;
   /** The databases that the store has used, oldest first. */
   readonly usage?: readonly DatabaseUsage[];
+  /** The database GUID that Active Directory records for the store. Defaults to 0. */
+  readonly databaseGuid?: number;
   /** The "This database can be overwritten by a restore" setting (D-36). */
   readonly canBeOverwritten?: true;
   /** The restore, repair or merge that is using the database. */

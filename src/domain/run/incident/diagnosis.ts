@@ -1,4 +1,6 @@
+import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { listAllStores } from '../../exchange/stores.ts';
 import { type CauseRole, causeRoles, type Diagnosis, type IncidentCause } from './incident.ts';
 
 /** The components that are neither devices nor cluster objects. */
@@ -6,7 +8,7 @@ export const serviceComponents = ['service-account', 'dns-service', 'router'] as
 
 /** A component that an incident report can name. */
 export interface IncidentComponent {
-  readonly kind: 'device' | 'network' | 'group' | 'resource' | 'service';
+  readonly kind: 'device' | 'network' | 'group' | 'resource' | 'storageGroup' | 'store' | 'service';
   /** The object's name, or one of `serviceComponents`. */
   readonly name: string;
 }
@@ -20,12 +22,22 @@ export interface GradedDiagnosis extends Diagnosis {
   readonly namedRole?: Exclude<CauseRole, 'root'>;
 }
 
-/** Lists the groups and resources that were deleted during the run, because that can be the fix. */
+/** Lists the groups, resources and stores that were deleted during the run, because that can be the fix. */
 function listDeletedComponents({ events }: World): readonly IncidentComponent[] {
   return events.flatMap<IncidentComponent>(({ type, data, at }) => {
     if (at >= 0 && type === 'group.deleted') return { kind: 'group', name: data.group };
+    if (at >= 0 && type === 'store.deleted') return { kind: 'store', name: data.store };
     return at >= 0 && type === 'resource.deleted' ? { kind: 'resource', name: data.resource } : [];
   });
+}
+
+/** Lists the storage groups and stores of every Exchange Virtual Server. */
+function listExchangeComponents(world: World): readonly IncidentComponent[] {
+  const placed = rows(world, 'evs').flatMap(listAllStores);
+  return [
+    ...placed.map(({ group }) => ({ kind: 'storageGroup' as const, name: group.name })),
+    ...placed.map(({ store }) => ({ kind: 'store' as const, name: store.name })),
+  ];
 }
 
 /** Lists every component that has been in the room during the run, regardless of its state. */
@@ -36,6 +48,7 @@ export function listIncidentComponents(world: World): readonly IncidentComponent
   const all = [
     ...tables.flatMap((kind) => listNames(kind).map((name) => ({ kind, name }))),
     ...listDeletedComponents(world),
+    ...listExchangeComponents(world),
     ...serviceComponents.map((name) => ({ kind: 'service' as const, name })),
   ];
   return [...new Map(all.map((one) => [`${one.kind} ${one.name}`, one])).values()];

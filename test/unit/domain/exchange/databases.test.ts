@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import {
   type Command,
   countInRanges,
+  formatLogGeneration,
   freeSpaceAtPathMb,
   intersectRanges,
   listLogFiles,
@@ -168,13 +169,34 @@ describe('dial-tone recovery', () => {
     { type: 'mountStore', ...recoveryStore },
     { type: 'recoverMailboxData', node, server, store },
   ];
-  const swap: readonly Command[] = [
+  const swapFiles: readonly Command[] = [
     { type: 'dismountStore', ...mailboxStore },
     move(DATABASE, 'E:\\Temp\\priv1.edb'),
     move(RECOVERED, DATABASE),
     move('E:\\Temp\\priv1.edb', RECOVERED),
-    { type: 'mountStore', ...mailboxStore },
   ];
+  const mount: Command = { type: 'mountStore', ...mailboxStore };
+  const swap: readonly Command[] = [
+    { type: 'setStoreProperties', ...mailboxStore, canBeOverwritten: true },
+    { type: 'setStoreProperties', ...recoveryStore, canBeOverwritten: true },
+    ...swapFiles,
+    mount,
+  ];
+
+  it('mounts swapped files only if the store can be overwritten (D-36, D-62)', () => {
+    const lab = new DatabaseLab(dialTone).run(...swapFiles);
+    for (const target of [mailboxStore, recoveryStore])
+      expect(lab.attempt({ type: 'mountStore', ...target })).toMatchObject({
+        reason: 'database.guidMismatch',
+      });
+  });
+
+  it('needs the overwrite setting only for the first mount after a swap', () => {
+    const lab = new DatabaseLab(dialTone).run(...swap, { type: 'dismountStore', ...mailboxStore });
+    expect(lab.evs.storageGroups[0]?.stores.filter((one) => one.canBeOverwritten)).toEqual([]);
+    lab.run(move(DATABASE, 'E:\\Temp\\priv1.edb'), move('E:\\Temp\\priv1.edb', DATABASE));
+    expect(lab.attempt(mount)).toMatchObject({ ok: true });
+  });
 
   it('counts empty mailboxes at 30% and reports all mail as missing (D-63)', () => {
     expect(Object.values(dialTone.ledger.open)).toMatchObject([{ users: 0, counted: 150 }]);
@@ -215,4 +237,8 @@ describe('dial-tone recovery', () => {
     lab.run({ type: 'addToRecovery', ...mailboxStore }, { type: 'mountStore', ...recoveryStore });
     expect(evaluatePredicate(lab.world, { kind: 'restoreMounted', evs: server })).toBe(true);
   });
+});
+
+it('formats a log generation in uppercase hexadecimal', () => {
+  expect([1, 171].map(formatLogGeneration)).toEqual(['0x1', '0xAB']);
 });

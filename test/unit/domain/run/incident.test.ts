@@ -95,6 +95,17 @@ describe('an incident in progress', () => {
     expect(listIncidentComponents(world)).toContainEqual({ kind: 'resource', name: 'EVS1 Old Name' });
   });
 
+  it('offers the stores and storage groups as components', () => {
+    const { world } = start('43-log-drive-filling-up', 1).frame();
+    expect(listIncidentComponents(world)).toEqual(
+      expect.arrayContaining([
+        { kind: 'storageGroup', name: 'First Storage Group' },
+        { kind: 'store', name: 'Management' },
+        { kind: 'store', name: 'Public Folder Store (EVS1)' },
+      ]),
+    );
+  });
+
   it('names the winner when two nodes try to form the cluster simultaneously', () => {
     const session = start('34-the-night-shift', 21);
     for (const node of ['NODE1', 'NODE2']) session.submit({ type: 'startClusterService', node });

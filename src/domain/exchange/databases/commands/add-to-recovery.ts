@@ -84,6 +84,7 @@ export const addToRecovery: CommandSpec<AddToRecovery> = {
       mailboxes: 0,
       dismounted: true,
       filesMissing: true,
+      databaseGuid: tx.nextNumber(),
       canBeOverwritten: true,
     };
     const existing = findFileAtPath(tx.world, command);
