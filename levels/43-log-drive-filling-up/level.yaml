@@ -213,8 +213,8 @@ causes:
       - { kind: backupsScheduled, evs: EVS1 }
     required: true
     clues:
-      # The timestamps show about 15 logs a minute between 04:38 and 05:38.
-      - { kind: command, computer: NODE1, line: dir L:\Exchsrvr\mdbdata, shows: "05:15" }
+      # The timestamps show about 15 logs a minute for an hour.
+      - { kind: command, computer: NODE1, line: dir L:\Exchsrvr\mdbdata, shows: "06:30" }
       - { kind: event, id: 2013 }
   - id: drive-full
     for: drive-full

@@ -27,7 +27,7 @@ import type { CompiledLevel, ConsoleId } from '#levels';
 import {
   initialShellState,
   isFailureExitCode,
-  type PromptTranslator,
+  type PipedTextFormatter,
   planCommandLine,
   renderOutput,
 } from '#prompt';
@@ -72,9 +72,10 @@ export function isClueVisible(level: LevelTools, world: World, clue: LocatedClue
 }
 
 /** Prints only a message's values, because a clue must be the same in every language. */
-const valuesOnly: PromptTranslator = {
+const valuesOnly: PipedTextFormatter = {
   text: (_, params) => Object.values(params).join(' '),
   reason: (_, params) => Object.values(params).join(' '),
+  logLine: ({ type }) => type,
 };
 
 /** Whether the command's output matches the clue. Null if it cannot be run or would change anything. */
