@@ -84,6 +84,36 @@ cases:
       - *upgrade
       - *upgraded
 
+  - id: Y-12-the-upgrade-requires-a-local-administrator
+    cites: [Y-12]
+    given: *onlyBUpdated
+    steps:
+      - *offline
+      - *isOffline
+      - *moveToB
+      - *offlineOnB
+      - createAccount: ada
+      - delegate: { account: ada, role: fullAdministrator }
+      - logOff: B
+      - logOn: { node: B, account: ada }
+      - refused: { step: *upgrade }
+      - addToGroup: { account: ada, group: Administrators, node: B, from: A }
+      - logOff: B
+      - logOn: { node: B, account: ada }
+      - *upgrade
+      - *upgraded
+
+  - id: Y-24-setup-fails-if-msdtc-goes-offline
+    cites: [Y-24]
+    given: *twoNodes
+    steps:
+      - *updateB
+      - wait: 5m
+      - offline: { resource: MSDTC }
+      - *finishSetup
+      - expect: { servicePack: { node: B }, is: 0 }
+      - *atRisk
+
   - id: Y-24-setup-requires-msdtc-but-exchange-does-not
     cites: [Y-24]
     given: *twoNodes
@@ -129,6 +159,7 @@ cases:
     steps:
       - *moveToB
       - &failsOnB { within: { time: 5m, expect: { resource: SA (EVS1), state: Failed, owner: B } } }
+      - expect: { event: 1027, source: MSExchangeCluster, on: B, since: start }
       - within: { time: 10m, expect: { group: EVS1, state: Online, owner: A } }
       - *notUpgraded
 
