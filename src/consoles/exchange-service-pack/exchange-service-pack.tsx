@@ -14,8 +14,8 @@ import { SelectionPage, SummaryPage, WelcomePage } from './update-pages.tsx';
 import '../shared/windows-consoles.css';
 
 /**
- * The Exchange service pack wizard, update.exe (Y-9). Setup continues if the window is closed, and it restarts
- * the node when it completes.
+ * The Exchange service pack wizard, update.exe (Y-9). Setup continues if the window is closed, and it
+ * restarts the node when it completes.
  */
 export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');

@@ -12,7 +12,7 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
-/** Whether someone else has started a service pack rollout, which the trainee must be able to finish (F2-27). */
+/** Whether a fault has started a service pack rollout, which the trainee must be able to finish (F2-27). */
 const hasPartialUpdate = (world: World): boolean =>
   // This runs on every frame, so search the events only if a node shows the fault's effect.
   rows(world, 'node').some(

@@ -260,7 +260,8 @@ const catalog = {
   'job.started': [{ eventId: 1000, ...exchangeSetup, ...information, when: isExchangeUpdate }],
   'exchange.servicePackInstalled': [{ eventId: 1001, ...exchangeSetup, ...information }],
   'job.failed': [{ eventId: 1002, ...exchangeSetup, ...error, when: isExchangeUpdate }],
-  'exchange.versionMismatch': [{ eventId: 1027, ...exchangeCluster, ...error, status: 1306 }], // Y-18; the ID is [SIM]
+  // Y-18; the ID is [SIM].
+  'exchange.versionMismatch': [{ eventId: 1027, ...exchangeCluster, ...error, status: 1306 }],
   'evs.servicePackApplied': [{ eventId: 1028, ...exchangeCluster, ...information }], // [SIM]
   'evs.upgradeBlocked': [{ eventId: 1029, ...exchangeCluster, ...warning }], // [SIM]
   // Backups and databases
