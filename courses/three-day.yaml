@@ -63,9 +63,10 @@ activities:
   - { lab: 20-glass-doors, day: 2, start: "13:40", minutes: 30 }
   - { lab: 18-back-from-the-floppy, day: 2, start: "14:25", minutes: 45 }
   - { lab: 44-dial-tone-recovery, day: 2, start: "15:25", minutes: 35 }
+  - { lab: 46-roll-out-service-pack, day: 2, start: "16:05", minutes: 30 }
   - quiz: { en: "Design and operations", de: "Entwurf und Betrieb" }
     day: 2
-    start: "16:10"
+    start: "16:40"
     minutes: 20
     questions: 12
     topics: [70-293.plan-clusters, 70-284.storage, 70-284.protocols, 70-293.plan-backups]

@@ -101,6 +101,8 @@ export const objectiveConditionKinds = [
   'clusterFormed',
   'resourceTypeOnline',
   'exchangeInstalled',
+  'nodesUpdated',
+  'evsUpgraded',
   'evsOnline',
   'everyoneServed',
   'shiftOver',

@@ -19,6 +19,13 @@ export function findSeedWithCause(level: CompiledLevel, causeId: string): number
   throw new Error(`No seed of ${level.id} includes the cause ${causeId}.`);
 }
 
+/** Returns the first seed that selects the variant. */
+export function findSeedWithVariant(level: CompiledLevel, variant: string): number {
+  for (let seed = 1; seed <= 1000; seed++)
+    if (instantiateLevel(level, seed).drawn?.includes(variant)) return seed;
+  throw new Error(`No seed of ${level.id} selects the variant ${variant}.`);
+}
+
 /** The reference solution, without the command that closes the incident. */
 export function unclosedSolutionOf(level: CompiledLevel, seed: number): Solution {
   const { entries, endMs } = solutionOf(level, seed);

@@ -2,6 +2,7 @@ import type { CommandOf, CommandType, World } from '#domain';
 import {
   findClusterServiceAccount,
   findNodeByName,
+  getExchangeBuild,
   listDomainAccounts,
   listGroupResources,
   rows,
@@ -40,6 +41,7 @@ export const startMenuFolders = {
   'network-connections': 'controlPanel',
   'windows-components': 'controlPanel',
   'exchange-setup': 'exchangeCd',
+  'exchange-service-pack': 'exchangeCd',
 } as const satisfies { readonly [C in ConsoleId]?: string };
 
 /** The navigation steps that issue a command from a server's desktop. */
@@ -57,7 +59,7 @@ export interface ConsolePath {
   /** The titles of the dialogs that are expected along this path. */
   readonly dialogs: readonly string[];
   readonly fields?: readonly GuidedField[];
-  /** A confirmation prompt to answer with Yes. */
+  /** Text that identifies a confirmation prompt to answer with Yes. */
   readonly question?: string;
 }
 
@@ -79,6 +81,8 @@ function clusterPath(
 }
 
 const file = (...items: readonly string[]) => [t('consoles-cluadmin:menu.file'), ...items];
+const groupPath = (world: World, group: string, why: string, ...menu: readonly string[]) =>
+  clusterPath(world, { title: '', select: [group], why, menu: file(...menu) });
 const text = (label: string, value: string, why: string) => ({ kind: 'text', label, value, why }) as const;
 const name = (value: string, page: 'resource' | 'networkName') =>
   ({
@@ -315,12 +319,32 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     });
   },
   onlineGroup: ({ group }, world) =>
+    groupPath(world, group, t('coach:task.onlineGroup'), t('consoles-cluadmin:menu.bringOnline')),
+  offlineGroup: ({ group }, world) =>
+    groupPath(world, group, t('coach:task.offlineGroup'), t('consoles-cluadmin:menu.takeOffline')),
+  moveGroup: ({ group, to }, world) =>
+    groupPath(world, group, t('coach:task.moveGroup'), t('consoles-cluadmin:menu.moveGroup'), to),
+  upgradeVirtualServer: ({ resource }, world) =>
     clusterPath(world, {
       title: '',
-      select: [group],
-      why: t('coach:task.onlineGroup'),
-      menu: file(t('consoles-cluadmin:menu.bringOnline')),
+      question: resource,
+      select: [t('consoles-cluadmin:folder.resources'), resource],
+      why: t('coach:task.upgradeVirtualServer'),
+      menu: file(t('consoles-cluadmin:menu.upgradeEvs')),
     }),
+  installExchangeServicePack: ({ node, pack }) => {
+    const label = t('consoles-exchange:update.pack', {
+      pack,
+      build: getExchangeBuild({ servicePack: pack }),
+    });
+    return {
+      node,
+      console: 'exchange-service-pack',
+      why: t('coach:console.exchange-service-pack'),
+      dialogs: [t('consoles-exchange:update.title')],
+      fields: [{ kind: 'radio', label, why: t('coach:field.servicePack') }],
+    };
+  },
   installExchange: ({ node }) => ({
     node,
     console: 'exchange-setup',

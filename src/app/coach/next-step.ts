@@ -34,17 +34,28 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
   const isOpen = ({ untilObjective }: { readonly untilObjective: string | null }) =>
     untilObjective === null || met.has(untilObjective);
   const from = reference.findLastIndex((step) => step.untilObjective !== null && isOpen(step));
-  for (const step of reference.slice(Math.max(0, from))) {
+  for (const step of skipCompletedUpgrade(world, reference.slice(Math.max(0, from)))) {
     const command = resolvePlaceholders(world, step.command);
     if (!isOpen(step) || hasUnresolvedPlaceholders(command)) break;
     before.push(command);
     if (isStepComplete(world, command, before)) continue;
+    // An outage must not begin while a node is restarting or the group is still in transition.
+    if (isBusy && (command.type === 'offlineGroup' || command.type === 'moveGroup')) break;
     const adapted = adaptCommand(world, command);
     if (session.query(adapted).ok) return { kind: 'give', command: adapted };
     // A rejected command may become valid when the current operation finishes.
     if (isBusy) break;
   }
   return { kind: 'wait', isBusy };
+}
+
+/** Once a virtual server is upgraded, it no longer needs to be taken offline and moved for the upgrade. */
+function skipCompletedUpgrade(world: World, steps: Session['level']['reference']) {
+  const index = steps.findIndex(({ command }) => !['offlineGroup', 'moveGroup'].includes(command.type));
+  const command = steps[index]?.command;
+  return command?.type === 'upgradeVirtualServer' && isStepComplete(world, command, [])
+    ? steps.slice(index)
+    : steps;
 }
 
 /** States of a Cluster service that is about to join or form the cluster. */

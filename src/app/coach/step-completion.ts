@@ -1,10 +1,12 @@
 import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
 import {
+  compareExchangeVersions,
   deviceOperatingStatus,
   findComputerByDevice,
   findGroupByName,
   findNodeByName,
   groupState,
+  hasExchangeServicePack,
   listClusterNodes,
   listDomainAccounts,
   resourceState,
@@ -82,7 +84,28 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     const installed = findNodeByName(world, node)?.windowsComponents ?? [];
     return components.every((one) => installed.includes(one));
   },
-  installExchange: (world, { node }) => findNodeByName(world, node)?.exchange !== null,
+  offlineGroup: (world, { group }) => {
+    const row = findGroupByName(world, group);
+    return row !== undefined && groupState(world, row) === 'Offline';
+  },
+  installExchange: (world, { node }) => {
+    const exchange = findNodeByName(world, node)?.exchange;
+    return exchange !== null && exchange?.version !== '2000';
+  },
+  installExchangeServicePack: (world, { node, pack }) => {
+    const row = findNodeByName(world, node);
+    return row !== undefined && hasExchangeServicePack(row, pack);
+  },
+  upgradeVirtualServer: (world, { resource }) => {
+    const group = rows(world, 'resource').find(({ name }) => name === resource)?.group;
+    const evs = rows(world, 'evs').find((row) => row.group === group);
+    return (
+      evs !== undefined &&
+      listClusterNodes(world).every(
+        ({ exchange }) => exchange === null || compareExchangeVersions(exchange, evs) <= 0,
+      )
+    );
+  },
 };
 
 /** Whether a command's result already exists. False for command types that have no check. */

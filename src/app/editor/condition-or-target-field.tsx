@@ -21,6 +21,7 @@ const defaults: Readonly<Record<string, unknown>> = {
   resource: 'EVS1',
   count: 1,
   nodes: 2,
+  pack: 2,
 };
 
 const defaultFor = ({ name, type, choices }: FormField): unknown =>

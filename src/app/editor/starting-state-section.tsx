@@ -23,6 +23,7 @@ const combinations = {
   cluster: ['windows-prepared', 'two-node-cluster', 'msdtc'],
   exchange,
   mail: [...exchange, 'first-evs'],
+  servicePack: [...exchange, 'exchange-sp1', 'first-evs'],
   two: [...exchange, 'first-evs', 'second-evs-two-disks'],
 } satisfies Readonly<Record<string, readonly string[]>>;
 

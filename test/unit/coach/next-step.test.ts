@@ -5,6 +5,7 @@ import { ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { getNextSolutionStep } from '../../../src/app/coach/next-step.ts';
 import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
+import { findSeedWithVariant } from '../../support/cases.ts';
 
 const zero = getBuiltInLevel('00-first-five-minutes');
 const seconds = (count: number) => ms(count * 1000);
@@ -57,6 +58,26 @@ describe("the coach's next step", () => {
         : command;
     const submitted = follow(session, level.setup.deadlineMs, asInTheDialog);
     expect(submitted.filter((type) => type === 'createResource')).toHaveLength(4);
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  });
+
+  it.each([
+    ['node2-active', ['installExchangeServicePack']],
+    ['node1-updated', []],
+  ])('rolls out the service pack with gold in the %s variant of level 46', (variant, firstNode) => {
+    const level = getBuiltInLevel('46-roll-out-service-pack');
+    const session = createSession({ level, seed: findSeedWithVariant(level, variant) });
+    expect(follow(session, level.setup.deadlineMs)).toEqual([
+      'backUpStores',
+      ...firstNode,
+      'offlineGroup',
+      'moveGroup',
+      'upgradeVirtualServer',
+      'onlineGroup',
+      'installExchangeServicePack',
+      'moveGroup',
+      'backUpStores',
+    ]);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   });
 
