@@ -100,6 +100,15 @@ twists:
           - { wait: 12h, do: { type: installExchangeServicePack, node: NODE2, pack: 2 } }
           - { wait: 10m, do: { type: cancelExchangeServicePack, node: NODE2 } }
 
+  # Each run also has a single point of failure that the service pack does not remove.
+  - draw: 1
+    from:
+      - { id: node1-feed, past: [{ do: { type: disconnectCable, port: NODE1/psu2 } }] }
+      - { id: node2-feed, past: [{ do: { type: disconnectCable, port: NODE2/psu2 } }] }
+      - { id: array-feed, past: [{ do: { type: disconnectCable, port: ARRAY1/psu2 } }] }
+      - { id: array-strip, past: [{ do: { type: disconnectCable, port: ARRAY1/psu1 } }] }
+      - { id: heartbeat-cable, past: [{ do: { type: disconnectCable, port: NODE2/nic2 } }] }
+
 objectives:
   - id: backup # Y-7
     need: { kind: storesBackedUp, evs: EVS1, fresh: true }

@@ -1,6 +1,12 @@
 # Update the passive node, the virtual server, and then the other node (Y-7 to Y-14). The waits allow time
 # for the nodes to restart and for work in the consoles.
 steps:
+  - { for: node1-feed, do: { type: connectCable, cableKind: power, from: UPS-A/out3, to: NODE1/psu2 } }
+  - { for: node2-feed, do: { type: connectCable, cableKind: power, from: UPS-A/out4, to: NODE2/psu2 } }
+  - { for: array-feed, do: { type: connectCable, cableKind: power, from: UPS-A/out5, to: ARRAY1/psu2 } }
+  - { for: array-strip, do: { type: connectCable, cableKind: power, from: PDU-A/out3, to: ARRAY1/psu1 } }
+  - { for: heartbeat-cable, do: { type: connectCable, cableKind: crossover, from: NODE1/nic2, to: NODE2/nic2 } }
+
   - { name: backup, wait: 3m, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }
   - { for: node1-active, name: passive, untilObjective: backup, do: { type: installExchangeServicePack, node: NODE2, pack: 2 } }
   - { for: node2-active, name: passive, untilObjective: backup, do: { type: installExchangeServicePack, node: NODE1, pack: 2 } }

@@ -10,8 +10,9 @@ briefing:
     Knoten.
   - >-
     Aufgabe: Erstellen Sie eine Vollsicherung und aktualisieren Sie dann beide Knoten und EVS1 auf Service
-    Pack 2. Setup dauert pro Knoten etwa 25 Minuten und startet den Knoten anschließend neu. Prüfen Sie, ob
-    EVS1 auf beiden Knoten läuft, und erstellen Sie zum Abschluss eine weitere Vollsicherung.
+    Pack 2. Setup dauert pro Knoten etwa 25 Minuten und startet den Knoten anschließend neu. Stellen Sie die
+    volle Redundanz her. Prüfen Sie, ob EVS1 auf beiden Knoten läuft, und erstellen Sie zum Abschluss eine
+    weitere Vollsicherung.
   - >-
     Vorgaben: Schließen Sie die Arbeiten bis 16:00 Uhr ab und halten Sie Unterbrechungen möglichst kurz.
     Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon zweieinhalb Stunden
@@ -52,8 +53,7 @@ objectives:
         Führen Sie Setup auf dem Knoten aus, der die Gruppe EVS1 nicht besitzt. Die erste Seite des
         Assistenten zeigt die installierte Version. Wurde eine frühere Installation unterbrochen, führen Sie
         Setup erneut aus.
-      - - "{twists}"
-        - >-
+      - - >-
           Ermitteln Sie in der Clusterverwaltung den Knoten, der die Gruppe EVS1 nicht besitzt. Hat er bereits
           Service Pack 2, fahren Sie mit dem nächsten Ziel fort.
         - Wählen Sie auf diesem Knoten „Start“ > „Exchange-CD“ > „Exchange Service Pack-Setup“.
@@ -93,9 +93,11 @@ objectives:
     hints:
       - Prüfen Sie, ob EVS1 online ist und ob die obere Leiste noch Risiken anzeigt.
       - >-
-        Beide Knoten müssen in Betrieb sein und dieselbe Version wie EVS1 haben. Ein angehaltener Knoten kann
-        keine Gruppe übernehmen.
-      - - Warten Sie, bis der zweite Knoten neu gestartet und dem Cluster wieder beigetreten ist.
+        Beide Knoten müssen in Betrieb sein und dieselbe Version wie EVS1 haben. Prüfen Sie auch die
+        Stromzuführungen und das Taktsignalkabel.
+      - - "{twists}"
+        - Schließen Sie im Serverraum das fehlende Kabel wieder an.
+        - Warten Sie, bis der zweite Knoten neu gestartet und dem Cluster wieder beigetreten ist.
         - >-
           Ist ein Knoten angehalten, wählen Sie in der Clusterverwaltung in seinem Kontextmenü „Knoten
           fortsetzen“.
@@ -171,6 +173,11 @@ twists:
   setup-canceled: >-
     Tom hatte Setup auf NODE2 abgebrochen, sodass dort alte und neue Dateien lagen. EVS1 lief auf NODE1, und
     ein Failover war nicht möglich.
+  node1-feed: NODE1 hatte nur eine Stromzuführung, weil PSU2 nicht an UPS-A angeschlossen war.
+  node2-feed: NODE2 hatte nur eine Stromzuführung, weil PSU2 nicht an UPS-A angeschlossen war.
+  array-feed: ARRAY1 hatte nur eine Stromzuführung, weil PSU2 nicht an UPS-A angeschlossen war.
+  array-strip: ARRAY1 hatte nur eine Stromzuführung, weil PSU1 nicht an PDU-A angeschlossen war.
+  heartbeat-cable: Das Taktsignalkabel zwischen den NIC2-Anschlüssen der beiden Knoten fehlte.
 tempting:
   updates-the-active-node: >-
     Auf dem aktiven Knoten beendet Setup die Exchange-Dienste und unterbricht damit den Betrieb. EVS1 startet

@@ -9,8 +9,8 @@ briefing:
     duty last night and left no notes, so check the state of both nodes first.
   - >-
     Task: Take a full backup, and then update both nodes and EVS1 to Service Pack 2. Setup takes about 25
-    minutes per node and then restarts the node. Verify that EVS1 runs on each node, and finish with another
-    full backup.
+    minutes per node and then restarts the node. Make sure that the cluster is fully redundant, verify that
+    EVS1 runs on each node, and finish with another full backup.
   - >-
     Constraints: Finish by 4:00 PM. Keep interruptions as short as possible. EVS1 cannot fail over while the
     nodes run different versions. The active node might fail as early as two and a half hours after the first
@@ -44,8 +44,7 @@ objectives:
       - >-
         Run Setup on the node that does not own the EVS1 group. The first page of Setup shows the installed
         version. If an earlier installation was interrupted, run Setup again.
-      - - "{twists}"
-        - >-
+      - - >-
           In Cluster Administrator, find the node that does not own the EVS1 group. If it already has Service
           Pack 2, continue with the next objective.
         - On that node, select “Start” > “Exchange CD” > “Exchange Service Pack Setup”.
@@ -83,8 +82,12 @@ objectives:
     title: Restore redundancy
     hints:
       - Check whether EVS1 is online and whether the top bar still shows any risks.
-      - Both nodes must be up and have the same version as EVS1. A paused node cannot take over.
-      - - Wait until the second node has restarted and rejoined the cluster.
+      - >-
+        Both nodes must be up and have the same version as EVS1. Also check the power feeds and the heartbeat
+        cable.
+      - - "{twists}"
+        - In the rack room, reconnect the missing cable.
+        - Wait until the second node has restarted and rejoined the cluster.
         - If a node is paused, right-click it in Cluster Administrator and select “Resume Node”.
         - If a node has lost power, reconnect both of its power cords and turn it on.
   test-node1:
@@ -150,6 +153,11 @@ twists:
   setup-canceled: >-
     Tom had canceled Setup on NODE2 and left a mix of old and new files, so EVS1 could not fail over from
     NODE1.
+  node1-feed: NODE1 had only one power feed because PSU2 was not connected to UPS-A.
+  node2-feed: NODE2 had only one power feed because PSU2 was not connected to UPS-A.
+  array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
+  array-strip: ARRAY1 had only one power feed because PSU1 was not connected to PDU-A.
+  heartbeat-cable: The heartbeat cable between the NIC2 ports of the two nodes was missing.
 tempting:
   updates-the-active-node: >-
     Running Setup on the active node stops Exchange. Users are interrupted, and EVS1 stays down unless the

@@ -27,6 +27,7 @@ const excludedLevels = [
   '43-log-drive-filling-up',
   '44-dial-tone-recovery',
   '45-corrupt-database',
+  '46-roll-out-service-pack',
 ];
 /**
  * Levels whose objectives or later solution steps depend on group placement. Drills must move groups back.

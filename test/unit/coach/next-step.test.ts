@@ -68,6 +68,7 @@ describe("the coach's next step", () => {
     const level = getBuiltInLevel('46-roll-out-service-pack');
     const session = createSession({ level, seed: findSeedWithVariant(level, variant) });
     expect(follow(session, level.setup.deadlineMs)).toEqual([
+      'connectCable',
       'backUpStores',
       ...firstNode,
       'offlineGroup',
