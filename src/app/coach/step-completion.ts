@@ -92,6 +92,9 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     const exchange = findNodeByName(world, node)?.exchange;
     return exchange !== null && exchange?.version !== '2000';
   },
+  // A later outage makes a backup stale, so the objectives decide whether another one is needed.
+  backUpStores: ({ goal }) =>
+    goal.objectives.every(({ predicate, metAt }) => predicate.kind !== 'storesBackedUp' || metAt !== null),
   installExchangeServicePack: (world, { node, pack }) => {
     const row = findNodeByName(world, node);
     return row !== undefined && hasExchangeServicePack(row, pack);
