@@ -136,7 +136,12 @@ cases:
       - expect: { complaint: mailGone, about: EVS1, is: false }
       - refused: { step: *mountRecovery, code: database.guidMismatch }
       - systemManager:
-          { do: setStoreProperties, server: EVS1, storageGroup: Recovery Storage Group, canBeOverwritten: true }
+          {
+            do: setStoreProperties,
+            server: EVS1,
+            storageGroup: Recovery Storage Group,
+            canBeOverwritten: true,
+          }
       - *mountRecovery
       - systemManager: { do: recoverMailboxData, server: EVS1 }
       - within: { time: 15m, expect: { store: { evs: EVS1 }, mail: all } }

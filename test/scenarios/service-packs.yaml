@@ -397,7 +397,8 @@ cases:
       - setup: { node: B, do: servicePack, number: 2 }
       - wait: 10m
       - setup: { node: B, do: cancelServicePack }
-      - refused: { step: { setup: { node: B, do: servicePack, number: 1 } }, code: exchangeUpdate.repeatSetup }
+      - refused:
+          { step: { setup: { node: B, do: servicePack, number: 1 } }, code: exchangeUpdate.repeatSetup }
       - setup: { node: B, do: servicePack, number: 2 }
       - within: { time: 1h, expect: { servicePack: { node: B }, is: 2 } }
 
