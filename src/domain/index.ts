@@ -80,6 +80,7 @@ export {
 } from './run/weaknesses/weaknesses.ts';
 export * from './selectors.ts';
 export type { InitialComputerConfig } from './windows/clean-install.ts';
+export type * from './windows/directory/world.ts';
 export type * from './windows/directory-roles.ts';
 export { withNamedServicesInstalled } from './windows/installed-services.ts';
 export type * from './windows/iscsi-world.ts';

@@ -8,8 +8,16 @@ export * from './cluster/members.ts';
 export { isQuorumDefended } from './cluster/membership/quorum-actions.ts';
 export { quorumKind } from './cluster/membership/quorum-kind.ts';
 export { tallyVotes } from './cluster/membership/quorum-votes.ts';
+export { isClusterAuthenticationBroken } from './cluster/membership/service-logon.ts';
 export * from './cluster/missing-hardware.ts';
 export * from './cluster/network-names.ts';
+export {
+  COMPUTER_OBJECT_QUOTA,
+  countCreatedComputerObjects,
+  findComputerObject,
+  findComputerObjectProblem,
+  listComputerObjects,
+} from './cluster/resources/computer-objects.ts';
 export * from './cluster/resources/mount-points.ts';
 export * from './cluster/resources/resource-types.ts';
 export * from './cluster/resources/resources.ts';
@@ -40,13 +48,19 @@ export { listBlockedUpgrades } from './exchange/commands/upgrade-virtual-server.
 export * from './exchange/connected-users.ts';
 export { freeSpaceOnComputerMb } from './exchange/databases/commands/file-support.ts';
 export * from './exchange/databases/selectors.ts';
-export { countUsersUnableToLogOn, isMailAwaitingDirectoryLookup } from './exchange/directory-outage.ts';
+export { hasExchangeAuditingRight, listRespondingControllers } from './exchange/directory-access.ts';
+export {
+  countUsersUnableToLogOn,
+  isMailAwaitingDirectoryLookup,
+} from './exchange/directory-outage.ts';
 export * from './exchange/disk-stalls.ts';
 export * from './exchange/exchange-resources.ts';
 export * from './exchange/exchange-servers.ts';
 export * from './exchange/free-space.ts';
+export { areUsersPromptedForPassword } from './exchange/kerberos.ts';
 export * from './exchange/mail-state.ts';
 export * from './exchange/protocol-services.ts';
+export { listUsersWithoutAddress } from './exchange/recipient-updates.ts';
 export * from './exchange/server-roles.ts';
 export * from './exchange/stores.ts';
 export * from './exchange/versions.ts';
@@ -91,12 +105,17 @@ export * from './windows/clock.ts';
 export * from './windows/components.ts';
 export * from './windows/computers.ts';
 export * from './windows/device-status.ts';
+export * from './windows/directory/controllers.ts';
+export { listExchangeGroupMembers } from './windows/directory/exchange-groups.ts';
+export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/directory/group-policy.ts';
+export { policyScopes } from './windows/directory/world.ts';
 export * from './windows/editions.ts';
 export * from './windows/iscsi.ts';
 export * from './windows/network.ts';
 export * from './windows/nic-teams.ts';
 export {
   domainAdministratorGroups,
+  exchangeGroups,
   exchangeRoles,
   localAdministratorsGroup,
   simulatedUserRights,

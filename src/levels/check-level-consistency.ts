@@ -178,6 +178,14 @@ function checkDisksAndComputers(level: LevelFile, errors: LevelErrorCollector, a
     usedDevices.add(computer.device);
   }
   checkDevice(level, level.directory.controller, ['domainController'], at('directory', 'controller'), errors);
+  for (const [index, { device }] of (level.directory.otherControllers ?? []).entries())
+    checkDevice(
+      level,
+      device,
+      ['domainController'],
+      at('directory', 'otherControllers', index, 'device'),
+      errors,
+    );
 }
 
 /**

@@ -160,11 +160,22 @@ function toDirectory({
   exchangePrepared,
   controller,
   smtpDomains,
+  otherControllers,
   ...rest
 }: LevelFile['directory']): Directory {
   const prepared = { forestPrepared: exchangePrepared, domainPrepared: exchangePrepared };
   const policies = smtpDomains === undefined ? {} : { smtpDomains };
-  return { ...rest, ...prepared, ...policies, controller: `dev:${controller}` };
+  const others = otherControllers?.map(({ device, address }) => ({
+    device: `dev:${device}` as const,
+    address,
+  }));
+  return {
+    ...rest,
+    ...prepared,
+    ...policies,
+    ...(others === undefined ? {} : { otherControllers: others }),
+    controller: `dev:${controller}`,
+  };
 }
 
 function toComputer({

@@ -73,6 +73,8 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('noRecoveryGroup'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('storesHealthy'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('mailRecovered'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('kerberosWorking'), evs: evsNameSchema }),
+  z.strictObject({ kind: z.literal('directoryAvailable'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('logSpaceFree'), evs: evsNameSchema }),
 ]);
 

@@ -286,6 +286,11 @@ export const levelSchema = z.strictObject({
     netbiosName: z.string().regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName'),
     controller: machineNameSchema,
     controllerAddress: address,
+    otherControllers: z
+      .array(z.strictObject({ device: machineNameSchema, address }))
+      .max(7)
+      .optional()
+      .describe('Further domain controllers. Each is also a global catalog and a DNS server.'),
     gateway: address,
     exchangePrepared: z.boolean().describe('Whether ForestPrep and DomainPrep have been run.'),
     smtpDomains: z

@@ -38,7 +38,16 @@ export function normalizeNameCase(level: LevelFile): LevelFile {
     cables: level.cables.map((cable) => ({ ...cable, from: port(cable.from), to: port(cable.to) })),
     disks: level.disks.map((disk) => ({ ...disk, array: device(disk.array) })),
     computers: level.computers.map((one) => ({ ...one, device: device(one.device) })),
-    directory: { ...level.directory, controller: device(level.directory.controller) },
+    directory: {
+      ...level.directory,
+      controller: device(level.directory.controller),
+      ...(level.directory.otherControllers && {
+        otherControllers: level.directory.otherControllers.map((one) => ({
+          ...one,
+          device: device(one.device),
+        })),
+      }),
+    },
     objectives: level.objectives.map(({ steps, ...one }) => ({
       ...one,
       need: normalizeCondition(one.need, computer),

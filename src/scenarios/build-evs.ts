@@ -42,7 +42,7 @@ export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
     separateMonitor: false,
     possibleOwners: possibleOwners ?? [],
     dependsOn: [resourceName('IP')],
-    parameters: { networkName: name },
+    parameters: { networkName: name, requireKerberos: true },
   });
   const disks = (evs.logDrive === undefined ? ['Disk'] : ['Disk', 'Logs']).map(resourceName);
   for (const disk of disks) builder.addResource(name, { name: disk, type: 'Physical Disk', ...owners });

@@ -10,6 +10,7 @@ import { worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
 import { LabBuildError, LabBuilder } from './lab-builder.ts';
+import { withCreatedComputerObjects } from './lab-directory.ts';
 import {
   createLabWorldSetup,
   ISCSI_NETWORK_NAME,
@@ -73,7 +74,8 @@ function buildLabFrom(startMs: number, scenario: Pick<TestScenario, 'given' | 's
   }
   setStates(builder, given, groups);
   if (given.nlb !== undefined) buildNlb(builder, given.nlb);
-  const lab = { stage: builder.stage, plan, setup: createLabWorldSetup(plan) };
+  const stage = worldToScriptTarget(withCreatedComputerObjects(builder.world, given.objectsMade ?? 0));
+  const lab = { stage, plan, setup: createLabWorldSetup(plan) };
   runLongAgoSteps(lab, given.longAgo ?? []);
   return lab;
 }
@@ -141,6 +143,7 @@ function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>):
     exchange: evs.length > 0 || (given.nodes.length > 0 && (given.servicePack ?? 0) > 0),
     version: given.profile === 'exchange2000' ? '2000' : null,
     servicePack: given.servicePack === 0 ? undefined : given.servicePack,
+    controllers: given.domainControllers,
     recipientPolicies: given.recipientPolicies ?? [],
     prepared: given.prepared ?? 'all',
     editions: given.editions ?? {},

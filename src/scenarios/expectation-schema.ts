@@ -38,6 +38,7 @@ export const expectSchema = z.strictObject({
       resource: name.optional(),
       network: name.optional(),
       evs: name.optional(),
+      computerObject: name.optional(),
       type: name.optional(),
     })
     .optional(),

@@ -2,6 +2,7 @@ import {
   type ComputerNode,
   computerState,
   findBackupByNumber,
+  findComputerObject,
   findEvsByName,
   findGroupByName,
   findNetworkByName,
@@ -21,6 +22,7 @@ import {
   type WindowsEvent,
   type World,
 } from '#domain';
+import { toNetworkName } from './account-steps.ts';
 import { checkRunningProgram, checkStore, checkStoreBackup } from './database-expectations.ts';
 import { checkAvailabilityRisk, checkCpuUsage, checkVolume } from './disk-steps.ts';
 import { checkMonitoring, checkServers, checkServicePack } from './exchange-expectations.ts';
@@ -272,7 +274,7 @@ function checkExists(
   world: World,
   { exists = {}, is = true, ...beside }: Expectation,
 ): ExpectationCheckResult {
-  const { node, resource, network, evs, type = beside.type, group = beside.group } = exists;
+  const { node, resource, network, evs, computerObject, type = beside.type, group = beside.group } = exists;
   const groupRow = group === undefined ? undefined : findGroupByName(world, group);
   const found =
     type === undefined
@@ -282,9 +284,12 @@ function checkExists(
           node === undefined ? undefined : findNodeByName(world, node),
           network === undefined ? undefined : findNetworkByName(world, network),
           evs === undefined ? undefined : findEvsByName(world, evs),
+          computerObject === undefined
+            ? undefined
+            : findComputerObject(world, toNetworkName(world, computerObject)),
         ].some((row) => row !== undefined)
       : rows(world, 'resource').some((row) => row.resourceType === type && row.group === groupRow?.id);
-  const what = type ?? resource ?? group ?? node ?? network ?? evs;
+  const what = type ?? resource ?? group ?? node ?? network ?? evs ?? computerObject;
   return found === is ? null : `${what} ${found ? 'exists' : 'does not exist'}`;
 }
 

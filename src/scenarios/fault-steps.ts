@@ -7,8 +7,8 @@ import {
   type World,
 } from '#domain';
 import type { ScenarioFault } from './fault-schema.ts';
+import { listLabControllers } from './lab-directory.ts';
 import {
-  DOMAIN_CONTROLLER_NAME,
   getAdapterPortForNetwork,
   getDevicePowerStripName,
   getNetworkSwitchName,
@@ -81,7 +81,7 @@ function toEngineFault(
     case 'array':
       return createDeviceFailureFault(STORAGE_ARRAY_NAME);
     case 'domainController':
-      return createDeviceFailureFault(DOMAIN_CONTROLLER_NAME);
+      return createDeviceFailureFault(fault.node ?? '');
     default:
       return { fault: fault.kind, target: targetBuilders[faultSpecs[fault.kind].hits[0]](fault, context) };
   }
@@ -98,17 +98,27 @@ function affectedCables(fault: ScenarioFault, plan: LabInventory): readonly (rea
   return kind === 'path' ? paths.slice(0, 1) : paths;
 }
 
+/** Expands a domain controller fault that names no controller into one fault for each. */
+const expandFault = (fault: ScenarioFault, { plan }: StepContext): readonly ScenarioFault[] =>
+  fault.kind === 'domainController' && fault.node === undefined
+    ? listLabControllers(plan).map(({ name }) => ({ ...fault, node: name }))
+    : [fault];
+
 /** Returns the commands that inject a fault. */
-export function injectFaultCommands(fault: ScenarioFault, context: StepContext): readonly Command[] {
+export const injectFaultCommands = (fault: ScenarioFault, context: StepContext): readonly Command[] =>
+  expandFault(fault, context).flatMap((one) => injectOne(one, context));
+
+/** Returns the commands that repair a fault. A server that lost power or stopped responding is also restarted. */
+export const repairCommands = (fault: ScenarioFault, context: StepContext): readonly Command[] =>
+  expandFault(fault, context).flatMap((one) => repairOne(one, context));
+
+function injectOne(fault: ScenarioFault, context: StepContext): readonly Command[] {
   const engineFault = toEngineFault(fault, context);
   if (engineFault !== null) return [{ type: 'injectFault', ...engineFault }];
   return affectedCables(fault, context.plan).map(([port]) => ({ type: 'disconnectCable', port }));
 }
 
-/**
- * Returns the commands that repair a fault. A server that lost power or stopped responding is also restarted.
- */
-export function repairCommands(fault: ScenarioFault, context: StepContext): readonly Command[] {
+function repairOne(fault: ScenarioFault, context: StepContext): readonly Command[] {
   const { kind, node = '' } = fault;
   const start = { type: 'pressPowerButton', device: node } as const;
   if (kind === 'hang') return [{ type: 'holdPowerButton', device: node }, start];

@@ -1,7 +1,12 @@
 import {
+  areUsersPromptedForPassword,
   countAffectedEvsUsers,
   countEmptyMailboxes,
   type ExchangeVirtualServer,
+  isMailAwaitingDirectoryLookup,
+  isProtocolAvailable,
+  listUsersWithoutAddress,
+  mailServiceState,
   rows,
   sameName,
   type World,
@@ -15,11 +20,15 @@ type Complaint = NonNullable<Expectation['complaint']>;
 /** The time that users take to call the help desk about a problem [SIM]. */
 const REPORT_DELAY_MS = minutes(3);
 
-const affectedUserCounters: Readonly<
-  Record<Complaint, (world: World, evs: ExchangeVirtualServer) => number>
-> = {
-  noMailbox: (world, evs) => countAffectedEvsUsers(world, evs.id),
-  mailGone: (_world, evs) => countEmptyMailboxes(evs),
+const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualServer) => boolean>> = {
+  noMailbox: (world, evs) => countAffectedEvsUsers(world, evs.id) > 0,
+  mailGone: (_world, evs) => countEmptyMailboxes(evs) > 0,
+  passwordPrompt: areUsersPromptedForPassword,
+  noNewMail: (world, evs) =>
+    mailServiceState(world, evs.id) === 'up' &&
+    (isMailAwaitingDirectoryLookup(evs) ||
+      !isProtocolAvailable(world, evs.id, 'Microsoft Exchange SMTP Server Instance')),
+  newColleague: (world, evs) => listUsersWithoutAddress(world, evs.id).length > 0,
 };
 
 interface Problem {
@@ -46,11 +55,16 @@ export class HelpDesk {
   /** Records the problems that have begun or ended. Call it whenever the world may have changed. */
   observe(world: World, delayMs: number = REPORT_DELAY_MS): void {
     const before = this.#observed;
-    if (before?.ledger.open === world.ledger.open && before.entities.evs === world.entities.evs) return;
+    if (
+      before?.events === world.events &&
+      before.entities === world.entities &&
+      before.ledger === world.ledger
+    )
+      return;
     this.#observed = world;
     this.#problems = rows(world, 'evs').flatMap((server) =>
-      Object.entries(affectedUserCounters)
-        .filter(([, countUsers]) => countUsers(world, server) > 0)
+      Object.entries(symptoms)
+        .filter(([, isNoticed]) => isNoticed(world, server))
         .map(
           ([complaint]) =>
             this.#problems.find((known) => known.complaint === complaint && known.evs === server.name) ?? {

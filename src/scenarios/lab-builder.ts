@@ -16,6 +16,7 @@ import {
 } from '#domain';
 import { type ScriptTarget, simulateUntil } from '#session';
 import { formatRejection } from './format-rejection.ts';
+import { listLabControllers, witnessShare } from './lab-directory.ts';
 import {
   getAdapterPortForNetwork,
   getHostAddressAndMask,
@@ -24,7 +25,6 @@ import {
   ISCSI_PORTAL_ADDRESS,
   type LabInventory,
   STORAGE_ARRAY_NAME,
-  witnessShare,
 } from './lab-setup.ts';
 import { configureResourceCommands } from './properties.ts';
 import type { GivenResource } from './scenario-schema.ts';
@@ -264,7 +264,7 @@ export class LabBuilder {
       name: network,
       ...getHostAddressAndMask(this.plan, network, host),
       gateway: isPublic ? '10.1.0.1' : '',
-      dns: isPublic ? ['10.1.0.10'] : [],
+      dns: isPublic ? listLabControllers(this.plan).map(({ address }) => address) : [],
       registerInDns: isPublic,
       netbios: isPublic,
     };

@@ -3,7 +3,6 @@ import {
   type ClientShares,
   type DeviceKind,
   type DeviceSetup,
-  type Directory,
   defaultTiming,
   deviceId,
   exchangePrerequisiteComponents,
@@ -16,6 +15,7 @@ import {
   type WorldSetup,
 } from '#domain';
 import { cardModels, deviceModels, timeOfDayToMs } from '#levels';
+import { DOMAIN_CONTROLLER_NAME, exampleActiveDirectory, listLabControllers } from './lab-directory.ts';
 import { assignRackPositions, placeholderPlacement } from './lab-racks.ts';
 import type { InitialState } from './scenario-schema.ts';
 
@@ -48,6 +48,8 @@ export interface LabInventory {
   readonly spareDisks: NonNullable<InitialState['spareDisks']>;
   /** Computers that are not joined to the domain. */
   readonly outsideDomain: readonly string[];
+  /** The number of domain controllers. Defaults to one. */
+  readonly controllers?: number | undefined;
   readonly exchange: boolean;
   /** The Exchange version to install: `2000`, or null for Exchange 2003 (E-77). */
   readonly version: '2000' | null;
@@ -90,10 +92,6 @@ export const getDevicePowerStripName = (device: string): string => `FEED-${devic
 /** Returns the port name of the adapter that connects each computer to `network`. */
 export const getAdapterPortForNetwork = ({ networks }: LabInventory, network: string): string =>
   `nic${networks.findIndex((name) => name.toLowerCase() === network.toLowerCase()) + 1}`;
-/** The name of the domain controller, which is also the DNS server and hosts the file share witness. */
-export const DOMAIN_CONTROLLER_NAME = 'DC';
-/** The UNC path of the file share witness (Q-37). */
-export const witnessShare = `\\\\${DOMAIN_CONTROLLER_NAME}\\witness`;
 /** The storage array that provides all shared disks. */
 export const STORAGE_ARRAY_NAME = 'ARRAY';
 /** The two Fibre Channel switches. */
@@ -124,12 +122,17 @@ export function createLabWorldSetup(plan: LabInventory): WorldSetup {
   const { nodes, networks, disks, mailboxes } = plan;
   const servers = nodes.map((node, index) => server(plan, node, index));
   const switches = networks.map((name) => lanSwitch(plan, name));
-  const controller = device(DOMAIN_CONTROLLER_NAME, 'domainController', [
-    ['nic1', 'rj45'],
-    ['psu1', 'inlet'],
-  ]);
+  const controllers = listLabControllers(plan).map(({ name }) =>
+    device(name, 'domainController', [
+      ['nic1', 'rj45'],
+      ['psu1', 'inlet'],
+    ]),
+  );
+  const otherControllers = listLabControllers(plan)
+    .slice(1)
+    .map(({ name, address }) => ({ device: deviceId(name), address }));
   const storage = storageOf(plan);
-  const machines = [controller, ...switches, ...storage, ...servers];
+  const machines = [...controllers, ...switches, ...storage, ...servers];
   return {
     levelId: 'scenario',
     startsAtMs: timeOfDayToMs(plan.startsAt),
@@ -161,6 +164,7 @@ export function createLabWorldSetup(plan: LabInventory): WorldSetup {
     directory: {
       ...exampleActiveDirectory(DOMAIN_CONTROLLER_NAME),
       ...preparedParts[plan.prepared],
+      ...(otherControllers.length > 0 ? { otherControllers } : {}),
       ...(plan.recipientPolicies.length > 0 ? { smtpDomains: plan.recipientPolicies } : {}),
     },
     accounts: [],
@@ -171,21 +175,6 @@ export function createLabWorldSetup(plan: LabInventory): WorldSetup {
     objectives: [],
     deadlineMs,
     faults: [],
-  };
-}
-
-/** Returns a domain that is prepared for Exchange and uses the same addresses as the course levels. */
-export function exampleActiveDirectory(controller: string): Directory {
-  return {
-    domain: 'corp.example',
-    netbiosName: 'CORP',
-    controller: deviceId(controller),
-    controllerAddress: '10.1.0.10',
-    gateway: '10.1.0.1',
-    forestPrepared: true,
-    domainPrepared: true,
-    administrativeGroups: ['First Administrative Group'],
-    routingGroups: ['First Routing Group'],
   };
 }
 
@@ -333,7 +322,7 @@ const labShelf: Shelf = {
 const fibrePortCount = ({ nodes }: LabInventory): number => Math.max(8, nodes.length + 1);
 
 function lanSwitch(plan: LabInventory, network: string): DeviceSetup {
-  const count = Math.max(16, plan.nodes.length + 1);
+  const count = Math.max(16, plan.nodes.length + (plan.controllers ?? 1));
   const ports: readonly PortSpec[] = [...numberedPorts('', count, 'rj45'), ['psu1', 'inlet']];
   return device(getNetworkSwitchName(network), 'lanSwitch', ports, network === getPublicNetworkName(plan));
 }
@@ -347,7 +336,13 @@ const powerCable = ({ name }: DeviceSetup): CableSetup =>
 function lanCables(plan: LabInventory): readonly CableSetup[] {
   const { nodes, networks } = plan;
   return [
-    cable('lan', `${DOMAIN_CONTROLLER_NAME}/nic1`, `${getNetworkSwitchName(getPublicNetworkName(plan))}/1`),
+    ...listLabControllers(plan).map(({ name }, index) =>
+      cable(
+        'lan',
+        `${name}/nic1`,
+        `${getNetworkSwitchName(getPublicNetworkName(plan))}/${index === 0 ? 1 : nodes.length + 1 + index}`,
+      ),
+    ),
     ...networks.flatMap((network) =>
       nodes.map((node) =>
         cable(

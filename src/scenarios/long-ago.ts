@@ -22,7 +22,7 @@ const isSettled = ({ queue }: World): boolean =>
 
 /**
  * Runs the `longAgo` steps in order. The work that a step starts, such as a backup or a restart, finishes
- * before the next step. A nightly backup has run at least once by the end.
+ * before the next step. By the end, Group Policy has been applied and a nightly backup has run.
  */
 export function runLongAgoSteps(lab: ScenarioLab, steps: readonly ScenarioStep[]): void {
   const { stage, plan } = lab;
@@ -44,6 +44,7 @@ export function runLongAgoSteps(lab: ScenarioLab, steps: readonly ScenarioStep[]
     }
     finishWork();
   }
+  advance(builder.world.now + hours(24), () => builder.world.queue.every(({ to }) => to !== 'policy'));
   if (rows(builder.world, 'evs').every(({ backupSchedules = [] }) => backupSchedules.length === 0)) return;
   advance(builder.world.now + hours(24), () => false);
 }

@@ -10,6 +10,7 @@ import {
 import { listComputerNames } from './build-initial-state.ts';
 import { getSelectorKeys } from './expectations.ts';
 import { requiredFaultFields } from './fault-schema.ts';
+import { listLabControllers } from './lab-directory.ts';
 import {
   type Expectation,
   type GivenGroup,
@@ -234,9 +235,19 @@ class ScenarioChecker {
       for (const kind of requiredFaultFields(part.kind))
         if (part[kind] === undefined && !(key === 'heal' && kind === 'between'))
           this.#errors.add([...at, key], 'key.missing', { key: kind });
-      for (const kind of ['node', 'network', 'resource', 'evs'] as const)
+      for (const kind of ['network', 'resource', 'evs'] as const)
         this.#reportIfUnknownName(kind, part[kind], [...at, key, kind]);
+      if (part.kind === 'domainController') this.#checkController(part.node, [...at, key, 'node']);
+      else this.#reportIfUnknownName('node', part.node, [...at, key, 'node']);
     }
+  }
+
+  #checkController(name: string | undefined, at: LevelValuePath): void {
+    const known = listLabControllers({ controllers: this.#scenario.given.domainControllers }).map(
+      (one) => one.name,
+    );
+    if (name !== undefined && !known.includes(name))
+      this.#reportUnknown('domain controller', name, known, at);
   }
 
   #checkExpectation(expected: Expectation, at: LevelValuePath): void {

@@ -45,6 +45,10 @@ export function resourcePropertiesCommand(
 ): CommandOf<'setResourceProperties'> | null {
   const span = (text: string | undefined): number | undefined =>
     text === undefined ? undefined : timeSpanToMs(text);
+  const parameters = omitUndefined({
+    requireDns: settings.requireDns,
+    requireKerberos: settings.requireKerberos,
+  });
   const fields = omitUndefined({
     possibleOwners: settings.possibleOwners,
     dependsOn: settings.dependsOn,
@@ -56,7 +60,7 @@ export function resourcePropertiesCommand(
     retryPeriodMs: span(settings.retryPeriod),
     looksAliveMs: span(settings.looksAlive),
     isAliveMs: span(settings.isAlive),
-    parameters: settings.requireDns === undefined ? undefined : { requireDns: settings.requireDns },
+    parameters: Object.keys(parameters).length === 0 ? undefined : parameters,
   });
   return Object.keys(fields).length === 0 ? null : { type: 'setResourceProperties', resource, ...fields };
 }

@@ -1,13 +1,7 @@
 import { z } from 'zod';
-import {
-  domainAdministratorGroups,
-  exchangePrerequisiteComponents,
-  exchangeRoles,
-  localAdministratorsGroup,
-  simulatedUserRights,
-  windowsEditions,
-} from '#domain';
+import { exchangePrerequisiteComponents, windowsEditions } from '#domain';
 import { examObjectiveIds, timeOfDayPattern } from '#levels';
+import { accountStepFields } from './account-schema.ts';
 import { filesStepSchema, storeBackupSchema, storeRestoreSchema } from './database-schema.ts';
 import { diskStepSchema, nonClusterGivenFields, sizeSchema } from './disk-schema.ts';
 import { expectSchema } from './expectation-schema.ts';
@@ -48,6 +42,7 @@ const resourceProperties = {
   pendingTimeout: span.optional(),
   separateMonitor: z.boolean().optional(),
   requireDns: z.boolean().optional(),
+  requireKerberos: z.boolean().optional(),
   retryPeriod: span.optional(),
   behaviour: behaviour.optional(),
 };
@@ -113,6 +108,9 @@ const givenSchema = z.strictObject({
   profile: z.enum(['exchange2003', 'exchange2000']).optional(),
   /** The Exchange service pack on every node and EVS. */
   servicePack: z.literal([0, 1, 2]).optional(),
+  domainControllers: z.number().int().min(1).max(8).optional(),
+  /** The total number of computer objects that the Cluster service account has created. */
+  objectsMade: count.max(100).optional(),
   startsAt: clock.optional(),
   seed: z.number().int().min(0).max(0xffffffff).optional(),
   /** The cluster nodes. Empty if the scenario has only an NLB cluster or non-clustered computers. */
@@ -143,13 +141,6 @@ const setSchema = z.strictObject({
   ...groupProperties,
 });
 
-const membership = z.strictObject({
-  account: name,
-  group: z.enum([...domainAdministratorGroups, localAdministratorsGroup]),
-  node: name.optional(),
-  from: name.optional(),
-});
-
 const virtualServerSchema = z.strictObject({
   name,
   existing: z.boolean().optional(),
@@ -163,21 +154,6 @@ const virtualServerSchema = z.strictObject({
 
 /** The Exchange Setup modes. */
 const setupAction = z.enum(['install', 'remove', 'forestPrep', 'domainPrep']);
-
-/** Steps for accounts and permissions (E-35, L-47, L-48). */
-const accountSteps = {
-  createAccount: name.optional(),
-  logOn: z.strictObject({ node: name, account: name, password: name.optional() }).optional(),
-  logOff: name.optional(),
-  addToGroup: membership.optional(),
-  removeFromGroup: membership.optional(),
-  userRight: z
-    .strictObject({ node: name, right: z.enum(simulatedUserRights), account: name, granted: z.boolean() })
-    .optional(),
-  delegate: z
-    .strictObject({ account: name, role: z.enum([...exchangeRoles, 'none']), from: name.optional() })
-    .optional(),
-};
 
 const createSchema = z.strictObject({
   virtualServer: z.union([name, virtualServerSchema]).optional(),
@@ -223,7 +199,7 @@ const simpleStep = {
       z.strictObject({ node: name, do: z.literal('cancelServicePack') }),
     ])
     .optional(),
-  ...accountSteps,
+  ...accountStepFields,
   ...goExchangeStepFields,
   backUp: z.union([nodeBackupSchema, storeBackupSchema]).optional(),
   files: filesStepSchema.optional(),

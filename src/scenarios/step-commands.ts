@@ -7,7 +7,7 @@ import {
   findSystemAttendant,
   type World,
 } from '#domain';
-import { accountStepHandlers } from './account-steps.ts';
+import { accountStepHandlers, getCurrentPassword } from './account-steps.ts';
 import { nlbStepToCommands } from './build-nlb.ts';
 import { filesCommand, storeBackupCommand, storeRestoreCommand } from './database-steps.ts';
 import { diskStepToCommand } from './disk-steps.ts';
@@ -23,7 +23,7 @@ import {
   scsiCommands,
   zoneCommands,
 } from './hardware.ts';
-import { installExchangeCommand, newResourceCommands, servicePassword } from './lab-builder.ts';
+import { installExchangeCommand, newResourceCommands } from './lab-builder.ts';
 import { getDevicePowerStripName, type LabInventory } from './lab-setup.ts';
 import { configureResourceCommands, groupPropertiesCommand, omitUndefined } from './properties.ts';
 import type {
@@ -69,7 +69,9 @@ const stepHandlers: StepHandlers = {
   pause: (node) => [{ type: 'pauseNode', node }],
   resume: (node) => [{ type: 'resumeNode', node }],
   evict: (node) => [{ type: 'evictNode', node }],
-  add: (node) => [{ type: 'addNode', node, password: servicePassword }],
+  add: (node, { world }) => [
+    { type: 'addNode', node, password: getCurrentPassword(world, world.cluster?.serviceAccount ?? '') },
+  ],
   installComponents: (value) => [{ type: 'installWindowsComponents', ...value }],
   setup: (value) => [typeof value === 'string' ? installExchangeCommand(value) : setupCommand(value)],
   ...accountStepHandlers,

@@ -24,6 +24,7 @@ const actions = [
   'createRecoveryStorageGroup',
   'addToRecovery',
   'recoverMailboxData',
+  'setDirectoryAccess',
 ] as const;
 
 const fields = z.strictObject({
@@ -51,6 +52,8 @@ const fields = z.strictObject({
   publicServer: name.optional(),
   canBeOverwritten: z.boolean().optional(),
   circularLogging: z.boolean().optional(),
+  controllers: z.array(name).min(1).optional(),
+  automatic: z.literal(true).optional(),
 });
 
 /** An Exchange System Manager action as written in a scenario. */
@@ -83,7 +86,7 @@ export const storeActions: readonly string[] = [
 ];
 
 /** Builds a step's unvalidated command. Omitted names default to the first storage group and store. */
-export function commandValue({ do: type, on, ...rest }: SystemManagerStep, node: string): unknown {
+export function commandValue({ do: type, on, automatic, ...rest }: SystemManagerStep, node: string): unknown {
   const { server, toServer = server } = rest;
   const group = { storageGroup: firstGroup };
   const store = { ...group, store: `Mailbox Store (${server})` };
@@ -100,6 +103,7 @@ export function commandValue({ do: type, on, ...rest }: SystemManagerStep, node:
     ...(storeActions.includes(type) ? store : {}),
     ...(type === 'moveMailboxes' ? target : {}),
     ...(type === 'recoverMailboxData' ? { store: store.store } : {}),
+    ...(automatic === true ? { controllers: [] } : {}),
     ...rest,
   };
 }

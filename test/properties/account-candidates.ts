@@ -1,18 +1,25 @@
 import {
   type Command,
   domainAdministratorGroups,
+  exchangeGroups,
   exchangeRoles,
   findAccountByName,
+  getControllerName,
+  listDomainControllers,
   rows,
   simulatedUserRights,
   type World,
 } from '#domain';
+import { computerObjectActions } from '../../src/domain/cluster/resources/computer-objects.ts';
 import { pickFrom } from './pick-from.ts';
 
 const perNode = (world: World, make: (node: string) => Command): readonly Command[] =>
   rows(world, 'node').map(({ name }) => make(name));
 const pickAccount = (pick: number): string =>
   pickFrom(['clussvc', 'Administrator', 'clussvc', 'nobody'], pick);
+
+const listNetworkNames = (world: World): readonly string[] =>
+  rows(world, 'resource').flatMap(({ parameters }) => parameters.networkName ?? []);
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 
@@ -47,6 +54,60 @@ export const accountCommandGenerators = {
       account: pickFrom(['clussvc', 'clussvc', 'Administrators'], pick),
       granted: pick % 2 === 0,
     })),
+  setServicePassword: (world, pick) =>
+    perNode(world, (node) => {
+      const current = findAccountByName(world, world.cluster?.serviceAccount ?? '')?.password ?? '';
+      return { type: 'setServicePassword', node, password: pickFrom([current, current, 'Mistyped-1'], pick) };
+    }),
+  createComputerObject: (world, pick) =>
+    listNetworkNames(world).map((name) => ({
+      type: 'createComputerObject',
+      name,
+      grantsPermissions: pick % 3 > 0,
+    })),
+  changeComputerObject: (world, pick) =>
+    listNetworkNames(world).map((name) => ({
+      type: 'changeComputerObject',
+      name,
+      action: pickFrom(computerObjectActions, pick),
+    })),
+  allowObjectCreation: (_world, pick) => [{ type: 'allowObjectCreation', granted: pick % 2 === 0 }],
+  setExchangeGroupMembership: (world, pick) =>
+    [...rows(world, 'node').map(({ name }) => name), exchangeGroups[0]].map((member) => ({
+      type: 'setExchangeGroupMembership',
+      group: pickFrom(exchangeGroups, Math.trunc(pick / 2)),
+      member,
+      isMember: pick % 2 === 0,
+    })),
+  setPolicyUserRight: (_world, pick) => [
+    {
+      type: 'setPolicyUserRight',
+      policy: 'nodes',
+      right: pickFrom(simulatedUserRights, Math.trunc(pick / 2)),
+      account: 'clussvc',
+      granted: pick % 2 === 0,
+    },
+    {
+      type: 'setPolicyUserRight',
+      policy: 'domainControllers',
+      right: 'manageAuditing',
+      account: exchangeGroups[1],
+      granted: pick % 2 === 0,
+    },
+  ],
+  setDomainPolicy: (_world, pick) => [{ type: 'setDomainPolicy', noLmHash: pick % 2 === 0 }],
+  refreshGroupPolicy: (world) => perNode(world, (node) => ({ type: 'refreshGroupPolicy', node })),
+  setDirectoryAccess: (world, pick) =>
+    rows(world, 'evs').flatMap(({ name: server }) =>
+      perNode(world, (node) => ({
+        type: 'setDirectoryAccess',
+        node,
+        server,
+        controllers: listDomainControllers(world)
+          .slice(pick % 2)
+          .map((one) => getControllerName(world, one)),
+      })),
+    ),
   delegateExchange: (_world, pick) => [
     {
       type: 'delegateExchange',

@@ -10,7 +10,7 @@ import {
 } from '#domain';
 import { hours } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
-import { exampleActiveDirectory } from '../../src/scenarios/lab-setup.ts';
+import { exampleActiveDirectory } from '../../src/scenarios/lab-directory.ts';
 
 /** Creates the setup for a catalog device in rack A. */
 function device(name: string, model: DeviceModelName, unit: number, switchedOn: boolean): DeviceSetup {

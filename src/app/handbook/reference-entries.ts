@@ -57,6 +57,7 @@ const symptomGuides: Readonly<Record<keyof Resources['handbook']['symptoms'], tr
   'memory-fragmentation': true,
   'log-drive': true,
   'database-repair': true,
+  'service-packs': true,
 };
 
 /** Returns the symptoms that a troubleshooting guide covers, in the words that users and administrators use. */

@@ -20,7 +20,9 @@ export interface AccountPropertiesProps {
   readonly onClose: () => void;
 }
 
-type Fields = Required<Omit<CommandOf<'setUserProperties'>, 'type' | 'name' | 'from'>>;
+type Fields = Required<
+  Omit<CommandOf<'setUserProperties'>, 'type' | 'name' | 'from' | 'disabled' | 'locked'>
+>;
 
 /** A user account's property sheet, which edits its display name, password options and groups (L-47). */
 export function AccountProperties({ account, domain, commands, onClose }: AccountPropertiesProps): ReactNode {

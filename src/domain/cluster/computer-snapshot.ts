@@ -9,12 +9,12 @@ import { isRunningAsClusterMember } from './states.ts';
 /** Captures the computer's local state for a backup. Shared disks are excluded. */
 export function snapshotComputer(world: World, node: ComputerNode): SavedComputer {
   const { backups: _backups, ...row } = node;
-  const account =
-    node.clusterMember && !node.servicePasswordStale ? findClusterServiceAccount(world) : undefined;
+  const current = node.clusterMember ? findClusterServiceAccount(world)?.password : undefined;
+  const servicePassword = node.servicePasswordStale ? node.storedServicePassword : current;
   return {
     node: row,
     connections: nicsOf(world, node),
-    ...(account === undefined ? {} : { servicePassword: account.password }),
+    ...(servicePassword === undefined ? {} : { servicePassword }),
   };
 }
 
@@ -52,19 +52,21 @@ export function restoreComputerSnapshot(
     lacksConfiguration: _lacks,
     systemDisk: _disk,
     clockOffsetMs: _clock,
+    storedServicePassword: _stored,
     ...row
   } = node;
   const sameNode =
     node.clusterMember && node.nodeNumber === current.nodeNumber && node.lacksConfiguration !== true;
   const password = findClusterServiceAccount(tx.world)?.password;
+  const isStale = current.clusterMember && servicePassword !== undefined && servicePassword !== password;
   tx.put('node', current.id, {
     ...row,
     startMode: 'normal',
     clusterMember: current.clusterMember,
     nodeNumber: current.nodeNumber,
     paused: current.paused,
-    servicePasswordStale:
-      current.clusterMember && servicePassword !== undefined && servicePassword !== password,
+    servicePasswordStale: isStale,
+    ...(isStale ? { storedServicePassword: servicePassword } : {}),
     staleConfiguration: !current.clusterMember && (node.clusterMember || node.staleConfiguration),
     ...(current.clusterMember && !sameNode ? { lacksConfiguration: true } : {}),
     ...(current.clockOffsetMs === undefined ? {} : { clockOffsetMs: current.clockOffsetMs }),

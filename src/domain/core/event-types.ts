@@ -1,11 +1,12 @@
 import type { ServerRole } from '../windows/directory-roles.ts';
 import type { DatabaseEventDataByType } from './database-event-types.ts';
+import type { DirectoryEventDataByType } from './directory-event-types.ts';
 
 /**
  * Maps each event type to its payload. Payloads use names instead of IDs because they appear in messages.
  * Numbers in parentheses are Windows event IDs.
  */
-export interface DomainEventDataByType extends DatabaseEventDataByType {
+export interface DomainEventDataByType extends DatabaseEventDataByType, DirectoryEventDataByType {
   'cable.connected': { from: string; to: string; cableKind: string };
   'cable.disconnected': { from: string; to: string; cableKind: string };
   'device.placed': { device: string; model: string; rack: string; unit: number };
@@ -235,7 +236,7 @@ export interface DomainEventDataByType extends DatabaseEventDataByType {
    * A running server cannot reach any domain controller (O-52, O-53). `again` marks a repeated report. Logged
    * as V-85 (2102, 2103, 2104, 9154).
    */
-  'directory.silent': { resource: string; node: string; again: boolean };
+  'directory.silent': { resource: string; node: string; again: boolean; hasCatalogs?: boolean };
   /** Rediscovery also failed to find a domain controller (O-55, O-56). Logged as V-85 (2102, 2114). */
   'directory.notFound': { resource: string; node: string };
   /** Exchange found a domain controller again after an outage (O-58). Logged as V-85 (2081). */

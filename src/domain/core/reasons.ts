@@ -1,4 +1,5 @@
 import { databaseReasonCodes } from './database-reasons.ts';
+import { directoryReasonCodes } from './directory-reasons.ts';
 import { exchangeUpdateReasonCodes } from './exchange-update-reasons.ts';
 import { goExchangeReasonCodes } from './goexchange-reasons.ts';
 import { storageReasonCodes } from './storage-reasons.ts';
@@ -329,6 +330,7 @@ export const reasonCodes = [
   'exchange.alreadyDelegated',
   ...storageReasonCodes,
   ...databaseReasonCodes,
+  ...directoryReasonCodes,
   ...exchangeUpdateReasonCodes,
   ...goExchangeReasonCodes,
   // faults

@@ -15,7 +15,7 @@ import type { IssuedLicense } from '../goexchange/world.ts';
 import type { Shelf } from '../hardware/shelf.ts';
 import type { Goal } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
-import type { Directory } from '../windows/world.ts';
+import type { Directory } from '../windows/directory/world.ts';
 import type { TransitionObserver } from './chart-transition.ts';
 import type { Cause, DomainEvent, Severity } from './domain-event.ts';
 import type { DomainEventDataByType, DomainEventType } from './event-types.ts';
@@ -110,6 +110,11 @@ export class Tx {
     return cluster !== this.before.cluster || surroundings !== this.before.surroundings;
   }
 
+  /** Whether this transaction changed the Active Directory state. */
+  changedDirectory(): boolean {
+    return this.world.directory !== this.before.directory;
+  }
+
   /** Whether this transaction started, updated or removed an instance of any of these state machines. */
   ran(...machines: readonly string[]): boolean {
     return machines.some((machine) => this.stepped.has(machine));
@@ -184,6 +189,11 @@ export class Tx {
   setDirectory(directory: Directory): void {
     this.world = { ...this.world, directory };
     this.touched = true;
+  }
+
+  /** Updates fields in the Active Directory state. */
+  patchDirectory(fields: Partial<Directory>): void {
+    this.setDirectory({ ...this.world.directory, ...fields });
   }
 
   /** Updates fields in the network environment. */

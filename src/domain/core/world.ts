@@ -8,15 +8,8 @@ import type { Shelf } from '../hardware/shelf.ts';
 import type { Cable, Device, Disk, Port } from '../hardware/world.ts';
 import type { Goal, PlannedFault } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
-import type {
-  Account,
-  ComputerNode,
-  Directory,
-  Job,
-  Nic,
-  ServicePack,
-  WindowsEdition,
-} from '../windows/world.ts';
+import type { Directory } from '../windows/directory/world.ts';
+import type { Account, ComputerNode, Job, Nic, ServicePack, WindowsEdition } from '../windows/world.ts';
 import type { DomainEvent } from './domain-event.ts';
 import type {
   AccountId,

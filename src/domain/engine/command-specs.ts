@@ -15,7 +15,6 @@ import { addRegistryCheckpoint } from '../cluster/commands/add-registry-checkpoi
 import { backUpNode } from '../cluster/commands/back-up-node.ts';
 import { cancelBackup } from '../cluster/commands/cancel-backup.ts';
 import { changeResourceGroup } from '../cluster/commands/change-resource-group.ts';
-import { changeServicePassword } from '../cluster/commands/change-service-password.ts';
 import { cleanUpNode } from '../cluster/commands/clean-up-node.ts';
 import { configureApplication } from '../cluster/commands/configure-application.ts';
 import { createCluster } from '../cluster/commands/create-cluster.ts';
@@ -146,6 +145,7 @@ import { fitCard } from './commands/fit-card.ts';
 import { placeDevice } from './commands/place-device.ts';
 import { removeCard } from './commands/remove-card.ts';
 import { removeDevice } from './commands/remove-device.ts';
+import { directoryCommands } from './directory-commands.ts';
 
 /** All engine commands, in the order in which a trainee first encounters them. */
 export const commandSpecs = {
@@ -217,7 +217,7 @@ export const commandSpecs = {
   cleanUpNode,
   renameCluster,
   setQuorum,
-  changeServicePassword,
+  ...directoryCommands,
   createGroup,
   deleteGroup,
   renameGroup,

@@ -10,6 +10,7 @@ import type { World } from '../core/world.ts';
 import { settleBlockedUpgrades } from '../exchange/commands/upgrade-virtual-server.ts';
 import { settleDatabases } from '../exchange/databases/settle-databases.ts';
 import { trackDirectoryOutages } from '../exchange/directory-outage.ts';
+import { runRecipientUpdateService } from '../exchange/recipient-updates.ts';
 import { settleGoExchange } from '../goexchange/settle-goexchange.ts';
 import { settleGoal } from '../run/settle-goal.ts';
 import { settleLedger } from '../run/settle-ledger.ts';
@@ -37,6 +38,7 @@ export function settleDerivedState(tx: Tx): void {
   settleCluster(tx);
   convergeOnNlbMembershipChange(tx);
   trackDirectoryOutages(tx);
+  runRecipientUpdateService(tx);
   settleBlockedUpgrades(tx);
   settleGoExchange(tx);
   settleDatabases(tx);

@@ -17,6 +17,12 @@ function needsSourceComputer(command: Command, node: string): boolean {
     case 'setUserProperties':
     case 'resetPassword':
     case 'deleteUser':
+    case 'createComputerObject':
+    case 'changeComputerObject':
+    case 'allowObjectCreation':
+    case 'setExchangeGroupMembership':
+    case 'setPolicyUserRight':
+    case 'setDomainPolicy':
     case 'delegateExchange':
     case 'removeVirtualServer':
     case 'upgradeVirtualServer':

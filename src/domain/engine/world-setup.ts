@@ -8,7 +8,8 @@ import type { CableKind } from '../hardware/world.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
 import type { CauseSetup } from '../run/incident/incident.ts';
 import type { InitialComputerConfig } from '../windows/clean-install.ts';
-import type { Account, Directory, ServicePack, WindowsEdition } from '../windows/world.ts';
+import type { Directory } from '../windows/directory/world.ts';
+import type { Account, ServicePack, WindowsEdition } from '../windows/world.ts';
 
 /** The initial configuration of a disk in a storage array. */
 export interface DiskSetup {

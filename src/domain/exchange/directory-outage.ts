@@ -4,6 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { canReachDomainController } from '../windows/network.ts';
+import { findDirectoryProblem, reportAccessDenied } from './directory-access.ts';
 import { findSystemAttendant } from './exchange-resources.ts';
 import { mailServiceState } from './mail-state.ts';
 import type { ExchangeVirtualServer } from './world.ts';
@@ -33,13 +34,17 @@ export function isMailAwaitingDirectoryLookup({ directoryAway: outage }: Exchang
   return outage !== undefined && outage.minutes >= REDISCOVERY_MINUTES;
 }
 
-/** Whether the EVS is up on a node that cannot reach a domain controller. */
-function runsWithoutDirectory(world: World, { id, group }: ExchangeVirtualServer): boolean {
-  const owner = world.entities.group[group]?.owner;
-  return (
-    owner !== undefined && !canReachDomainController(world, owner) && mailServiceState(world, id) === 'up'
-  );
+/** Returns the reason why the EVS cannot use Active Directory from its current node, or null. */
+function findCurrentProblem(
+  world: World,
+  evs: ExchangeVirtualServer,
+): ReturnType<typeof findDirectoryProblem> {
+  const owner = world.entities.group[evs.group]?.owner;
+  return owner === undefined ? null : findDirectoryProblem(world, evs, owner);
 }
+
+const runsWithoutDirectory = (world: World, evs: ExchangeVirtualServer): boolean =>
+  findCurrentProblem(world, evs) !== null && mailServiceState(world, evs.id) === 'up';
 
 const timerOf = (id: EvsId): string => `directory:${id}`;
 
@@ -59,7 +64,10 @@ function affectsDirectory(tx: Tx): boolean {
     tx.changed('device', 'port', 'cable', 'node', 'nic') ||
     tx.ran('computer', 'link', 'power') ||
     tx.changedAround() ||
-    rows(tx.world, 'evs').some(({ directoryAway }) => directoryAway !== undefined)
+    tx.changedDirectory() ||
+    rows(tx.world, 'evs').some(
+      ({ directoryAway, directoryServers }) => (directoryAway ?? directoryServers) !== undefined,
+    )
   );
 }
 
@@ -92,9 +100,16 @@ function namesOf({ world }: Tx, evs: ExchangeVirtualServer): { resource: string;
 
 function emitOutageEvents(tx: Tx, evs: ExchangeVirtualServer, minutes: number): void {
   const data = namesOf(tx, evs);
-  if (minutes === FIRST_LOOKUP_MINUTES || minutes === RETRY_MINUTES)
-    tx.emit('directory.silent', evs.id, { ...data, again: minutes === RETRY_MINUTES }, 'error');
-  else if (minutes % REDISCOVERY_MINUTES === 0) tx.emit('directory.notFound', evs.id, data, 'error');
+  if (findCurrentProblem(tx.world, evs) === 'directoryAccessDenied') {
+    if (minutes === RETRY_MINUTES || minutes % REDISCOVERY_MINUTES === 0)
+      reportAccessDenied(tx, evs.id, data, false);
+  } else if (minutes === FIRST_LOOKUP_MINUTES || minutes === RETRY_MINUTES) {
+    // Global catalogs are still discovered automatically when only the domain controllers are listed (O-48).
+    const catalogs = canReachDomainController(tx.world, tx.get('group', evs.group).owner)
+      ? { hasCatalogs: true }
+      : {};
+    tx.emit('directory.silent', evs.id, { ...data, again: minutes === RETRY_MINUTES, ...catalogs }, 'error');
+  } else if (minutes % REDISCOVERY_MINUTES === 0) tx.emit('directory.notFound', evs.id, data, 'error');
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { SimTime } from '#kernel';
-import type { EvsId, NodeId } from '../core/ids.ts';
+import type { DeviceId, EvsId, NodeId } from '../core/ids.ts';
 import type { ServicePack } from '../windows/world.ts';
 import type { LogStream, ServerDatabaseFields, StoreDatabaseFields } from './databases/world.ts';
 
@@ -122,6 +122,8 @@ export interface ExchangeVirtualServer extends ServerDatabaseFields {
    * is no directory outage.
    */
   readonly directoryAway?: { readonly minutes: number };
+  /** The domain controllers entered on the Directory Access tab. Absent for automatic discovery (O-48). */
+  readonly directoryServers?: readonly DeviceId[];
   /**
    * The time at which users first had mailbox access, or null before that. Downtime is counted from this
    * time.

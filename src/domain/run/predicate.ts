@@ -58,6 +58,10 @@ export type Predicate =
   | { readonly kind: 'mailRecovered'; readonly evs: string }
   /** At least half of each log drive is free. */
   | { readonly kind: 'logSpaceFree'; readonly evs: string }
+  /** The EVS is running with Kerberos enabled and an intact computer object (O-1, O-10). */
+  | { readonly kind: 'kerberosWorking'; readonly evs: string }
+  /** The EVS is running and can use a domain controller (O-33, O-48). */
+  | { readonly kind: 'directoryAvailable'; readonly evs: string }
   /** Monitoring and Status shows the EVS as available (E-72). */
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 

@@ -14,6 +14,7 @@ import {
   listMailLosses,
 } from '../exchange/databases/recovery-status.ts';
 import { getEvsMonitoringStatus } from '../exchange/exchange-servers.ts';
+import { isKerberosWorking } from '../exchange/kerberos.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import {
   areAllMailboxesMounted,
@@ -135,6 +136,10 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     (world, evs) =>
       countDismountedMailboxes(world, evs) === 0 &&
       !listMailLosses(world).some(({ server }) => server === evs.name),
+  ),
+  kerberosWorking: onServer(isKerberosWorking),
+  directoryAvailable: onServer(
+    (world, evs) => evs.directoryAway === undefined && mailServiceState(world, evs.id) === 'up',
   ),
   logSpaceFree: onServer(hasLogSpace),
   redundancyRestored: (world) =>

@@ -96,6 +96,8 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   evsUpgraded: allOrNothing,
+  kerberosWorking: allOrNothing,
+  directoryAvailable: allOrNothing,
   evsOnline: (world, { count }) => ({ parts: onlineEvsItems(world), wanted: count }),
   everyoneServed: (world) => ({ parts: fullyAvailableEvsItems(world) }),
   shiftOver: (world) => ({

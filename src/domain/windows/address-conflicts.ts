@@ -4,6 +4,7 @@ import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';
 import { isWindowsRunning } from './computers.ts';
+import { getControllerName, listDomainControllers } from './directory/controllers.ts';
 import { allPortals } from './iscsi.ts';
 import { nicAddresses } from './nic-teams.ts';
 
@@ -25,9 +26,9 @@ export function findAddressOwner(world: World, address: string, except: NicId | 
     ({ port, array, ...own }) => port !== except && own.address === address && isDeviceOn(world, array),
   );
   if (portal !== undefined) return world.entities.device[portal.array]?.name ?? '';
-  const { controller, controllerAddress, gateway } = world.directory;
-  if (address === controllerAddress) return world.entities.device[controller]?.name ?? '';
-  if (address === gateway) return 'gateway';
+  const controller = listDomainControllers(world).find((one) => one.address === address);
+  if (controller !== undefined) return getControllerName(world, controller);
+  if (address === world.directory.gateway) return 'gateway';
   const resource = rows(world, 'resource').find(
     (row) => row.parameters.address === address && resourceState(world, row.id) === 'Online',
   );
@@ -38,7 +39,7 @@ export function findAddressOwner(world: World, address: string, except: NicId | 
 export function isAddressInUse(world: World, address: string, exceptResource?: string): boolean {
   return (
     rows(world, 'nic').some((nic) => nicAddresses(nic).includes(address)) ||
-    world.directory.controllerAddress === address ||
+    listDomainControllers(world).some((one) => one.address === address) ||
     world.directory.gateway === address ||
     world.surroundings.foreignAddresses.includes(address) ||
     rows(world, 'resource').some(

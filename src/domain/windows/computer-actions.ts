@@ -14,6 +14,8 @@ import {
 } from './computer-facts.ts';
 import { computerMachine } from './computer-machine.ts';
 import { findComputerByDevice, nicsOf } from './computers.ts';
+import { renewComputerToken } from './directory/exchange-groups.ts';
+import { applyGroupPolicy } from './directory/group-policy.ts';
 import { failRunningJobs } from './failed-jobs.ts';
 import { findConflictingNic } from './network.ts';
 import { emitLinkEvent } from './nic-team-changes.ts';
@@ -60,6 +62,8 @@ function handleStarted(tx: Tx, node: ComputerNode, params: Readonly<Record<strin
   const unexpectedShutdown = params.unexpectedShutdown === true;
   applyPendingDomainJoin(tx, node);
   applyPendingServicePack(tx, node.id);
+  renewComputerToken(tx, node.id);
+  applyGroupPolicy(tx, node.id);
   awaitLogon(tx, node);
   restoreTargets(tx, node);
   tx.emit('computer.started', node.id, { node: node.name, unexpectedShutdown });

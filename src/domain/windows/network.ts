@@ -5,6 +5,8 @@ import type { World } from '../core/world.ts';
 import { portLinkState, segmentHasUplink } from '../hardware/devices.ts';
 import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import { computerState } from './computers.ts';
+import { listDomainControllers } from './directory/controllers.ts';
+import type { DomainController } from './directory/world.ts';
 import { activeNicPort, getNicSegmentId } from './nic-teams.ts';
 import type { Nic } from './world.ts';
 
@@ -74,35 +76,50 @@ export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
   );
 }
 
-/** Returns the segments connected to the domain controller, or an empty list if it is off. */
-export function domainControllerSegments(world: World): readonly string[] {
+/** Returns the segments connected to a domain controller, or an empty list if it is off. Defaults to the first. */
+export function domainControllerSegments(
+  world: World,
+  device = world.directory.controller,
+): readonly string[] {
   const { on, segment } = getDerivedWiringState(world);
-  const controller = world.entities.device[world.directory.controller];
+  const controller = world.entities.device[device];
   if (controller === undefined || !on.has(controller.id)) return [];
   return controller.ports.map((port) => segment.get(port)).filter((name) => name !== undefined);
 }
 
-/** Whether the connection is operational and on the domain controller's segment and subnet. */
-export function nicReachesDomainController(world: World, nic: Nic): boolean {
+/** Whether the connection is operational and on a domain controller's segment and subnet. Defaults to the first. */
+export function nicReachesDomainController(world: World, nic: Nic, controller?: DomainController): boolean {
   const segment = getNicSegmentId(world, nic);
   return (
     segment !== null &&
     isNicOperational(world, nic) &&
-    domainControllerSegments(world).includes(segment) &&
-    sameSubnet(nic.address, world.directory.controllerAddress, nic.mask)
+    domainControllerSegments(world, controller?.device).includes(segment) &&
+    sameSubnet(nic.address, controller?.address ?? world.directory.controllerAddress, nic.mask)
   );
 }
 
-/** Whether any of the computer's connections uses the domain controller as a DNS server (L-46). */
+const queriesDnsServer = (world: World, node: NodeId, { address }: DomainController): boolean =>
+  rows(world, 'nic').some((nic) => nic.node === node && nic.dns.includes(address));
+
+const connectsTo = (world: World, node: NodeId, controller: DomainController): boolean =>
+  rows(world, 'nic').some((nic) => nic.node === node && nicReachesDomainController(world, nic, controller));
+
+/** Whether any of the computer's connections uses a domain controller as a DNS server (L-46). */
 export function usesDomainDns(world: World, node: NodeId): boolean {
-  const { controllerAddress } = world.directory;
-  return rows(world, 'nic').some((nic) => nic.node === node && nic.dns.includes(controllerAddress));
+  return listDomainControllers(world).some((one) => queriesDnsServer(world, node, one));
 }
 
-/** Whether the computer can locate the domain controller through DNS and connect to it. */
+/** Whether the computer can locate a domain controller through DNS and connect to it. */
 export function canReachDomainController(world: World, node: NodeId): boolean {
-  if (!usesDomainDns(world, node)) return false;
-  return rows(world, 'nic').some((nic) => nic.node === node && nicReachesDomainController(world, nic));
+  return listDomainControllers(world).some(
+    (one) => queriesDnsServer(world, node, one) && connectsTo(world, node, one),
+  );
+}
+
+/** Lists the domain controllers that respond to the computer. Without DNS, it finds none of them. */
+export function listReachableControllers(world: World, node: NodeId): readonly DomainController[] {
+  const connected = listDomainControllers(world).filter((one) => connectsTo(world, node, one));
+  return connected.some((one) => queriesDnsServer(world, node, one)) ? connected : [];
 }
 
 /**

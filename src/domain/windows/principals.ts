@@ -33,3 +33,8 @@ export interface ExchangeDelegation {
   readonly account: string;
   readonly role: ExchangeRole;
 }
+
+/** The groups that DomainPrep creates. The first contains the servers, and the second contains the first (O-30). */
+export const exchangeGroups = ['Exchange Domain Servers', 'Exchange Enterprise Servers'] as const;
+
+export type ExchangeGroup = (typeof exchangeGroups)[number];

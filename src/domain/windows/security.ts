@@ -88,10 +88,17 @@ const unassignedByDefault: readonly UserRight[] = ['actAsSystem', 'logOnAsServic
  * Cluster service account its required rights (L-48).
  */
 export function listUserRightHolders(world: World, node: ComputerNode, right: UserRight): readonly string[] {
-  const changed = node.userRights?.[right];
-  if (changed !== undefined) return changed;
+  return node.userRights?.[right] ?? listDefaultUserRightHolders(world, node, right);
+}
+
+/** Returns the initial holders of a right on a cluster node, or on any other computer if `node` is undefined. */
+export function listDefaultUserRightHolders(
+  world: World,
+  node: ComputerNode | undefined,
+  right: UserRight,
+): readonly string[] {
   const builtIn = unassignedByDefault.includes(right) ? [] : [localAdministratorsGroup];
-  return requiredClusterServiceRights.includes(right)
+  return node !== undefined && requiredClusterServiceRights.includes(right)
     ? [...builtIn, ...serviceAccountOn(world, node)]
     : builtIn;
 }

@@ -1,8 +1,7 @@
 import type { SimTime } from '#kernel';
-import type { AccountId, DeviceId, JobId, NicId, NodeId, PortId, ResourceId } from '../core/ids.ts';
-import type { RoleHolder } from './directory-roles.ts';
+import type { AccountId, DeviceId, EvsId, JobId, NicId, NodeId, PortId } from '../core/ids.ts';
 import type { IscsiInitiator } from './iscsi-world.ts';
-import type { DomainAdministratorGroup, ExchangeDelegation, UserRight } from './principals.ts';
+import type { DomainAdministratorGroup, UserRight } from './principals.ts';
 import type { RegistryValue } from './registry-values.ts';
 
 /** A Windows computer's software and settings. The statechart `computer:<node id>` holds its run state. */
@@ -39,6 +38,10 @@ export interface ComputerNode {
   readonly startMode: StartMode;
   /** Whether the node's stored Cluster service password no longer matches Active Directory (F-25). */
   readonly servicePasswordStale: boolean;
+  /** The outdated password that the node stores, if it is known. The directory can be set to it again. */
+  readonly storedServicePassword?: string | undefined;
+  /** Whether the computer's token lacks Exchange Domain Servers. A restart renews it (O-31, F2-20). */
+  readonly lacksExchangeGroup?: true;
   /** Whether the node was evicted while unreachable and still has its old configuration (N-28, N-32a). */
   readonly staleConfiguration: boolean;
   /** The installed Windows components, in display order (E-33). */
@@ -160,40 +163,13 @@ export interface Account {
   readonly mustChangePassword: boolean;
   /** The account's domain administrator groups. Absent until the default is changed. */
   readonly groups?: readonly DomainAdministratorGroup[];
-}
-
-/** The Active Directory domain's state. */
-export interface Directory {
-  readonly domain: string;
-  readonly netbiosName: string;
-  /** The domain controller's device ID. */
-  readonly controller: DeviceId;
-  /** The IP address of the domain controller, which is also the DNS server. */
-  readonly controllerAddress: string;
-  readonly gateway: string;
-  /** Whether ForestPrep has extended the forest for Exchange (E-39b). */
-  readonly forestPrepared: boolean;
-  /** Whether DomainPrep has created the Exchange groups in the domain (E-39b). */
-  readonly domainPrepared: boolean;
-  readonly administrativeGroups: readonly string[];
-  readonly routingGroups: readonly string[];
-  /** The SMTP domains in the recipient policies (E-36). Absent if the level does not use them. */
-  readonly smtpDomains?: readonly string[];
-  /** Exchange role assignments (E-35). Absent while only the domain Administrator has a role. */
-  readonly exchangeDelegations?: readonly ExchangeDelegation[];
-  /** Exchange server roles that have been transferred (E-68). By default, the first server holds them. */
-  readonly serverRoles?: readonly RoleHolder[];
-  /** The computer objects for Network Name resources, if any (O-1). */
-  readonly computerObjects?: readonly ComputerObject[];
-}
-
-/**
- * A computer object that the Cluster service created for a Kerberos-enabled Network Name. It remains after
- * the resource is deleted (O-13).
- */
-export interface ComputerObject {
-  readonly name: string;
-  readonly resource: ResourceId;
+  /** A disabled or locked account cannot log on, but its running sessions continue (O-26). */
+  readonly disabled?: boolean;
+  readonly locked?: boolean;
+  /** Whether a short password was set while policy prevented a LAN Manager hash from being stored (K-27). */
+  readonly lacksLmHash?: boolean;
+  /** The user's mailbox. It is unusable until the Recipient Update Service assigns an address (O-63). */
+  readonly mailbox?: { readonly server: EvsId; readonly hasAddress: boolean };
 }
 
 /**

@@ -188,7 +188,13 @@ function changePassword(call: SubcommandCall): ProgramResponse {
   );
   if (password === undefined || oldPassword === undefined || more.length > 0)
     return usageErrorResponse('cluster', 'usage.twoPasswords');
-  const command = { type: 'changeServicePassword', password, oldPassword } as const;
+  const command = {
+    type: 'changeServicePassword',
+    password,
+    oldPassword,
+    force: hasOption(call, 'force'),
+    skipDirectory: hasOption(call, 'skipDc'),
+  } as const;
   // A test that would fail is submitted, so that it reports the same error as a real attempt (O-21).
   if (hasOption(call, 'test') && validateCommand(call.world, command).ok)
     return outputResponse([messageLine('cluster.passwordTested')]);

@@ -19,6 +19,7 @@ import type { JobOf } from '../../windows/world.ts';
 import { analyzeConfiguration, hasAnalysisErrors } from '../analysis/analysis.ts';
 import { addDetectedNetworks, markNodeAsMember, startInterfaceMonitoring } from '../cluster-setup.ts';
 import { quorumKind } from '../membership/quorum-kind.ts';
+import { isClusterAuthenticationBroken } from '../membership/service-logon.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
 import { checkClusterReachable } from './cluster-checks.ts';
 import { checkServiceAccountCredentials, checkUserCanSetUpNode } from './service-account.ts';
@@ -55,6 +56,10 @@ function validateAddNode(world: World, { node, from = node, password }: CommandP
         { node },
       ),
     () => checkServiceAccountCredentials(world, cluster?.serviceAccount ?? '', password),
+    () =>
+      rejectIf(isClusterAuthenticationBroken(world), 'account.noLmHash', {
+        account: cluster?.serviceAccount ?? '',
+      }), // K-27
   ]);
 }
 

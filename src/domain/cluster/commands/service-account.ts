@@ -1,7 +1,8 @@
-import { type CheckResult, rejectIf } from '../../core/checks.ts';
+import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import type { World } from '../../core/world.ts';
 import { findAccountByName } from '../../windows/accounts.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import { checkAccountUsable } from '../../windows/commands/directory-support.ts';
 import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
 
 /** Checks that the account exists and that its password is correct and does not have to be changed (L-47). */
@@ -11,7 +12,8 @@ export function checkServiceAccountCredentials(world: World, name: string, passw
     rejectIf(account === undefined, 'account.unknown', { account: name }) ??
     rejectIf(password === '', 'password.missing', { account: name }) ??
     rejectIf(account?.password !== password, 'account.wrongPassword', { account: name }) ??
-    rejectIf(account?.mustChangePassword === true, 'account.mustChangePassword', { account: name })
+    rejectIf(account?.mustChangePassword === true, 'account.mustChangePassword', { account: name }) ??
+    checkAccountUsable(assertDefined(account))
   );
 }
 

@@ -40,7 +40,14 @@ import type { Group, Resource } from '../world.ts';
 import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
 import { quorumKind } from './quorum-kind.ts';
-import { isServicePasswordRejected, missingStartupRights, recordActAsSystemRight } from './service-logon.ts';
+import {
+  findServiceAccountBlock,
+  isClusterAuthenticationBroken,
+  isServicePasswordRejected,
+  missingStartupRights,
+  recordActAsSystemRight,
+  reportLogonFailure,
+} from './service-logon.ts';
 
 const nodeOf = (chartId: string): NodeId => chartId.slice('clussvc:'.length) as NodeId;
 const nameOf = (world: World, node: NodeId): string => world.entities.node[node]?.name ?? node;
@@ -61,9 +68,11 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
     logsOn:
       node !== undefined &&
       !isServicePasswordRejected(world, node) &&
+      findServiceAccountBlock(world) === null &&
       missingStartupRights(world, node).length === 0 &&
       canReachDomainController(world, id),
-    joinBarred: joinBarred(world, id) || clockSkewPreventsJoin(world, id),
+    joinBarred:
+      joinBarred(world, id) || clockSkewPreventsJoin(world, id) || isClusterAuthenticationBroken(world),
     leavesQuorum: node?.startMode === 'fixQuorum' && !hasOtherActiveNode(world, id),
     secondCluster:
       hasOtherActiveNode(world, id) && (node?.startMode === 'fixQuorum' || isFixQuorumMode(world)),
@@ -174,17 +183,9 @@ function clearStartSwitches(tx: Tx, node: NodeId): void {
   if (tx.get('node', node).startMode !== 'normal') tx.patch('node', node, { startMode: 'normal' });
 }
 
-/** Logs a failed Cluster service logon, or the missing rights that prevented it (V-50, V-53). */
 function logonFailed(tx: Tx, chartId: string): void {
-  const node = nodeOf(chartId);
-  const row = tx.get('node', node);
-  const wrongPassword = isServicePasswordRejected(tx.world, row);
-  const missing = missingStartupRights(tx.world, row);
-  if (!wrongPassword && canReachDomainController(tx.world, node) && missing.length > 0) {
-    const account = tx.world.cluster?.serviceAccount ?? '';
-    tx.emit('service.rightsMissing', node, { node: row.name, account, rights: missing.join(',') }, 'error');
-  } else tx.emit('service.logonFailed', node, { node: row.name, wrongPassword }, 'error');
-  clearStartSwitches(tx, node);
+  reportLogonFailure(tx, tx.get('node', nodeOf(chartId)));
+  clearStartSwitches(tx, nodeOf(chartId));
 }
 
 function couldNotStart(tx: Tx, chartId: string): void {
@@ -194,7 +195,9 @@ function couldNotStart(tx: Tx, chartId: string): void {
   const row = tx.get('node', node);
   if (others && clockSkewPreventsJoin(tx.world, node))
     tx.emit('clock.skewed', node, { ...clockSkewErrorParams(row) }, 'warning'); // F-31
-  if (others && facts(tx.world, chartId).sponsorFound) tx.emit('node.joinFailed', node, data, 'error');
+  const hasSponsor = others && facts(tx.world, chartId).sponsorFound;
+  if (hasSponsor && isClusterAuthenticationBroken(tx.world)) tx.emit('node.joinDenied', node, data, 'error');
+  else if (hasSponsor) tx.emit('node.joinFailed', node, data, 'error');
   else if (others) tx.emit('node.cannotReachMembers', node, data, 'error');
   tx.emit('node.couldNotJoinOrForm', node, { node: nameOf(tx.world, node) }, 'error');
   clearStartSwitches(tx, node);

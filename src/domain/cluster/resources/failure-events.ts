@@ -1,6 +1,7 @@
 import type { ResourceId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
+import { reportAccessDenied } from '../../exchange/directory-access.ts';
 import { findEvsInGroup } from '../../exchange/exchange-resources.ts';
 import { getExchangeBuild } from '../../exchange/versions.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
@@ -31,6 +32,16 @@ const reportVersionMismatch: Report = (tx, { id, group }, names) => {
   tx.emit('exchange.versionMismatch', id, { ...names, evs: evs.name, ...builds }, 'error');
 };
 
+const reportObjectProblem =
+  (problem: string): Report =>
+  (tx, { id, parameters }, names) =>
+    tx.emit(
+      'resource.computerObjectUnusable',
+      id,
+      { ...names, name: parameters.networkName ?? '', problem },
+      'error',
+    );
+
 /** The additional events that Windows logs for each failure reason. */
 const reports: Readonly<Record<string, Report>> = {
   duplicateAddress: (tx, { id, parameters }, names) =>
@@ -43,6 +54,14 @@ const reports: Readonly<Record<string, Report>> = {
     tx.emit('resource.noComputerObject', id, { ...names, existed: wasOnline(tx, id) }, 'error'),
   kerberosMissing: (tx, { id, parameters }, names) =>
     tx.emit('resource.kerberosMissing', id, { ...names, name: parameters.networkName ?? '' }, 'error'),
+  objectDeleted: reportObjectProblem('objectDeleted'),
+  objectDisabled: reportObjectProblem('objectDisabled'),
+  objectAccessDenied: reportObjectProblem('objectAccessDenied'),
+  objectQuotaExceeded: reportObjectProblem('objectQuotaExceeded'),
+  directoryAccessDenied: (tx, { id }, { resource, node }) =>
+    reportAccessDenied(tx, id, { resource, node }, true),
+  notInExchangeGroup: (tx, { id }, names) =>
+    tx.emit('exchange.notInDomainServers', id, { ...names }, 'error'),
   clockSkewed: (tx, _resource, { node }) => {
     const row = findNodeByName(tx.world, node);
     if (row !== undefined) tx.emit('clock.skewed', row.id, { ...clockSkewErrorParams(row) }, 'warning');

@@ -2,11 +2,14 @@ import { addDelay, ms, type SimTime } from '#kernel';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { findDirectoryProblem } from '../../exchange/directory-access.ts';
+import { findEvsInGroup } from '../../exchange/exchange-resources.ts';
 import { findExchangeVersionMismatch } from '../../exchange/exchange-upgrade.ts';
 import { hasBindingConflict } from '../../exchange/protocol-bindings.ts';
 import { isResourceServiceDisabled } from '../../exchange/protocol-services.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { exceedsKerberosSkew } from '../../windows/clock.ts';
+import { hasExchangeGroupToken } from '../../windows/directory/exchange-groups.ts';
 import { isServiceInstalled } from '../../windows/installed-services.ts';
 import {
   canReachDomainController,
@@ -22,7 +25,7 @@ import { listClusterNodes } from '../members.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import type { Resource, ResourceProcessFault, ResourceTypeName } from '../world.ts';
 import { findMissingRequirement, getResourceConfig } from './completeness.ts';
-import { hasComputerObject } from './computer-objects.ts';
+import { findComputerObjectOf, findComputerObjectProblem } from './computer-objects.ts';
 import { findPathOrShareProblem } from './program-checks.ts';
 import { getTypePollIntervals } from './resource-types.ts';
 
@@ -55,13 +58,25 @@ function withoutNetbios(world: World, addresses: Resource['dependsOn']): boolean
   return addresses.every((id) => world.entities.resource[id]?.parameters.enableNetbios === false);
 }
 
+/**
+ * Checks a name's computer object. Without a domain controller, the name of an existing EVS starts with its
+ * stored password [SIM], so that the System Attendant reports the missing directory (O-59).
+ */
+function objectProblem(world: World, resource: Resource, owner: NodeId): Problem {
+  if (canReachDomainController(world, owner)) return findComputerObjectProblem(world, resource);
+  const hasPassword =
+    findEvsInGroup(world, { id: resource.group }) !== undefined &&
+    findComputerObjectOf(world, resource) !== undefined;
+  return resource.parameters.requireKerberos === true && !hasPassword ? 'noDirectory' : null; // V-48
+}
+
 /** Checks whether a Network Name resource can come online (F-22, F-23, R-58). */
-function nameProblem(world: World, { parameters, dependsOn }: Resource, owner: NodeId): Problem {
+function nameProblem(world: World, resource: Resource, owner: NodeId): Problem {
   if (world.entities.node[owner]?.actsAsSystem === false) return 'rightMissing'; // F-26
+  const { parameters, dependsOn } = resource;
   const { networkName = '', requireDns = false, requireKerberos = false } = parameters;
-  if (requireKerberos && !canReachDomainController(world, owner)) return 'noDirectory'; // V-48
-  if (!requireKerberos && canReachDomainController(world, owner) && hasComputerObject(world, networkName))
-    return 'kerberosMissing'; // O-7
+  const problem = objectProblem(world, resource, owner);
+  if (problem !== null) return problem;
   const node = world.entities.node[owner];
   if (requireKerberos && node !== undefined && exceedsKerberosSkew(node)) return 'clockSkewed'; // F-31
   if (world.surroundings.foreignNames.some((name) => name.toLowerCase() === networkName.toLowerCase()))
@@ -117,8 +132,12 @@ function attendantProblem(world: World, resource: Resource, owner: NodeId): Prob
       );
     });
   if (hostsAnotherEvs) return 'secondEvsOnNode'; // E-60
-  if (!canReachDomainController(world, owner)) return 'directoryUnreachable'; // F-27
-  return exchangeProblem(world, resource, owner) ?? findExchangeVersionMismatch(world, resource, owner);
+  return (
+    findDirectoryProblem(world, findEvsInGroup(world, { id: resource.group }), owner) ??
+    exchangeProblem(world, resource, owner) ??
+    (hasExchangeGroupToken(world, owner) ? null : 'notInExchangeGroup') ??
+    findExchangeVersionMismatch(world, resource, owner)
+  );
 }
 
 const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {

@@ -11,11 +11,12 @@ import {
   getNodeByName,
 } from '../../windows/commands/computer-checks.ts';
 import { checkLocalAdmin, checkUserInGroups } from '../../windows/commands/permission-checks.ts';
+import type { Directory } from '../../windows/directory/world.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { DomainAdministratorGroup } from '../../windows/principals.ts';
 import { domainPrincipalExists, normalizePrincipalName } from '../../windows/security.ts';
-import type { Directory, Job, JobStep } from '../../windows/world.ts';
+import type { Job, JobStep } from '../../windows/world.ts';
 
 /** The settings that differ between ForestPrep and DomainPrep (E-39b). */
 export interface DirectoryPrepConfig {
@@ -97,8 +98,7 @@ export function finishDirectoryPrep(
 }
 
 /**
- * Builds the shared part of the ForestPrep and DomainPrep specs. Repeating either command produces a warning
- * and changes nothing.
+ * Builds the shared part of the ForestPrep and DomainPrep specs. Repeating either command produces a warning.
  */
 export function createDirectoryPrepSpec(
   preparation: DirectoryPrepConfig,

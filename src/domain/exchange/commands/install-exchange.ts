@@ -13,6 +13,7 @@ import {
 } from '../../windows/commands/computer-checks.ts';
 import { checkExchangeFullAdmin, checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
 import { missingExchangePrerequisites } from '../../windows/components.ts';
+import { setExchangeGroupMember } from '../../windows/directory/exchange-groups.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import type { ComputerNode, ExchangeComponent, JobOf } from '../../windows/world.ts';
@@ -105,6 +106,7 @@ export function finishInstallExchange(tx: Tx, job: JobOf<'installExchange'>): st
     const startTypes = { POP3Svc: 'manual', IMAP4Svc: 'manual' } as const; // Z-8: every EVS runs them
     tx.patch('node', id, { exchange: { path, components, version }, startTypes });
   } else tx.patch('node', id, { exchange: { path, components } });
+  setExchangeGroupMember(tx, 'Exchange Domain Servers', name, true); // O-30
   tx.emit(exchange === null ? 'exchange.installed' : 'exchange.upgraded', id, { node: name, path });
   return null;
 }

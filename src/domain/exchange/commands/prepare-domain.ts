@@ -2,6 +2,8 @@ import { z } from 'zod/mini';
 import { rejectIf } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
+import { setExchangeGroupMember } from '../../windows/directory/exchange-groups.ts';
+import { grantsExchangeAuditing, setExchangeAuditing } from '../../windows/directory/group-policy.ts';
 import type { JobOf } from '../../windows/world.ts';
 import {
   createDirectoryPrepSpec,
@@ -22,6 +24,12 @@ const domain: DirectoryPrepConfig = {
   steps: ['preparation.check', 'preparation.groups', 'preparation.permissions'],
   first: ({ directory }) => rejectIf(!directory.forestPrepared, 'exchange.forestNotPrepared'),
   groups: ['Domain Admins'],
+  // Running DomainPrep again restores the nested group and its user right (O-35).
+  finish(tx) {
+    setExchangeGroupMember(tx, 'Exchange Enterprise Servers', 'Exchange Domain Servers', true);
+    if (!grantsExchangeAuditing(tx.world.directory.policies?.domainControllers))
+      setExchangeAuditing(tx, true);
+  },
 };
 
 declare module '../../windows/world.ts' {

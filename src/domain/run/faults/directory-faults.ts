@@ -1,6 +1,14 @@
 import { minutes } from '#kernel';
-import { listClusterNodes } from '../../cluster/members.ts';
-import { rows } from '../../core/tables.ts';
+import { findClusterServiceAccount } from '../../cluster/members.ts';
+import { findComputerObjectOf, updateComputerObject } from '../../cluster/resources/computer-objects.ts';
+import { findResourceByName, rows } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
+import type { World } from '../../core/world.ts';
+import {
+  invalidateServicePasswords,
+  storeServicePassword,
+} from '../../windows/commands/directory-support.ts';
+import { grantsExchangeAuditing, setExchangeAuditing } from '../../windows/directory/group-policy.ts';
 import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
 /** DNS does not accept name registrations (F-23, R-58). */
@@ -21,19 +29,54 @@ const passwordChangedFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['cluster'],
   targets: 'cluster',
-  inject(tx) {
-    for (const { id } of listClusterNodes(tx.world)) tx.patch('node', id, { servicePasswordStale: true });
-  },
+  inject: invalidateServicePasswords,
   heal(tx) {
-    for (const { id } of rows(tx.world, 'node')) tx.patch('node', id, { servicePasswordStale: false });
+    const password = findClusterServiceAccount(tx.world)?.password;
+    for (const node of rows(tx.world, 'node').filter((one) => one.servicePasswordStale))
+      storeServicePassword(tx, node, password);
   },
   healed: (world) => rows(world, 'node').every((node) => !node.servicePasswordStale),
+};
+
+function findObject(world: World, resource: string) {
+  const row = findResourceByName(world, resource);
+  return row && findComputerObjectOf(world, row);
+}
+
+function setDeleted(tx: Tx, resource: string, deleted: boolean): void {
+  const object = findObject(tx.world, resource);
+  if (object !== undefined && (object.deleted ?? false) !== deleted)
+    updateComputerObject(tx, object, deleted ? 'delete' : 'restore');
+}
+
+/**
+ * A cleanup script deletes the computer object of a network name. The name stays online, but fails at the next
+ * failover (F2-15). A name without Kerberos has no object and is not affected.
+ */
+const objectDeletedFault: FaultSpec = {
+  hits: ['resource'],
+  targets: 'resources',
+  resourceType: 'Network Name',
+  inject: (tx, hit) => setDeleted(tx, hit, true),
+  heal: (tx, hit) => setDeleted(tx, hit, false),
+  healed: (world, hit) => findObject(world, hit)?.deleted !== true,
+};
+
+/** A security template removes the auditing right of the Exchange servers from the domain controllers (F2-17). */
+const auditRightRemovedFault: FaultSpec = {
+  hits: ['cluster'],
+  targets: 'cluster',
+  inject: (tx) => setExchangeAuditing(tx, false),
+  heal: (tx) => setExchangeAuditing(tx, true),
+  healed: (world) => grantsExchangeAuditing(world.directory.policies?.domainControllers),
 };
 
 declare module './fault-kinds.ts' {
   interface FaultKindRegistry {
     readonly dns: true;
     readonly passwordChanged: true;
+    readonly objectDeleted: true;
+    readonly auditRightRemoved: true;
   }
 }
 
@@ -41,4 +84,6 @@ declare module './fault-kinds.ts' {
 export const directoryFaults = {
   dns: dnsFault,
   passwordChanged: passwordChangedFault,
+  objectDeleted: objectDeletedFault,
+  auditRightRemoved: auditRightRemovedFault,
 } satisfies FaultSpecsByKind;

@@ -4,7 +4,7 @@ import { listAllStores } from '../../exchange/stores.ts';
 import { type CauseRole, causeRoles, type Diagnosis, type IncidentCause } from './incident.ts';
 
 /** The components that are neither devices nor cluster objects. */
-export const serviceComponents = ['service-account', 'dns-service', 'router'] as const;
+export const serviceComponents = ['service-account', 'active-directory', 'dns-service', 'router'] as const;
 
 /** A component that an incident report can name. */
 export interface IncidentComponent {

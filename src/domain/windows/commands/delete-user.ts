@@ -1,4 +1,5 @@
 import { z } from 'zod/mini';
+import { findClusterServiceAccount } from '../../cluster/members.ts';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isBuiltInAdministrator } from '../accounts.ts';
@@ -7,7 +8,7 @@ import {
   checkAccountExists,
   checkDomainAdmin,
   getAccountByName,
-  invalidateServicePassword,
+  invalidateServicePasswords,
   isLastExchangeFullAdmin,
   revokeAccountPermissions,
   sourceComputerSchemaFields,
@@ -35,7 +36,7 @@ export const deleteUser: CommandSpec<DeleteUser> = {
     ]),
   execute(tx, { name }) {
     const account = getAccountByName(tx.world, name);
-    invalidateServicePassword(tx, account);
+    if (findClusterServiceAccount(tx.world)?.id === account.id) invalidateServicePasswords(tx);
     revokeAccountPermissions(tx, account);
     tx.remove('account', account.id);
     tx.emit('account.deleted', account.id, { account: account.name });

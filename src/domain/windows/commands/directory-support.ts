@@ -6,8 +6,9 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
 import { findAccountByName } from '../accounts.ts';
+import { listDomainControllers } from '../directory/controllers.ts';
 import { exchangeDelegations } from '../security.ts';
-import type { Account } from '../world.ts';
+import type { Account, ComputerNode } from '../world.ts';
 import { checkUserInGroups } from './permission-checks.ts';
 
 /** Identifies the computer from which a command is issued. The logged-on user's permissions apply. */
@@ -23,11 +24,11 @@ export interface SourceComputerFields {
 const MIN_PASSWORD_LENGTH = 7;
 
 export function checkDomainControllerOn(world: World): CheckResult {
-  const { controller, domain } = world.directory;
-  return rejectIf(!isDeviceOn(world, controller), 'directory.unreachable', { domain });
+  const isAnyOn = listDomainControllers(world).some(({ device }) => isDeviceOn(world, device));
+  return rejectIf(!isAnyOn, 'directory.unreachable', { domain: world.directory.domain });
 }
 
-/** Checks that the domain controller is on and that the user logged on at `from` is in Domain Admins. */
+/** Checks that a domain controller is on and that the user logged on at `from` is in Domain Admins. */
 export function checkDomainAdmin(world: World, { from }: SourceComputerFields): CheckResult {
   return checkDomainControllerOn(world) ?? checkUserInGroups(world, from, ['Domain Admins']);
 }
@@ -53,11 +54,45 @@ export function updateAccount(tx: Tx, account: Account, fields: Partial<Account>
   tx.put('account', account.id, { ...account, ...fields });
 }
 
-/** If this is the Cluster service account, marks the password stored on each node as outdated (F-25). */
-export function invalidateServicePassword(tx: Tx, { id }: Account): void {
-  if (findClusterServiceAccount(tx.world)?.id !== id) return;
-  for (const node of listClusterNodes(tx.world)) tx.patch('node', node.id, { servicePasswordStale: true });
+/** No LAN Manager hash is needed for a password of at least this length (K-27). */
+const MIN_LENGTH_WITHOUT_LM_HASH = 15;
+
+/** Records the password with which the Cluster service logs on at a node. */
+export function storeServicePassword(tx: Tx, node: ComputerNode, password: string | undefined): void {
+  const { storedServicePassword: _old, ...rest } = node;
+  const servicePasswordStale = password !== findClusterServiceAccount(tx.world)?.password;
+  const stored = servicePasswordStale && password !== undefined ? { storedServicePassword: password } : {};
+  tx.put('node', node.id, { ...rest, servicePasswordStale, ...stored });
 }
+
+/** Marks the password on every node as outdated, without recording which one it is (F-25). */
+export function invalidateServicePasswords(tx: Tx): void {
+  for (const { storedServicePassword: _old, ...node } of listClusterNodes(tx.world))
+    tx.put('node', node.id, { ...node, servicePasswordStale: true });
+}
+
+/** Changes a password in Active Directory only. Nodes keep the one that the Cluster service stores (F-25). */
+export function setAccountPassword(
+  tx: Tx,
+  account: Account,
+  fields: Pick<Account, 'password'> & Partial<Account>,
+): void {
+  const lacksLmHash =
+    tx.world.directory.noLmHash === true && fields.password.length < MIN_LENGTH_WITHOUT_LM_HASH;
+  updateAccount(
+    tx,
+    account,
+    lacksLmHash || account.lacksLmHash === true ? { ...fields, lacksLmHash } : fields,
+  );
+  if (findClusterServiceAccount(tx.world)?.id !== account.id) return;
+  for (const node of listClusterNodes(tx.world))
+    storeServicePassword(tx, node, node.servicePasswordStale ? node.storedServicePassword : account.password);
+}
+
+/** Rejects a logon with an account that is disabled or locked out (O-26). */
+export const checkAccountUsable = ({ name: account, disabled, locked }: Account): CheckResult =>
+  rejectIf(disabled === true, 'account.disabled', { account }) ??
+  rejectIf(locked === true, 'account.locked', { account });
 
 /** Whether the account is the only Exchange Full Administrator (E-35). */
 export function isLastExchangeFullAdmin(world: World, name: string): boolean {
@@ -70,7 +105,7 @@ export function revokeAccountPermissions(tx: Tx, { name }: Account): void {
   const without = (list: readonly string[]) => list.filter((entry) => !sameName(entry, name));
   const { directory } = tx.world;
   const delegations = directory.exchangeDelegations?.filter(({ account }) => !sameName(account, name));
-  if (delegations !== undefined) tx.setDirectory({ ...directory, exchangeDelegations: delegations });
+  if (delegations !== undefined) tx.patchDirectory({ exchangeDelegations: delegations });
   for (const { id, localAdministrators, userRights } of rows(tx.world, 'node')) {
     if (localAdministrators !== undefined)
       tx.patch('node', id, { localAdministrators: without(localAdministrators) });

@@ -3,8 +3,8 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import { clockSkewErrorParams, exceedsKerberosSkew } from '../clock.ts';
+import type { Directory } from '../directory/world.ts';
 import { canReachDomainController } from '../network.ts';
-import type { Directory } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 /** The command to join `node` to a domain. `domain` is its DNS name or NetBIOS name. */

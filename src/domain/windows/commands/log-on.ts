@@ -10,7 +10,7 @@ import { canReachDomainController } from '../network.ts';
 import { loggedOnUser, normalizePrincipalName, qualifiedLocalAdminName } from '../security.ts';
 import type { Account, ComputerNode } from '../world.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
-import { checkPasswordPolicy, invalidateServicePassword, updateAccount } from './directory-support.ts';
+import { checkAccountUsable, checkPasswordPolicy, setAccountPassword } from './directory-support.ts';
 
 /**
  * The command to log on to Windows. `account` is a domain account (`clussvc` or `CORP\clussvc`) or a local
@@ -52,6 +52,7 @@ function checkDomainLogon(world: World, node: ComputerNode, command: LogOn): Che
     rejectIf(needsDirectory && !canReachDomainController(world, node.id), 'directory.unreachable') ??
     rejectIf(needsDirectory && exceedsKerberosSkew(node), 'clock.skewed', clockSkewErrorParams(node)) ?? // F-31
     rejectIf(account?.password !== command.password, 'logon.failed', { account: name }) ??
+    (canReachDomainController(world, node.id) ? checkAccountUsable(assertDefined(account)) : null) ??
     checkPasswordChange(assertDefined(account), command)
   );
 }
@@ -68,8 +69,7 @@ function checkLogon(world: World, command: LogOn): CheckResult {
  */
 function changePassword(tx: Tx, account: Account, newPassword: string | undefined): void {
   if (!account.mustChangePassword || newPassword === undefined) return;
-  invalidateServicePassword(tx, account);
-  updateAccount(tx, account, { password: newPassword, mustChangePassword: false });
+  setAccountPassword(tx, account, { password: newPassword, mustChangePassword: false });
   tx.emit('account.passwordReset', account.id, { account: account.name });
 }
 

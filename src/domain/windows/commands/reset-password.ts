@@ -7,9 +7,8 @@ import {
   checkDomainAdmin,
   checkPasswordPolicy,
   getAccountByName,
-  invalidateServicePassword,
+  setAccountPassword,
   sourceComputerSchemaFields,
-  updateAccount,
 } from './directory-support.ts';
 
 /** The command to reset an account's password. It changes the password only in Active Directory (F-25). */
@@ -40,8 +39,7 @@ export const resetPassword: CommandSpec<ResetPassword> = {
     ]),
   execute(tx, { name, password, mustChangePassword }) {
     const account = getAccountByName(tx.world, name);
-    if (password !== account.password) invalidateServicePassword(tx, account);
-    updateAccount(tx, account, { password, mustChangePassword });
+    setAccountPassword(tx, account, { password, mustChangePassword });
     tx.emit('account.passwordReset', account.id, { account: account.name });
   },
 };

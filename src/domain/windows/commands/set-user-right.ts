@@ -3,6 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { isRightDefinedByPolicy, scheduleSecurityRefresh } from '../directory/group-policy.ts';
 import type { UserRight } from '../principals.ts';
 import { localAdministratorsGroup, simulatedUserRights } from '../principals.ts';
 import { domainPrincipalExists, listUserRightHolders, normalizePrincipalName } from '../security.ts';
@@ -19,7 +20,7 @@ export interface SetUserRight {
 }
 
 /** Returns the canonical name of a domain account, a domain group or the local Administrators group. */
-function holderName(world: World, typed: string): string {
+export function holderName(world: World, typed: string): string {
   return sameName(typed.trim(), localAdministratorsGroup)
     ? localAdministratorsGroup
     : normalizePrincipalName(world, typed);
@@ -49,7 +50,7 @@ export const setUserRight: CommandSpec<SetUserRight> = {
   query(world, command) {
     const { node, granted } = command;
     const holder = holderName(world, command.account);
-    return runChecks([
+    const verdict = runChecks([
       () => checkNodeRunning(world, node),
       () => checkLocalAdmin(world, node, node),
       () =>
@@ -61,6 +62,9 @@ export const setUserRight: CommandSpec<SetUserRight> = {
       () =>
         rejectIf(isRightAssigned(world, command, holder) === granted, 'right.alreadySo', { account: holder }),
     ]);
+    return verdict.ok && isRightDefinedByPolicy(world, command.right)
+      ? { ok: true, warnings: [{ reason: 'policy.overwritesRight', params: {} }] }
+      : verdict;
   },
   execute(tx, { node: name, right, account, granted }) {
     const node = getNodeByName(tx.world, name);
@@ -68,6 +72,7 @@ export const setUserRight: CommandSpec<SetUserRight> = {
     const others = listUserRightHolders(tx.world, node, right).filter((entry) => !sameName(entry, holder));
     const holders = granted ? [...others, holder] : others;
     tx.patch('node', node.id, { userRights: { ...node.userRights, [right]: holders } });
+    if (isRightDefinedByPolicy(tx.world, right)) scheduleSecurityRefresh(tx, node.id);
     const data = { node: node.name, right, account: holder };
     tx.emit(granted ? 'account.rightGranted' : 'account.rightTaken', node.id, data);
   },

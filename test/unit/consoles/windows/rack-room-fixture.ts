@@ -13,7 +13,7 @@ import {
 } from '#domain';
 import { ms } from '#kernel';
 import { type DeviceModelName, deviceModels } from '#levels';
-import { exampleActiveDirectory } from '../../../../src/scenarios/lab-setup.ts';
+import { exampleActiveDirectory } from '../../../../src/scenarios/lab-directory.ts';
 
 /**
  * Two servers, a switch, a domain controller and a storage array with two disks. Everything is cabled, but

@@ -1,0 +1,111 @@
+import { z } from 'zod/mini';
+import {
+  type ComputerObjectAction,
+  computerObjectActions,
+  findComputerObject,
+  findDeletedComputerObject,
+  listComputerObjects,
+  updateComputerObject,
+} from '../../../cluster/resources/computer-objects.ts';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
+import type { CommandSpec } from '../../../core/command-spec.ts';
+import { findNodeByName } from '../../../core/tables.ts';
+import type { World } from '../../../core/world.ts';
+import {
+  checkDomainAdmin,
+  type SourceComputerFields,
+  sourceComputerSchemaFields,
+} from '../../commands/directory-support.ts';
+import { findControllerByName } from '../controllers.ts';
+
+/** Prestages a computer object for a network name (O-5). */
+export interface CreateComputerObject extends SourceComputerFields {
+  readonly type: 'createComputerObject';
+  readonly name: string;
+  /** Whether the Cluster service account gets the permissions that it needs on the object (O-6). */
+  readonly grantsPermissions: boolean;
+}
+
+export interface ChangeComputerObject extends SourceComputerFields {
+  readonly type: 'changeComputerObject';
+  readonly name: string;
+  readonly action: ComputerObjectAction;
+}
+
+/** Grants or revokes Create Computer Objects for the Cluster service account (O-5). */
+export interface AllowObjectCreation extends SourceComputerFields {
+  readonly type: 'allowObjectCreation';
+  readonly granted: boolean;
+}
+
+const isServerName = (world: World, name: string): boolean =>
+  (findNodeByName(world, name) ?? findControllerByName(world, name)) !== undefined;
+
+const checkNameFree = (world: World, name: string): CheckResult =>
+  rejectIf(
+    isServerName(world, name) || findComputerObject(world, name) !== undefined,
+    'computerObject.exists',
+    { name },
+  );
+
+export const createComputerObject: CommandSpec<CreateComputerObject> = {
+  type: 'createComputerObject',
+  schema: () =>
+    z.strictObject({ name: z.string(), grantsPermissions: z.boolean(), ...sourceComputerSchemaFields }),
+  place: 'Active Directory Users and Computers ▸ Computers ▸ New ▸ Computer',
+  prompt: 'dsadd computer',
+  query: (world, { name, ...origin }) =>
+    runChecks([
+      () => checkDomainAdmin(world, origin),
+      () => rejectIf(name === '', 'name.empty'),
+      () => rejectIf(name.length > 15, 'name.tooLong', { longest: 15 }),
+      () => rejectIf(!/^[A-Za-z0-9-]+$/.test(name), 'name.invalidCharacters', { name }),
+      () => checkNameFree(world, name),
+    ]),
+  execute(tx, { name, grantsPermissions }) {
+    // A new object has its own password, which a name that is already online does not know.
+    const object = {
+      name,
+      prestaged: true,
+      passwordReset: true,
+      lacksPermissions: !grantsPermissions,
+    } as const;
+    tx.patchDirectory({ computerObjects: [...listComputerObjects(tx.world), object] });
+    tx.emit('computerObject.changed', tx.world.directory.controller, { name, action: 'create' }, 'debug');
+  },
+};
+
+const findTarget = (world: World, { name, action }: ChangeComputerObject) =>
+  (action === 'restore' ? findDeletedComputerObject : findComputerObject)(world, name);
+
+export const changeComputerObject: CommandSpec<ChangeComputerObject> = {
+  type: 'changeComputerObject',
+  schema: () =>
+    z.strictObject({
+      name: z.string(),
+      action: z.enum(computerObjectActions),
+      ...sourceComputerSchemaFields,
+    }),
+  place: 'Active Directory Users and Computers ▸ Computers ▸ computer',
+  prompt: 'dsmod computer',
+  query(world, command) {
+    const { name, action } = command;
+    const missing = action === 'restore' ? 'computerObject.noTombstone' : 'computerObject.unknown';
+    return runChecks([
+      () => checkDomainAdmin(world, command),
+      () => rejectIf(isServerName(world, name), 'computerObject.ofServer', { name }),
+      () => (action === 'restore' ? checkNameFree(world, name) : null),
+      () => rejectIf(findTarget(world, command) === undefined, missing, { name }),
+    ]);
+  },
+  execute: (tx, command) =>
+    updateComputerObject(tx, assertDefined(findTarget(tx.world, command)), command.action),
+};
+
+export const allowObjectCreation: CommandSpec<AllowObjectCreation> = {
+  type: 'allowObjectCreation',
+  schema: () => z.strictObject({ granted: z.boolean(), ...sourceComputerSchemaFields }),
+  place: 'Active Directory Users and Computers ▸ Computers ▸ Properties ▸ Security',
+  query: (world, command) => runChecks([() => checkDomainAdmin(world, command)]),
+  execute: (tx, { granted }) => tx.patchDirectory({ allowsObjectCreation: granted }),
+};
