@@ -7,6 +7,7 @@ import clusterExe from './facts/cluster-exe.json' with { type: 'json' };
 import databaseFailures from './facts/database-failures.json' with { type: 'json' };
 import databases from './facts/databases.json' with { type: 'json' };
 import designs from './facts/designs.json' with { type: 'json' };
+import directoryFailures from './facts/directory-failures.json' with { type: 'json' };
 import exams from './facts/exams.json' with { type: 'json' };
 import exchangeOperations from './facts/exchange-operations.json' with { type: 'json' };
 import exchangeSetup from './facts/exchange-setup.json' with { type: 'json' };
@@ -83,6 +84,7 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...clusterAdministrator,
   ...exams,
   ...activeDirectory,
+  ...directoryFailures,
   ...addresses,
   ...goexchange,
   ...nlbNetworking,
