@@ -16,6 +16,7 @@ const factIds = {
   'node.stateChanged.ended': 'N-18',
   'node.couldNotJoinOrForm': 'N-18',
   'node.joinFailed': 'N-16',
+  'node.joinDenied': 'V-3',
   'node.cannotReachMembers': 'V-29',
   'node.joined.here': 'N-15',
   'node.joined.elsewhere': 'N-15',
@@ -83,6 +84,7 @@ const factIds = {
   'resource.duplicateAddress': 'V-16',
   'resource.dnsNotRegistered': 'R-58',
   'resource.noComputerObject': 'V-44',
+  'resource.computerObjectUnusable': 'V-47',
   'resource.kerberosMissing': 'V-47',
   'resource.nowhereToRegister': 'V-18',
   'resource.interfaceFailed': 'W-13',
@@ -102,6 +104,8 @@ const factIds = {
   'exchange.serviceDied': 'R-36',
   'exchange.checkFailed': 'R-35',
   'exchange.noDirectory': 'F-27',
+  'exchange.notInDomainServers': 'R-12',
+  'directory.accessDenied': 'V-85',
   'exchange.versionMismatch': 'Y-18',
 } as const satisfies Readonly<
   Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'Y'}-${number}`>

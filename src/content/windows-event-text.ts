@@ -127,6 +127,11 @@ const translatedEventIds = {
   1027: 1,
   1028: 1,
   1029: 1,
+  4: 1,
+  1193: 1,
+  2112: 1,
+  9186: 1,
+  9187: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */
@@ -152,6 +157,10 @@ const variants: readonly (WindowsEventSelector & { readonly to?: string; readonl
   { eventId: 1000, source: 'MSExchangeSetup', text: 'servicePackStarted' },
   { eventId: 1063, type: 'node.cleanedUp', text: 'cleanedUp' },
   { eventId: 1207, type: 'resource.kerberosMissing', text: 'kerberosMissing' },
+  { eventId: 1207, type: 'resource.computerObjectUnusable', text: 'objectUnusable' },
+  { eventId: 1194, type: 'resource.computerObjectUnusable', text: 'objectRejected' },
+  { eventId: 2114, type: 'directory.accessDenied', text: 'noSuitableController' },
+  { eventId: 9518, type: 'directory.accessDenied', text: 'storageGroupDirectory' },
   { eventId: 7031, type: 'exchange.serviceDied', text: 'exchangeService' },
   { eventId: 4199, type: 'resource.duplicateAddress', text: 'addressOfResource' },
   { eventId: 7036, type: 'service.stopped', text: 'clusterServiceStopped' },

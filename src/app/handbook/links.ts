@@ -62,6 +62,8 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   directory: [
     'W32Time 36',
     'ClusSvc 1211',
+    'Kerberos 4',
+    'ClusSvc 1193',
     'ClusSvc 1194',
     'ClusSvc 1207',
     'NETLOGON 5719',
@@ -71,7 +73,10 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
     'MSExchangeDSAccess 2103',
     'MSExchangeDSAccess 2104',
     'MSExchangeDSAccess 2114',
+    'MSExchangeDSAccess 2112',
     'MSExchangeSA 9154',
+    'MSExchangeSA 9186',
+    'MSExchangeSA 9187',
   ],
   hardware: ['Tcpip 4201', 'Tcpip 4202', 'Disk 11', 'Disk 15', 'ClusSvc 1038'],
   'name-and-address': [

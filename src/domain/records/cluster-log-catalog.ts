@@ -118,6 +118,7 @@ const catalog = {
   'node.joinFailed': [
     { ...JOIN, ...err, ...onNode, text: 'node.joinFailed', status: (d) => d.causeStatus ?? 1726 },
   ],
+  'node.joinDenied': [{ ...JOIN, ...err, ...onNode, text: 'node.joinDenied', status: 5 }],
   'node.cannotReachMembers': [{ ...JOIN, ...err, ...onNode, text: 'node.cannotReachMembers', status: 1722 }],
   'node.cleanedUp': [{ ...INIT, ...warn, ...onNode, text: 'node.cleanedUp' }],
   // Membership
@@ -262,6 +263,15 @@ const catalog = {
   'resource.noComputerObject': [
     { ...DLL, ...err, ...onNode, text: 'resource.noComputerObject', status: 1355 },
   ],
+  'resource.computerObjectUnusable': [
+    {
+      ...DLL,
+      ...err,
+      ...onNode,
+      text: 'resource.computerObjectUnusable',
+      status: (d) => failureStatus(d.problem),
+    },
+  ],
   'resource.kerberosMissing': [{ ...DLL, ...err, ...onNode, text: 'resource.kerberosMissing', status: 2224 }],
   'resource.nowhereToRegister': [
     { ...DLL, ...err, ...onNode, text: 'resource.nowhereToRegister', status: 1222 },
@@ -314,6 +324,12 @@ const catalog = {
     { ...DLL, ...err, ...onNode, text: 'exchange.checkFailed', status: (d) => d.causeStatus },
   ],
   'exchange.versionMismatch': [{ ...DLL, ...err, ...onNode, text: 'exchange.versionMismatch', status: 1306 }],
+  'exchange.notInDomainServers': [
+    { ...DLL, ...err, ...onNode, text: 'exchange.notInDomainServers', status: 5 },
+  ],
+  'directory.accessDenied': [
+    { ...DLL, ...err, ...onNode, text: 'directory.accessDenied', status: 1314, when: (d) => d.isStarting },
+  ],
   'exchange.noDirectory': [{ ...DLL, ...err, ...onNode, text: 'exchange.noDirectory', status: 1355 }],
 } as const satisfies Catalog;
 

@@ -29,6 +29,9 @@ export function resolveStatus(
 
 const QUORUM_NOT_FOUND = 5086;
 
+/** The Win32 status "Access is denied". */
+export const ACCESS_DENIED = 5;
+
 /** The services that run only while a resource of the given type is online on the node. */
 const serviceByResourceType: Readonly<Record<string, string>> = {
   'Microsoft Exchange System Attendant': 'Microsoft Exchange System Attendant',
@@ -66,6 +69,7 @@ export class LogContext {
   private causeStatusOf({ type, at }: DomainEvent, index: number): number | undefined {
     const { events } = this.world;
     const previous = events[index - 1];
+    if (type === 'node.couldNotJoinOrForm' && previous?.type === 'node.joinDenied') return ACCESS_DENIED; // K-29
     // A node that finds no sponsor tries to form the cluster, which fails without the quorum resource (N-24).
     if (type === 'node.couldNotJoinOrForm')
       return previous?.type === 'node.joinFailed' ? undefined : QUORUM_NOT_FOUND;

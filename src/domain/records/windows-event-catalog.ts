@@ -1,7 +1,8 @@
 import type { DomainEventType } from '../core/event-types.ts';
 import { savesDatabases } from '../exchange/databases/backup-history.ts';
 import type { StoreBackupType } from '../exchange/databases/world.ts';
-import type { LogData, LogStatus } from './log-context.ts';
+import { failureStatus } from './failure-status.ts';
+import { ACCESS_DENIED, type LogData, type LogStatus } from './log-context.ts';
 import type { routineEventDefinitions } from './routine-events.ts';
 
 /** The name of a log in Event Viewer. */
@@ -35,6 +36,7 @@ const tcpip = { source: 'Tcpip', log: 'System' } as const;
 const eventLog = { source: 'EventLog', log: 'System' } as const;
 const controlManager = { source: 'Service Control Manager', log: 'System' } as const;
 const dsAccess = { source: 'MSExchangeDSAccess', log: 'Application' } as const;
+const attendant = { source: 'MSExchangeSA', log: 'Application', loggedOn: 'node' } as const;
 const security = { source: 'Security', log: 'Security', level: 'successAudit' } as const;
 const store = { source: 'MSExchangeIS', log: 'Application' } as const;
 const exchangeCluster = { source: 'MSExchangeCluster', log: 'Application', loggedOn: 'node' } as const;
@@ -52,6 +54,19 @@ const serviceStateChange = { eventId: 7036, ...controlManager, ...information, .
 
 const lacksLogonRight = ({ rights }: LogData<'service.rightsMissing'>): boolean =>
   rights.split(',').includes('logOnAsService');
+
+type ObjectFailure = LogData<'resource.computerObjectUnusable'>;
+
+const objectFailure = { ...cluster, ...onNode, status: (data: ObjectFailure) => failureStatus(data.problem) };
+
+const isObjectGone = ({ problem }: ObjectFailure): boolean =>
+  problem === 'objectDeleted' || problem === 'objectDisabled';
+
+/** The logon status of a disabled (1331) or locked-out (1909) account. */
+const blockedStatus = ({ state }: { readonly state: string }): number => (state === 'locked' ? 1909 : 1331);
+
+const wasJoinDenied = (data: { readonly causeStatus?: number }): boolean =>
+  data.causeStatus === ACCESS_DENIED;
 
 const isFullBackup = ({ backupType }: { readonly backupType: string }): boolean =>
   savesDatabases(backupType as StoreBackupType);
@@ -90,7 +105,10 @@ const catalog = {
   // Membership and quorum
   'cluster.formed': [{ eventId: 1061, ...cluster, ...information, ...onNode }, serviceStateChange], // V-23
   'node.joined': [{ eventId: 1062, ...cluster, ...information, ...onNode }, serviceStateChange], // V-23
-  'node.couldNotJoinOrForm': [{ eventId: 1009, ...cluster, ...error, ...onNode, ...withCause }], // V-3
+  'node.couldNotJoinOrForm': [
+    { eventId: 1009, ...cluster, ...error, ...onNode, ...withCause }, // V-3
+    { eventId: 7031, ...controlManager, ...error, ...onNode, ...withCause, when: wasJoinDenied }, // K-29
+  ],
   'node.cleanedUp': [{ eventId: 1063, ...cluster, ...information, ...onNode }], // V-23
   'node.removed': [{ eventId: 1135, ...cluster, ...warning, ...onMember }], // V-38
   'node.quorumLost': [{ eventId: 1177, ...cluster, ...error, ...onNode, status: 5086 }], // V-43
@@ -139,6 +157,11 @@ const catalog = {
     { eventId: 7038, ...controlManager, ...error, ...onNode, status: 1385, when: lacksLogonRight }, // [GK]
     { eventId: 7000, ...controlManager, ...error, ...onNode, status: missingRightsStatus }, // V-50
   ],
+  'service.accountBlocked': [
+    { eventId: 7038, ...controlManager, ...error, ...onNode, status: blockedStatus }, // O-26; the ID is [GK]
+    { eventId: 7000, ...controlManager, ...error, ...onNode, status: 1069 }, // V-50
+  ],
+  'policy.applied': [{ eventId: 1704, source: 'SceCli', log: 'Application', ...information, ...onNode }], // [GK]
   'quorum.lost': [{ eventId: 1038, ...cluster, ...error, ...onNode, status: 21 }], // V-12
   'quorum.logUnusable': [
     { eventId: 1147, ...cluster, ...error, ...onNode, status: 5891, when: (data) => data.missing }, // V-41
@@ -178,6 +201,12 @@ const catalog = {
     { eventId: 1194, ...cluster, ...error, ...onNode, status: 1355, when: (data) => !data.existed }, // V-44
     { eventId: 1207, ...cluster, ...warning, ...onNode, status: 1355, when: (data) => data.existed }, // V-47
   ],
+  'resource.computerObjectUnusable': [
+    { eventId: 1207, ...objectFailure, ...warning, when: isObjectGone }, // V-47
+    { eventId: 1193, ...objectFailure, ...error, when: (data) => !isObjectGone(data) }, // V-44
+    { eventId: 1194, ...objectFailure, ...error, when: (data) => !isObjectGone(data) }, // V-44
+  ],
+  'computerObject.ticketRejected': [{ eventId: 4, source: 'Kerberos', log: 'System', ...error, ...onNode }], // V-60
   'resource.kerberosMissing': [{ eventId: 1207, ...cluster, ...warning, ...onNode, status: 2224 }], // V-47
   'resource.nowhereToRegister': [{ eventId: 1051, ...cluster, ...error, ...onNode, status: 1222 }], // V-18
   'resource.interfaceFailed': [{ eventId: 1077, ...cluster, ...error, ...onNode, status: 1231 }], // V-28
@@ -222,21 +251,29 @@ const catalog = {
   ],
   'directory.silent': [
     { eventId: 2102, ...dsAccess, ...error, ...onNode, status: 8250 }, // V-85
-    { eventId: 2103, ...dsAccess, ...error, ...onNode, status: 8250, when: (data) => !data.again }, // V-85
     {
-      eventId: 9154,
-      source: 'MSExchangeSA',
-      log: 'Application',
+      eventId: 2103,
+      ...dsAccess,
       ...error,
       ...onNode,
       status: 8250,
-      when: (data) => !data.again,
-    }, // V-85
+      when: (data) => !data.again && data.hasCatalogs !== true,
+    }, // V-85, O-48
+    { eventId: 9154, ...attendant, ...error, status: 8250, when: (data) => !data.again }, // V-85
     { eventId: 2104, ...dsAccess, ...error, ...onNode, status: 8250, when: (data) => data.again }, // V-85
   ],
   'directory.notFound': [
     { eventId: 2102, ...dsAccess, ...error, ...onNode, status: 8250 }, // V-85
     { eventId: 2114, ...dsAccess, ...error, ...onNode, status: 1355 }, // V-85
+  ],
+  'directory.controllerUnsuitable': [{ eventId: 2112, ...dsAccess, ...warning, ...onNode }], // O-33
+  'directory.accessDenied': [
+    { eventId: 2114, ...dsAccess, ...error, ...onNode }, // O-33
+    { eventId: 9518, ...store, ...error, ...onNode, when: (data) => data.isStarting }, // O-33
+  ],
+  'exchange.notInDomainServers': [
+    { eventId: 9186, ...attendant, ...warning }, // O-30
+    { eventId: 9187, ...attendant, ...error, status: ACCESS_DENIED }, // O-30
   ],
   'directory.found': [{ eventId: 2081, ...dsAccess, ...information, ...onNode }], // V-85
   'exchange.logDriveFull': [
