@@ -16,6 +16,7 @@ export {
   countCreatedComputerObjects,
   findComputerObject,
   findComputerObjectProblem,
+  isKerberosBroken,
   listComputerObjects,
 } from './cluster/resources/computer-objects.ts';
 export * from './cluster/resources/mount-points.ts';
@@ -72,6 +73,7 @@ export * from './hardware/devices.ts';
 export * from './hardware/fibre-channel-loops.ts';
 export * from './hardware/parts.ts';
 export * from './records/cluster-log.ts';
+export { failureStatus } from './records/failure-status.ts';
 export * from './records/pinned-entries.ts';
 export * from './records/processes.ts';
 export * from './records/service-catalog.ts';

@@ -3,6 +3,7 @@ import {
   clusterNameResource,
   findNodeByName,
   getActiveNetworkName,
+  isClusterAuthenticationBroken,
   isNodeOperational,
   listOperationalMemberIds,
   nicsOf,
@@ -50,11 +51,12 @@ export const clusterProgram: Program = ({ world, at, words }) => {
   if (local === undefined) return systemErrorResponse(5042);
   // Only the password can be changed on several clusters at once (O-22).
   const names = main === 'changePass' ? (line.cluster?.split(',') ?? [null]) : [line.cluster];
-  if (
-    !spec.withoutCluster.includes(main) &&
-    !names.every((name) => isClusterReachable(world, local.name, name))
-  )
-    return systemErrorResponse(1722);
+  if (!spec.withoutCluster.includes(main)) {
+    if (!names.every((name) => isClusterReachable(world, local.name, name))) return systemErrorResponse(1722);
+    // Only a local connection bypasses network authentication (K-27, K-28).
+    if (isClusterAuthenticationBroken(world) && names.some((name) => name !== null && name !== '.'))
+      return systemErrorResponse(5);
+  }
   return action({ world, at, local, name: line.name, cluster: line.cluster, uses });
 };
 

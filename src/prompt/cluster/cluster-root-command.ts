@@ -6,7 +6,6 @@ import {
   type Resource,
   runningJobs,
   sameName,
-  validateCommand,
   type World,
 } from '#domain';
 import type { ProgramResponse } from '../prompt-types.ts';
@@ -19,7 +18,7 @@ import {
   systemErrorResponse,
   tableOutput,
 } from '../responses.ts';
-import { splitList } from '../tokens.ts';
+import { changePassword } from './change-password.ts';
 import { usageErrorResponse } from './cluster-command-line.ts';
 import { clusterProperties } from './cluster-properties.ts';
 import { columns } from './columns.ts';
@@ -179,29 +178,6 @@ function rename(call: SubcommandCall): ProgramResponse {
     opening: [messageLine('cluster.renaming', { name: call.world.cluster?.name ?? '' })],
     getOutput: () => [messageLine('cluster.renamed', { name })],
     tellsWarnings: true,
-  });
-}
-
-function changePassword(call: SubcommandCall): ProgramResponse {
-  const [password, oldPassword, ...more] = splitList(
-    call.uses.find(([id]) => id === 'changePass')?.[1].value ?? '',
-  );
-  if (password === undefined || oldPassword === undefined || more.length > 0)
-    return usageErrorResponse('cluster', 'usage.twoPasswords');
-  const command = {
-    type: 'changeServicePassword',
-    password,
-    oldPassword,
-    force: hasOption(call, 'force'),
-    skipDirectory: hasOption(call, 'skipDc'),
-  } as const;
-  // A test that would fail is submitted, so that it reports the same error as a real attempt (O-21).
-  if (hasOption(call, 'test') && validateCommand(call.world, command).ok)
-    return outputResponse([messageLine('cluster.passwordTested')]);
-  return commandResponse({
-    commands: [command],
-    opening: [messageLine('cluster.changingPassword')],
-    getOutput: () => [messageLine('cluster.passwordChanged')],
   });
 }
 

@@ -9,6 +9,7 @@ import {
   volumeAccessPath,
   type World,
 } from '#domain';
+import { networkNameStatusProperties } from './network-name-status.ts';
 import {
   definePersistentStateProperty,
   dwordToBoolean,
@@ -179,6 +180,7 @@ const privateByType: { readonly [T in ResourceTypeName]?: ResourceProperties } =
     booleanProperty('RequireDNS', 'requireDns', 0), // Whether DNS registration must succeed
     booleanProperty('RequireKerberos', 'requireKerberos', 0),
     storedDword('RemapPipeNames', 0, 1),
+    ...networkNameStatusProperties,
   ],
   'Physical Disk': [
     {

@@ -29,7 +29,7 @@ export function qualifyName(world: World, name: string): string {
 }
 
 /** Whether DNS has rejected the name's registration and still rejects updates (F-23). */
-function hasFailedRegistration(world: World, { name }: Resource): boolean {
+export function hasFailedRegistration(world: World, { name }: Resource): boolean {
   return (
     world.surroundings.dnsDown &&
     world.events.some((event) => event.type === 'resource.dnsNotRegistered' && event.data.resource === name)

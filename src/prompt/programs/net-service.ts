@@ -4,7 +4,7 @@ import type { WindowsErrorCode } from '../errors.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { displayNameOf } from './services.ts';
+import { displayNameOf, lastClusterExitCode } from './services.ts';
 
 /**
  * Cluster service startup switches and their Windows Server 2003 abbreviations (Q-41 to Q-45). A `list`
@@ -72,7 +72,10 @@ export function handleNetStart(call: ProgramCall, args: readonly string[]): Prog
       if (!settled(now)) return [messageLine('net.stillStarting')];
       return isStarted(now, at.node) ? [messageLine('net.startedWell')] : [];
     },
-    getFailureCode: (now) => (settled(now) && !isStarted(now, at.node) ? 1067 : null),
+    getFailureCode: (now) => {
+      if (!settled(now) || isStarted(now, at.node)) return null;
+      return lastClusterExitCode(now, node) === 1069 ? 1069 : 1067; // O-24
+    },
   });
 }
 

@@ -1,6 +1,7 @@
 import { listDomainAccounts } from '#domain';
 import { clusterProgram } from '../cluster/cluster-program.ts';
 import { databasePrograms } from '../databases/program-table.ts';
+import { directoryPrograms } from '../directory/program-table.ts';
 import { filePrograms } from '../file-commands/program-table.ts';
 import { listHostNames } from '../network/names.ts';
 import { networkPrograms } from '../network/program-table.ts';
@@ -38,6 +39,7 @@ import { exchangeUpdateProgram } from './update.ts';
 /** All programs and built-in commands, keyed by lowercase name without `.exe`. */
 export const programTable: Readonly<Record<string, ProgramEntry>> = {
   ...databasePrograms,
+  ...directoryPrograms,
   ...filePrograms,
   ...networkPrograms,
   cd: {

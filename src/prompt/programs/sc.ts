@@ -1,10 +1,10 @@
 import {
   type ComputerNode,
-  type DomainEvent,
   getServiceEntry,
-  missingRightsStatus,
+  normalizePrincipalName,
   type ServiceRow,
   type ServiceStartType,
+  sameName,
   serviceRows,
   type World,
 } from '#domain';
@@ -24,6 +24,7 @@ import {
   displayNameOf,
   findService,
   findServiceProcess,
+  lastClusterExitCode,
   listProcesses,
   listServiceNames,
 } from './services.ts';
@@ -68,7 +69,9 @@ export function completeSc(world: World, words: readonly string[]): readonly str
   const [verb, service] = words.filter((word) => !word.startsWith('\\\\'));
   if (verb === undefined) return [...verbs.keys(), ...(words.length === 0 ? listServerNames(world) : [])];
   if (service === undefined) return [...listServiceNames(world), 'state='];
-  return service === 'state=' ? [...stateFilters.keys()] : ['start=', ...startTypes.keys()];
+  return service === 'state='
+    ? [...stateFilters.keys()]
+    : ['start=', 'password=', 'obj=', ...startTypes.keys()];
 }
 
 function withService(call: ScCall, respond: (row: ServiceRow) => ProgramResponse): ProgramResponse {
@@ -135,28 +138,6 @@ function status({ world, node }: ScCall, row: ServiceRow, withProcess: boolean):
   ];
 }
 
-/** 1069 is a failed logon (V-50), and 1067 is any other unexpected end (Q-48). */
-const exitCodeByEvent: Readonly<Partial<Record<DomainEvent['type'], WindowsErrorCode>>> = {
-  'service.logonFailed': 1069,
-  'service.hung': 1067,
-  'node.couldNotJoinOrForm': 1067,
-  'quorum.fullAtStart': 1067,
-  'quorum.logUnusable': 1067,
-  'node.joined': 0,
-};
-
-function lastClusterExitCode(world: World, node: ComputerNode): number {
-  const last = world.events.findLast(
-    ({ type, data }) =>
-      (type === 'service.stopped' || type === 'service.rightsMissing' || type in exitCodeByEvent) &&
-      'node' in data &&
-      data.node === node.name,
-  );
-  if (last?.type === 'service.stopped') return last.data.orderly ? 0 : 1067;
-  if (last?.type === 'service.rightsMissing') return missingRightsStatus(last.data);
-  return last === undefined ? 0 : (exitCodeByEvent[last.type] ?? 0);
-}
-
 const startTypeFields = { automatic: '2   AUTO_START', manual: '3   DEMAND_START', disabled: '4   DISABLED' };
 const builtInAccounts = {
   localSystem: 'LocalSystem',
@@ -197,6 +178,7 @@ const startTypes = new Map<string, ServiceStartType>([
 /** Sets a startup type, as in `sc config POP3Svc start= demand` (E-23). The space is required. */
 function configure(call: ScCall): ProgramResponse {
   const [, option = '', value = '', ...more] = call.args;
+  if (/^(obj|password)=$/i.test(option)) return configureLogon(call);
   if (option.toLowerCase() !== 'start=' || more.length > 0) return usage(87);
   const startType = startTypes.get(value.toLowerCase());
   if (startType === undefined)
@@ -212,6 +194,25 @@ function configure(call: ScCall): ProgramResponse {
           getOutput: () => [systemLine('sc.succeeded', { call: 'ChangeServiceConfig' })],
         }),
   );
+}
+
+/** Stores the Cluster service's password on one node. As in Windows, it is not verified (O-24). */
+function configureLogon(call: ScCall): ProgramResponse {
+  const { world, node, args } = call;
+  const findValue = (option: string): string | undefined =>
+    args.find((_, index) => index % 2 === 0 && args[index - 1]?.toLowerCase() === option);
+  const [account, password] = [findValue('obj='), findValue('password=')];
+  if (password === undefined || args.length !== (account === undefined ? 3 : 5)) return usage(87);
+  return withService(call, ({ id, logOn }) => {
+    const own = typeof logOn === 'string' ? '' : normalizePrincipalName(world, logOn.account);
+    if (id !== 'cluster' || !sameName(normalizePrincipalName(world, account ?? own), own))
+      return outputResponse([systemLine('sc.accountFixed')], 50);
+    return commandResponse({
+      commands: [{ type: 'setServicePassword', node: node.name, password }],
+      formatError: (code) => errorLines('ChangeServiceConfig', code),
+      getOutput: () => [systemLine('sc.succeeded', { call: 'ChangeServiceConfig' })],
+    });
+  });
 }
 
 /** Starts or stops the Cluster service. Unlike `net`, `sc` does not wait. */

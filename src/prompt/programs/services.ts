@@ -1,5 +1,7 @@
 import {
   type ComputerNode,
+  type DomainEvent,
+  missingRightsStatus,
   type Process,
   rows,
   runningProcesses,
@@ -8,6 +10,7 @@ import {
   serviceRows,
   type World,
 } from '#domain';
+import type { WindowsErrorCode } from '../errors.ts';
 import type { ProgramContext } from '../prompt-types.ts';
 
 export const displayNameOf = ({ reader }: ProgramContext, { catalogId, name }: ServiceRow): string =>
@@ -34,4 +37,28 @@ export function findServiceProcess(processes: readonly Process[], row: ServiceRo
 /** Returns a server's processes. Task Manager's own process exists only in its window. */
 export function listProcesses(world: World, node: ComputerNode): readonly Process[] {
   return runningProcesses(world, node).filter(({ owner }) => owner !== 'self');
+}
+
+/** 1069 is a failed logon (V-50), and 1067 is any other unexpected end. */
+const exitCodeByEvent: Readonly<Partial<Record<DomainEvent['type'], WindowsErrorCode>>> = {
+  'service.logonFailed': 1069,
+  'service.accountBlocked': 1069,
+  'service.hung': 1067,
+  'node.couldNotJoinOrForm': 1067,
+  'quorum.fullAtStart': 1067,
+  'quorum.logUnusable': 1067,
+  'node.joined': 0,
+};
+
+/** Returns the code with which the Cluster service last stopped or failed to start. */
+export function lastClusterExitCode(world: World, node: ComputerNode): number {
+  const last = world.events.findLast(
+    ({ type, data }) =>
+      (type === 'service.stopped' || type === 'service.rightsMissing' || type in exitCodeByEvent) &&
+      'node' in data &&
+      data.node === node.name,
+  );
+  if (last?.type === 'service.stopped') return last.data.orderly ? 0 : 1067;
+  if (last?.type === 'service.rightsMissing') return missingRightsStatus(last.data);
+  return last === undefined ? 0 : (exitCodeByEvent[last.type] ?? 0);
 }

@@ -20,8 +20,14 @@ export const promptOnlyCases: CommandLineCases = [
   ],
   ['cluster /rename:MAIL2', { type: 'renameCluster', name: 'MAIL2' }],
   [
-    'cluster /changepass:N3w-pass!,Str0ng!pass /skipdc',
-    { type: 'changeServicePassword', password: 'N3w-pass!', oldPassword: 'Str0ng!pass' },
+    'cluster /changepass:N3w-pass!,Str0ng!pass /force',
+    {
+      type: 'changeServicePassword',
+      password: 'N3w-pass!',
+      oldPassword: 'Str0ng!pass',
+      force: true,
+      skipDirectory: false,
+    },
   ],
   [
     'cluster /quorum:"disk s:" /maxlogsize:8192',

@@ -186,7 +186,7 @@ describe('rejected commands return Windows error codes (C-11 to C-13)', () => {
     ['cluster restype New /create', "'/dll' is missing"],
     ['cluster /create /ipaddr:10.1.0.50', 'Specify a name for the new cluster'],
     ['cluster /addnodes:NODE2', "'/pass' is missing"],
-    ['cluster /changepass:one', 'new password and the old password'],
+    ['cluster /changepass:only-one', 'new password and the old password'],
     ['cluster /cluster: node', 'must be followed by a colon and a value'],
   ])('%s: usage', (line, part) => {
     const typed = typeLine(clusterRun(), line);

@@ -1,0 +1,13 @@
+import { canReachDomainController, exceedsKerberosSkew, findNodeByName } from '#domain';
+import type { WindowsErrorCode } from '../errors.ts';
+import type { ProgramContext } from '../prompt-types.ts';
+
+/** Returns the error that prevents this server from using Active Directory (F-27, F-31), or null. */
+export function findDirectoryError({
+  world,
+  at,
+}: Pick<ProgramContext, 'world' | 'at'>): WindowsErrorCode | null {
+  const node = findNodeByName(world, at.node);
+  if (node?.domain == null || !canReachDomainController(world, node.id)) return 1355;
+  return exceedsKerberosSkew(node) ? 1398 : null;
+}
