@@ -59,21 +59,15 @@ const pageByDatabaseTask: Readonly<Record<Extract<HelpTopicRef, { kind: 'databas
 
 const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAndId[] } = {
   failover: ['ClusSvc 1153', 'EventLog 6008'],
-  directory: [
-    'W32Time 36',
-    'ClusSvc 1211',
-    'Kerberos 4',
-    'ClusSvc 1193',
-    'ClusSvc 1194',
-    'ClusSvc 1207',
-    'NETLOGON 5719',
-    'Service Control Manager 7013',
+  directory: ['W32Time 36', 'ClusSvc 1211', 'NETLOGON 5719', 'Service Control Manager 7013'],
+  'computer-objects': ['Kerberos 4', 'ClusSvc 1193', 'ClusSvc 1194', 'ClusSvc 1207'],
+  'group-policy': ['MSExchangeDSAccess 2112'],
+  'directory-access': [
     'MSExchangeDSAccess 2081',
     'MSExchangeDSAccess 2102',
     'MSExchangeDSAccess 2103',
     'MSExchangeDSAccess 2104',
     'MSExchangeDSAccess 2114',
-    'MSExchangeDSAccess 2112',
     'MSExchangeSA 9154',
     'MSExchangeSA 9186',
     'MSExchangeSA 9187',

@@ -74,7 +74,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about virtual servers: G-23, R-55, E-1
     { id: 'virtual-server', room: 'move', see: ['group', 'evs', 'dependency', 'name-and-address'] },
     // Facts about Network Name and IP Address resources: E-26, E-27, R-58, V-16, V-19, V-45, O-2, I-3 to I-5
-    { id: 'name-and-address', room: 'address', see: ['virtual-server', 'dependency', 'directory'] },
+    { id: 'name-and-address', room: 'address', see: ['virtual-server', 'dependency', 'computer-objects'] },
     // Facts about resource dependencies: G-24, R-20 to, H-52
     {
       id: 'dependency',
@@ -200,9 +200,15 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about network requirements: W-28 to W-39, L-54
     { id: 'requirements-networks', room: 'roles', see: ['networks', 'requirements'] },
     // Facts about Active Directory: L-46, A-43, V-85, F-31, O-58, O-59
-    { id: 'directory', room: 'directory', see: ['service-account', 'name-and-address'] },
-    // Facts about the Cluster service account: L-47, L-48, C-1, V-50, O-18, O-20, O-44
-    { id: 'service-account', room: 'password', see: ['cluster-service', 'directory'] },
+    { id: 'directory', room: 'directory', see: ['directory-access', 'computer-objects', 'service-account'] },
+    // Facts about the Cluster service account: L-47, L-48, C-1, V-50, O-18, O-20, O-21, O-24 to O-26, O-44
+    { id: 'service-account', room: 'password', see: ['cluster-service', 'directory', 'group-policy'] },
+    // Facts about computer objects: O-1 to O-11, O-13, F2-15, F2-16
+    { id: 'computer-objects', room: 'computerObject', see: ['name-and-address', 'service-account'] },
+    // Facts about Group Policy: O-17 to O-19, O-32 to O-35, K-27 to K-29, K-31
+    { id: 'group-policy', room: 'groupPolicy', see: ['service-account', 'directory-access'] },
+    // Facts about DSAccess and the Exchange groups: O-30 to O-33, O-47, O-48, O-52 to O-59, O-63, O-64
+    { id: 'directory-access', room: 'directoryAccess', see: ['directory', 'group-policy'] },
     // Facts about creating a cluster: L-56, Q-1, Q-7, N-29, A-15, H-132, L-54, L-55, N-28
     { id: 'building', room: 'joining', see: ['requirements', 'service-account', 'designs'] },
     // Facts about Exchange prerequisites: E-33 to E-40, O-39, O-120, Y-172, Y-173
@@ -347,7 +353,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     {
       id: 'node-does-not-join',
       room: 'nodes',
-      see: ['troubleshooting', 'service-account', 'directory', 'networks'],
+      see: ['troubleshooting', 'service-account', 'group-policy', 'directory', 'networks'],
     },
     // Facts about forming a cluster, V-3
     {
@@ -359,7 +365,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     {
       id: 'group-does-not-come-online',
       room: 'address',
-      see: ['troubleshooting', 'dependency', 'owners', 'restart', 'failover-limits'],
+      see: ['troubleshooting', 'dependency', 'owners', 'restart', 'failover-limits', 'computer-objects'],
     },
     // Facts about mailbox access: D-29, D-66, V-85
     {

@@ -58,6 +58,9 @@ const symptomGuides: Readonly<Record<keyof Resources['handbook']['symptoms'], tr
   'log-drive': true,
   'database-repair': true,
   'service-packs': true,
+  'computer-objects': true,
+  'group-policy': true,
+  'directory-access': true,
 };
 
 /** Returns the symptoms that a troubleshooting guide covers, in the words that users and administrators use. */

@@ -51,6 +51,9 @@ export const englishSearchTerms: Readonly<Record<string, Terms>> = {
     'requirements-networks': 'network adapter, network cards, TCP/IP, static IP address, Network Connections',
     'service-account': 'Cluster Service account, Active Directory Users and Computers, password',
     directory: 'domain',
+    'computer-objects': 'computer object, prestaging, tombstone, StatusKerberos',
+    'group-policy': 'Group Policy, GPO, LAN Manager hash',
+    'directory-access': 'DSAccess, Directory Access, Exchange Domain Servers, Recipient Update Service',
     building:
       'New Server Cluster Wizard, Analyzing Configuration, Proposed Cluster Configuration, Add Nodes Wizard',
     'cluster-group': 'Cluster Group, Cluster Name',
@@ -130,6 +133,9 @@ export const germanSearchTerms: Terms = {
   filtering: 'Lastgewichtung, Behandlungspriorität',
   'rolling-upgrade': 'Rolling Upgrade',
   'service-packs': 'Service Pack, SP2, Versionskonflikt',
+  'computer-objects': 'Computerobjekt, Kontingent, Tombstone',
+  'group-policy': 'Gruppenrichtlinie, GPO',
+  'directory-access': 'Verzeichniszugriff, DSAccess, Empfängeraktualisierungsdienst',
   'transaction-logs':
     'Transaktionsprotokoll, Transaktionsprotokolle, Prüfpunkt, Checkpoint, Dirty Shutdown, Soft Recovery, Umlaufprotokollierung, Circular Logging',
   'store-backup':
@@ -157,6 +163,8 @@ export const englishSymptoms: Terms = {
   'memory-fragmentation': '9582, event 9582, /3GB, memory fragmentation, out of memory',
   'log-drive': 'log drive full, logs keep growing, out of disk space',
   'database-repair': "store won't mount, database does not mount, corrupt database",
+  'computer-objects': 'Outlook prompts for a password, computer account deleted',
+  'directory-access': 'new user has no email address',
   commands: 'w32tm, wlbs',
   'error-codes': 'net helpmsg, error 1326, 0x80070005',
 };
@@ -172,5 +180,6 @@ export const germanSymptoms: Terms = {
   'memory-fragmentation': '9582, /3GB, Speicherfragmentierung',
   'log-drive': 'Protokolllaufwerk voll, Protokolle werden nicht gelöscht',
   'database-repair': 'Speicher lässt sich nicht bereitstellen, Datenbank beschädigt',
+  'computer-objects': 'Outlook fragt nach Kennwort, Computerkonto gelöscht',
   'error-codes': 'Fehler 1326',
 };

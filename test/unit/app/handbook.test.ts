@@ -130,6 +130,14 @@ describe('links to the handbook', () => {
     expect(recommendPagesForRun(runSandbox('servicePack').world, [])).toContain('service-packs');
   });
 
+  it.each([
+    ['computerObject', 'computer-objects'],
+    ['groupPolicy', 'group-policy'],
+    ['directoryAccess', 'directory-access'],
+  ] as const)('cover the Active Directory problem in the %s exercise', (demo, page) => {
+    expect(recommendPagesForRun(runSandbox(demo).world, [])).toContain(page);
+  });
+
   it("start with a case's cause, but only after the run has ended", () => {
     const level = getBuiltInLevel('45-corrupt-database');
     const session = createSession({ level, seed: 1 });

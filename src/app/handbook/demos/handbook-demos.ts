@@ -3,6 +3,7 @@ import { buildLabFromDefinition, createStepRunner, type ScenarioLab, type Scenar
 import type { DemoId } from '../pages.ts';
 import { databaseDemos } from './database-demos.ts';
 import type { HandbookDemo } from './demo-definition.ts';
+import { directoryDemos } from './directory-demos.ts';
 import { exchangeDemos } from './exchange-demos.ts';
 import { groupDemos } from './group-demos.ts';
 import { nlbDemos } from './nlb-demos.ts';
@@ -15,6 +16,7 @@ export const handbookDemos: Readonly<Record<DemoId, HandbookDemo>> = {
   ...nodeDemos,
   ...exchangeDemos,
   ...servicePackDemos,
+  ...directoryDemos,
   ...databaseDemos,
   ...nlbDemos,
 };
