@@ -215,6 +215,13 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
       async () => (await import('./local-security-policy/local-security-policy.tsx')).LocalSecurityPolicy,
     ),
   },
+  'group-policy': {
+    icon: 'key',
+    folder: 'administrativeTools',
+    width: 880,
+    height: 460,
+    load: lazyView(async () => (await import('./group-policy/group-policy.tsx')).GroupPolicy),
+  },
   'windows-setup': {
     icon: 'computer',
     folder: 'windowsCd',

@@ -24,6 +24,7 @@ export const consoleIds = [
   'backup',
   'computer-management',
   'local-security-policy',
+  'group-policy',
   'windows-setup',
   'goexchange',
   'goexchange-setup',

@@ -1,13 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UserRight } from '#domain';
-import { findNodeByName } from '#domain/selectors';
+import { findNodeByName, isRightDefinedByPolicy, listUserRightHolders } from '#domain/selectors';
 import { type ListColumn, type TreeNode, useSetWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
-import { UserRightSheet } from './user-right-sheet.tsx';
-import { listUserRightRows, type UserRightRow } from './user-rights.ts';
+import { UserRightSheet } from '../shared/user-right-sheet.tsx';
+import { createUserRightCommandFactory, listUserRightRows, type UserRightRow } from './user-rights.ts';
 import '../shared/windows-consoles.css';
 
 type TreeLocation = 'root' | 'local' | 'rights';
@@ -17,7 +17,9 @@ interface ListRow {
   readonly id: string;
   readonly name: string;
   readonly setting: string;
-  readonly icon: 'folder' | 'key';
+  /** The Group Policy object that defines the right, if any. */
+  readonly source?: string;
+  readonly icon: 'folder' | 'key' | 'domain';
 }
 
 const folders: Readonly<Record<'root' | 'local', TreeLocation>> = { root: 'local', local: 'rights' };
@@ -31,7 +33,11 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
   const [shown, setShown] = useState<UserRight | null>(null);
   const computer = findNodeByName(world, node);
   const rights = computer === undefined ? [] : listUserRightRows(world, computer);
-  const rows = place === 'rights' ? rights.map((row) => rightRow(row, t)) : [folderRow(folders[place], t)];
+  const isDefined = (right: UserRight) => computer?.domain != null && isRightDefinedByPolicy(world, right);
+  const rows =
+    place === 'rights'
+      ? rights.map((row) => rightRow(row, isDefined(row.id), t))
+      : [folderRow(folders[place], t)];
   const rightOf = (id: string | null): UserRight | null => rights.find((row) => row.id === id)?.id ?? null;
   return (
     <TreeListConsole
@@ -43,7 +49,7 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
       onPlace={(id) => setPlace(id as TreeLocation)}
       listLabel={t('policy.list', { node })}
       rows={rows}
-      columns={columnsOf(t)}
+      columns={columnsOf(rows, t)}
       onOpen={(id) => (place === 'rights' ? setShown(rightOf(id)) : setPlace(folders[place]))}
       properties={(id) => ({
         id: 'properties',
@@ -59,7 +65,10 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
         <UserRightSheet
           key={shown}
           world={world}
-          computer={computer}
+          tabLabel={t('policy.setting')}
+          before={listUserRightHolders(world, computer, shown)}
+          note={isDefined(shown) ? t('policy.definedBy', { policy: t('groupPolicy.name.nodes') }) : undefined}
+          commandOf={createUserRightCommandFactory(computer.name, shown)}
           right={shown}
           commands={commands}
           onClose={() => setShown(null)}
@@ -69,8 +78,9 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
   );
 }
 
-function rightRow({ id, holders }: UserRightRow, t: Translate): ListRow {
-  return { id, name: t(`values:userRight.${id}`), setting: holders, icon: 'key' };
+function rightRow({ id, holders }: UserRightRow, isDefinedByPolicy: boolean, t: Translate): ListRow {
+  const row: ListRow = { id, name: t(`values:userRight.${id}`), setting: holders, icon: 'key' };
+  return isDefinedByPolicy ? { ...row, source: t('groupPolicy.name.nodes'), icon: 'domain' } : row;
 }
 
 function folderRow(id: TreeLocation, t: Translate): ListRow {
@@ -88,9 +98,16 @@ function treeNodes(t: Translate): readonly TreeNode[] {
   return [{ id: 'root', label: t('policy.place.root'), icon: 'key', children: [local] }];
 }
 
-function columnsOf(t: Translate): readonly ListColumn<ListRow>[] {
+function columnsOf(rows: readonly ListRow[], t: Translate): readonly ListColumn<ListRow>[] {
+  const source: ListColumn<ListRow> = {
+    id: 'source',
+    label: t('policy.source'),
+    text: (row) => row.source ?? '',
+    width: 130,
+  };
   return [
     { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: 230 },
     { id: 'setting', label: t('policy.setting'), text: (row) => row.setting },
+    ...(rows.some((row) => row.source !== undefined) ? [source] : []),
   ];
 }

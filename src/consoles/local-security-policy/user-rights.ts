@@ -1,6 +1,6 @@
 import type { CommandOf, ComputerNode, UserRight, World } from '#domain';
 import { listUserRightHolders, simulatedUserRights } from '#domain/selectors';
-import { formatPrincipal } from '../shared/principals.ts';
+import { formatPrincipals } from '../shared/principals.ts';
 
 /** A row in the User Rights Assignment list. */
 export interface UserRightRow {
@@ -13,9 +13,7 @@ export interface UserRightRow {
 export function listUserRightRows(world: World, computer: ComputerNode): readonly UserRightRow[] {
   return simulatedUserRights.map((id) => ({
     id,
-    holders: listUserRightHolders(world, computer, id)
-      .map((name) => formatPrincipal(world, name))
-      .join(','),
+    holders: formatPrincipals(world, listUserRightHolders(world, computer, id)),
   }));
 }
 

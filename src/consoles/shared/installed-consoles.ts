@@ -1,5 +1,5 @@
-import type { World } from '#domain';
-import { findNodeByName, hasSystemManager, rows } from '#domain/selectors';
+import type { FaultKind, World } from '#domain';
+import { findNodeByName, hasSystemManager } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 
 /** The conditions for the consoles that are not installed on every server. */
@@ -12,13 +12,26 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
-/** Whether a fault has started a service pack rollout, which the trainee must be able to finish (F2-27). */
-const hasPartialUpdate = (world: World): boolean =>
-  // This runs on every frame, so search the events only if a node shows the fault's effect.
-  rows(world, 'node').some(
-    ({ exchange }) => exchange?.partlyUpdated === true || exchange?.servicePack === 2,
-  ) &&
-  world.events.some((event) => event.type === 'fault.struck' && event.data.faultKind === 'partialUpdate');
+/** The consoles that the trainee needs to repair a fault, which an instructor can inject in any level. */
+const consolesByFault: Readonly<Record<string, readonly ConsoleId[]>> = {
+  partialUpdate: ['exchange-service-pack'],
+  objectDeleted: ['cluster-administrator', 'event-viewer', 'command-prompt', 'users-and-computers'],
+  auditRightRemoved: ['cluster-administrator', 'event-viewer', 'command-prompt', 'group-policy'],
+  passwordChanged: ['event-viewer', 'services', 'command-prompt', 'users-and-computers'],
+} satisfies Partial<Record<FaultKind, readonly ConsoleId[]>>;
+
+/** The desktop asks on every frame, so the events are searched only when they have changed. */
+const repairConsolesCache = new WeakMap<World['events'], readonly ConsoleId[]>();
+
+function listRepairConsoles({ events }: World): readonly ConsoleId[] {
+  const ids =
+    repairConsolesCache.get(events) ??
+    events
+      .filter((event) => event.type === 'fault.struck')
+      .flatMap(({ data }) => consolesByFault[data.faultKind] ?? []);
+  repairConsolesCache.set(events, ids);
+  return ids;
+}
 
 /** Lists the consoles on a server: those of the level that are installed, and any that a fault requires. */
 export function installedConsoles(
@@ -26,6 +39,6 @@ export function installedConsoles(
   world: World,
   node: string,
 ): readonly ConsoleId[] {
-  const added: readonly ConsoleId[] = hasPartialUpdate(world) ? ['exchange-service-pack'] : [];
-  return [...new Set([...allowed, ...added])].filter((id) => installConditions[id]?.(world, node) !== false);
+  const ids = new Set([...allowed, ...listRepairConsoles(world)]);
+  return [...ids].filter((id) => installConditions[id]?.(world, node) !== false);
 }

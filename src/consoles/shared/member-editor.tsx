@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, ComboBox, Dialog, Icon, ListBox, MessageBox } from '#ui';
+import { Button, ComboBox, Icon, type IconName, ListBox, MessageBox } from '#ui';
 import type { MembershipCommandFactory } from './member-changes.ts';
+import { OkCancelDialog } from './ok-cancel-dialog.tsx';
 import { getRejectionMessage } from './reason-text.ts';
 import type { CommandRunner } from './use-commands.tsx';
 
@@ -18,6 +19,8 @@ export interface MemberEditorProps {
   readonly normalizeName: (typed: string) => string;
   /** Formats a stored name for display. */
   readonly formatName: (name: string) => string;
+  /** Returns a member's icon. The default is that of a user. */
+  readonly iconOf?: (name: string) => IconName;
   readonly commandOf: MembershipCommandFactory;
   readonly commands: CommandRunner;
 }
@@ -39,7 +42,11 @@ export function MemberEditor(props: MemberEditorProps): ReactNode {
     <div className="k-stack">
       <ListBox
         label={label}
-        options={members.map((name) => ({ id: name, label: formatName(name), icon: <Icon name="user" /> }))}
+        options={members.map((name) => ({
+          id: name,
+          label: formatName(name),
+          icon: <Icon name={props.iconOf?.(name) ?? 'user'} />,
+        }))}
         selectedIds={chosen === null ? [] : [chosen]}
         onSelect={([id]) => setSelected(id ?? null)}
         emptyText={t('members.none')}
@@ -79,7 +86,7 @@ interface SelectMemberProps extends MemberEditorProps {
 function SelectMember(props: SelectMemberProps): ReactNode {
   const { before, members, choices, normalizeName, formatName, commandOf, commands, onClose, onChoose } =
     props;
-  const { t } = useTranslation(['consoles-windows', 'ui']);
+  const { t } = useTranslation('consoles-windows');
   const [typed, setTyped] = useState('');
   const [problem, setProblem] = useState('');
   const title = t('members.select');
@@ -94,20 +101,7 @@ function SelectMember(props: SelectMemberProps): ReactNode {
   };
   return (
     <>
-      <Dialog
-        title={title}
-        width={26}
-        onClose={onClose}
-        onSubmit={send}
-        buttons={
-          <>
-            <Button type="submit" isDefault>
-              {t('ui:button.ok')}
-            </Button>
-            <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-          </>
-        }
-      >
+      <OkCancelDialog title={title} onOk={send} onCancel={onClose}>
         <ComboBox
           label={t('members.name')}
           options={choices.map((name) => ({ id: name, label: formatName(name) }))}
@@ -115,7 +109,7 @@ function SelectMember(props: SelectMemberProps): ReactNode {
           onChange={setTyped}
           shouldFocus
         />
-      </Dialog>
+      </OkCancelDialog>
       {problem === '' ? null : (
         <MessageBox kind="warning" title={title} onAnswer={() => setProblem('')}>
           {problem}

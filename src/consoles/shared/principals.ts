@@ -23,6 +23,10 @@ export function formatPrincipal(world: World, name: string): string {
   return name === localAdministratorsGroup ? shown : qualifiedUserName(world, shown);
 }
 
+/** Formats the holders of a user right as the policy consoles list them. */
+export const formatPrincipals = (world: World, names: readonly string[]): string =>
+  names.map((name) => formatPrincipal(world, name)).join(',');
+
 /** Converts a typed account or group name to the form that commands store. */
 export function toStoredPrincipalName(world: World, typed: string): string {
   return toCanonicalAccountName(normalizePrincipalName(world, typed), translate);

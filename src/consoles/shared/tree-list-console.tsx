@@ -30,6 +30,8 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
   readonly properties: (id: string | null) => MenuItem;
   /** The tree pane's share of the width, from 0 to 1. */
   readonly share: number;
+  /** Text for a second status bar section. */
+  readonly status?: string;
   /** The open property sheet, if any. */
   readonly children?: ReactNode;
 }
@@ -38,7 +40,7 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
 export function TreeListConsole<Row extends { readonly id: string; readonly icon: IconName }>(
   props: TreeListConsoleProps<Row>,
 ): ReactNode {
-  const { place, rows, properties } = props;
+  const { place, rows, properties, status } = props;
   const { t } = useTranslation('consoles-windows');
   const [expanded, setExpanded] = useState(props.openIds);
   const [selected, setSelected] = useState<string | null>(null);
@@ -53,7 +55,11 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
           entries={[properties(chosen)]}
         />
       }
-      statusBar={<StatusBar parts={[t('common.objects', { count: rows.length })]} />}
+      statusBar={
+        <StatusBar
+          parts={[t('common.objects', { count: rows.length }), ...(status === undefined ? [] : [status])]}
+        />
+      }
     >
       <SplitPane
         firstLabel={props.treeLabel}

@@ -1,54 +1,55 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
-import type { Account, CommandOf } from '#domain';
+import type { Account, World } from '#domain';
 import { domainAdministratorGroups, domainAdministratorGroupsOf } from '#domain/selectors';
 import { translate } from '#i18n';
-import { GroupBox, MessageBox, PropertySheet, TextField } from '#ui';
+import { CheckBox, GroupBox, MessageBox, PropertySheet, TextField } from '#ui';
 import { buildMembershipCommands, submitUntilRejected } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
+import {
+  type AccountFields,
+  buildAccountCommands,
+  getAccountFields,
+  getMailAddress,
+} from './account-fields.ts';
 import { createMembershipCommandFactory, normalizeGroupName } from './memberships.ts';
 import { PasswordOptionFields } from './password-options.tsx';
 import { validatePasswordPage } from './user-form.ts';
 
 export interface AccountPropertiesProps {
   readonly account: Account;
-  readonly domain: string;
+  readonly world: World;
   readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
-type Fields = Required<
-  Omit<CommandOf<'setUserProperties'>, 'type' | 'name' | 'from' | 'disabled' | 'locked'>
->;
-
-/** A user account's property sheet, which edits its display name, password options and groups (L-47). */
-export function AccountProperties({ account, domain, commands, onClose }: AccountPropertiesProps): ReactNode {
+/** A user account's property sheet, which edits its display name, account options and groups (L-47). */
+export function AccountProperties({ account, world, commands, onClose }: AccountPropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const { displayName, mustChangePassword, passwordNeverExpires } = account;
-  const [fields, setFields] = useState<Fields>({ displayName, mustChangePassword, passwordNeverExpires });
+  const [edits, setEdits] = useState<Partial<AccountFields>>({});
   const [isProblem, setProblem] = useState(false);
-  const change = (patch: Partial<Fields>) => setFields({ ...fields, ...patch });
-  const command = { type: 'setUserProperties' as const, name: account.name, ...fields };
+  const change = (patch: Partial<AccountFields>) => setEdits({ ...edits, ...patch });
+  const fields = { ...getAccountFields(account), ...edits };
+  const accountChanges = buildAccountCommands(account, edits);
   const before = domainAdministratorGroupsOf(account);
   const [groups, setGroups] = useState<readonly string[]>(before);
   const groupChanges = buildMembershipCommands(before, groups, createMembershipCommandFactory(account.name));
-  const isAccountChanged =
-    fields.displayName !== displayName ||
-    fields.mustChangePassword !== mustChangePassword ||
-    fields.passwordNeverExpires !== passwordNeverExpires;
-  const isChanged = isAccountChanged || groupChanges.length > 0;
-  const verdict = commands.query(command);
-  const title = t('users.properties.title', { name: displayName || account.name });
+  const changes = [...accountChanges, ...groupChanges];
+  const verdict = commands.query(accountChanges[0] ?? { type: 'setUserProperties', name: account.name });
+  const title = t('users.properties.title', { name: account.displayName || account.name });
   const apply = (): boolean => {
-    if (isAccountChanged && validatePasswordPage(fields) !== null) {
+    if (accountChanges.length > 0 && validatePasswordPage(fields) !== null) {
       setProblem(true);
       return false;
     }
-    return submitUntilRejected(commands, [...(isAccountChanged ? [command] : []), ...groupChanges]);
+    const isSaved = submitUntilRejected(commands, changes);
+    if (isSaved) setEdits({});
+    return isSaved;
   };
+  const page = { world, account, fields, change };
   return (
     <>
       <PropertySheet
@@ -56,26 +57,12 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
         onOk={() => apply() && onClose()}
         onCancel={onClose}
         onApply={apply}
-        canApply={isChanged}
-        canOk={verdict.ok || !isChanged}
+        canApply={changes.length > 0}
+        canOk={verdict.ok || changes.length === 0}
         blockedReason={getRejectionMessage(verdict)}
         tabs={[
-          {
-            id: 'general',
-            label: t('users.properties.general'),
-            content: (
-              <TextField
-                label={t('users.properties.displayName')}
-                value={fields.displayName}
-                onChange={(text) => change({ displayName: text })}
-              />
-            ),
-          },
-          {
-            id: 'account',
-            label: t('users.properties.account'),
-            content: <AccountPage name={`${account.name}@${domain}`} fields={fields} change={change} />,
-          },
+          { id: 'general', label: t('users.properties.general'), content: <GeneralPage {...page} /> },
+          { id: 'account', label: t('users.properties.account'), content: <AccountPage {...page} /> },
           {
             id: 'memberOf',
             label: t('users.properties.memberOf'),
@@ -95,18 +82,59 @@ export function AccountProperties({ account, domain, commands, onClose }: Accoun
 }
 
 interface AccountPageProps {
-  readonly name: string;
-  readonly fields: Fields;
-  readonly change: (patch: Partial<Fields>) => void;
+  readonly world: World;
+  readonly account: Account;
+  readonly fields: AccountFields;
+  readonly change: (patch: Partial<AccountFields>) => void;
 }
 
-function AccountPage({ name, fields, change }: AccountPageProps): ReactNode {
+function GeneralPage({ world, account, fields, change }: AccountPageProps): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  const { mailbox } = account;
+  return (
+    <div className="k-stack">
+      <TextField
+        label={t('users.properties.displayName')}
+        value={fields.displayName}
+        onChange={(displayName) => change({ displayName })}
+      />
+      {mailbox === undefined ? null : (
+        <>
+          <TextField label={t('users.mailbox.address')} value={getMailAddress(world, account)} isReadOnly />
+          <TextField
+            label={t('users.mailbox.homeServer')}
+            value={world.entities.evs[mailbox.server]?.name ?? ''}
+            isReadOnly
+          />
+          {mailbox.hasAddress ? null : <p>{t('users.mailbox.noAddress')}</p>}
+        </>
+      )}
+    </div>
+  );
+}
+
+function AccountPage({ world, account, fields, change }: AccountPageProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   return (
     <div className="k-stack">
-      <TextField label={t('users.properties.logonName')} value={name} isReadOnly />
+      <TextField
+        label={t('users.properties.logonName')}
+        value={`${account.name}@${world.directory.domain}`}
+        isReadOnly
+      />
+      <CheckBox
+        isChecked={fields.locked}
+        onChange={(locked) => change({ locked })}
+        isDisabled={account.locked !== true}
+        reason={t('users.properties.notLocked')}
+      >
+        {t('users.properties.locked')}
+      </CheckBox>
       <GroupBox label={t('users.properties.options')}>
         <PasswordOptionFields options={fields} change={change} />
+        <CheckBox isChecked={fields.disabled} onChange={(disabled) => change({ disabled })}>
+          {t('users.properties.disabled')}
+        </CheckBox>
       </GroupBox>
     </div>
   );

@@ -1,13 +1,21 @@
 import type { World } from '#domain';
-import { listDomainAccounts, rows } from '#domain/selectors';
+import {
+  getControllerName,
+  listComputerObjects,
+  listDomainAccounts,
+  listDomainControllers,
+  rows,
+} from '#domain/selectors';
 
 /** The default containers in a domain. */
 export const directoryContainerIds = ['builtin', 'computers', 'domainControllers', 'users'] as const;
 
 export type DirectoryContainerId = (typeof directoryContainerIds)[number];
 
+export type TreeLocation = 'root' | 'domain' | DirectoryContainerId;
+
 /** A value in the Type column. */
-export type ObjectType = 'user' | 'computer' | 'builtinGroup' | 'globalGroup' | 'universalGroup';
+export type ObjectType = 'user' | 'computer' | 'builtinGroup' | 'globalGroup' | 'domainLocalGroup';
 
 export interface DirectoryObject {
   readonly id: string;
@@ -16,6 +24,9 @@ export interface DirectoryObject {
   readonly objectType: ObjectType;
   /** The account ID for a user, or null for other objects. */
   readonly account: string | null;
+  readonly isDisabled?: boolean;
+  /** The translation key of the text in the Description column. */
+  readonly description?: 'networkName' | 'prestaged';
 }
 
 const builtinGroups = [
@@ -37,10 +48,10 @@ const globalGroups = [
   'Schema Admins',
 ] as const;
 
-/** The groups that ForestPrep and DomainPrep create (E-39b). */
+/** The groups that DomainPrep creates (E-39b). */
 const exchangeGroups = [
   ['Exchange Domain Servers', 'globalGroup'],
-  ['Exchange Enterprise Servers', 'universalGroup'],
+  ['Exchange Enterprise Servers', 'domainLocalGroup'],
 ] as const;
 
 /** Lists the objects in a container, sorted by name. */
@@ -53,20 +64,32 @@ export function listDirectoryObjects(
 
 const listers: Readonly<Record<DirectoryContainerId, (world: World) => readonly DirectoryObject[]>> = {
   builtin: () => builtinGroups.map((name) => object(name, 'builtinGroup')),
-  computers: (world) =>
-    rows(world, 'node')
+  computers: (world) => [
+    ...rows(world, 'node')
       .filter((node) => node.domain !== null || node.domainAfterRestart !== undefined)
       .map((node) => object(node.name, 'computer')),
-  domainControllers: (world) => {
-    const controller = world.entities.device[world.directory.controller];
-    return controller === undefined ? [] : [object(controller.name, 'computer')];
-  },
+    ...listComputerObjects(world)
+      .filter(({ deleted }) => deleted !== true)
+      .map(
+        ({ name, disabled, prestaged }): DirectoryObject => ({
+          ...object(name, 'computer'),
+          id: `networkName:${name}`,
+          isDisabled: disabled === true,
+          description: prestaged === true ? 'prestaged' : 'networkName',
+        }),
+      ),
+  ],
+  domainControllers: (world) =>
+    listDomainControllers(world).map((controller) =>
+      object(getControllerName(world, controller), 'computer'),
+    ),
   users: (world) => [
     ...listDomainAccounts(world).map((account) => ({
       id: account.id,
       name: account.displayName || account.name,
       objectType: 'user' as const,
       account: account.id,
+      isDisabled: account.disabled === true,
     })),
     ...globalGroups.map((name) => object(name, 'globalGroup')),
     ...(world.directory.domainPrepared ? exchangeGroups.map(([name, type]) => object(name, type)) : []),

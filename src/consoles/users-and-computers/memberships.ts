@@ -1,6 +1,6 @@
 import { toCanonicalAccountName } from '#content';
-import type { CommandOf, DomainAdministratorGroup } from '#domain';
-import { domainAdministratorGroups, sameName } from '#domain/selectors';
+import type { CommandOf, DomainAdministratorGroup, ExchangeGroup, World } from '#domain';
+import { domainAdministratorGroups, rows, sameName } from '#domain/selectors';
 import { translate } from '#i18n';
 
 /** Converts a typed group name to the form that commands use. Unknown names are only trimmed. */
@@ -19,4 +19,25 @@ export const createMembershipCommandFactory =
     type: isMember ? 'addToGroup' : 'removeFromGroup',
     group: group as DomainAdministratorGroup,
     account,
+  });
+
+/** Lists the names to suggest for an Exchange group: the other group where it can be nested, and the servers. */
+export function listExchangeGroupCandidates(world: World, group: ExchangeGroup): readonly string[] {
+  const servers = rows(world, 'node').flatMap(({ name, domain }) => (domain === null ? [] : [name]));
+  return group === 'Exchange Domain Servers' ? servers : ['Exchange Domain Servers', ...servers];
+}
+
+/** Converts a typed name such as `corp\node1$` to the candidate's spelling. Unknown names are only trimmed. */
+export function normalizeExchangeGroupMember(candidates: readonly string[], typed: string): string {
+  const name = typed.trim().replace(/^[^\\]*\\|\$$/g, '');
+  return candidates.find((candidate) => sameName(candidate, name)) ?? typed.trim();
+}
+
+export const createExchangeGroupCommandFactory =
+  (group: ExchangeGroup) =>
+  (member: string, isMember: boolean): CommandOf<'setExchangeGroupMembership'> => ({
+    type: 'setExchangeGroupMembership',
+    group,
+    member,
+    isMember,
   });

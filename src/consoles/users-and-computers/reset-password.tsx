@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Account, CommandOf } from '#domain';
-import { Button, CheckBox, Dialog, MessageBox, PasswordField } from '#ui';
+import { CheckBox, MessageBox, PasswordField } from '#ui';
+import { OkCancelDialog } from '../shared/ok-cancel-dialog.tsx';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 
 export interface ResetPasswordDialogProps {
@@ -12,7 +13,7 @@ export interface ResetPasswordDialogProps {
 
 /** Resets an account's password. Only Active Directory is updated, not the services that use it (F-25). */
 export function ResetPasswordDialog({ account, commands, onClose }: ResetPasswordDialogProps): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'ui']);
+  const { t } = useTranslation('consoles-windows');
   const [password, setPassword] = useState('');
   const [confirmation, setConfirmation] = useState('');
   const [mustChangePassword, setMustChange] = useState(account.mustChangePassword);
@@ -30,20 +31,7 @@ export function ResetPasswordDialog({ account, commands, onClose }: ResetPasswor
   const title = t('users.reset.title');
   return (
     <>
-      <Dialog
-        title={title}
-        width={26}
-        onClose={onClose}
-        onSubmit={send}
-        buttons={
-          <>
-            <Button type="submit" isDefault>
-              {t('ui:button.ok')}
-            </Button>
-            <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-          </>
-        }
-      >
+      <OkCancelDialog title={title} onOk={send} onCancel={onClose}>
         <p>{t('users.reset.of', { name: account.displayName || account.name })}</p>
         <PasswordField
           label={t('users.reset.password')}
@@ -56,7 +44,7 @@ export function ResetPasswordDialog({ account, commands, onClose }: ResetPasswor
           {t('users.wizard.mustChange')}
         </CheckBox>
         <p>{t('users.reset.services')}</p>
-      </Dialog>
+      </OkCancelDialog>
       {isMismatch ? (
         <MessageBox kind="warning" title={title} onAnswer={() => setMismatch(false)}>
           {t('users.problem.passwordsDiffer')}

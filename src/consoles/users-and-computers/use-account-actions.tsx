@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
+import type { Account, World } from '#domain';
 import { listDomainAccounts } from '#domain/selectors';
 import { type MenuEntry, type MenuItem, MessageBox } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
@@ -18,13 +18,14 @@ export interface AccountActions {
   readonly dialog: ReactNode;
 }
 
-/** Provides the Reset Password, Delete and Properties menu items for user accounts, and their dialogs. */
+/** Provides the menu items for user accounts, and their dialogs. */
 export function useAccountActions(world: World, commands: CommandRunner): AccountActions {
   const { t } = useTranslation('consoles-windows');
   const [open, setOpen] = useState<{ readonly action: AccountAction; readonly id: string } | null>(null);
   const account = listDomainAccounts(world).find((each) => each.id === open?.id);
   const close = () => setOpen(null);
   const begin = (action: AccountAction, id: string) => setOpen({ action, id });
+  const toggleItem = useToggleItem(commands);
   const entriesFor = (id: string | null): readonly MenuEntry[] => {
     const target = listDomainAccounts(world).find((each) => each.id === id);
     const getDisabledReason = (action: AccountAction) =>
@@ -45,6 +46,7 @@ export function useAccountActions(world: World, commands: CommandRunner): Accoun
       onAction: () => target !== undefined && begin(action, target.id),
     });
     return [
+      toggleItem(target),
       item('resetPassword', t('users.menu.resetPassword')),
       { ...item('delete', t('users.menu.delete')), shortcut: t('users.menu.deleteKey') },
       { id: 'deeds', kind: 'separator' },
@@ -55,14 +57,7 @@ export function useAccountActions(world: World, commands: CommandRunner): Accoun
     resetPassword: () =>
       account && <ResetPasswordDialog account={account} commands={commands} onClose={close} />,
     properties: () =>
-      account && (
-        <AccountProperties
-          account={account}
-          domain={world.directory.domain}
-          commands={commands}
-          onClose={close}
-        />
-      ),
+      account && <AccountProperties account={account} world={world} commands={commands} onClose={close} />,
     delete: () =>
       account && (
         <MessageBox
@@ -80,4 +75,22 @@ export function useAccountActions(world: World, commands: CommandRunner): Accoun
       ),
   };
   return { entriesFor, begin, dialog: open === null ? null : dialogs[open.action]() };
+}
+
+/** Returns a builder for the Disable Account or Enable Account menu item (O-26). */
+function useToggleItem(commands: CommandRunner): (account: Account | undefined) => MenuItem {
+  const { t } = useTranslation('consoles-windows');
+  return (account) => {
+    const disabled = account?.disabled !== true;
+    const command = { type: 'setUserProperties', name: account?.name ?? '', disabled } as const;
+    const reason =
+      account === undefined ? t('users.menu.onlyAccounts') : getRejectionMessage(commands.query(command));
+    return {
+      id: 'toggle',
+      label: t(disabled ? 'users.menu.disable' : 'users.menu.enable'),
+      isDisabled: reason !== '',
+      reason,
+      onAction: () => commands.submit(command),
+    };
+  };
 }

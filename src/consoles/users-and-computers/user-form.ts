@@ -11,6 +11,8 @@ export interface UserForm {
   readonly confirmation: string;
   readonly mustChangePassword: boolean;
   readonly passwordNeverExpires: boolean;
+  /** The Exchange Virtual Server on which to create a mailbox, or null for none. */
+  readonly mailbox: string | null;
 }
 
 /**
@@ -27,6 +29,7 @@ export const emptyUserForm: UserForm = {
   confirmation: '',
   mustChangePassword: true,
   passwordNeverExpires: false,
+  mailbox: null,
 };
 
 /** A validation error, which is also a translation key. */
@@ -81,5 +84,6 @@ export function buildCreateUserCommand(form: UserForm): CommandOf<'createUser'> 
     password: form.password,
     passwordNeverExpires: form.passwordNeverExpires,
     mustChangePassword: form.mustChangePassword,
+    ...(form.mailbox === null ? {} : { mailbox: form.mailbox }),
   };
 }

@@ -2,18 +2,22 @@ import type { ReasonCode } from '#domain';
 import type { WizardSpec, WizardState } from '../shared/wizard-machine.ts';
 import { buildCreateUserCommand, emptyUserForm, type UserForm } from './user-form.ts';
 
-/** The New User wizard's pages, in order. */
-export const newUserPageIds = ['names', 'password', 'summary'] as const;
+/** The New User wizard's pages, in order. The mailbox page is shown only if an Exchange server exists. */
+export const newUserPageIds = ['names', 'password', 'mailbox', 'summary'] as const;
 
 export type NewUserPageId = (typeof newUserPageIds)[number];
 
-const passwordCodes: readonly ReasonCode[] = ['password.tooShort', 'account.wrongPassword'];
+const errorPages: Partial<Record<ReasonCode, NewUserPageId>> = {
+  'password.tooShort': 'password',
+  'account.wrongPassword': 'password',
+  'server.unknown': 'mailbox',
+};
 
 /** Defines the New User wizard, which submits `createUser`. */
 export const newUserWizardSpec: WizardSpec<UserForm, NewUserPageId> = {
   getPages: () => newUserPageIds,
   buildCommand: buildCreateUserCommand,
-  findErrorPage: (reason) => (passwordCodes.includes(reason) ? 'password' : 'names'),
+  findErrorPage: (reason) => errorPages[reason] ?? 'names',
   findMissingInput: () => null,
 };
 

@@ -1,9 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { rows } from '#domain/selectors';
 import { MessageBox, PasswordField, TextField, Wizard, type WizardPage } from '#ui';
 import { translateReason } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useWizardMachine } from '../shared/use-wizard-machine.ts';
+import { MailboxPage } from './mailbox-page.tsx';
 import { PasswordOptionFields } from './password-options.tsx';
 import {
   buildCreateUserCommand,
@@ -17,18 +20,21 @@ import {
 import { initialUserWizardState, type NewUserPageId, newUserWizardSpec } from './user-wizard-model.ts';
 
 export interface UserWizardProps {
-  readonly domain: string;
-  readonly netbiosName: string;
+  readonly world: World;
   readonly commands: CommandRunner;
   readonly onClose: () => void;
 }
 
 /** The New Object - User wizard, which creates a domain account (L-47). */
-export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizardProps): ReactNode {
+export function UserWizard({ world, commands, onClose }: UserWizardProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
+  const servers = rows(world, 'evs').map(({ name }) => name);
   const wizard = useWizardMachine(
     newUserWizardSpec,
-    () => initialUserWizardState,
+    () => ({
+      ...initialUserWizardState,
+      fields: { ...initialUserWizardState.fields, mailbox: servers[0] ?? null },
+    }),
     () => 'password',
     commands.query,
   );
@@ -41,31 +47,7 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
     else if (rejection !== null) setProblem({ rejection });
     return formError === null && rejection === null;
   };
-  const names = validateUserNames(fields);
-  const pages: readonly WizardPage[] = [
-    {
-      id: 'names',
-      title: t('users.wizard.namesPage'),
-      subtitle: t('users.wizard.createIn', { path: `${domain}/Users` }),
-      content: <NamesPage fields={fields} change={change} domain={domain} netbiosName={netbiosName} />,
-      canNext: names === null,
-      nextDisabledReason: names === null ? undefined : t(`users.problem.${names}`),
-      onNext: validateOnNext('names', null),
-    },
-    {
-      id: 'password',
-      title: t('users.wizard.passwordPage'),
-      subtitle: t('users.wizard.createIn', { path: `${domain}/Users` }),
-      content: <PasswordPage fields={fields} change={change} />,
-      onNext: validateOnNext('password', validatePasswordPage(fields)),
-    },
-    {
-      id: 'summary',
-      title: t('users.wizard.summaryPage'),
-      subtitle: t('users.wizard.createIn', { path: `${domain}/Users` }),
-      content: <SummaryPage fields={fields} domain={domain} />,
-    },
-  ];
+  const pages = usePages({ fields, change, validateOnNext, world, servers });
   return (
     <>
       <Wizard
@@ -87,6 +69,55 @@ export function UserWizard({ domain, netbiosName, commands, onClose }: UserWizar
       )}
     </>
   );
+}
+
+interface PagesInput extends PageProps {
+  readonly world: World;
+  readonly servers: readonly string[];
+  readonly validateOnNext: (id: NewUserPageId, formError: UserFormProblem | null) => () => boolean;
+}
+
+function usePages({ fields, change, validateOnNext, world, servers }: PagesInput): readonly WizardPage[] {
+  const { t } = useTranslation('consoles-windows');
+  const { domain, netbiosName } = world.directory;
+  const names = validateUserNames(fields);
+  const pages: readonly WizardPage[] = [
+    {
+      id: 'names',
+      title: t('users.wizard.namesPage'),
+      content: <NamesPage fields={fields} change={change} domain={domain} netbiosName={netbiosName} />,
+      canNext: names === null,
+      nextDisabledReason: names === null ? undefined : t(`users.problem.${names}`),
+      onNext: validateOnNext('names', null),
+    },
+    {
+      id: 'password',
+      title: t('users.wizard.passwordPage'),
+      content: <PasswordPage fields={fields} change={change} />,
+      onNext: validateOnNext('password', validatePasswordPage(fields)),
+    },
+    {
+      id: 'mailbox',
+      title: t('users.mailbox.page'),
+      content: (
+        <MailboxPage
+          alias={fields.logonName.trim()}
+          servers={servers}
+          server={fields.mailbox}
+          onChange={(mailbox) => change({ mailbox })}
+        />
+      ),
+    },
+    {
+      id: 'summary',
+      title: t('users.wizard.summaryPage'),
+      content: <SummaryPage fields={fields} domain={domain} />,
+    },
+  ];
+  const subtitle = t('users.wizard.createIn', { path: `${domain}/Users` });
+  return pages
+    .filter(({ id }) => id !== 'mailbox' || servers.length > 0)
+    .map((page) => ({ ...page, subtitle }));
 }
 
 /** An error that blocks Next, from either form validation or the engine. */
@@ -184,6 +215,7 @@ function SummaryPage({ fields, domain }: { fields: UserForm; domain: string }): 
         <li>{t('users.wizard.summaryLogonName', { name, domain })}</li>
         {fields.mustChangePassword ? <li>{t('users.wizard.mustChange')}</li> : null}
         {fields.passwordNeverExpires ? <li>{t('users.wizard.neverExpires')}</li> : null}
+        {fields.mailbox === null ? null : <li>{t('users.mailbox.summary', { server: fields.mailbox })}</li>}
       </ul>
     </div>
   );

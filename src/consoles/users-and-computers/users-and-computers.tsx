@@ -2,33 +2,23 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
 import type { World } from '#domain';
-import { canReachDomainController, findNodeByName } from '#domain/selectors';
+import { findNodeByName, getControllerName, listReachableControllers } from '#domain/selectors';
 import { translate } from '#i18n';
-import {
-  ConsoleFrame,
-  type ListColumn,
-  ListView,
-  type MenuItem,
-  SplitPane,
-  StatusBar,
-  type TreeNode,
-  TreeView,
-} from '#ui';
+import { ConsoleFrame, type ListColumn, ListView, SplitPane, StatusBar, type TreeNode, TreeView } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { canUseDirectory, DirectoryNotice } from '../shared/directory-notice.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 import {
-  type DirectoryContainerId,
   type DirectoryObject,
   directoryContainerIds,
   listDirectoryObjects,
+  type TreeLocation,
 } from './directory-tree.ts';
-import { ExchangeDelegationWizard } from './exchange-delegation-wizard.tsx';
-import { useAccountActions } from './use-account-actions.tsx';
-import { UserWizard } from './user-wizard.tsx';
+import { useContainerActions } from './use-container-actions.tsx';
+import { useObjectActions } from './use-object-actions.tsx';
 import '../shared/windows-consoles.css';
 
-type TreeLocation = 'root' | 'domain' | DirectoryContainerId;
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
 interface ListRow {
   readonly id: string;
@@ -36,8 +26,9 @@ interface ListRow {
   readonly type: string;
   readonly description: string;
   readonly icon: 'domain' | 'folder' | 'user' | 'users' | 'computer';
-  readonly opens: TreeLocation | null;
-  readonly account: string | null;
+  /** The tree item that the row opens, or the object that it represents. */
+  readonly opens?: TreeLocation;
+  readonly object?: DirectoryObject;
 }
 
 /** The Active Directory Users and Computers console. */
@@ -47,42 +38,19 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
   const [place, setPlace] = useState<TreeLocation>('users');
   const [expanded, setExpanded] = useState<readonly string[]>(['root', 'domain']);
   const [selected, setSelected] = useState<string | null>(null);
-  const [wizard, setWizard] = useState<'newUser' | 'delegation' | null>(null);
-  const actions = useAccountActions(world, commands);
-  const { directory } = world;
-  const computer = findNodeByName(world, node);
-  const isReachable = computer !== undefined && canReachDomainController(world, computer.id);
-  const isMember = computer?.domain !== null;
-  if ((!isReachable || !isMember) && wizard === null) {
-    return (
-      <ConsoleFrame statusBar={<StatusBar parts={['']} />}>
-        <p className="k-hint" role="status">
-          {t(isMember ? 'users.unreachable' : 'users.notMember', { domain: directory.domain, node })}
-        </p>
-      </ConsoleFrame>
-    );
-  }
+  const containers = useContainerActions(world, commands);
+  const objects = useObjectActions(world, commands);
+  if (containers.dialog === null && !canUseDirectory(world, node))
+    return <DirectoryNotice world={world} node={node} />;
   const list = listRows(world, place, t);
-  const accountOf = (id: string | null) => list.find((row) => row.id === id)?.account ?? null;
-  const newUser: MenuItem = {
-    id: 'new',
-    label: t('users.menu.new'),
-    isDisabled: place !== 'users',
-    reason: t('users.menu.onlyUsers'),
-    children: [{ id: 'user', label: t('users.menu.user'), onAction: () => setWizard('newUser') }],
-  };
-  const delegate: MenuItem = {
-    id: 'delegate',
-    label: t('users.menu.delegate'),
-    isDisabled: !directory.forestPrepared,
-    reason: t('users.menu.notPrepared'),
-    onAction: () => setWizard('delegation'),
-  };
-  const open = (id: string) => {
-    const row = list.find((each) => each.id === id);
-    if (row?.opens) setPlace(row.opens);
-    else if (row?.account) actions.begin('properties', row.account);
-  };
+  const rowOf = (id: string | null) => list.find((row) => row.id === id);
+  const entriesFor = (row: ListRow | undefined) =>
+    (row === undefined ? place : row.opens) === 'computers'
+      ? [containers.properties]
+      : objects.entriesFor(row?.object);
+  const open = (row: ListRow | undefined) =>
+    row?.opens === undefined ? objects.run('properties', row?.object) : setPlace(row.opens);
+  const nameOf = (location: TreeLocation) => placeName(location, world, node, t);
   return (
     <ConsoleFrame
       menuBar={
@@ -90,19 +58,19 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
           id="action"
           label={t('common.action')}
           exitLabel={t('common.exit')}
-          entries={[newUser, delegate, ...actions.entriesFor(accountOf(selected))]}
+          entries={[...containers.menuEntriesFor(place), ...entriesFor(rowOf(selected))]}
         />
       }
       statusBar={<StatusBar parts={[t('common.objects', { count: list.length })]} />}
     >
       <SplitPane
         firstLabel={t('users.tree')}
-        secondLabel={placeName(place, world, t)}
+        secondLabel={nameOf(place)}
         initialShare={0.36}
         first={
           <TreeView
             label={t('users.tree')}
-            nodes={treeNodes(world, t)}
+            nodes={treeNodes(nameOf)}
             expandedIds={expanded}
             onExpandedChange={setExpanded}
             selectedId={place}
@@ -110,60 +78,43 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
               setPlace(id as TreeLocation);
               setSelected(null);
             }}
-            contextMenu={(id) => {
-              if (id === 'domain') return [delegate];
-              return id === 'users' ? [{ ...newUser, isDisabled: false }] : [];
-            }}
+            contextMenu={(id) => containers.contextEntriesFor(id as TreeLocation)}
           />
         }
         second={
           <ListView
-            label={t('users.list', { container: placeName(place, world, t) })}
+            label={t('users.list', { container: nameOf(place) })}
             rows={list}
             columns={columnsOf(t)}
-            icon={(row) => ({ name: row.icon })}
+            icon={(row) => ({ name: row.icon, state: row.object?.isDisabled ? 'error' : undefined })}
             selectedId={selected}
             onSelect={setSelected}
-            onOpen={open}
-            contextMenu={(id) =>
-              id === null ? (place === 'users' ? [newUser] : []) : actions.entriesFor(accountOf(id))
-            }
-            onDelete={(id) => {
-              const account = accountOf(id);
-              if (account !== null) actions.begin('delete', account);
-            }}
+            onOpen={(id) => open(rowOf(id))}
+            contextMenu={(id) => (id === null ? containers.contextEntriesFor(place) : entriesFor(rowOf(id)))}
+            onDelete={(id) => objects.run('delete', rowOf(id)?.object)}
           />
         }
       />
-      {wizard === 'newUser' ? (
-        <UserWizard
-          domain={directory.domain}
-          netbiosName={directory.netbiosName}
-          commands={commands}
-          onClose={() => setWizard(null)}
-        />
-      ) : null}
-      {wizard === 'delegation' ? (
-        <ExchangeDelegationWizard world={world} commands={commands} onClose={() => setWizard(null)} />
-      ) : null}
-      {actions.dialog}
+      {containers.dialog}
+      {objects.dialog}
     </ConsoleFrame>
   );
 }
 
-function treeNodes(world: World, t: Translate): readonly TreeNode[] {
-  const folders = directoryContainerIds.map(
-    (id): TreeNode => ({ id, label: t(`users.container.${id}`), icon: 'folder' }),
-  );
-  const domain: TreeNode = { id: 'domain', label: world.directory.domain, icon: 'domain', children: folders };
-  return [{ id: 'root', label: placeName('root', world, t), icon: 'users', children: [domain] }];
+function treeNodes(nameOf: (place: TreeLocation) => string): readonly TreeNode[] {
+  const folders = directoryContainerIds.map((id): TreeNode => ({ id, label: nameOf(id), icon: 'folder' }));
+  const domain: TreeNode = { id: 'domain', label: nameOf('domain'), icon: 'domain', children: folders };
+  return [{ id: 'root', label: nameOf('root'), icon: 'users', children: [domain] }];
 }
 
-function placeName(place: TreeLocation, world: World, t: Translate): string {
+/** Returns a tree item's label. The root shows the domain controller to which the console is connected. */
+function placeName(place: TreeLocation, world: World, node: string, t: Translate): string {
   const { domain, controller } = world.directory;
   if (place === 'domain') return domain;
   if (place !== 'root') return t(`users.container.${place}`);
-  const name = world.entities.device[controller]?.name ?? '';
+  const computer = findNodeByName(world, node);
+  const connected = computer && listReachableControllers(world, computer.id)[0];
+  const name = getControllerName(world, connected ?? { device: controller });
   return t('users.root', { controller: name.toLowerCase(), domain });
 }
 
@@ -171,9 +122,7 @@ function listRows(world: World, place: TreeLocation, t: Translate): readonly Lis
   if (place === 'root') {
     const { domain } = world.directory;
     const type = t('users.domainType');
-    return [
-      { id: 'domain', name: domain, type, description: '', icon: 'domain', opens: 'domain', account: null },
-    ];
+    return [{ id: 'domain', name: domain, type, description: '', icon: 'domain', opens: 'domain' }];
   }
   if (place === 'domain') {
     return directoryContainerIds.map((id) => ({
@@ -183,18 +132,21 @@ function listRows(world: World, place: TreeLocation, t: Translate): readonly Lis
       description: t(`users.containerDescription.${id}`),
       icon: 'folder',
       opens: id,
-      account: null,
     }));
   }
   return listDirectoryObjects(world, place).map((object) => ({
     id: object.id,
     name: object.account === null ? localizeBuiltInName(object.name, translate) : object.name,
     type: t(`users.type.${object.objectType}`),
-    description: '',
+    description: describeObject(object, t),
     icon: iconsByType[object.objectType],
-    opens: null,
-    account: object.account,
+    object,
   }));
+}
+
+function describeObject({ description, isDisabled }: DirectoryObject, t: Translate): string {
+  if (isDisabled === true) return t('users.description.disabled');
+  return description === undefined ? '' : t(`users.description.${description}`);
 }
 
 const iconsByType: Readonly<Record<DirectoryObject['objectType'], ListRow['icon']>> = {
@@ -202,7 +154,7 @@ const iconsByType: Readonly<Record<DirectoryObject['objectType'], ListRow['icon'
   computer: 'computer',
   builtinGroup: 'users',
   globalGroup: 'users',
-  universalGroup: 'users',
+  domainLocalGroup: 'users',
 };
 
 function columnsOf(t: Translate): readonly ListColumn<ListRow>[] {
