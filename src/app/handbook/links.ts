@@ -14,7 +14,7 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'users-and-computers': 'service-account',
   'computer-management': 'service-account',
   'local-security-policy': 'service-account',
-  'group-policy': 'service-account',
+  'group-policy': 'group-policy',
   'exchange-setup': 'before-exchange',
   'windows-components': 'before-exchange',
   'exchange-system-manager': 'evs-settings',
