@@ -3,6 +3,7 @@ import { findClosestMatch } from '#kernel';
 import type { LevelError, LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import { kindsByUnion } from './level-schema.ts';
 import { suggestFormatCorrection } from './suggest-format-correction.ts';
+import { expandUnionIssue, findClosestMember } from './union-issues.ts';
 
 type Issue = z.core.$ZodIssue;
 /** Any schema, from either `zod` or `zod/mini`. */
@@ -17,7 +18,7 @@ export function parseWithSchema<S extends Schema>(
 ): z.output<S> | null {
   const parsed = z.safeParse(schema, value);
   if (parsed.success) return parsed.data;
-  const { issues } = parsed.error;
+  const issues = parsed.error.issues.flatMap(expandUnionIssue);
   const misspelled = new Set<string>();
   for (const issue of issues) {
     if (issue.code === 'unrecognized_keys') addUnknownKeys(issue, schema, value, base, errors, misspelled);
@@ -55,7 +56,7 @@ function addIssue(
   }
   const range = findIntegerRange(findSchemaAt(schema, issue.path, value));
   if (issue.code === 'invalid_value') addNotOneOf(found, issue.values.map(String), path, errors);
-  else if (issue.code === 'invalid_union') addNotOneOf(found, unionKinds(issue.path), path, errors);
+  else if (issue.code === 'invalid_union') addNotOneOf(found, listDiscriminatorValues(issue), path, errors);
   else if (issue.code === 'custom') errors.add(path, 'value.rule', { rule: issue.message });
   else if (issue.code === 'invalid_format') {
     const meant = suggestFormatCorrection(issue.message, String(found));
@@ -147,8 +148,10 @@ function addNotOneOf(
   else errors.add(path, 'value.notOneOfMeant', { ...params, meant });
 }
 
-/** Returns the allowed `kind` values for the condition or fault target at `path`. */
-function unionKinds(path: readonly PropertyKey[]): readonly string[] {
+/** Returns the values that select a member of a discriminated union, such as the kinds of a condition. */
+function listDiscriminatorValues(issue: Extract<Issue, { code: 'invalid_union' }>): readonly string[] {
+  const { path } = issue;
+  if (issue.discriminator !== 'kind' && 'options' in issue) return issue.options?.map(String) ?? [];
   if (path.includes('target')) return kindsByUnion.target;
   if (path.includes('clues')) return kindsByUnion.clue;
   if (path.includes('fixed')) return kindsByUnion.fixed;
@@ -161,7 +164,7 @@ function knownKeys(schema: Schema, path: readonly PropertyKey[], value: unknown)
   return found instanceof z.core.$ZodObject ? Object.keys(found._zod.def.shape) : [];
 }
 
-/** Returns the schema of the value at `path`. For unions, the value's `kind` selects the member. */
+/** Returns the schema of the value at `path`. For unions, the value selects the member. */
 function findSchemaAt(schema: Schema, path: readonly PropertyKey[], value: unknown): Schema | undefined {
   let current: Schema | undefined = unwrapSchema(schema, value);
   let at = value;
@@ -177,16 +180,19 @@ function findSchemaAt(schema: Schema, path: readonly PropertyKey[], value: unkno
   return current;
 }
 
-/** Removes default and optional wrappers. For a union, returns the member that matches the value's `kind`. */
+/** Removes default and optional wrappers. For a union, returns the member that matches the value. */
 function unwrapSchema(schema: Schema, value: unknown): Schema {
   if (schema instanceof z.core.$ZodDefault || schema instanceof z.core.$ZodOptional) {
     return unwrapSchema(schema._zod.def.innerType, value);
   }
-  if (!(schema instanceof z.core.$ZodDiscriminatedUnion)) return schema;
-  const kind = valueAt(value, ['kind']);
+  if (!(schema instanceof z.core.$ZodUnion)) return schema;
+  if (!(schema instanceof z.core.$ZodDiscriminatedUnion)) return findClosestMember(schema, value) ?? schema;
+  const { discriminator } = schema._zod.def;
+  const kind = valueAt(value, [discriminator]);
   const member = schema._zod.def.options.find(
     (option) =>
-      option instanceof z.core.$ZodObject && option._zod.def.shape.kind?._zod.values?.has(kind as string),
+      option instanceof z.core.$ZodObject &&
+      option._zod.def.shape[discriminator]?._zod.values?.has(kind as string),
   );
   return member ?? schema;
 }

@@ -67,6 +67,25 @@ describe('scenario file validation', () => {
     expect(listErrors(oneCase(steps))).toEqual(found);
   });
 
+  it('lists the valid keys of a node definition', () => {
+    expect(parseFile(oneCase('      - wait: 1s\n', 'nodes: [{ name: A, vendor: X }]'))).toMatchObject({
+      error: [{ code: 'key.unknown', params: { known: 'name, state, components, hardware' } }],
+    });
+  });
+
+  it.each([
+    [
+      'disks: { do: defragment, node: A, disk: 2 }',
+      { allowed: 'initialise, format, letter, mount, unmount, delete, convert, toNtfs' },
+    ],
+    ['disks: { do: letter, node: A, disk: 2, letter: F, size: 1 }', { known: 'do, node, disk, letter' }],
+    ['account: { name: ada, do: rename }', { allowed: 'setPassword, lock, unlock, disable, enable' }],
+    ['account: { name: ada, do: setPassword }', { key: 'password' }],
+    ['computerObject: { do: restor, of: N1 }', { meant: 'restore' }],
+  ])('suggests the alternatives of the step itself for %s', (step, params) => {
+    expect(parseFile(oneCase(`      - ${step}\n`))).toMatchObject({ error: [{ params }] });
+  });
+
   it('rejects the entire file if two scenarios have the same ID', () => {
     const twice = `${oneCase('      - wait: 1s\n')}  - id: X\n    given: { nodes: [A] }\n    steps: [{ wait: 1s }]\n`;
     expect(listErrors(twice)).toEqual(['6 cases[1].id name.duplicate']);
