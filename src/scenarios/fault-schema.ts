@@ -52,8 +52,12 @@ const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = 
 
 const fieldsOfLabFaults: Readonly<Record<string, readonly Field[]>> = { hba: ['node'], path: ['node'] };
 
+/** Whether the fault's optional `node` names a domain controller. By default, it affects all of them. */
+export const isControllerFault = (kind: ScenarioFaultKind): boolean =>
+  kind === 'domainController' || kind === 'controllerRestart';
+
 export function requiredFaultFields(faultKind: ScenarioFaultKind): readonly Field[] {
   const spec = Object.entries(faultSpecs).find(([kind]) => kind === faultKind)?.[1];
-  if (spec === undefined) return fieldsOfLabFaults[faultKind] ?? [];
+  if (spec === undefined || isControllerFault(faultKind)) return fieldsOfLabFaults[faultKind] ?? [];
   return [...fieldsByTarget[spec.hits[0]], ...(spec.needs ?? [])];
 }

@@ -6,7 +6,7 @@ import {
   findResourceByName,
   type World,
 } from '#domain';
-import type { ScenarioFault } from './fault-schema.ts';
+import { isControllerFault, type ScenarioFault } from './fault-schema.ts';
 import { listLabControllers } from './lab-directory.ts';
 import {
   getAdapterPortForNetwork,
@@ -82,6 +82,8 @@ function toEngineFault(
       return createDeviceFailureFault(STORAGE_ARRAY_NAME);
     case 'domainController':
       return createDeviceFailureFault(fault.node ?? '');
+    case 'controllerRestart':
+      return { fault: fault.kind, target: { kind: 'device', device: fault.node ?? '' } };
     default:
       return { fault: fault.kind, target: targetBuilders[faultSpecs[fault.kind].hits[0]](fault, context) };
   }
@@ -100,7 +102,7 @@ function affectedCables(fault: ScenarioFault, plan: LabInventory): readonly (rea
 
 /** Expands a domain controller fault that names no controller into one fault for each. */
 const expandFault = (fault: ScenarioFault, { plan }: StepContext): readonly ScenarioFault[] =>
-  fault.kind === 'domainController' && fault.node === undefined
+  isControllerFault(fault.kind) && fault.node === undefined
     ? listLabControllers(plan).map(({ name }) => ({ ...fault, node: name }))
     : [fault];
 

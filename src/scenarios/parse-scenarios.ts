@@ -9,7 +9,7 @@ import {
 } from '#levels';
 import { listComputerNames } from './build-initial-state.ts';
 import { getSelectorKeys } from './expectations.ts';
-import { requiredFaultFields } from './fault-schema.ts';
+import { isControllerFault, requiredFaultFields } from './fault-schema.ts';
 import { listLabControllers } from './lab-directory.ts';
 import {
   type Expectation,
@@ -237,7 +237,7 @@ class ScenarioChecker {
           this.#errors.add([...at, key], 'key.missing', { key: kind });
       for (const kind of ['network', 'resource', 'evs'] as const)
         this.#reportIfUnknownName(kind, part[kind], [...at, key, kind]);
-      if (part.kind === 'domainController') this.#checkController(part.node, [...at, key, 'node']);
+      if (isControllerFault(part.kind)) this.#checkController(part.node, [...at, key, 'node']);
       else this.#reportIfUnknownName('node', part.node, [...at, key, 'node']);
     }
   }

@@ -44,7 +44,7 @@ function writeFixtureProject(name: string, files: Readonly<Record<string, string
 }
 
 /** The maximum number of imports from a lower `src/domain` layer to a higher one. Never raise this limit. */
-const MAX_UPWARD_IMPORTS = 20;
+const MAX_UPWARD_IMPORTS = 19;
 
 describe('module boundary rules', () => {
   it('are satisfied by the source code', async () => {

@@ -31,6 +31,7 @@ const pageByFault: Readonly<Record<string, PageId>> = {
   dataDriveFull: 'log-drive',
   storeLeftDismounted: 'store-backup',
   tapeDrive: 'store-backup',
+  controllerRestart: 'directory-access',
   objectDeleted: 'computer-objects',
   auditRightRemoved: 'group-policy',
   partialUpdate: 'service-packs',

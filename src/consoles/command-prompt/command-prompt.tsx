@@ -11,10 +11,10 @@ import {
   useState,
 } from 'react';
 import { useTranslation } from 'react-i18next';
-import { consoleIds } from '#levels';
 import { formatPromptString, type PromptOutputItem, renderOutput } from '#prompt';
 import { useCloseWindow, VisuallyHidden } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { installedConsoles } from '../shared/installed-consoles.ts';
 import { JobProgressBar } from './job-progress.tsx';
 import {
   createLineState,
@@ -47,8 +47,9 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   useEffect(() => {
     const started = startedConsoles.slice(opened.current);
     opened.current = startedConsoles.length;
-    for (const id of consoleIds.filter((tool) => started.includes(tool))) openConsole(id);
-  }, [startedConsoles, openConsole]);
+    const installed = installedConsoles(session.level.tools, session.frame().world, node);
+    for (const id of installed.filter((tool) => started.includes(tool))) openConsole(id);
+  }, [startedConsoles, session, node, openConsole]);
   useInitialFocus(input);
   useLayoutEffect(() => {
     if (terminal.nextId > 0 && screen.current) screen.current.scrollTop = screen.current.scrollHeight;

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { clockOffset, findNodeByName, loggedOnUser } from '#domain/selectors';
 import { formatClock } from '#i18n';
-import { type ConsoleId, consoleIds } from '#levels';
+import type { ConsoleId } from '#levels';
 import type { Session } from '#session';
 import {
   Button,
@@ -36,7 +36,10 @@ export interface WindowsDesktopProps {
 /** A running server's desktop, with icons, the Start menu and console windows. */
 export function WindowsDesktop({ session, node, tools }: WindowsDesktopProps): ReactNode {
   const installed = useWorldValue(session, (world) => installedConsoles(tools, world, node).join());
-  const ids = useMemo(() => consoleIds.filter((id) => installed.split(',').includes(id)), [installed]);
+  const ids = useMemo(
+    () => installed.split(',').filter((id): id is ConsoleId => id in consoleRegistry),
+    [installed],
+  );
   const { t } = useTranslation('consoles-cluadmin');
   const titleOf = useConsoleTitle();
   const { topics, helpOf } = useHelp();

@@ -2,6 +2,7 @@ import { spawnStatechart } from '../core/chart-runner.ts';
 import type { DiskId, GroupId, NetworkId, NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
+import { isRightDefinedByPolicy, scheduleSecurityRefresh } from '../windows/directory/group-policy.ts';
 import { requiredClusterServiceRights } from '../windows/security.ts';
 import { detectNetworks } from './analysis/analysis.ts';
 import { listClusterNodes } from './members.ts';
@@ -66,6 +67,8 @@ function grantServiceAccountRights(tx: Tx, id: NodeId, account: string): void {
     if (holders !== undefined) granted[right] = withAccount(holders);
   }
   tx.patch('node', id, { userRights: granted });
+  if (requiredClusterServiceRights.some((right) => isRightDefinedByPolicy(tx.world, right)))
+    scheduleSecurityRefresh(tx, id);
 }
 
 /**

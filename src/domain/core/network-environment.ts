@@ -1,4 +1,4 @@
-import type { NodeId } from './ids.ts';
+import type { DeviceId, NodeId } from './ids.ts';
 
 /** A fault that blocks traffic between some nodes on a network while all links stay up. */
 export interface NetworkPartition {
@@ -18,6 +18,8 @@ export interface NetworkEnvironment {
   readonly foreignNames: readonly string[];
   /** Whether DNS registration fails (F-23). */
   readonly dnsDown: boolean;
+  /** The domain controllers that are restarting and do not respond (F2-18). */
+  readonly restartingControllers?: readonly DeviceId[];
 }
 
 /** The default environment, with no faults. */

@@ -1,10 +1,10 @@
 import { changeServicePassword, setServicePassword } from '../cluster/commands/change-service-password.ts';
-import { setDirectoryAccess } from '../exchange/commands/set-directory-access.ts';
 import {
   allowObjectCreation,
   changeComputerObject,
   createComputerObject,
-} from '../windows/directory/commands/computer-objects.ts';
+} from '../cluster/commands/computer-objects.ts';
+import { setDirectoryAccess } from '../exchange/commands/set-directory-access.ts';
 import { setExchangeGroupMembership } from '../windows/directory/commands/exchange-groups.ts';
 import {
   refreshGroupPolicy,

@@ -43,6 +43,7 @@ import { finishInstallWindows } from '../windows/commands/install-windows.ts';
 import { finishInstallWindowsComponents } from '../windows/commands/install-windows-components.ts';
 import { finishReinstallWindows } from '../windows/commands/reinstall-windows.ts';
 import { computerState, isWindowsRunning } from '../windows/computers.ts';
+import { finishControllerRestart } from '../windows/directory/controllers.ts';
 import { handlePolicyTimer } from '../windows/directory/group-policy.ts';
 import type { JobKind, JobOf } from '../windows/world.ts';
 import { runColleagueAction } from './colleague.ts';
@@ -138,6 +139,7 @@ export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
   faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
   colleagues: runColleagueAction,
   directory: tickDirectoryOutage,
+  controllers: finishControllerRestart,
   policy: handlePolicyTimer,
   loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
   nlb: handleNlbTimer,

@@ -5,7 +5,7 @@ import type { World } from '../core/world.ts';
 import { portLinkState, segmentHasUplink } from '../hardware/devices.ts';
 import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import { computerState } from './computers.ts';
-import { listDomainControllers } from './directory/controllers.ts';
+import { isControllerRestarting, listDomainControllers } from './directory/controllers.ts';
 import type { DomainController } from './directory/world.ts';
 import { activeNicPort, getNicSegmentId } from './nic-teams.ts';
 import type { Nic } from './world.ts';
@@ -76,14 +76,14 @@ export function nicsReachEachOther(world: World, a: Nic, b: Nic): boolean {
   );
 }
 
-/** Returns the segments connected to a domain controller, or an empty list if it is off. Defaults to the first. */
+/** Returns the segments connected to a domain controller, or an empty list if it is off or restarting. Defaults to the first. */
 export function domainControllerSegments(
   world: World,
   device = world.directory.controller,
 ): readonly string[] {
   const { on, segment } = getDerivedWiringState(world);
   const controller = world.entities.device[device];
-  if (controller === undefined || !on.has(controller.id)) return [];
+  if (controller === undefined || !on.has(device) || isControllerRestarting(world, device)) return [];
   return controller.ports.map((port) => segment.get(port)).filter((name) => name !== undefined);
 }
 

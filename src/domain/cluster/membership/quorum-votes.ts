@@ -1,6 +1,7 @@
 import type { NodeId } from '../../core/ids.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { getControllerName, listDomainControllers } from '../../windows/directory/controllers.ts';
 import { isWindowsResponsive, nicReachesDomainController } from '../../windows/network.ts';
 import { canReachOverNetwork } from '../connectivity.ts';
 import { listClusterNodes, quorumResource } from '../members.ts';
@@ -27,11 +28,14 @@ function canReachShare(world: World, from: NodeId, of: NodeId): boolean {
 function canReachWitness(world: World, from: NodeId): boolean {
   const [, host] = /^\\\\([^\\]+)\\[^\\]/.exec(quorumResource(world)?.parameters.mnsFileShare ?? '') ?? [];
   if (host === undefined) return false;
-  const { controller, controllerAddress, domain } = world.directory;
+  const { domain } = world.directory;
   const isHost = (name = ''): boolean => sameName(host, name) || sameName(host, `${name}.${domain}`);
   const nics = rows(world, 'nic');
-  if (host === controllerAddress || isHost(world.entities.device[controller]?.name))
-    return nics.some((nic) => nic.node === from && nicReachesDomainController(world, nic));
+  const controller = listDomainControllers(world).find(
+    (one) => one.address === host || isHost(getControllerName(world, one)),
+  );
+  if (controller !== undefined)
+    return nics.some((nic) => nic.node === from && nicReachesDomainController(world, nic, controller));
   return nics.some(
     ({ node, address }) =>
       (address === host || isHost(world.entities.node[node]?.name)) && canReachShare(world, from, node),

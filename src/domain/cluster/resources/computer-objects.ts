@@ -111,7 +111,11 @@ export function updateComputerObject(tx: Tx, object: ComputerObject, action: Com
   const older = action === 'delete' ? findDeletedComputerObject(tx.world, name) : undefined;
   if (older !== undefined)
     tx.patchDirectory({ computerObjects: listComputerObjects(tx.world).filter((one) => one !== older) });
-  replaceObject(tx, object, { ...object, ...changesByAction[action] });
+  replaceObject(tx, object, {
+    ...object,
+    resource: object.resource ?? older?.resource,
+    ...changesByAction[action],
+  });
   tx.emit('computerObject.changed', tx.world.directory.controller, { name, action }, 'debug');
   const resource = object.resource === undefined ? undefined : tx.find('resource', object.resource);
   if (resource === undefined || resourceState(tx.world, resource.id) !== 'Online') return;

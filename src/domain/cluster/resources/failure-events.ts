@@ -1,9 +1,7 @@
 import type { ResourceId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { reportAccessDenied } from '../../exchange/directory-access.ts';
-import { findEvsInGroup } from '../../exchange/exchange-resources.ts';
-import { getExchangeBuild } from '../../exchange/versions.ts';
+import { exchangeFailureReports } from '../../exchange/resource-failures.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
 import type { Resource } from '../world.ts';
 
@@ -21,16 +19,6 @@ function wasOnline({ world }: Tx, id: ResourceId): boolean {
     (event) => event.type === 'resource.stateChanged' && event.subject === id && event.data.to === 'online',
   );
 }
-
-const reportVersionMismatch: Report = (tx, { id, group }, names) => {
-  const [evs, files] = [
-    findEvsInGroup(tx.world, { id: group }),
-    findNodeByName(tx.world, names.node)?.exchange,
-  ];
-  if (evs === undefined || files == null) return;
-  const builds = { nodeBuild: getExchangeBuild(files), serverBuild: getExchangeBuild(evs) };
-  tx.emit('exchange.versionMismatch', id, { ...names, evs: evs.name, ...builds }, 'error');
-};
 
 const reportObjectProblem =
   (problem: string): Report =>
@@ -58,10 +46,6 @@ const reports: Readonly<Record<string, Report>> = {
   objectDisabled: reportObjectProblem('objectDisabled'),
   objectAccessDenied: reportObjectProblem('objectAccessDenied'),
   objectQuotaExceeded: reportObjectProblem('objectQuotaExceeded'),
-  directoryAccessDenied: (tx, { id }, { resource, node }) =>
-    reportAccessDenied(tx, id, { resource, node }, true),
-  notInExchangeGroup: (tx, { id }, names) =>
-    tx.emit('exchange.notInDomainServers', id, { ...names }, 'error'),
   clockSkewed: (tx, _resource, { node }) => {
     const row = findNodeByName(tx.world, node);
     if (row !== undefined) tx.emit('clock.skewed', row.id, { ...clockSkewErrorParams(row) }, 'warning');
@@ -79,9 +63,7 @@ const reports: Readonly<Record<string, Report>> = {
   adapterInvalid: (tx, { id }, names) => tx.emit('resource.adapterInvalid', id, { ...names }, 'error'),
   diskNotFound: (tx, { id }, names) => tx.emit('resource.diskNotFound', id, { ...names }, 'error'),
   reservationLost: (tx, { id }, names) => tx.emit('resource.reservationLost', id, { ...names }, 'error'),
-  exchangeOlder: reportVersionMismatch, // Y-18
-  evsNotUpgraded: reportVersionMismatch, // Y-19
-  directoryUnreachable: (tx, { id }, names) => tx.emit('exchange.noDirectory', id, { ...names }, 'error'),
+  ...exchangeFailureReports,
 };
 
 /** Failure reasons that are logged as a failure to create the share (V-20). */

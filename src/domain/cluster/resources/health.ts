@@ -2,14 +2,9 @@ import { addDelay, ms, type SimTime } from '#kernel';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { findDirectoryProblem } from '../../exchange/directory-access.ts';
-import { findEvsInGroup } from '../../exchange/exchange-resources.ts';
-import { findExchangeVersionMismatch } from '../../exchange/exchange-upgrade.ts';
-import { hasBindingConflict } from '../../exchange/protocol-bindings.ts';
-import { isResourceServiceDisabled } from '../../exchange/protocol-services.ts';
+import { exchangeOnlineChecks } from '../../exchange/resource-checks.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { exceedsKerberosSkew } from '../../windows/clock.ts';
-import { hasExchangeGroupToken } from '../../windows/directory/exchange-groups.ts';
 import { isServiceInstalled } from '../../windows/installed-services.ts';
 import {
   canReachDomainController,
@@ -21,13 +16,12 @@ import { portsOfNic } from '../../windows/nic-teams.ts';
 import { hasStoragePath } from '../../windows/storage.ts';
 import { findVolumeLock } from '../../windows/volume-locks.ts';
 import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
-import { listClusterNodes } from '../members.ts';
-import { resourceChartId, resourceState } from '../states.ts';
+import { resourceChartId } from '../states.ts';
 import type { Resource, ResourceProcessFault, ResourceTypeName } from '../world.ts';
 import { findMissingRequirement, getResourceConfig } from './completeness.ts';
-import { findComputerObjectOf, findComputerObjectProblem } from './computer-objects.ts';
+import { findComputerObject, findComputerObjectProblem } from './computer-objects.ts';
 import { findPathOrShareProblem } from './program-checks.ts';
-import { getTypePollIntervals } from './resource-types.ts';
+import { getTypePollIntervals, isSystemAttendant } from './resource-types.ts';
 
 /** A problem code, or null if the check passed. */
 type Problem = string | null;
@@ -65,8 +59,8 @@ function withoutNetbios(world: World, addresses: Resource['dependsOn']): boolean
 function objectProblem(world: World, resource: Resource, owner: NodeId): Problem {
   if (canReachDomainController(world, owner)) return findComputerObjectProblem(world, resource);
   const hasPassword =
-    findEvsInGroup(world, { id: resource.group }) !== undefined &&
-    findComputerObjectOf(world, resource) !== undefined;
+    rows(world, 'resource').some((other) => other.group === resource.group && isSystemAttendant(other)) &&
+    findComputerObject(world, resource.parameters.networkName ?? '') !== undefined;
   return resource.parameters.requireKerberos === true && !hasPassword ? 'noDirectory' : null; // V-48
 }
 
@@ -102,44 +96,6 @@ function lockProblem(world: World, { parameters }: Resource): Problem {
   return findVolumeLock(world, parameters.disk) === undefined ? null : 'volumeLocked';
 }
 
-function exchangeProblem(world: World, _resource: Resource, owner: NodeId): Problem {
-  return world.entities.node[owner]?.exchange == null ? 'exchangeMissing' : null; // E-66
-}
-
-/** Checks POP3 and IMAP4: the listener checks must pass, and the Windows service must be enabled (E-23). */
-function protocolProblem(world: World, resource: Resource, owner: NodeId): Problem {
-  const node = world.entities.node[owner];
-  const disabled = node !== undefined && isResourceServiceDisabled(node, resource.resourceType);
-  return listenerProblem(world, resource, owner) ?? (disabled ? 'serviceDisabled' : null);
-}
-
-/** Checks that Exchange is installed and that no other listener uses the protocol's binding (E-74). */
-function listenerProblem(world: World, resource: Resource, owner: NodeId): Problem {
-  const conflict = hasBindingConflict(world, resource, owner) ? 'bindingConflict' : null;
-  return exchangeProblem(world, resource, owner) ?? conflict;
-}
-
-function attendantProblem(world: World, resource: Resource, owner: NodeId): Problem {
-  const hostsAnotherEvs =
-    listClusterNodes(world).length >= 3 &&
-    rows(world, 'resource').some((other) => {
-      const group = world.entities.group[other.group];
-      return (
-        other.id !== resource.id &&
-        other.resourceType === resource.resourceType &&
-        group?.owner === owner &&
-        resourceState(world, other.id) === 'Online'
-      );
-    });
-  if (hostsAnotherEvs) return 'secondEvsOnNode'; // E-60
-  return (
-    findDirectoryProblem(world, findEvsInGroup(world, { id: resource.group }), owner) ??
-    exchangeProblem(world, resource, owner) ??
-    (hasExchangeGroupToken(world, owner) ? null : 'notInExchangeGroup') ??
-    findExchangeVersionMismatch(world, resource, owner)
-  );
-}
-
 const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'IP Address': addressProblem,
   'Network Name': nameProblem,
@@ -150,15 +106,7 @@ const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'Generic Application': findPathOrShareProblem,
   'Generic Service': serviceProblem,
   'Generic Script': findPathOrShareProblem,
-  'Microsoft Exchange System Attendant': attendantProblem,
-  'Microsoft Exchange Information Store': exchangeProblem,
-  'Microsoft Exchange Message Transfer Agent': exchangeProblem,
-  'Microsoft Exchange Routing Service': exchangeProblem,
-  'Microsoft Search Service Instance': exchangeProblem,
-  'Microsoft Exchange SMTP Server Instance': listenerProblem,
-  'Microsoft Exchange HTTP Server Instance': listenerProblem,
-  'Microsoft Exchange POP3 Server Instance': protocolProblem,
-  'Microsoft Exchange IMAP4 Server Instance': protocolProblem,
+  ...exchangeOnlineChecks,
 };
 
 /** Returns the problem that would prevent the resource from coming online on `owner`, or null. */

@@ -6,6 +6,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { recordProtocolLoggingNode } from '../../exchange/protocol-bindings.ts';
 import { mountStorageGroups } from '../../exchange/storage-groups.ts';
+import { canReachDomainController } from '../../windows/network.ts';
 import { breakVolumeLock } from '../../windows/volume-locks.ts';
 import { mountPath } from '../../windows/volumes.ts';
 import { shouldBeOnline } from '../groups/persistent-state.ts';
@@ -139,7 +140,8 @@ function cameOnline(tx: Tx, chartId: string): void {
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
     tx.patch('resource', resource.id, { replayMs: 0, hangLimitMs });
   reportMountPoint(tx, chartId, resource);
-  if (resource.resourceType === 'Network Name') ensureComputerObject(tx, resource);
+  if (resource.resourceType === 'Network Name' && canReachDomainController(tx.world, group.owner))
+    ensureComputerObject(tx, resource);
   if (resource.resourceType === 'Network Name' && tx.world.surroundings.dnsDown)
     // DNS registration failed, but it is not required, so the name stays online (F-23).
     tx.emit('resource.dnsNotRegistered', resource.id, { ...names(tx, chartId), required: false }, 'warning');

@@ -101,12 +101,13 @@ export function finishInstallExchange(tx: Tx, job: JobOf<'installExchange'>): st
   const verdict = validateInstall(tx.world, command);
   if (!verdict.ok) return verdict.reason;
   const { path, components, version } = command;
-  const { id, name, exchange } = getNodeByName(tx.world, command.node);
+  const { id, name, exchange, lacksExchangeGroup } = getNodeByName(tx.world, command.node);
   if (version === '2000') {
     const startTypes = { POP3Svc: 'manual', IMAP4Svc: 'manual' } as const; // Z-8: every EVS runs them
     tx.patch('node', id, { exchange: { path, components, version }, startTypes });
   } else tx.patch('node', id, { exchange: { path, components } });
-  setExchangeGroupMember(tx, 'Exchange Domain Servers', name, true); // O-30
+  // Setup adds a new server to the group (O-30), but not one that has been removed from it (F2-20).
+  if (lacksExchangeGroup !== true) setExchangeGroupMember(tx, 'Exchange Domain Servers', name, true);
   tx.emit(exchange === null ? 'exchange.installed' : 'exchange.upgraded', id, { node: name, path });
   return null;
 }

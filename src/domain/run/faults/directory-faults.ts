@@ -1,5 +1,5 @@
 import { minutes } from '#kernel';
-import { findClusterServiceAccount } from '../../cluster/members.ts';
+import { findClusterServiceAccount, listClusterNodes } from '../../cluster/members.ts';
 import { findComputerObjectOf, updateComputerObject } from '../../cluster/resources/computer-objects.ts';
 import { findResourceByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -8,6 +8,11 @@ import {
   invalidateServicePasswords,
   storeServicePassword,
 } from '../../windows/commands/directory-support.ts';
+import {
+  findControllerByName,
+  isControllerRestarting,
+  restartController,
+} from '../../windows/directory/controllers.ts';
 import { grantsExchangeAuditing, setExchangeAuditing } from '../../windows/directory/group-policy.ts';
 import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
@@ -35,7 +40,7 @@ const passwordChangedFault: FaultSpec = {
     for (const node of rows(tx.world, 'node').filter((one) => one.servicePasswordStale))
       storeServicePassword(tx, node, password);
   },
-  healed: (world) => rows(world, 'node').every((node) => !node.servicePasswordStale),
+  healed: (world) => listClusterNodes(world).every((node) => !node.servicePasswordStale),
 };
 
 function findObject(world: World, resource: string) {
@@ -57,6 +62,7 @@ const objectDeletedFault: FaultSpec = {
   hits: ['resource'],
   targets: 'resources',
   resourceType: 'Network Name',
+  appliesTo: (world, hit) => findObject(world, hit) !== undefined,
   inject: (tx, hit) => setDeleted(tx, hit, true),
   heal: (tx, hit) => setDeleted(tx, hit, false),
   healed: (world, hit) => findObject(world, hit)?.deleted !== true,
@@ -71,12 +77,27 @@ const auditRightRemovedFault: FaultSpec = {
   healed: (world) => grantsExchangeAuditing(world.directory.policies?.domainControllers),
 };
 
+/** The only domain controller, or one of several, restarts to install updates. It returns automatically (F2-18). */
+const controllerRestartFault: FaultSpec = {
+  hits: ['device'],
+  targets: 'domainControllers',
+  inject(tx, hit) {
+    const controller = findControllerByName(tx.world, hit);
+    if (controller !== undefined) restartController(tx, controller.device);
+  },
+  healed(world, hit) {
+    const controller = findControllerByName(world, hit);
+    return controller === undefined || !isControllerRestarting(world, controller.device);
+  },
+};
+
 declare module './fault-kinds.ts' {
   interface FaultKindRegistry {
     readonly dns: true;
     readonly passwordChanged: true;
     readonly objectDeleted: true;
     readonly auditRightRemoved: true;
+    readonly controllerRestart: true;
   }
 }
 
@@ -86,4 +107,5 @@ export const directoryFaults = {
   passwordChanged: passwordChangedFault,
   objectDeleted: objectDeletedFault,
   auditRightRemoved: auditRightRemovedFault,
+  controllerRestart: controllerRestartFault,
 } satisfies FaultSpecsByKind;

@@ -19,6 +19,8 @@ export interface FaultSpec {
   };
   /** The only resource type for which this fault is offered. Absent if it applies to all types. */
   readonly resourceType?: string;
+  /** Whether the fault would have any effect on the named target. Other targets are not offered. */
+  readonly appliesTo?: (world: World, hit: string) => boolean;
   /** Target fields that are normally optional but that this fault requires. */
   readonly needs?: readonly 'between'[];
   /**

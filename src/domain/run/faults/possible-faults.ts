@@ -12,10 +12,14 @@ export interface FaultOnTarget {
 
 /** Lists the faults that can be injected now, each with its target. */
 export function listInjectableFaults(world: World): readonly FaultOnTarget[] {
-  return listAllFaultTargetPairs(world).filter(
-    ({ fault, target }) =>
-      findAffectedObjectName(world, fault, target) !== null && suitsResourceType(world, fault, target),
-  );
+  return listAllFaultTargetPairs(world).filter(({ fault, target }) => {
+    const hit = findAffectedObjectName(world, fault, target);
+    return (
+      hit !== null &&
+      suitsResourceType(world, fault, target) &&
+      faultSpecs[fault].appliesTo?.(world, hit) !== false
+    );
+  });
 }
 
 function suitsResourceType(world: World, fault: FaultKind, target: FaultTarget): boolean {

@@ -1,6 +1,7 @@
 import { listClusterNodes } from '../../cluster/members.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { getControllerName, listDomainControllers } from '../../windows/directory/controllers.ts';
 import type { FaultTarget } from '../goal.ts';
 
 type TargetSet = (world: World) => readonly FaultTarget[];
@@ -36,4 +37,6 @@ export const faultTargetSets = {
   networks: (world) => rows(world, 'network').map(({ name }) => ({ kind: 'network', network: name })),
   virtualServers: (world) => rows(world, 'evs').map(({ name }) => ({ kind: 'evs', evs: name })),
   cluster: () => [{ kind: 'cluster' }],
+  domainControllers: (world) =>
+    listDomainControllers(world).map((one) => ({ kind: 'device', device: getControllerName(world, one) })),
 } satisfies Record<string, TargetSet>;

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
-import { findClusterServiceAccount } from '../../cluster/members.ts';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { sameName } from '../../core/tables.ts';
 import { isBuiltInAdministrator } from '../accounts.ts';
 import type { SourceComputerFields } from './directory-support.ts';
 import {
@@ -36,7 +36,7 @@ export const deleteUser: CommandSpec<DeleteUser> = {
     ]),
   execute(tx, { name }) {
     const account = getAccountByName(tx.world, name);
-    if (findClusterServiceAccount(tx.world)?.id === account.id) invalidateServicePasswords(tx);
+    if (sameName(account.name, tx.world.cluster?.serviceAccount ?? '')) invalidateServicePasswords(tx);
     revokeAccountPermissions(tx, account);
     tx.remove('account', account.id);
     tx.emit('account.deleted', account.id, { account: account.name });

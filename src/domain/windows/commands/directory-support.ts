@@ -6,7 +6,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
 import { findAccountByName } from '../accounts.ts';
-import { listDomainControllers } from '../directory/controllers.ts';
+import { isControllerRestarting, listDomainControllers } from '../directory/controllers.ts';
 import { exchangeDelegations } from '../security.ts';
 import type { Account, ComputerNode } from '../world.ts';
 import { checkUserInGroups } from './permission-checks.ts';
@@ -24,7 +24,9 @@ export interface SourceComputerFields {
 const MIN_PASSWORD_LENGTH = 7;
 
 export function checkDomainControllerOn(world: World): CheckResult {
-  const isAnyOn = listDomainControllers(world).some(({ device }) => isDeviceOn(world, device));
+  const isAnyOn = listDomainControllers(world).some(
+    ({ device }) => isDeviceOn(world, device) && !isControllerRestarting(world, device),
+  );
   return rejectIf(!isAnyOn, 'directory.unreachable', { domain: world.directory.domain });
 }
 

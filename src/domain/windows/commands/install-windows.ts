@@ -2,11 +2,12 @@ import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
-import { findDeviceByName, rows, sameName } from '../../core/tables.ts';
+import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { wipeComputer } from '../clean-install.ts';
 import { computerState } from '../computers.ts';
+import { findControllerByName } from '../directory/controllers.ts';
 import { windowsEditions } from '../editions.ts';
 import { startJob } from '../jobs.ts';
 import type { JobOf, JobStep, WindowsEdition } from '../world.ts';
@@ -34,14 +35,13 @@ function checkSetupCanRun(world: World, name: string): CheckResult {
 
 /** Checks that no other computer, domain controller or cluster uses the name (L-54). */
 function checkComputerNameAvailable(world: World, node: string, newName: string): CheckResult {
-  const controller = findDeviceByName(world, newName);
   const taken =
     rows(world, 'node').some((other) => sameName(other.name, newName) && !sameName(other.name, node)) ||
     rows(world, 'job').some(
       ({ jobKind, state, payload }) =>
         jobKind === 'installWindows' && state === 'running' && sameName(payload.name, newName),
     ) ||
-    (controller !== undefined && controller.id === world.directory.controller) ||
+    findControllerByName(world, newName) !== undefined ||
     (world.cluster !== null && sameName(world.cluster.name, newName));
   return rejectIf(taken, 'name.taken', { name: newName });
 }

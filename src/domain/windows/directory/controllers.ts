@@ -1,4 +1,7 @@
+import { minutes, type QueuedEvent } from '#kernel';
+import type { DeviceId } from '../../core/ids.ts';
 import { sameName } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { DomainController } from './world.ts';
 
@@ -17,3 +20,22 @@ export const findControllerByName = (world: World, name: string): DomainControll
     const own = getControllerName(world, one);
     return sameName(name, own) || sameName(name, `${own}.${world.directory.domain}`);
   });
+
+/** The time for which a domain controller is unavailable while it installs updates and restarts [SIM]. */
+const RESTART_MS = minutes(13);
+
+export const isControllerRestarting = ({ surroundings }: World, device: DeviceId): boolean =>
+  surroundings.restartingControllers?.includes(device) === true;
+
+export function restartController(tx: Tx, device: DeviceId): void {
+  if (isControllerRestarting(tx.world, device)) return;
+  tx.setSurroundings({
+    restartingControllers: [...(tx.world.surroundings.restartingControllers ?? []), device],
+  });
+  tx.schedule('controllers', { type: 'RESTARTED', device }, RESTART_MS);
+}
+
+export function finishControllerRestart(tx: Tx, { device }: QueuedEvent): void {
+  const { restartingControllers = [] } = tx.world.surroundings;
+  tx.setSurroundings({ restartingControllers: restartingControllers.filter((one) => one !== device) });
+}

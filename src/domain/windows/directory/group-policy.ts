@@ -1,9 +1,9 @@
 import { hours, minutes, type QueuedEvent } from '#kernel';
-import { listClusterNodes } from '../../cluster/members.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { isWindowsRunning } from '../computers.ts';
 import { canReachDomainController } from '../network.ts';
 import { exchangeGroups, type UserRight } from '../principals.ts';
 import { listDefaultUserRightHolders } from '../security.ts';
@@ -24,7 +24,12 @@ export function listPolicyRightHolders(
 ): readonly string[] {
   const defined = world.directory.policies?.[scope]?.[right];
   if (defined !== undefined) return defined;
-  if (scope === 'nodes') return listDefaultUserRightHolders(world, listClusterNodes(world)[0], right);
+  if (scope === 'nodes')
+    return listDefaultUserRightHolders(
+      world,
+      rows(world, 'node').find(({ clusterMember }) => clusterMember),
+      right,
+    );
   const exchange =
     right === 'manageAuditing' && world.directory.domainPrepared ? ['Exchange Enterprise Servers'] : [];
   return [...listDefaultUserRightHolders(world, undefined, right), ...exchange];
@@ -90,5 +95,7 @@ export function applyGroupPolicy(tx: Tx, id: NodeId): void {
 export function handlePolicyTimer(tx: Tx, { node }: QueuedEvent): void {
   if (node === 'controllers')
     tx.patchDirectory({ controllerRights: tx.world.directory.policies?.domainControllers ?? {} });
-  else if (tx.find('node', node as NodeId) !== undefined) applyGroupPolicy(tx, node as NodeId);
+  // A computer that is not running applies the policy when it starts.
+  else if (tx.find('node', node as NodeId) !== undefined && isWindowsRunning(tx.world, node as NodeId))
+    applyGroupPolicy(tx, node as NodeId);
 }

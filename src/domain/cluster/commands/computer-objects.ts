@@ -1,4 +1,14 @@
 import { z } from 'zod/mini';
+import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandSpec } from '../../core/command-spec.ts';
+import { findNodeByName } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import {
+  checkDomainAdmin,
+  type SourceComputerFields,
+  sourceComputerSchemaFields,
+} from '../../windows/commands/directory-support.ts';
+import { findControllerByName } from '../../windows/directory/controllers.ts';
 import {
   type ComputerObjectAction,
   computerObjectActions,
@@ -6,17 +16,7 @@ import {
   findDeletedComputerObject,
   listComputerObjects,
   updateComputerObject,
-} from '../../../cluster/resources/computer-objects.ts';
-import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
-import type { CommandSpec } from '../../../core/command-spec.ts';
-import { findNodeByName } from '../../../core/tables.ts';
-import type { World } from '../../../core/world.ts';
-import {
-  checkDomainAdmin,
-  type SourceComputerFields,
-  sourceComputerSchemaFields,
-} from '../../commands/directory-support.ts';
-import { findControllerByName } from '../controllers.ts';
+} from '../resources/computer-objects.ts';
 
 /** Prestages a computer object for a network name (O-5). */
 export interface CreateComputerObject extends SourceComputerFields {
