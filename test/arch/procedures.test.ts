@@ -41,6 +41,15 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'Remove or reassign a drive letter': 4,
     'Connect to an iSCSI storage array': 9,
   },
+  directory: {
+    'Prestage a computer object': 3,
+    'Repair a computer object': 3,
+    'Change or repair the Cluster service account': 4,
+    'Assign a user right with Group Policy': 3,
+    'Stop storing LAN Manager hashes': 2,
+    'Restore directory access for Exchange': 3,
+    'Create a user with a mailbox': 2,
+  },
   recovery: {
     'Back up a node for Automated System Recovery': 10,
     'Restore a node with Automated System Recovery': 20,

@@ -268,3 +268,7 @@
   page: Port Rules
   refused: Host has its own port rules or is unreachable; UDP-only rule
   tests: [load-balancing-console]
+- window: New Object - Computer
+  page: Dialog box
+  refused: An object with that name already exists
+  tests: [directory-browser]

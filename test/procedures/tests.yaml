@@ -64,3 +64,5 @@ rebuilding-cases: test/scenarios/rebuilding-a-cluster.yaml
 maintenance-cases: test/scenarios/maintenance-mode.yaml
 exchange-update: test/unit/consoles/exchange/service-pack.test.ts
 exchange-update-browser: test/e2e/exchange-service-pack.test.ts
+directory-procedures: test/unit/procedures/active-directory.slow.test.ts
+directory-browser: test/e2e/active-directory-consoles.test.ts

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, listInvariantViolations, simVersion } from '#domain';
-import { groupState, listClusterNodes, nodeState, rows } from '#domain/selectors';
+import { groupState, listClusterNodes, listReachableControllers, nodeState, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import { consoleIds } from '#levels';
 import { openAnySave } from '#released';
@@ -57,6 +57,15 @@ describe.each(designIds)('the %s design', (id) => {
 });
 
 describe('a sandbox run', () => {
+  it('keeps Active Directory available if DC1 fails in the design with two domain controllers', () => {
+    const session = createDesignSession('backups');
+    cutPower(session, 'DC1');
+    session.advanceTo(ms(60_000));
+    expect(listReachableControllers(session.frame().world, 'node:NODE1')).toEqual([
+      { device: 'dev:DC2', address: '10.1.0.11' },
+    ]);
+  });
+
   it('can build a working cluster in the empty racks', () => {
     const session = createDesignSession('empty-racks');
     const plan = { ...designs['active-passive'], racks: [[], ['NODE1', 'NODE2', 'ARRAY1']] };

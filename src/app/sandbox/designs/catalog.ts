@@ -46,7 +46,11 @@ export const designs: Readonly<Record<DesignId, Design>> = {
     isMultiSite: true,
   },
   nlb: { racks: [twoNodeRack, ['WEB1', 'WEB2', 'WEB3']], evsOwners: nodes(1, 1) },
-  backups: { racks: [twoNodeRack], evsOwners: nodes(1, 1), hasLogDrive: true },
+  backups: {
+    racks: [['LAN-SW1', ...nodes(1, 2), 'DC1', 'DC2', 'ARRAY1']],
+    evsOwners: nodes(1, 1),
+    hasLogDrive: true,
+  },
   'empty-racks': { racks: [['LAN-SW1', 'DC1'], []], evsOwners: [], hasShelf: true },
 };
 
@@ -54,3 +58,6 @@ export const designs: Readonly<Record<DesignId, Design>> = {
 export function listDevices({ racks }: Design, prefix: string): readonly string[] {
   return racks.flat().filter((name) => name.startsWith(prefix));
 }
+
+/** Returns the domain controllers other than DC1, which every site has. */
+export const listOtherControllers = (design: Design): readonly string[] => listDevices(design, 'DC').slice(1);

@@ -2,7 +2,7 @@ import { defaultTiming, exchangePrerequisiteComponents, type WorldSetup, windows
 import { type CompiledLevel, consoleIds, levelHashOf } from '#levels';
 import { createSession, type Session } from '#session';
 import { type DesignId, toSandboxLevelId } from '../../routes/sandbox-designs.ts';
-import { type Design, designs, listDevices } from './catalog.ts';
+import { type Design, designs, listDevices, listOtherControllers } from './catalog.ts';
 import {
   createCables,
   createDevices,
@@ -11,7 +11,7 @@ import {
   LOG_DISK_MB,
   QUORUM_DISK_MB,
 } from './hardware.ts';
-import { evsName, listSetupCommands, site } from './setup-commands.ts';
+import { addressOf, evsName, listSetupCommands, site } from './setup-commands.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
@@ -59,6 +59,10 @@ export function createDesignSession(id: DesignId): Session {
 function createSetup(levelId: string, design: Design): WorldSetup {
   const frontEnds = listDevices(design, 'WEB');
   const diskSizes = design.hasShelf ? [] : [QUORUM_DISK_MB, ...design.evsOwners.map(() => DATA_DISK_MB)];
+  const otherControllers = listOtherControllers(design).map((name, index) => ({
+    device: `dev:${name}` as const,
+    address: addressOf.otherController(index),
+  }));
   if (design.hasLogDrive) diskSizes.push(LOG_DISK_MB);
   return {
     levelId,
@@ -79,6 +83,7 @@ function createSetup(levelId: string, design: Design): WorldSetup {
       netbiosName: 'CORP',
       controller: 'dev:DC1',
       controllerAddress: site.dns,
+      ...(otherControllers.length === 0 ? {} : { otherControllers }),
       gateway: site.gateway,
       forestPrepared: true,
       domainPrepared: true,

@@ -6,7 +6,7 @@ import {
   type WorldSetup,
 } from '#domain';
 import { cardModels, type DeviceModel, type DeviceModelName, deviceModels } from '#levels';
-import { type Design, listDevices } from './catalog.ts';
+import { type Design, listDevices, listOtherControllers } from './catalog.ts';
 
 type Cable = WorldSetup['cables'][number];
 
@@ -81,8 +81,8 @@ function networkCables(design: Design): readonly Cable[] {
   const nodes = listDevices(design, 'NODE');
   const siteOf = (name: string) =>
     design.isMultiSite ? design.racks.findIndex((rack) => rack.includes(name)) + 1 : 1;
-  const publicCables = ['DC1', ...nodes, ...listDevices(design, 'WEB')].map((name, index) =>
-    cable('lan', `${name}/nic1`, `LAN-SW${siteOf(name)}/${index + 1}`),
+  const publicCables = ['DC1', ...listOtherControllers(design), ...nodes, ...listDevices(design, 'WEB')].map(
+    (name, index) => cable('lan', `${name}/nic1`, `LAN-SW${siteOf(name)}/${index + 1}`),
   );
   const privateCables =
     nodes.length === 2

@@ -1,5 +1,5 @@
 import type { Command, CommandOf } from '#domain';
-import { type Design, listDevices } from './catalog.ts';
+import { type Design, listDevices, listOtherControllers } from './catalog.ts';
 
 /** The names and addresses that the designs share with the course levels. */
 export const site = {
@@ -16,8 +16,9 @@ export const site = {
   routingGroup: 'First Routing Group',
 } as const;
 
-/** Each function takes the zero-based index of the node or virtual server. */
+/** Each function takes the zero-based index of the additional domain controller, node or virtual server. */
 export const addressOf = {
+  otherController: (index: number) => `10.1.0.${11 + index}`,
   public: (index: number) => `10.1.0.${21 + index}`,
   private: (index: number) => `192.168.10.${1 + index}`,
   evs: (index: number) => `10.1.0.${31 + index}`,
@@ -31,7 +32,7 @@ export function listSetupCommands(design: Design): readonly Command[] {
   const nodes = listDevices(design, 'NODE');
   if (nodes.length === 0) return [];
   return [
-    ...nodes.flatMap(configureNetworks),
+    ...nodes.flatMap((node, index) => configureNetworks(design, node, index)),
     ...formatDisks(design),
     ...createCluster(design, nodes),
     ...nodes.map(
@@ -65,7 +66,7 @@ const publicConnection = (node: string, address: string): CommandOf<'configureCo
   netbios: true,
 });
 
-function configureNetworks(node: string, index: number): readonly Command[] {
+function configureNetworks(design: Design, node: string, index: number): readonly Command[] {
   const privateConnection: Command = {
     ...publicConnection(node, addressOf.private(index)),
     adapter: 'nic2',
@@ -76,7 +77,9 @@ function configureNetworks(node: string, index: number): readonly Command[] {
     registerInDns: false,
     netbios: false,
   };
-  return [publicConnection(node, addressOf.public(index)), privateConnection];
+  // Every domain controller is also a DNS server.
+  const dns = [site.dns, ...listOtherControllers(design).map((_, at) => addressOf.otherController(at))];
+  return [{ ...publicConnection(node, addressOf.public(index)), dns }, privateConnection];
 }
 
 /** The first disk holds MSDTC and, unless the cluster uses a majority node set, the quorum. */
