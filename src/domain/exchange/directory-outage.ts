@@ -1,4 +1,5 @@
 import type { QueuedEvent } from '#kernel';
+import { resourceChartId } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -14,6 +15,7 @@ const minuteMs = 60_000;
 const FIRST_LOOKUP_MINUTES = 1; // O-52: The first directory lookup fails.
 const RETRY_MINUTES = 5; // O-53, O-47: The first retry, and the interval between retries.
 const REDISCOVERY_MINUTES = 15; // O-55, O-56: Topology discovery fails, and new mail is queued.
+const ACCESS_DENIED_MINUTES = 10; // O-34, F2-17: Without the auditing right, the System Attendant fails.
 const TICKET_LIFETIME_MINUTES = 600; // O-57: Kerberos tickets expire.
 /** The fraction of users who start a new session each hour (O-53). */
 const NEW_SESSIONS_PER_HOUR = 0.1;
@@ -98,11 +100,13 @@ function namesOf({ world }: Tx, evs: ExchangeVirtualServer): { resource: string;
   return { resource: findSystemAttendant(world, evs)?.name ?? evs.name, node: node?.name ?? '' };
 }
 
-function emitOutageEvents(tx: Tx, evs: ExchangeVirtualServer, minutes: number): void {
+function applyOutageEffects(tx: Tx, evs: ExchangeVirtualServer, minutes: number): void {
   const data = namesOf(tx, evs);
   if (findCurrentProblem(tx.world, evs) === 'directoryAccessDenied') {
-    if (minutes === RETRY_MINUTES || minutes % REDISCOVERY_MINUTES === 0)
-      reportAccessDenied(tx, evs.id, data, false);
+    const attendant = findSystemAttendant(tx.world, evs);
+    if (minutes === RETRY_MINUTES) reportAccessDenied(tx, evs.id, data, false);
+    else if (minutes >= ACCESS_DENIED_MINUTES && attendant !== undefined)
+      tx.ask(resourceChartId(attendant.id), { type: 'FAIL', reason: 'directoryAccessDenied' });
   } else if (minutes === FIRST_LOOKUP_MINUTES || minutes === RETRY_MINUTES) {
     // Global catalogs are still discovered automatically when only the domain controllers are listed (O-48).
     const catalogs = canReachDomainController(tx.world, tx.get('group', evs.group).owner)
@@ -127,6 +131,6 @@ export function tickDirectoryOutage(tx: Tx, event: QueuedEvent): void {
     return;
   }
   tx.patch('evs', evs.id, { directoryAway: { minutes } });
-  if (isCutOff) emitOutageEvents(tx, evs, minutes);
+  if (isCutOff) applyOutageEffects(tx, evs, minutes);
   scheduleTick(tx, evs.id);
 }

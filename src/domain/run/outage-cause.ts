@@ -6,6 +6,8 @@ import type { EvsId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { getLossWeightedUserCount } from '../exchange/availability.ts';
+import { faultSpecs } from './faults/fault-specs.ts';
+import type { FaultKind } from './goal.ts';
 import type { DowntimeEntry, OngoingOutage } from './ledger.ts';
 
 const nodeFailures: readonly DomainEvent['type'][] = ['computer.died', 'computer.hung', 'service.stopped'];
@@ -19,17 +21,45 @@ export function findEvsGroup(world: World, evs: EvsId): Group | undefined {
   return row === undefined ? undefined : world.entities.group[row.group];
 }
 
+/** Lists the events that this transaction's cause has produced at this instant. */
+const listLatestEvents = ({ world, cause }: Tx): readonly DomainEvent[] =>
+  world.events.slice(
+    world.events.findLastIndex((event) => event.at < world.now || event.cause !== cause) + 1,
+  );
+
 /** Whether this transaction failed one of the group's resources, or a node while the group has no host. */
-function hasJustFailed({ world, cause }: Tx, group: Group): boolean {
-  const first = world.events.findLastIndex((event) => event.at < world.now || event.cause !== cause) + 1;
-  return world.events
-    .slice(first)
-    .some(({ type, data }) =>
-      type === 'resource.failed'
-        ? data.group === group.name
-        : nodeFailures.includes(type) && !isNodeOperational(world, group.owner),
-    );
+const hasJustFailed = (tx: Tx, group: Group): boolean =>
+  listLatestEvents(tx).some(({ type, data }) =>
+    type === 'resource.failed'
+      ? data.group === group.name
+      : nodeFailures.includes(type) && !isNodeOperational(tx.world, group.owner),
+  );
+
+const latentFailures = new Set(Object.values(faultSpecs).flatMap(({ latentFailure }) => latentFailure ?? []));
+
+/** Lists the faults that were injected during the run, have a latent effect, and have not been repaired. */
+const listLatentFaults = (world: World): readonly { readonly cause: Cause; readonly failure: string }[] =>
+  world.events.flatMap(({ type, data, at, cause }) => {
+    if (type !== 'fault.struck' || at < 0) return [];
+    const { latentFailure: failure, healed } = faultSpecs[data.faultKind as FaultKind];
+    return failure === undefined || healed(world, data.hit) ? [] : [{ cause, failure }];
+  });
+
+/** Returns the latent fault that has just failed one of the server's resources, if there is one. */
+export function findExposedFault(tx: Tx, evs: EvsId): Cause | undefined {
+  const group = findEvsGroup(tx.world, evs)?.name;
+  const reasons = listLatestEvents(tx).flatMap(({ type, data }) =>
+    type === 'resource.failed' && data.group === group && latentFailures.has(data.reason)
+      ? [data.reason]
+      : [],
+  );
+  if (reasons.length === 0) return undefined;
+  return listLatentFaults(tx.world).findLast(({ failure }) => reasons.includes(failure))?.cause;
 }
+
+/** Whether the cause is a latent fault that has not been repaired. */
+export const isLatentFault = (world: World, cause: Cause): boolean =>
+  cause.kind === 'fault' && listLatentFaults(world).some((fault) => isSameCause(fault.cause, cause));
 
 /**
  * Whether the transaction is a further failure during an outage. It is if it affects more users, or if it is a

@@ -16,7 +16,14 @@ import { mailServiceState } from '../exchange/mail-state.ts';
 import { listAllStores } from '../exchange/stores.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
 import type { DowntimeEntry, DowntimeKind, Ledger, OngoingOutage } from './ledger.ts';
-import { findEvsGroup, findInterruptedInterval, isFurtherFailure, isRepairedFault } from './outage-cause.ts';
+import {
+  findEvsGroup,
+  findExposedFault,
+  findInterruptedInterval,
+  isFurtherFailure,
+  isLatentFault,
+  isRepairedFault,
+} from './outage-cause.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
 export const emptyLedger: Ledger = { entries: [], open: {}, riskMs: 0, riskSince: null, riskReasons: [] };
@@ -95,12 +102,15 @@ function nextAttribution(
   affected: number,
 ): Pick<OngoingOutage, 'cause' | 'kind'> {
   const { world } = tx;
+  const exposed = findExposedFault(tx, evs);
+  if (exposed !== undefined) return { cause: exposed, kind: open.kind === 'repair' ? 'repair' : 'failover' };
   if (isFurtherFailure(tx, evs, open, affected)) return { cause: tx.cause, kind: firstKind(tx) };
   const current = { cause: open.cause, kind: nextKind(tx, evs, open) };
   const hasShrunk = affected < getLossWeightedUserCount(open);
   const hasRecovered = open.kind === 'failover' && current.kind !== 'failover';
   const earlier = hasShrunk || hasRecovered ? findInterruptedInterval(world, evs, open) : null;
-  if (earlier === null || affected > getLossWeightedUserCount(earlier)) return current;
+  if (earlier === null || affected > getLossWeightedUserCount(earlier) || isLatentFault(world, open.cause))
+    return current;
   const owner = findEvsGroup(world, evs)?.owner;
   const isHosted = owner !== undefined && isNodeOperational(world, owner);
   const neededRepair = earlier.kind !== 'detection' && earlier.kind !== 'failover';

@@ -63,6 +63,7 @@ const objectDeletedFault: FaultSpec = {
   targets: 'resources',
   resourceType: 'Network Name',
   appliesTo: (world, hit) => findObject(world, hit) !== undefined,
+  latentFailure: 'objectDeleted',
   inject: (tx, hit) => setDeleted(tx, hit, true),
   heal: (tx, hit) => setDeleted(tx, hit, false),
   healed: (world, hit) => findObject(world, hit)?.deleted !== true,
@@ -72,6 +73,7 @@ const objectDeletedFault: FaultSpec = {
 const auditRightRemovedFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  latentFailure: 'directoryAccessDenied',
   inject: (tx) => setExchangeAuditing(tx, false),
   heal: (tx) => setExchangeAuditing(tx, true),
   healed: (world) => grantsExchangeAuditing(world.directory.policies?.domainControllers),

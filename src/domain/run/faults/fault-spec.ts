@@ -27,6 +27,11 @@ export interface FaultSpec {
    * Applies the fault. `hit` is the name of the resolved target, such as a node, device, port or resource.
    */
   readonly inject: (tx: Tx, hit: string, target: FaultTarget) => void;
+  /**
+   * The resource failure that this fault causes later, whichever move or failover exposes it. The downtime from
+   * that failure on is attributed to this fault.
+   */
+  readonly latentFailure?: string;
   /** Whether the damage is repaired. */
   readonly healed: (world: World, hit: string) => boolean;
   /** Repairs the fault, for example by replacing a part. Absent if the trainee must repair it manually. */
