@@ -10,6 +10,7 @@ import {
 } from '#domain/selectors';
 import { findConnectableNode } from './connectable-node.ts';
 import { type Disclosure, showsServers } from './disclosure.ts';
+import { projectControllers } from './project-controllers.ts';
 import { projectDatabases } from './project-databases.ts';
 import { projectGroups } from './project-groups.ts';
 import { projectNlb } from './project-nlb.ts';
@@ -20,7 +21,12 @@ import type { ClusterViewModel, UsersView } from './view-model.ts';
 /** Projects the world onto the cluster view, omitting whatever `disclosure` hides. This function is pure. */
 export function buildClusterViewModel(world: World, disclosure: Disclosure): ClusterViewModel {
   const status = getStatus(world, disclosure);
-  const common = { status, users: projectUsers(world, disclosure), nlb: projectNlb(world, disclosure) };
+  const common = {
+    status,
+    users: projectUsers(world, disclosure),
+    controllers: projectControllers(world, disclosure),
+    nlb: projectNlb(world, disclosure),
+  };
   if (status !== 'shown' && !showsServers(disclosure))
     return {
       ...common,

@@ -26,6 +26,7 @@ export interface ClusterViewModel {
   readonly status: 'shown' | 'noCluster' | 'notMonitored' | 'notResponding';
   readonly name: string | null;
   readonly users: UsersView;
+  readonly controllers: readonly ControllerView[];
   readonly networks: readonly NetworkView[];
   readonly nodes: readonly NodeView[];
   readonly groups: readonly GroupView[];
@@ -44,6 +45,15 @@ export interface UsersView {
   readonly withEmptyMailboxes: number;
   /** The Exchange Virtual Servers that the affected users are waiting for. Empty if any of them is up. */
   readonly waitingFor: readonly string[];
+}
+
+/** A domain controller. */
+export interface ControllerView {
+  readonly id: DeviceId;
+  readonly name: string;
+  readonly address: string;
+  /** `unreachable` if no running node can connect to it, and `unsuitable` if Exchange lacks the auditing right. */
+  readonly problem: Exclude<DeviceOperatingStatus, 'on'> | 'unreachable' | 'unsuitable' | null;
 }
 
 export interface NetworkView {

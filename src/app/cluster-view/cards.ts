@@ -1,5 +1,6 @@
 import type {
   ClusterViewModel,
+  ControllerView,
   GroupView,
   NetworkView,
   NlbHostView,
@@ -56,6 +57,16 @@ export function describeUsers(users: UsersView): Pick<Card, 'title' | 'tone'> {
     title: t(isNamed ? 'cluster-view:users.waiting' : 'cluster-view:users.affected', params),
     tone: 'alarm',
   };
+}
+
+export function describeController({ name, address, problem }: ControllerView): Card {
+  const status =
+    problem === null || problem === 'unreachable' || problem === 'unsuitable'
+      ? t(`cluster-view:controller.${problem ?? 'available'}`)
+      : t(`cluster-view:condition.${problem}`);
+  const tone = problem === null ? 'good' : problem === 'starting' ? 'warning' : 'alarm';
+  const description = sentences(t('cluster-view:controller.name', { name, address, state: status }));
+  return { title: t('cluster-view:controller.title', { name }), status, tone, detail: '', description };
 }
 
 export function describeNetwork(model: ClusterViewModel, network: NetworkView): Card {

@@ -9,6 +9,7 @@ import {
 import { t } from '#i18n';
 import type { Size, WallDrawing } from '#rack/model';
 import { describeUsers } from './cards.ts';
+import { drawControllers } from './layout-controllers.ts';
 import { arrangeDatabaseCards, drawDatabaseCards } from './layout-databases.ts';
 import { drawExpandedGroup } from './layout-group.ts';
 import { drawNetworks, getLanesHeight, LANE_PITCH, type PlacedRow, TRUNK_PITCH } from './layout-networks.ts';
@@ -110,8 +111,9 @@ function drawWall(input: WallLayoutInput, variant: Variant, hasOverview: boolean
     pulsePaths: [],
   };
   const { above, below, texts } = arrangeDatabaseCards(sketch, hasOverview);
-  const usersTop =
+  const controllersTop =
     USERS.y + (above.length === 0 ? 0 : drawDatabaseCards(sketch, 'overview', above, USERS.y) + GAP);
+  const usersTop = controllersTop + drawControllers(sketch, controllersTop);
   const summary = drawHeader(sketch, usersTop);
   let y = usersTop + USERS.height;
   if (model.nlb !== null) {

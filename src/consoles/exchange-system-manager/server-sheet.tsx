@@ -11,6 +11,8 @@ import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import { describeExchangeVersion } from '../shared/exchange-version.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
+import { getManualControllers, listControllerRows } from './directory-access.ts';
+import { DirectoryAccessPage } from './directory-access-page.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
 import { RejectionOrWarnings } from './warning-notes.tsx';
 
@@ -22,14 +24,16 @@ export interface ServerSheetProps {
   readonly onClose: () => void;
 }
 
-/** A server's property sheet, with General and Monitoring tabs (E-72). */
+/** A server's property sheet, with General, Directory Access and Monitoring tabs (E-72, O-48). */
 export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const [watchMta, setWatchMta] = useState(evs.mtaUnwatched !== true);
   const isChanged = watchMta !== (evs.mtaUnwatched !== true);
   const command: CommandOf<'setMonitoring'> = { type: 'setMonitoring', node, server: evs.name, watchMta };
   const verdict = commands.query(command);
-  const apply = () => !isChanged || commands.submit(command).ok;
+  const access = useDirectoryAccess({ evs, world, node, commands });
+  const problem = access.problem || (isChanged ? getRejectionMessage(verdict) : '');
+  const apply = () => problem === '' && access.apply() && (!isChanged || commands.submit(command).ok);
   return (
     <PropertySheet
       title={t('properties', { name: evs.name })}
@@ -37,11 +41,29 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
       onOk={() => apply() && onClose()}
       onCancel={onClose}
       onApply={apply}
-      canApply={isChanged}
-      canOk={!isChanged || verdict.ok}
-      blockedReason={getRejectionMessage(verdict)}
+      canApply={isChanged || access.isChanged}
+      canOk={problem === ''}
+      blockedReason={problem}
       tabs={[
         { id: 'general', label: t('general'), content: <GeneralPage evs={evs} world={world} /> },
+        {
+          id: 'directoryAccess',
+          label: t('directoryAccess.tab'),
+          content: (
+            <div className="k-stack">
+              <DirectoryAccessPage
+                controllers={listControllerRows(world, evs)}
+                manual={access.manual}
+                onChange={access.setManual}
+              />
+              {access.problem === '' ? null : (
+                <p className="k-verdict" role="status">
+                  {access.problem}
+                </p>
+              )}
+            </div>
+          ),
+        },
         {
           id: 'monitoring',
           label: t('server.monitoring'),
@@ -55,6 +77,24 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
       ]}
     />
   );
+}
+
+/** Holds the entries on the Directory Access tab until they are applied. */
+function useDirectoryAccess({ evs, world, node, commands }: Omit<ServerSheetProps, 'onClose'>) {
+  const { t } = useTranslation('consoles-esm');
+  const current = getManualControllers(world, evs);
+  const [manual, setManual] = useState(current);
+  const isChanged = manual?.toSorted().join() !== current?.toSorted().join();
+  const command: CommandOf<'setDirectoryAccess'> = {
+    type: 'setDirectoryAccess',
+    node,
+    server: evs.name,
+    controllers: [...(manual ?? [])],
+  };
+  // The command would read an empty list as automatic discovery.
+  const emptyProblem = manual?.length === 0 ? t('directoryAccess.needsController') : '';
+  const problem = isChanged ? getRejectionMessage(commands.query(command)) || emptyProblem : '';
+  return { manual, setManual, isChanged, problem, apply: () => !isChanged || commands.submit(command).ok };
 }
 
 function GeneralPage({ evs, world }: Pick<ServerSheetProps, 'evs' | 'world'>): ReactNode {

@@ -1,5 +1,5 @@
-import type { Command, Verdict } from '#domain';
-import type { ServiceReadOnlyReason, ServiceRow } from '#domain/selectors';
+import type { Command, Verdict, World } from '#domain';
+import { listWindowsEvents, type ServiceReadOnlyReason, type ServiceRow } from '#domain/selectors';
 
 export type ServiceAction = 'start' | 'stop';
 
@@ -51,4 +51,17 @@ export function buildStartIfClusterService(
 /** Builds the command that stops the Cluster service. Returns null for any other service. */
 function buildStopIfClusterService(id: ServiceRow['id'], node: string): Command | null {
   return id === 'cluster' ? { type: 'stopClusterService', node } : null;
+}
+
+/** A missing group membership, a failed logon (O-24) and a missing privilege. */
+const startErrors = [5, 1069, 1314] as const;
+
+export type StartError = (typeof startErrors)[number];
+
+/** Returns the error that the Service Control Manager logged for a start between two worlds, or null (V-50). */
+export function findStartError(before: World, after: World, node: string): StartError | null {
+  const [earlier, latest] = [before, after].map((world) =>
+    listWindowsEvents(world, node).findLast(({ eventId }) => eventId === 7000),
+  );
+  return latest?.id === earlier?.id ? null : (startErrors.find((code) => code === latest?.status) ?? null);
 }

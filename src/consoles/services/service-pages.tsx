@@ -1,13 +1,28 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServiceId, ServiceRow } from '#domain/selectors';
-import { ListBox, RadioGroup, Select, TextField } from '#ui';
+import { ListBox, PasswordField, RadioGroup, Select, TextField } from '#ui';
 import { formatLogOnAccount } from './service-texts.ts';
 
 const MINUTE_MS = 60_000;
 
-/** The read-only Log On tab, which shows the account that the service runs under. */
-export function LogOnPage({ row }: { row: ServiceRow }): ReactNode {
+/** The entries on the Log On tab. `isSaved` is true from Apply until the next edit. */
+export interface PasswordDraft {
+  readonly password: string;
+  readonly confirmation: string;
+  readonly isSaved: boolean;
+}
+
+interface LogOnPageProps {
+  readonly row: ServiceRow;
+  readonly draft: PasswordDraft;
+  /** Why the password cannot be saved, or an empty string. */
+  readonly problem: string;
+  readonly onChange: (draft: PasswordDraft) => void;
+}
+
+/** The Log On tab. Only the Cluster service runs under a domain account, whose password can be set (O-24). */
+export function LogOnPage({ row, draft, problem, onChange }: LogOnPageProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const isSystem = row.logOn === 'localSystem';
   return (
@@ -27,9 +42,24 @@ export function LogOnPage({ row }: { row: ServiceRow }): ReactNode {
         value={isSystem ? '' : formatLogOnAccount(t, row)}
         isReadOnly
       />
-      <p className="k-note">
-        {typeof row.logOn === 'string' ? t('properties.logOnFixed') : t('properties.logOnHelp')}
-      </p>
+      {typeof row.logOn === 'string' ? (
+        <p className="k-note">{t('properties.logOnFixed')}</p>
+      ) : (
+        <>
+          {(['password', 'confirmation'] as const).map((field) => (
+            <PasswordField
+              key={field}
+              label={t(`properties.${field}`)}
+              value={draft[field]}
+              onChange={(value) => onChange({ ...draft, [field]: value, isSaved: false })}
+            />
+          ))}
+          <p className="k-status" role="status">
+            {draft.isSaved ? t('properties.passwordSaved') : problem}
+          </p>
+          <p className="k-note">{t('properties.logOnHelp')}</p>
+        </>
+      )}
     </div>
   );
 }

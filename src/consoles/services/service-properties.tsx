@@ -2,9 +2,10 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServiceRow, StartType } from '#domain/selectors';
 import { Button, Icon, PropertySheet, Select, TextField } from '#ui';
+import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
-import { LogOnPage, RecoveryPage, ServiceDependenciesPage } from './service-pages.tsx';
+import { LogOnPage, type PasswordDraft, RecoveryPage, ServiceDependenciesPage } from './service-pages.tsx';
 import { formatDescription, formatDisplayName, formatUnavailableReason } from './service-texts.ts';
 
 export interface ServicePropertiesProps {
@@ -16,26 +17,42 @@ export interface ServicePropertiesProps {
   readonly onClose: () => void;
 }
 
+const emptyDraft: PasswordDraft = { password: '', confirmation: '', isSaved: false };
+
 /**
- * A service's property sheet. As in Windows, Start and Stop take effect immediately, while a startup type
- * change requires OK or Apply (E-23).
+ * A service's property sheet. As in Windows, Start and Stop take effect immediately, while a new startup
+ * type or password requires OK or Apply (E-23).
  */
 export function ServiceProperties(props: ServicePropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const { row, node, commands, onClose } = props;
   const [chosen, setChosen] = useState<StartType>(row.startType);
   const isChanged = row.settable !== null && chosen !== row.startType;
-  const apply = () =>
+  const [draft, setDraft] = useState(emptyDraft);
+  const hasPassword = draft.password !== '' || draft.confirmation !== '';
+  const setPassword = { type: 'setServicePassword', node, password: draft.password } as const;
+  const mismatch = draft.password === draft.confirmation ? '' : t('properties.passwordMismatch');
+  const problem = hasPassword ? getRejectionMessage(commands.query(setPassword)) || mismatch : '';
+  const applyPassword = () => {
+    if (!hasPassword) return true;
+    const isSaved = commands.submit(setPassword).ok;
+    if (isSaved) setDraft({ ...emptyDraft, isSaved });
+    return isSaved;
+  };
+  const applyStartType = () =>
     row.settable === null ||
     !isChanged ||
     commands.submit({ type: 'setServiceStartType', node, service: row.settable, startType: chosen }).ok;
+  const apply = () => problem === '' && applyStartType() && applyPassword();
   return (
     <PropertySheet
       title={t('properties.title', { name: formatDisplayName(t, row) })}
       icon={<Icon name="services" />}
       onOk={() => apply() && onClose()}
       onApply={apply}
-      canApply={isChanged}
+      canApply={isChanged || hasPassword}
+      canOk={problem === ''}
+      blockedReason={problem}
       onCancel={onClose}
       tabs={[
         {
@@ -43,7 +60,11 @@ export function ServiceProperties(props: ServicePropertiesProps): ReactNode {
           label: t('properties.general'),
           content: <GeneralPage {...props} startType={chosen} onStartType={setChosen} />,
         },
-        { id: 'logOn', label: t('properties.logOnTab'), content: <LogOnPage row={row} /> },
+        {
+          id: 'logOn',
+          label: t('properties.logOnTab'),
+          content: <LogOnPage row={row} draft={draft} problem={problem} onChange={setDraft} />,
+        },
         {
           id: 'recovery',
           label: t('properties.recovery'),

@@ -12,7 +12,7 @@ import {
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { ServiceProperties } from './service-properties.tsx';
 import {
@@ -23,12 +23,13 @@ import {
   type ServicesTranslator,
   statusText,
 } from './service-texts.ts';
+import { useServiceCommands } from './use-service-commands.tsx';
 import '../shared/windows-consoles.css';
 
 /** The Services console, which shows each service's status, startup type and logon account (E-6). */
 export function ServicesConsole({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-services');
-  const commands = useCommands(session);
+  const { commands, startErrorBox } = useServiceCommands(session, node);
   const [selected, setSelected] = useState<string | null>(null);
   const [openId, setOpenId] = useState<string | null>(null);
   const computer = findNodeByName(world, node);
@@ -74,6 +75,7 @@ export function ServicesConsole({ session, node, world }: ConsoleProps): ReactNo
           onClose={() => setOpenId(null)}
         />
       )}
+      {startErrorBox}
     </ConsoleFrame>
   );
 }

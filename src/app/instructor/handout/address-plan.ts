@@ -101,7 +101,7 @@ function listNetworks(rows: readonly AddressRow[]): readonly AddressRow[] {
  * row is marked, because a mark would point to the cause.
  */
 export function getAddressPlan(level: HandoutLevel): readonly AddressRow[] {
-  const { controller, controllerAddress, domain } = level.setup.directory;
+  const { controller, controllerAddress, otherControllers = [], domain } = level.setup.directory;
   const atStart = new Set(
     collectRows(listFixedCommands(listSetupSteps(level))).map((row) => JSON.stringify(row)),
   );
@@ -109,8 +109,16 @@ export function getAddressPlan(level: HandoutLevel): readonly AddressRow[] {
     ...row,
     isPlanned: !isTroubleshootingLab(level) && !atStart.has(JSON.stringify(row)),
   }));
-  const name = `${controller.replace('dev:', '')} (${domain})`;
-  const controllerRow: AddressRow = { ...EMPTY, kind: 'controller', name, address: controllerAddress };
+  const controllers = [{ device: controller, address: controllerAddress }, ...otherControllers].map(
+    ({ device, address }): AddressRow => ({
+      ...EMPTY,
+      kind: 'controller',
+      name: `${device.replace('dev:', '')} (${domain})`,
+      address,
+    }),
+  );
   const sortKey = (row: AddressRow) => `${ROW_ORDER.indexOf(row.kind)} ${row.name} ${row.adapter}`;
-  return [...listNetworks(rows), controllerRow, ...rows].sort((a, b) => sortKey(a).localeCompare(sortKey(b)));
+  return [...listNetworks(rows), ...controllers, ...rows].sort((a, b) =>
+    sortKey(a).localeCompare(sortKey(b)),
+  );
 }

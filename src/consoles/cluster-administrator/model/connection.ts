@@ -3,6 +3,7 @@ import {
   activeClusterName,
   clusterNameResource,
   findNodeByName,
+  isClusterAuthenticationBroken,
   isRunningAsClusterMember,
   isWindowsRunning,
   listClusterNodes,
@@ -19,7 +20,12 @@ export type ClusterConnectionTarget =
   | { readonly kind: 'cluster' };
 
 /** The reason that a connection failed (C-12). */
-export type ConnectionProblem = 'noSuchCluster' | 'notAMember' | 'serviceNotRunning' | 'unreachable';
+export type ConnectionProblem =
+  | 'noSuchCluster'
+  | 'notAMember'
+  | 'serviceNotRunning'
+  | 'unreachable'
+  | 'accessDenied';
 
 export type ConnectionResult =
   | { readonly ok: true; readonly connection: ClusterConnectionTarget }
@@ -28,6 +34,13 @@ export type ConnectionResult =
 /** Returns a connection to the named node or cluster, or why it fails. `.` is the local computer (U-20). */
 export function connectToCluster(world: World, from: ComputerNode, typed: string): ConnectionResult {
   const name = typed.trim();
+  const result = locateCluster(world, from, name);
+  // Only the local connection bypasses network authentication. Open connections are unaffected (K-27, K-28).
+  const isDenied = result.ok && name !== '.' && isClusterAuthenticationBroken(world);
+  return isDenied ? { ok: false, problem: 'accessDenied' } : result;
+}
+
+function locateCluster(world: World, from: ComputerNode, name: string): ConnectionResult {
   const node = name === '.' ? from : findNodeByName(world, name);
   if (node !== undefined) return attemptConnection(world, from, { kind: 'node', node: node.id });
   const isCluster = activeClusterName(world)?.toLowerCase() === name.toLowerCase();
@@ -59,7 +72,7 @@ export function listSuggestedConnectionNames(world: World): readonly string[] {
 /** Lists the clusters for the Browse dialog, which are those reachable by name from this computer. */
 export function listReachableClusterNames(world: World, from: ComputerNode): readonly string[] {
   const name = activeClusterName(world);
-  return name !== null && connectToCluster(world, from, name).ok ? [name] : [];
+  return name !== null && locateCluster(world, from, name).ok ? [name] : [];
 }
 
 function attemptConnection(
