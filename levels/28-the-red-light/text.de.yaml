@@ -62,14 +62,18 @@ causes:
   password:
     fix:
       - >-
-        Führen Sie auf NODE1 den Befehl cluster /changepassword:Heart-9eat,Heart-8eat aus. Damit legen Sie in
-        Active Directory und auf beiden Knoten ein neues Kennwort fest.
+        Öffnen Sie auf NODE2 die Konsole Dienste und dort die Eigenschaften des Clusterdienstes. Geben Sie auf
+        der Registerkarte „Anmelden“ das aktuelle Kennwort Heart-8eat ein.
       - >-
         Starten Sie den Clusterdienst auf NODE2, zum Beispiel mit dem Befehl net start clussvc auf diesem
         Knoten.
+      - >-
+        Tragen Sie das Kennwort auch auf NODE1 ein, sonst fällt dieser Knoten beim nächsten Neustart aus. Den
+        Dienst müssen Sie dort nicht neu starten.
     takeaway: >-
-      Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Mit
-      cluster /changepassword ändern Sie das Kennwort an allen Speicherorten gleichzeitig.
+      Das Kennwort des Clusterdienstkontos ist in Active Directory und auf jedem Knoten gespeichert. Ändern Sie
+      es mit cluster /changepassword, solange alle Knoten in Betrieb sind. Andernfalls verlangt der Befehl
+      /force, und Sie müssen den ausgefallenen Knoten manuell aktualisieren.
     question: Was braucht ein Dienst, um sich anzumelden, und welche dieser Voraussetzungen haben Sie geprüft?
   service-right:
     fix:

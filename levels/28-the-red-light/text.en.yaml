@@ -58,12 +58,16 @@ causes:
   password:
     fix:
       - >-
-        At a command prompt on NODE1, run cluster /changepassword:Heart-9eat,Heart-8eat to set a new password
-        in Active Directory and on both nodes.
+        On NODE2, open Services, and then open the properties of Cluster Service. On the “Log On” tab, enter
+        the current password, Heart-8eat.
       - Start the Cluster service on NODE2. For example, run net start clussvc on that node.
+      - >-
+        Enter the same password on NODE1, which would otherwise fail at its next restart. You do not need to
+        restart the service on that node.
     takeaway: >-
-      The Cluster service account password is stored in Active Directory and on every node. To update the
-      password in all these locations simultaneously, run cluster /changepassword.
+      The Cluster service account password is stored in Active Directory and on every node. Change it with
+      cluster /changepassword while all nodes are up. If a node is down, the command requires /force, and you
+      must update that node manually.
     question: What does a service need in order to log on, and which of these requirements have you verified?
   service-right:
     fix:
