@@ -127,12 +127,16 @@ function createBuildModeLevel(level: LevelFileInput): unknown {
 export const defaultStorageArrayDiskSizes = ['1GB', '100GB'] as const;
 
 /**
- * Returns a predicate for devices that cannot be removed: the domain controller, the first server and one
+ * Returns a predicate for devices that cannot be removed: the domain controllers, the first server and one
  * device per rack.
  */
 function createFixedDeviceTest({ devices, computers, directory }: LevelFileInput): (name: string) => boolean {
   const oneOfEach = new Map(devices.map(({ rack, name }) => [rack, name]));
-  const fixed = [directory.controller, computers[0]?.device, ...oneOfEach.values()].map((name) =>
+  const controllers = [
+    directory.controller,
+    ...(directory.otherControllers ?? []).map(({ device }) => device),
+  ];
+  const fixed = [...controllers, computers[0]?.device, ...oneOfEach.values()].map((name) =>
     name?.toLowerCase(),
   );
   return (name) => fixed.includes(name.toLowerCase());

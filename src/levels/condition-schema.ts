@@ -130,6 +130,8 @@ export const objectiveConditionKinds = [
   'storesHealthy',
   'mailRecovered',
   'logSpaceFree',
+  'kerberosWorking',
+  'directoryAvailable',
 ] as const;
 
 /** The condition kinds that only checklist steps can use. */

@@ -24,6 +24,20 @@ type Fault = NonNullable<LevelFileInput['faults']>[number];
 const targets = getFaultTargetFormFields();
 const conditions = getObjectiveFormFields();
 
+/** Returns the target for a fault that affects only one type of resource or device. */
+function findSpecificTarget(kind: string, { directory }: LevelFileInput): Fault['target'] | undefined {
+  if (kind === 'objectDeleted') return { kind: 'resource', resource: 'EVS1 Network Name' };
+  return kind === 'controllerRestart' ? { kind: 'device', device: directory.controller } : undefined;
+}
+
+/** Returns a default target if the fault kind does not support the current one. */
+function findReplacementTarget(kind: Fault['kind'], { target }: Fault): ConditionOrFaultTarget | undefined {
+  const [first = 'cluster', ...others] = getFaultTargetKinds(kind);
+  return [first, ...others].includes(target.kind)
+    ? undefined
+    : createConditionOrFaultTarget(targets, first, []);
+}
+
 /** Edits the level's faults, including their targets and timing. */
 export function FaultsSection() {
   const { t } = useTranslation('editor');
@@ -66,7 +80,7 @@ export function FaultsSection() {
 
 function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: number }) {
   const { t } = useTranslation(['editor', 'values']);
-  const { draft } = useDraft();
+  const { draft, state } = useDraft();
   const path = ['faults', index];
   const name = t('editor:faults.item', { number: index + 1 });
   const set = (edits: Readonly<Record<string, unknown>>) =>
@@ -82,12 +96,8 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         value={fault.kind}
         options={faultKinds.map((id) => ({ id, text: t(`values:faultKind.${id}`) }))}
         onChange={(kind) => {
-          const [first = 'cluster', ...others] = getFaultTargetKinds(kind);
-          const keepsTarget = [first, ...others].includes(fault.target.kind);
-          set({
-            kind,
-            ...(keepsTarget ? {} : { target: createConditionOrFaultTarget(targets, first, []) }),
-          });
+          const target = findSpecificTarget(kind, state.level) ?? findReplacementTarget(kind, fault);
+          set({ kind, ...(target === undefined ? {} : { target }) });
         }}
       />
       <ConditionOrFaultTargetField

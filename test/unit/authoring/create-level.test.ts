@@ -69,6 +69,19 @@ it.each(['build', 'start', 'solve'] as const)('opens a copy of a case in %s mode
   expect(draft.open(mode).frame().world.goal.incident !== undefined).toBe(mode === 'solve');
 });
 
+it('keeps a second domain controller in build mode', () => {
+  const draft = new Draft();
+  const { devices } = draft.parsed().sources.level as LevelFileInput;
+  const device = { name: 'DC2', model: 'server-1u', rack: 'A', unit: 20 };
+  draft.edit('level.yaml', ['devices'], [device, ...devices]);
+  draft.edit('level.yaml', ['directory', 'otherControllers'], [{ device: 'DC2', address: '10.1.0.11' }]);
+  const site = draft.open('build');
+  expect(site.query({ type: 'removeDevice', device: 'DC2' }).ok).toBe(false);
+  expect(computeHardwareEdits(site.frame().world, draft.parsed().sources.level as LevelFileInput)).toEqual(
+    [],
+  );
+});
+
 function submitAll(session: Session, ...commands: readonly Command[]): void {
   for (const command of commands)
     expect(session.submit(command, 'trainee:1'), JSON.stringify(command)).toMatchObject({ ok: true });
