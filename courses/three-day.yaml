@@ -78,5 +78,6 @@ activities:
   - { lab: 33-all-lamps-green, day: 3, start: "10:55", minutes: 25, coach: false, hints: false }
   - { lab: 43-log-drive-filling-up, day: 3, start: "11:30", minutes: 30 }
   - { lab: 45-corrupt-database, day: 3, start: "13:00", minutes: 30 }
-  - { lab: 37-half-an-hour, day: 3, start: "13:40", minutes: 35, coach: false, realTime: true }
-  - { exam: exchange-clusters, day: 3, start: "14:30" }
+  - { lab: 47-deleted-computer-object, day: 3, start: "13:35", minutes: 30 }
+  - { lab: 37-half-an-hour, day: 3, start: "14:10", minutes: 35, coach: false, realTime: true }
+  - { exam: exchange-clusters, day: 3, start: "15:00" }
