@@ -40,8 +40,8 @@ blunders:
         steps:
           - { for: node1-active, wait: 35m, untilObjective: first-node, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
           - { for: node2-active, wait: 35m, untilObjective: first-node, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
-          - { for: node2-updated, wait: 35m, untilObjective: first-node, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
-          - { for: node1-updated, wait: 35m, untilObjective: first-node, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
+          - { for: node2-updated, wait: 35m, untilObjective: backup, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
+          - { for: node1-updated, wait: 35m, untilObjective: backup, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
           - { for: setup-canceled, wait: 35m, untilObjective: first-node, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
           - { wait: 10m, patience: 10m, do: { type: offlineGroup, group: EVS1 } }
     expect: { outcome: won }
@@ -81,3 +81,19 @@ blunders:
     tempting: true
     leaveOut: [new-backup]
     expect: { outcome: lost, unmet: [new-backup, survive] }
+
+  # Takes the first backup only after the first irreversible step (Y-7).
+  - id: backs-up-too-late
+    tempting: true
+    leaveOut: [backup, passive, offline]
+    insert:
+      - after: backup
+        steps:
+          - { for: node1-active, do: { type: installExchangeServicePack, node: NODE2, pack: 2 } }
+          - { for: node2-active, do: { type: installExchangeServicePack, node: NODE1, pack: 2 } }
+          - { for: setup-canceled, do: { type: installExchangeServicePack, node: NODE2, pack: 2 } }
+          - { for: node1-active, wait: 1m, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }
+          - { for: node2-active, wait: 1m, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }
+          - { for: setup-canceled, wait: 1m, do: { type: backUpStores, node: NODE1, server: EVS1, backupType: normal } }
+          - { wait: 35m, do: { type: offlineGroup, group: EVS1 } }
+    expect: { outcome: lost, unmet: [backup] }

@@ -111,10 +111,10 @@ twists:
 
 objectives:
   - id: backup # Y-7
-    need: { kind: storesBackedUp, evs: EVS1, fresh: true }
+    need: { kind: storesBackedUp, evs: EVS1, beforePack: 2 }
+  # A missed backup cannot be made up for, so the other objectives do not wait for it.
   - id: first-node # Y-9
     need: { kind: nodesUpdated, pack: 2, nodes: 1 }
-    after: [backup]
   - id: virtual-server # Y-10, Y-11
     need: { kind: evsUpgraded, evs: EVS1, pack: 2 }
     after: [first-node]

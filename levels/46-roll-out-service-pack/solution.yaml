@@ -13,7 +13,11 @@ steps:
   - { for: setup-canceled, name: passive, untilObjective: backup, do: { type: installExchangeServicePack, node: NODE2, pack: 2 } }
 
   # EVS1 is offline only for the move and its own upgrade (Y-10, Y-11).
-  - { name: offline, wait: 35m, untilObjective: first-node, do: { type: offlineGroup, group: EVS1 } }
+  - { for: node1-active, name: offline, wait: 35m, untilObjective: first-node, do: { type: offlineGroup, group: EVS1 } }
+  - { for: node2-active, name: offline, wait: 35m, untilObjective: first-node, do: { type: offlineGroup, group: EVS1 } }
+  - { for: node2-updated, name: offline, wait: 35m, untilObjective: backup, do: { type: offlineGroup, group: EVS1 } }
+  - { for: node1-updated, name: offline, wait: 35m, untilObjective: backup, do: { type: offlineGroup, group: EVS1 } }
+  - { for: setup-canceled, name: offline, wait: 35m, untilObjective: first-node, do: { type: offlineGroup, group: EVS1 } }
   - { for: node1-active, name: move, wait: 1m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
   - { for: node2-active, name: move, wait: 1m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
   - { for: node2-updated, name: move, wait: 1m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }

@@ -14,10 +14,11 @@ briefing:
     volle Redundanz her. Prüfen Sie, ob EVS1 auf beiden Knoten läuft, und erstellen Sie zum Abschluss eine
     weitere Vollsicherung.
   - >-
-    Vorgaben: Schließen Sie die Arbeiten bis 16:00 Uhr ab und halten Sie Unterbrechungen möglichst kurz.
-    Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon zweieinhalb Stunden
-    nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Ist bereits ein Knoten
-    aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
+    Vorgaben: Schließen Sie die Arbeiten bis 16:00 Uhr ab und halten Sie Unterbrechungen möglichst kurz. Die
+    erste Sicherung zählt nur, wenn Sie sie vor dem Start von Setup und vor der Aktualisierung von EVS1
+    erstellen. Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon
+    zweieinhalb Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Ist
+    bereits ein Knoten aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, 300 Benutzer" }
@@ -34,7 +35,8 @@ objectives:
       - >-
         Erstellen Sie eine normale Sicherung aller Informationsspeicher. Die Sicherung der letzten Nacht
         genügt nicht. Warten Sie das Ende der Sicherung ab, bevor Sie einen Knoten neu starten oder EVS1
-        offline schalten.
+        offline schalten. Wenn Sie Setup bereits gestartet oder EVS1 aktualisiert haben, ist es für diese
+        Sicherung zu spät, und Sie müssen das Level neu starten.
       - - >-
           Wählen Sie auf einem der Knoten „Start“ > „Alle Programme“ > „Zubehör“ > „Systemprogramme“ >
           „Sicherung“ und dann „Erweiterter Modus“.
@@ -197,6 +199,9 @@ tempting:
     Nach der Aktualisierung eines Knotens scheint alles zu funktionieren, doch ein Failover ist nicht mehr
     möglich. Fällt der aktive Knoten aus, müssen die Benutzer warten, bis jemand den virtuellen Server
     aktualisiert.
+  backs-up-too-late: >-
+    Ein Service Pack lässt sich nicht deinstallieren. Sie brauchen deshalb eine aktuelle Sicherung, bevor Sie
+    Setup starten oder EVS1 aktualisieren. Eine spätere Sicherung schützt nicht vor einem Fehlschlag.
   skips-the-new-backup: >-
     Das Service Pack ersetzt das Datenbankmodul, sodass die frühere Sicherung nicht mehr dem installierten
     Stand entspricht. Die Aktualisierung ist erst mit einer neuen Vollsicherung abgeschlossen.

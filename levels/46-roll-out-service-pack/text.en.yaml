@@ -12,9 +12,10 @@ briefing:
     minutes per node and then restarts the node. Make sure that the cluster is fully redundant, verify that
     EVS1 runs on each node, and finish with another full backup.
   - >-
-    Constraints: Finish by 4:00 PM. Keep interruptions as short as possible. EVS1 cannot fail over while the
-    nodes run different versions. The active node might fail as early as two and a half hours after the first
-    node is updated, or at 10:30 AM if a node has already been updated.
+    Constraints: Finish by 4:00 PM. The first backup counts only if you take it before you run Setup or
+    upgrade EVS1. Keep interruptions as short as possible. EVS1 cannot fail over while the nodes run different
+    versions. The active node might fail as early as two and a half hours after the first node is updated, or
+    at 10:30 AM if a node has already been updated.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, 300 users" }
@@ -27,8 +28,9 @@ objectives:
     hints:
       - A service pack cannot be uninstalled. If the update fails, a backup is your only way back.
       - >-
-        Take a normal backup of every store. The backup from last night does not count. Let the backup finish
-        before you restart a node or take EVS1 offline.
+        Take a normal backup of every store, and let it finish before you restart a node or take EVS1 offline.
+        The backup from last night does not count. If you have already started Setup or upgraded EVS1, it is
+        too late for this backup, and you need to restart the level.
       - - >-
           On either node, select “Start” > “All Programs” > “Accessories” > “System Tools” > “Backup”, and
           then select “Advanced Mode”.
@@ -174,6 +176,9 @@ tempting:
   stops-after-one-node: >-
     After you update one node, everything appears to work, but EVS1 cannot fail over. When the active node
     fails, users have no access until someone upgrades the virtual server.
+  backs-up-too-late: >-
+    A service pack cannot be uninstalled, so you need a current backup before you run Setup or upgrade EVS1.
+    A later backup cannot protect you from a failed update.
   skips-the-new-backup: >-
     The service pack replaces the database engine, so the earlier backup no longer reflects the version that
     you would restore to. The rollout is complete only after a new full backup.

@@ -60,6 +60,9 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
       .boolean()
       .optional()
       .describe("Requires a full backup during the run, after each store's last outage or merge."),
+    beforePack: pack
+      .optional()
+      .describe('Requires a fresh backup before this service pack is installed during the run.'),
   }),
   z.strictObject({
     kind: z.literal('backupsScheduled'),

@@ -41,7 +41,12 @@ export type Predicate =
   /** Recurring jobs would maintain all stores that contain mailboxes, given the EVS's current node. */
   | { readonly kind: 'maintenancePlanned'; readonly evs: string }
   /** Every store has a full backup and an unbroken log sequence since then (D-40). */
-  | { readonly kind: 'storesBackedUp'; readonly evs: string; readonly fresh?: boolean | undefined }
+  | {
+      readonly kind: 'storesBackedUp';
+      readonly evs: string;
+      readonly fresh?: boolean | undefined;
+      readonly beforePack?: number | undefined;
+    }
   /** Scheduled normal backups cover every store. */
   | {
       readonly kind: 'backupsScheduled';

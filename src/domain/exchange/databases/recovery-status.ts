@@ -1,3 +1,4 @@
+import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { findDiskContainingPath } from '../../windows/volumes.ts';
 import { listScoredEvss } from '../availability.ts';
@@ -43,26 +44,45 @@ export function listMailLosses(world: World): readonly MailLoss[] {
 export const hasLostMail = (world: World): boolean =>
   world.ledger.dataLoss === true || listMailLosses(world).length > 0;
 
-/** Whether a store's latest full backup began during the run, and after its last outage or merge. */
-function hasFreshBackup(evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): boolean {
+/** Whether a full backup of a store began during the run, after its last outage or merge, and by `until`. */
+function hasFreshBackup(evs: ExchangeVirtualServer, placed: StoreWithStorageGroup, until: number): boolean {
   const since = Math.max(0, getLastActiveTime(placed.store) ?? 0, placed.store.file?.mergedAt ?? 0);
   return (evs.backups ?? []).some(
     (backup) =>
       backup.backupType === 'normal' &&
       backup.startedAt >= since &&
+      backup.startedAt <= until &&
       findSavedStore(backup, placed) !== undefined,
   );
 }
 
-/** Whether every store could be restored to its present state. */
-export const areStoresBackedUp = (
+/** Returns the time at which Setup for this service pack first started during the run, or infinity. */
+const getFirstSetupTime = (world: World, pack: number): number =>
+  Math.min(
+    ...rows(world, 'job').flatMap((job) =>
+      job.jobKind === 'installExchangeServicePack' && job.payload.pack === pack && job.startedAt >= 0
+        ? [job.startedAt]
+        : [],
+    ),
+  );
+
+/**
+ * Whether every store could be restored to its present state. With `beforePack`, a fresh backup must precede
+ * both Setup and the upgrade of the EVS, because a service pack cannot be uninstalled (Y-7).
+ */
+export function areStoresBackedUp(
   world: World,
   evs: ExchangeVirtualServer,
-  { fresh }: { readonly fresh?: boolean | undefined },
-): boolean =>
-  storesOf(evs).every(
-    (placed) => canRollForward(world, evs, placed) && (fresh !== true || hasFreshBackup(evs, placed)),
+  { fresh, beforePack }: { readonly fresh?: boolean | undefined; readonly beforePack?: number | undefined },
+): boolean {
+  if (beforePack !== undefined && (evs.servicePack ?? 0) >= beforePack) return false;
+  const needsFreshBackup = fresh === true || beforePack !== undefined;
+  const until = beforePack === undefined ? world.now : getFirstSetupTime(world, beforePack);
+  return storesOf(evs).every(
+    (placed) =>
+      canRollForward(world, evs, placed) && (!needsFreshBackup || hasFreshBackup(evs, placed, until)),
   );
+}
 
 /** Whether scheduled normal backups to working media cover every store. */
 export function areBackupsScheduled(
