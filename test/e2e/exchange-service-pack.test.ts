@@ -64,6 +64,8 @@ const canceledSetup = desktopTour('Canceled Setup', partialUpdateSession, 'NODE1
   await driver.press('Finish');
   await open();
   await page.getByText(/^Setup was interrupted, and NODE1/).waitFor();
+  await driver.start('Control Panel', 'Add or Remove Programs');
+  await page.getByText(/Microsoft Exchange, .*Build 6944\.4.* Setup has not completed/).waitFor();
   expect(unexpectedProblems(page)).toEqual([]);
 });
 

@@ -1,4 +1,5 @@
 import { expect, inject, it } from 'vitest';
+import { minutes } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
@@ -121,6 +122,40 @@ it('rolls out Service Pack 2 in level 46 through the consoles and finishes at pa
   await fastForwardUntil(driver, debrief);
   await debrief.click();
   await page.getByText('Your downtime did not exceed par').waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('is guided by the coach through the upgrade of EVS1 and Setup on the second node', async () => {
+  const session = createSession({ level, seed: findSeedWithVariant(level, 'node1-updated') });
+  for (const { command } of session.level.reference)
+    if (command.type === 'connectCable') session.submit(command);
+  session.submit({ type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'normal' });
+  session.advanceTo(minutes(30));
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, session);
+  await button(page, '☰ Menu').click();
+  await button(page, 'Turn on coach').click();
+  const show = button(page.getByRole('region', { name: 'Coach' }), 'Show me');
+  const setup = page.getByRole('dialog', { name: 'Exchange Service Pack Setup' });
+  await expect
+    .poll(
+      async () => {
+        if (await setup.getByRole('progressbar').first().isVisible()) return 'started';
+        // The button disappears while the coach waits for the simulation.
+        await show.click({ timeout: 500 }).catch(() => {});
+        return page.getByRole('region', { name: 'Coach' }).textContent();
+      },
+      { interval: 300, timeout: 90_000 },
+    )
+    .toBe('started');
+  expect((await exportRun(page)).log.slice(2).map(({ command }) => command)).toMatchObject([
+    { type: 'offlineGroup', group: 'EVS1' },
+    { type: 'moveGroup', group: 'EVS1', to: 'NODE1' },
+    { type: 'upgradeVirtualServer', resource: 'EVS1 System Attendant' },
+    { type: 'onlineGroup', group: 'EVS1' },
+    { type: 'installExchangeServicePack', node: 'NODE2', pack: 2 },
+  ]);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

@@ -54,6 +54,8 @@ export interface ConsolePath {
   readonly notes?: Readonly<Record<string, string>>;
   /** Tree and list items to select, in order. */
   readonly select?: readonly string[];
+  /** A folder to select first if a selected list item would receive the command instead of the tree item. */
+  readonly parentFolder?: string;
   /** The menu bar item, followed by the commands to choose. */
   readonly menu?: readonly string[];
   /** The titles of the dialogs that are expected along this path. */
@@ -81,8 +83,10 @@ function clusterPath(
 }
 
 const file = (...items: readonly string[]) => [t('consoles-cluadmin:menu.file'), ...items];
-const groupPath = (world: World, group: string, why: string, ...menu: readonly string[]) =>
-  clusterPath(world, { title: '', select: [group], why, menu: file(...menu) });
+const groupPath = (world: World, group: string, why: string, ...menu: readonly string[]) => ({
+  ...clusterPath(world, { title: '', select: [group], why, menu: file(...menu) }),
+  parentFolder: t('consoles-cluadmin:folder.groups'),
+});
 const text = (label: string, value: string, why: string) => ({ kind: 'text', label, value, why }) as const;
 const name = (value: string, page: 'resource' | 'networkName') =>
   ({

@@ -141,8 +141,16 @@ function confirmationReason(dialog: HTMLElement, title: string): string | null {
 const isDisabled = (button: HTMLElement): boolean =>
   button.hasAttribute('disabled') || button.getAttribute('aria-disabled') === 'true';
 
+const isSelected = (line: HTMLElement): boolean => line.getAttribute('aria-selected') === 'true';
+
+const pointAtRow = (line: HTMLElement, why: string): Guidance => ({
+  ...pointAtControl(line, why, firstText(line)),
+  perform: () => simulateRowSelection(line),
+});
+
 /** Points at the item to select, and then at the menu command. */
-function inWindow(window: HTMLElement, { select = [], menu = [], why }: ConsolePath): Guidance | null {
+function inWindow(window: HTMLElement, path: ConsolePath): Guidance | null {
+  const { select = [], menu = [], why } = path;
   const lines = [...window.querySelectorAll<HTMLElement>('[role=row], [role=option]')].filter(
     isElementInteractive,
   );
@@ -154,11 +162,15 @@ function inWindow(window: HTMLElement, { select = [], menu = [], why }: ConsoleP
   });
   const deepest = found.findLastIndex((line) => line !== undefined);
   const line = found[deepest];
-  if (line !== undefined && line.getAttribute('aria-selected') !== 'true')
-    return {
-      ...pointAtControl(line, t('coach:navigation.select', { name: firstText(line) }), select[deepest]),
-      perform: () => simulateRowSelection(line),
-    };
+  if (line !== undefined && !isSelected(line))
+    return pointAtRow(line, t('coach:navigation.select', { name: firstText(line) }));
+  const listed = lines.find((one) => !isInTree(one) && isSelected(one));
+  const parent = lines.find((one) => isInTree(one) && firstText(one) === path.parentFolder);
+  if (line !== undefined && listed !== undefined && listed !== line && parent !== undefined)
+    return pointAtRow(
+      parent,
+      t('coach:navigation.deselect', { name: firstText(listed), group: firstText(line) }),
+    );
   // The list may not have rendered yet.
   return deepest === select.length - 1 ? inMenus(window, menu, why) : null;
 }

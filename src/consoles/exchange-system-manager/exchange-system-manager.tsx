@@ -186,8 +186,9 @@ type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
 function columnsOf(place: TreeLocation, t: Translate) {
   const detail = getDetailColumnKind(place);
   const isCount = detail === 'mailboxes';
-  // Leave room for the list of stopped services.
-  const [nameWidth, stateWidth] = detail === 'stopped' ? [90, 90] : [190, 120];
+  // Leave room for the list of stopped services or for the version.
+  const isServerList = place.kind === 'servers';
+  const [nameWidth, stateWidth] = detail === 'stopped' || isServerList ? [90, 90] : [190, 120];
   return [
     { id: 'name', label: t('column.name'), text: (row: ManagerRow) => row.name, width: nameWidth },
     { id: 'state', label: t('column.state'), text: (row: ManagerRow) => row.state, width: stateWidth },
@@ -199,9 +200,10 @@ function columnsOf(place: TreeLocation, t: Translate) {
             label: t(`column.${detail}`),
             text: (row: ManagerRow) => row.detail,
             ...(isCount ? { sortBy: (row: ManagerRow) => Number(row.detail) } : {}),
+            ...(isServerList ? { width: 80 } : {}),
           },
         ]),
-    ...(place.kind === 'servers'
+    ...(isServerList
       ? [{ id: 'version', label: t('column.version'), text: (row: ManagerRow) => row.version ?? '' }]
       : []),
   ];

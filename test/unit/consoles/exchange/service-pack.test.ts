@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Command, listWindowsEvents, runningProcesses } from '#domain';
+import { buildClusterLog, type Command, listWindowsEvents, runningProcesses } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { minutes } from '#kernel';
 import { initialShellState, planCommandLine } from '#prompt';
@@ -8,6 +8,7 @@ import {
   listVersionMismatches,
 } from '../../../../src/consoles/cluster-administrator/model/upgrades.ts';
 import { getEventDescription } from '../../../../src/consoles/event-viewer/event-text.ts';
+import { formatClusterLogLine } from '../../../../src/consoles/shared/cluster-log-line.ts';
 import { describeExchangeVersion } from '../../../../src/consoles/shared/exchange-version.ts';
 import { installedConsoles } from '../../../../src/consoles/shared/installed-consoles.ts';
 import {
@@ -81,6 +82,13 @@ describe('Exchange service pack Setup', () => {
     expect(listVersionMismatches(run.world)).toMatchObject([{ data: { node: 'NODE2', evs: 'EVS1' } }]);
     const logged = listWindowsEvents(run.world, 'NODE2').find(({ eventId }) => eventId === 1027);
     expect(logged && getEventDescription(logged)).toContain('(6.5.7638.2) does not match');
+    const line = buildClusterLog(run.world, 'NODE2').lines.find(
+      ({ type }) => type === 'exchange.versionMismatch',
+    );
+    expect(line).toMatchObject({ level: 'ERR', status: 1306 });
+    expect(line && formatClusterLogLine(line, 0)).toContain(
+      'Exchange version 6.5.7638.2 on this machine does not match version 6.5.6944.4 of Exchange server EVS1.',
+    );
     run.do({ type: 'offlineGroup', group: 'EVS1' });
     run.wait(minutes(5));
     run.try({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });

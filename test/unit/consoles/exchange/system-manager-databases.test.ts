@@ -138,6 +138,20 @@ describe('the recovery storage group', () => {
     expect(menuOf('mailboxes').states).toEqual([['Recover Mailbox Data...', true]]);
   });
 
+  it('disables Recover Mailbox Data without Service Pack 1 and explains why (Y-26)', () => {
+    const lab = new DatabaseLab(getInitialWorld(getBuiltInLevel('17-two-at-work'), 7));
+    lab.run(buildCreateRecoveryGroupCommand(lab.world, lab.evs, 'NODE1'));
+    lab.run({ type: 'addToRecovery', ...mailboxStore, node: 'NODE1' });
+    const place = createTreeLocation('mailboxes', { ...mailboxStore, storageGroup: RECOVERY_GROUP_NAME });
+    expect(openMenu(lab, place).items).toMatchObject([
+      {
+        label: 'Recover Mailbox Data...',
+        isDisabled: true,
+        reason: expect.stringContaining('Service Pack 1'),
+      },
+    ]);
+  });
+
   it('forgets a merge and the selection when its store is deleted', () => {
     const session = submitAndWait(restoredToRecoveryGroupSession(), merge);
     const place = createTreeLocation('mailboxes', recoveredStore);
