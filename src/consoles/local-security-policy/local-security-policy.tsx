@@ -99,15 +99,16 @@ function treeNodes(t: Translate): readonly TreeNode[] {
 }
 
 function columnsOf(rows: readonly ListRow[], t: Translate): readonly ListColumn<ListRow>[] {
+  const hasSource = rows.some((row) => row.source !== undefined);
   const source: ListColumn<ListRow> = {
     id: 'source',
     label: t('policy.source'),
     text: (row) => row.source ?? '',
-    width: 130,
+    width: 140,
   };
   return [
-    { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: 230 },
+    { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: hasSource ? 190 : 230 },
     { id: 'setting', label: t('policy.setting'), text: (row) => row.setting },
-    ...(rows.some((row) => row.source !== undefined) ? [source] : []),
+    ...(hasSource ? [source] : []),
   ];
 }
