@@ -209,7 +209,7 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
   'local-security-policy': {
     icon: 'key',
     folder: 'administrativeTools',
-    width: 760,
+    width: 880,
     height: 460,
     load: lazyView(
       async () => (await import('./local-security-policy/local-security-policy.tsx')).LocalSecurityPolicy,
