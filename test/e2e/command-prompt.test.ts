@@ -121,6 +121,20 @@ describe('the command prompt', () => {
     await page.context().close();
   });
 
+  it('deletes a computer object and restores it with adrestore', async () => {
+    const desk = await openNodeScreen('NODE1');
+    const { page } = desk;
+    await openPrompt(desk);
+    const dn = '"CN=EVS9,CN=Computers,DC=corp,DC=example"';
+    await type(page, `dsadd computer ${dn} && dsrm ${dn} -noprompt`, /dsrm succeeded/);
+    await type(page, 'adrestore -r', /cn: EVS9/);
+    await type(page, 'y', /restore this object \(y\/n\)\? y.*EVS9 was restored/s);
+    await type(page, 'dsquery computer -name EVS* -o rdn', /"EVS9"/);
+    expect(await findScreenProblems(page, 'command prompt directory', '.kvm-panel')).toEqual([]);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
   it('has no layout or accessibility problems at any size or in any language', async () => {
     const desk = await openNodeScreen('NODE1');
     const { page } = desk;

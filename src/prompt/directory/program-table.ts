@@ -1,6 +1,9 @@
 import type { ProgramEntry } from '../prompt-types.ts';
 import { adrestore, listTombstoneNames } from './adrestore.ts';
 import { dcpromo } from './dcpromo.ts';
+import { dsadd, dsmod, dsrm } from './ds-changes.ts';
+import { dsget, dsquery } from './ds-queries.ts';
+import { gpupdate, policytest } from './policy-tools.ts';
 
 /** The Active Directory and Group Policy tools, keyed by name. */
 export const directoryPrograms: Readonly<Record<string, ProgramEntry>> = {
@@ -10,4 +13,15 @@ export const directoryPrograms: Readonly<Record<string, ProgramEntry>> = {
     complete: (world) => ['-r', ...listTombstoneNames(world)],
   },
   dcpromo: { run: dcpromo, summary: 'prompt-system:summary.dcpromo', complete: () => [] },
+  dsadd,
+  dsget,
+  dsmod,
+  dsquery,
+  dsrm,
+  gpupdate: {
+    run: gpupdate,
+    summary: 'prompt-system:summary.gpupdate',
+    complete: () => ['/force', '/target', '/wait', 'computer', 'user'],
+  },
+  policytest: { run: policytest, summary: 'prompt-system:summary.policytest', complete: () => [] },
 };

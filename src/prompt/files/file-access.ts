@@ -11,7 +11,7 @@ import {
   sameName,
   volumeAccessPath,
 } from '#domain';
-import { findServer, reachesDomainController } from '../programs/remote-server.ts';
+import { findRespondingController, findServer } from '../programs/remote-server.ts';
 import type { ProgramContext, PromptOutputItem, ShellState, UserFile } from '../prompt-types.ts';
 import { messageLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
@@ -56,7 +56,9 @@ export function openFolder(context: ProgramContext, typed: string): Folder | Fil
   const { world, at } = context;
   const path = resolveWindowsPath(at, typed);
   const [root, server, shareName = ''] = /^\\\\([^\\]*)\\?([^\\]*)/.exec(path) ?? [''];
-  const isArchive = server !== undefined && reachesDomainController(context, server);
+  const controller = server === undefined ? undefined : findRespondingController(context, server);
+  const isArchive = controller?.device === world.directory.controller;
+  if (controller !== undefined && !isArchive) return 'noShare';
   const node =
     server === undefined || isArchive ? findNodeByName(world, at.node) : findServer(context, server);
   if (node === undefined) return server === undefined ? 'noFolder' : 'noServer';

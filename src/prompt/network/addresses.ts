@@ -2,6 +2,7 @@ import {
   type ComputerNode,
   findNicOnNetwork,
   getActiveNetworkName,
+  listDomainControllers,
   type Nic,
   networkAddress,
   nicAddresses,
@@ -32,10 +33,10 @@ const dhcpRanges = { workstation: { first: 101, size: 120 }, foreign: { first: 2
 
 /** Returns the address of a computer outside the rack room. It skips the addresses that servers use. */
 export function addressOnClientNetwork(world: World, range: keyof typeof dhcpRanges, index: number): string {
-  const { gateway, controllerAddress } = world.directory;
+  const { gateway } = world.directory;
   const taken = new Set([
     gateway,
-    controllerAddress,
+    ...listDomainControllers(world).map(({ address }) => address),
     world.nlb?.address,
     ...rows(world, 'nic').flatMap(nicAddresses),
     ...rows(world, 'resource').map(({ parameters }) => parameters.address),

@@ -1,11 +1,14 @@
 import {
   allPortals,
   type ComputerNode,
+  type DomainController,
   domainControllerSegments,
+  getControllerName,
   isNicOperational,
   isNicReachableByUsers,
   isSplitByInjectedPartition,
   isWindowsResponsive,
+  listDomainControllers,
   listReachableArrayPortals,
   type Nic,
   type NlbCluster,
@@ -138,20 +141,17 @@ function foreignHosts(world: World): readonly NetworkHost[] {
   ];
 }
 
-export function domainControllerName(world: World): string {
-  return world.entities.device[world.directory.controller]?.name ?? '';
-}
-
-function domainControllerHost(world: World): NetworkHost {
+function domainControllerHost(world: World, controller: DomainController): NetworkHost {
+  const { device, address } = controller;
   return {
     kind: 'controller',
-    name: domainControllerName(world),
-    address: world.directory.controllerAddress,
-    mac: createMacAddress('server', world.directory.controller),
-    isReachableFrom: (nic) => nicReachesDomainController(world, nic),
+    name: getControllerName(world, controller),
+    address,
+    mac: createMacAddress('server', device),
+    isReachableFrom: (nic) => nicReachesDomainController(world, nic, controller),
     isReachableByUsers: () =>
       !isClientNetworkSilent(world) &&
-      domainControllerSegments(world).some((segment) => segmentHasUplink(world, segment)),
+      domainControllerSegments(world, device).some((segment) => segmentHasUplink(world, segment)),
   };
 }
 
@@ -174,7 +174,7 @@ export function listNetworkHosts(world: World): readonly NetworkHost[] {
   return [
     ...foreignHosts(world),
     externalHost(world, 'gateway', '', world.directory.gateway),
-    domainControllerHost(world),
+    ...listDomainControllers(world).map((controller) => domainControllerHost(world, controller)),
     ...rows(world, 'node').flatMap((node) => serverHosts(world, node)),
     ...storageHosts(world),
   ];

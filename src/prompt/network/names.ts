@@ -1,5 +1,7 @@
 import {
   getActiveNetworkName,
+  getControllerName,
+  listDomainControllers,
   nicsInBindingOrder,
   nicsOf,
   type Resource,
@@ -8,7 +10,8 @@ import {
   type World,
 } from '#domain';
 import { clusterAddressesOn, isDottedQuad, LOOPBACK_ADDRESS } from './addresses.ts';
-import { domainControllerName, listNetworkHosts, type NetworkHost } from './hosts.ts';
+import { listControllerNames } from './domain-controller.ts';
+import { listNetworkHosts, type NetworkHost } from './hosts.ts';
 import {
   canReachHost,
   findRespondingHost,
@@ -36,7 +39,7 @@ export function hasFailedRegistration(world: World, { name }: Resource): boolean
   );
 }
 
-/** Lists the host records on the domain controller. A record remains while its owner is offline. */
+/** Lists the host records on the domain controllers. A record remains while its owner is offline. */
 export function listDnsRecords(world: World): readonly DnsRecord[] {
   const { directory, nlb } = world;
   const servers = rows(world, 'node').flatMap((node) => {
@@ -56,8 +59,12 @@ export function listDnsRecords(world: World): readonly DnsRecord[] {
       .map((address) => ({ name, address }));
   });
   return [
-    { name: domainControllerName(world), address: directory.controllerAddress },
-    { name: directory.domain, address: directory.controllerAddress },
+    ...listDomainControllers(world).flatMap((controller) =>
+      [getControllerName(world, controller), directory.domain].map((name) => ({
+        name,
+        address: controller.address,
+      })),
+    ),
     ...servers,
     ...networkNames,
     ...(nlb === undefined || nlb.name === '' ? [] : [nlb]),
@@ -66,12 +73,12 @@ export function listDnsRecords(world: World): readonly DnsRecord[] {
 
 /** Lists the sender's DNS servers in the order in which it tries them. */
 export function listDnsServers(world: World, from: Sender): readonly string[] {
-  if (from.kind === 'workstation') return [world.directory.controllerAddress];
+  if (from.kind === 'workstation') return listDomainControllers(world).map(({ address }) => address);
   const nics = nicsInBindingOrder(world, from.node).filter(({ disabled }) => disabled !== true);
   return [...new Set(nics.flatMap(({ dns }) => dns))];
 }
 
-/** `refused` means that the host is up but does not run DNS. Only the domain controller does (L-46). */
+/** `refused` means that the host is up but does not run DNS. Only domain controllers do (L-46). */
 export type DnsServerStatus = 'answers' | 'refused' | 'timedOut';
 
 export function queryDnsServer(world: World, from: Sender, server: string): DnsServerStatus {
@@ -130,7 +137,7 @@ export function listHostNames(world: World): readonly string[] {
   return [
     ...rows(world, 'node').map(({ name }) => name),
     ...rows(world, 'resource').flatMap((resource) => getActiveNetworkName(resource) ?? []),
-    domainControllerName(world),
+    ...listControllerNames(world),
     ...(world.nlb === undefined ? [] : [world.nlb.name]),
   ];
 }

@@ -1,6 +1,6 @@
 import type { World } from '#domain';
 import type { ProgramEntry } from '../prompt-types.ts';
-import { domainControllerName } from './hosts.ts';
+import { listControllerNames } from './domain-controller.ts';
 import { listHostNames } from './names.ts';
 import { portByProtocol } from './ports.ts';
 import { arp } from './programs/arp.ts';
@@ -26,7 +26,7 @@ export const networkPrograms: Readonly<Record<string, ProgramEntry>> = {
   dcdiag: {
     run: dcdiag,
     summary: 'prompt-network:summary.dcdiag',
-    complete: (world) => ['/s', '/test', '/skip', '/c', '/q', domainControllerName(world), ...dcdiagTests],
+    complete: (world) => ['/s', '/test', '/skip', '/c', '/q', ...listControllerNames(world), ...dcdiagTests],
   },
   netdiag: {
     run: netdiag,

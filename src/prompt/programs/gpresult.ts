@@ -1,12 +1,16 @@
 import {
   type ComputerNode,
-  canReachDomainController,
   domainAdministratorGroupsOf,
   exceedsKerberosSkew,
+  exchangeGroups,
   findAccountByName,
+  hasExchangeGroupToken,
   hasUserRight,
   isLocalAccountName,
   isLocalAdministrator,
+  isRightDefinedByPolicy,
+  listExchangeGroupMembers,
+  listPolicyRightHolders,
   listUserRightHolders,
   localAdministratorsGroup,
   loggedOnUser,
@@ -17,7 +21,7 @@ import {
   simulatedUserRights,
   type UserRight,
 } from '#domain';
-import { domainControllerName } from '../network/hosts.ts';
+import { getControllerHostName, locateController } from '../network/domain-controller.ts';
 import type { Program, ProgramCall, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, systemLine } from '../responses.ts';
 import { findServer } from './remote-server.ts';
@@ -61,11 +65,34 @@ const nameOfRight = ({ reader }: Report, right: UserRight): string =>
 /** Group Policy needs a domain controller and Kerberos (F-27, F-31). */
 function policySource({ world, node }: Report): PromptOutputItem {
   if (node.domain === null) return systemLine('gpresult.localOnly');
-  if (!canReachDomainController(world, node.id)) return systemLine('gpresult.notApplied', { code: 1355 });
+  const controller = locateController(world, node);
+  if (controller === undefined) return systemLine('gpresult.notApplied', { code: 1355 });
   if (exceedsKerberosSkew(node)) return systemLine('gpresult.notApplied', { code: 1398 });
-  return systemLine('gpresult.appliedFrom', {
-    server: `${domainControllerName(world)}.${world.directory.domain}`,
-  });
+  return systemLine('gpresult.appliedFrom', { server: getControllerHostName(world, controller) });
+}
+
+/** Names the policy that defines a right, and shows whether the server still has to apply it (O-19). */
+function rightSource({ world, node }: Report, right: UserRight): readonly PromptOutputItem[] {
+  if (node.domain === null || !isRightDefinedByPolicy(world, right)) return [];
+  const isApplied =
+    listPolicyRightHolders(world, 'nodes', right).toSorted().join() ===
+    listUserRightHolders(world, node, right).toSorted().join();
+  return [systemLine(isApplied ? 'gpresult.fromPolicy' : 'gpresult.policyPending')];
+}
+
+/** Lists the policies and the groups in the computer's token, which gains a group only at a restart (O-31). */
+function domainSettings({ world, node }: Report): readonly PromptOutputItem[] {
+  if (node.domain === null) return [];
+  const [servers, enterprise] = exchangeGroups;
+  const own = hasExchangeGroupToken(world, node.id) ? [node.name, servers] : [node.name];
+  const isNested = listExchangeGroupMembers(world, enterprise).some((member) => own.includes(member));
+  return [
+    blankLine,
+    systemLine('gpresult.policies'),
+    blankLine,
+    systemLine('gpresult.computerGroups'),
+    ...[...own.slice(1), ...(isNested ? [enterprise] : [])].map(listItem),
+  ];
 }
 
 function computerSettings(report: Report): readonly PromptOutputItem[] {
@@ -74,6 +101,7 @@ function computerSettings(report: Report): readonly PromptOutputItem[] {
     const holders = listUserRightHolders(world, node, right);
     return [
       listItem(nameOfRight(report, right)),
+      ...rightSource(report, right),
       ...(holders.length === 0 ? [reader.text('prompt-system:notApplicable', {})] : holders).map((name) =>
         systemLine('gpresult.holder', { name }),
       ),
@@ -83,6 +111,7 @@ function computerSettings(report: Report): readonly PromptOutputItem[] {
     blankLine,
     systemLine('gpresult.computer'),
     policySource(report),
+    ...domainSettings(report),
     ...(report.isVerbose ? [blankLine, systemLine('gpresult.rights'), ...rights] : []),
   ];
 }

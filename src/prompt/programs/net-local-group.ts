@@ -19,7 +19,7 @@ const englishByGermanName: Readonly<Record<string, string>> = {
   'schema-admins': 'Schema Admins',
 };
 
-const toEnglishName = (word: string): string =>
+export const toEnglishName = (word: string): string =>
   word.replace(/[^\\]+$/, (name) => englishByGermanName[name.toLowerCase()] ?? name);
 
 /** Simulates `net localgroup [Administrators [account ... {/ADD | /DELETE}]]` on the local server (L-47). */

@@ -36,7 +36,7 @@ export function netErrorResponse(
   return outputResponse([...netErrorLines(code), ...params], code);
 }
 
-function netErrorLines(code: WindowsErrorCode): readonly PromptOutputItem[] {
+export function netErrorLines(code: WindowsErrorCode): readonly PromptOutputItem[] {
   if (code >= 2100 && code < 4000)
     return [messageLine(`error.e${code}`), blankLine, messageLine('net.moreHelp', { code })];
   return [messageLine('error.netHeading', { code }), blankLine, messageLine(`error.e${code}`)];

@@ -1,9 +1,7 @@
 import {
   type Account,
   type ComputerNode,
-  canReachDomainController,
   domainAdministratorGroupsOf,
-  exceedsKerberosSkew,
   findAccountByName,
   findClusterServiceAccount,
   findNodeByName,
@@ -13,8 +11,8 @@ import {
   type World,
 } from '#domain';
 import { formatTimestamp } from '../calendar.ts';
+import { findDirectoryError, getLogonServerName } from '../directory/connection.ts';
 import { INSTALLED_AT } from '../files/simulated-file.ts';
-import { domainControllerName } from '../network/hosts.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
   blankLine,
@@ -25,7 +23,7 @@ import {
   systemLine,
 } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { netErrorResponse } from './net-service.ts';
+import { netErrorLines, netErrorResponse } from './net-service.ts';
 
 /** The default maximum password age of a domain: 42 days. */
 const MAX_PASSWORD_AGE_MS = 42 * 86_400_000;
@@ -38,24 +36,39 @@ const localAdministrator = {
   mustChangePassword: false,
 };
 
-/** Simulates `net user [name [password [/add]]] [/domain]`. Only domain accounts can be changed. */
+/** Simulates `net user [name [password [/add] | /active:{yes | no}]] [/domain]`. Only domain accounts can be changed. */
 export function netUser(call: ProgramCall, words: readonly string[]): ProgramResponse {
   const { world, at } = call;
   const switches = words.filter((word) => word.startsWith('/')).map((word) => word.toLowerCase());
   const [name, password, ...more] = words.filter((word) => !word.startsWith('/')).map(stripQuotes);
   const inDomain = switches.some((word) => /^\/do(m|main)?$/.test(word));
   const adds = switches.includes('/add');
+  const active = switches.find((word) => /^\/active:(yes|no)$/.test(word));
   const node = findNodeByName(world, at.node);
-  if (switches.length > Number(inDomain) + Number(adds)) return netErrorResponse(3506);
+  if (switches.length > Number(inDomain) + Number(adds) + Number(active !== undefined))
+    return netErrorResponse(3506);
   const isUnsupported = password === undefined ? adds : password === '*' || !inDomain;
-  if (node === undefined || more.length > 0 || isUnsupported)
+  const isMisplaced = active !== undefined && (name === undefined || password !== undefined || !inDomain);
+  if (node === undefined || more.length > 0 || isUnsupported || isMisplaced)
     return outputResponse([systemLine('help.netUser')], 1);
   if (!inDomain) return showLocalAccounts(call, node, name);
-  if (node.domain === null || !canReachDomainController(world, node.id)) return netErrorResponse(1355);
-  if (exceedsKerberosSkew(node)) return netErrorResponse(1398);
+  const error = findDirectoryError(call);
+  if (error !== null) return netErrorResponse(error);
   const opening = [systemLine('user.atController', { domain: world.directory.domain }), blankLine];
+  if (active !== undefined) return { ...setActive(name ?? '', active.endsWith('yes')), opening };
   return { ...handleDomainRequest(call, name, password, adds), opening };
 }
+
+/** Enables or disables an account. As in Windows, enabling it also unlocks it (O-25, O-26). */
+const setActive = (name: string, isActive: boolean): ProgramResponse =>
+  commandResponse({
+    commands: [
+      { type: 'setUserProperties', name, disabled: !isActive, ...(isActive ? { locked: false } : {}) },
+    ],
+    formatError: netErrorLines,
+    mapErrorCode: (code) => (code === 1317 ? 2221 : code),
+    getOutput: () => [messageLine('net.done')],
+  });
 
 function showLocalAccounts(call: ProgramCall, node: ComputerNode, name: string | undefined): ProgramResponse {
   if (name === undefined) return listAccounts(node.name, [localAdministrator.name]);
@@ -73,7 +86,7 @@ function handleDomainRequest(
   const { world } = call;
   if (name === undefined)
     return listAccounts(
-      domainControllerName(world),
+      getLogonServerName(call),
       listDomainAccounts(world).map((each) => each.name),
     );
   const account = findAccountByName(world, name);
@@ -99,6 +112,11 @@ function handleDomainRequest(
 }
 
 function listAccounts(server: string, names: readonly string[]): ProgramResponse {
+  return listInColumns(systemLine('user.accounts', { server }), names);
+}
+
+/** Prints a heading and the names in three columns. */
+export function listInColumns(heading: PromptOutputItem, names: readonly string[]): ProgramResponse {
   const sorted = names.toSorted((one, other) => (one.toLowerCase() < other.toLowerCase() ? -1 : 1));
   const lines = Array.from({ length: Math.ceil(sorted.length / 3) }, (_, row) =>
     sorted
@@ -108,7 +126,7 @@ function listAccounts(server: string, names: readonly string[]): ProgramResponse
       .trimEnd(),
   );
   return outputResponse([
-    systemLine('user.accounts', { server }),
+    heading,
     blankLine,
     ...['-'.repeat(75), ...lines].map(rawLine),
     messageLine('net.done'),
@@ -128,7 +146,7 @@ function passwordSetAt(world: World, account: Account): number {
 
 function describeAccount(
   { world, reader }: ProgramCall,
-  account: typeof localAdministrator,
+  account: typeof localAdministrator & Pick<Account, 'disabled' | 'locked'>,
   setAt: number,
   groups: readonly PromptOutputItem[],
 ): ProgramResponse {
@@ -136,7 +154,9 @@ function describeAccount(
   const expiry = account.passwordNeverExpires
     ? reader.text('prompt-system:user.never', {})
     : time(setAt + MAX_PASSWORD_AGE_MS);
+  const state = account.locked === true ? 'locked' : 'active';
   const details = systemLine('user.details', {
+    active: reader.text(`prompt-system:user.${account.disabled === true ? 'disabled' : state}`, {}),
     name: account.name,
     fullName: account.displayName,
     set: time(setAt),

@@ -1,24 +1,32 @@
 import { getArchiveShare, rows } from '#domain';
 import { baseNameOf } from '../files/paths.ts';
 import { listShares } from '../files/shares.ts';
+import { listControllerNames } from '../network/domain-controller.ts';
 import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, preformatted, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { netErrorResponse } from './net-service.ts';
-import { findServer, listServerNames, reachesDomainController } from './remote-server.ts';
+import { findRespondingController, findServer, listServerNames } from './remote-server.ts';
 
 /** Lists the shares that a host offers, or returns undefined if it cannot be reached. */
 export function listShareNames(call: ProgramCall, host: string): readonly string[] | undefined {
-  if (reachesDomainController(call, host))
-    return ['ADMIN$', baseNameOf(getArchiveShare(call.world)), 'C$', 'IPC$', 'NETLOGON', 'SYSVOL'];
+  const controller = findRespondingController(call, host);
+  if (controller !== undefined) {
+    const hasArchive = controller.device === call.world.directory.controller;
+    const archive = hasArchive ? [baseNameOf(getArchiveShare(call.world))] : [];
+    return ['ADMIN$', ...archive, 'C$', 'IPC$', 'NETLOGON', 'SYSVOL'];
+  }
   const server = findServer(call, host);
   return server && listShares(call.world, server).map(({ name }) => name);
 }
 
 function listComputers(call: ProgramCall): readonly string[] {
   const { world } = call;
-  const controller = world.entities.device[world.directory.controller]?.name ?? '';
-  return [controller, ...listServerNames(world), ...rows(world, 'evs').map(({ name }) => name)]
+  return [
+    ...listControllerNames(world),
+    ...listServerNames(world),
+    ...rows(world, 'evs').map(({ name }) => name),
+  ]
     .filter((name) => listShareNames(call, name) !== undefined)
     .toSorted()
     .map((name) => `\\\\${name}`);

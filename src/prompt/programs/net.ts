@@ -1,8 +1,10 @@
 import { findNodeByName, listDomainAccounts, sameName, serviceRows, type World } from '#domain';
+import { listAccountNames, listGlobalGroups } from '../directory/groups.ts';
 import { type WindowsErrorCode, windowsErrorCodes } from '../errors.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, rawLine, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
+import { netGroup } from './net-group.ts';
 import { netLocalGroup } from './net-local-group.ts';
 import { handleNetStart, handleNetStop, netErrorResponse } from './net-service.ts';
 import { netShare } from './net-share.ts';
@@ -19,6 +21,7 @@ const subcommands: Readonly<
   start: (call, words) => (words.length === 0 ? listStartedServices(call) : handleNetStart(call, words)),
   stop: (call, words) => handleNetStop(call, words),
   localgroup: (call, words) => netLocalGroup(call, words),
+  group: netGroup,
   use: (call, words) => netUse(call, words),
   user: netUser,
   share: netShare,
@@ -46,7 +49,9 @@ export function completeNet(world: World, [subcommand]: readonly string[]): read
   if (subcommand === undefined) return Object.keys(subcommands);
   if (/^(start|stop)$/i.test(subcommand)) return listServiceNames(world);
   if (/^user$/i.test(subcommand))
-    return [...listDomainAccounts(world).map(({ name }) => name), '/domain', '/add'];
+    return [...listDomainAccounts(world).map(({ name }) => name), '/domain', '/add', '/active'];
+  if (/^group$/i.test(subcommand))
+    return [...listGlobalGroups(world), ...listAccountNames(world), '/domain', '/add', '/delete'];
   return listServerNames(world);
 }
 

@@ -105,7 +105,7 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     complete: () => ['/sp:1', '/sp:2'],
   },
   ver: { run: shellBuiltins.ver, summary: 'prompt-system:summary.ver' },
-  w32tm: { run: w32tm, summary: 'prompt-system:summary.w32tm' },
+  w32tm: { run: w32tm, summary: 'prompt-system:summary.w32tm', complete: () => ['/monitor', '/resync'] },
   whoami: { run: shellBuiltins.whoami, summary: 'prompt-system:summary.whoami' },
   dir: { run: dir, summary: 'prompt-system:summary.dir', stderrFromExitCode: 1, takesPaths: 'files' },
   diskpart: {

@@ -1,5 +1,6 @@
-import { type ComputerNode, findNodeByName, nicsOf, rows, type World } from '#domain';
+import { type ComputerNode, type DomainController, findNodeByName, nicsOf, rows, type World } from '#domain';
 import { clusterAddressesOn } from '../network/addresses.ts';
+import { findControllerByAddress } from '../network/domain-controller.ts';
 import { canReachServer } from '../network/hosts.ts';
 import { resolveHostName } from '../network/names.ts';
 import { findRespondingHost, findSender, sendEchoRequest, serverSender } from '../network/reachability.ts';
@@ -23,12 +24,16 @@ export function findServer({ world, at }: ProgramContext, typed?: string): Compu
   );
 }
 
-/** Whether the domain controller answers to a name or address. */
-export function reachesDomainController({ world, at }: ProgramContext, host: string): boolean {
+/** Finds the domain controller that answers to a name or address. */
+export function findRespondingController(
+  { world, at }: ProgramContext,
+  host: string,
+): DomainController | undefined {
   const from = findSender(world, at);
   const address = from && resolveHostName(world, from, host);
-  if (from === undefined || address == null) return false;
-  return findRespondingHost(world, from, address)?.kind === 'controller';
+  if (from === undefined || address == null) return undefined;
+  const isController = findRespondingHost(world, from, address)?.kind === 'controller';
+  return isController ? findControllerByAddress(world, address) : undefined;
 }
 
 export const listServerNames = (world: World): readonly string[] =>

@@ -1,19 +1,33 @@
 import {
-  canReachDomainController,
+  type ComputerNode,
   clockOffset,
+  findControllerByName,
   findNodeByName,
+  getControllerName,
+  listDomainControllers,
   parseTimeOfDaySeconds,
-  sameName,
   timeOfDayToClockOffsetSeconds,
   type World,
 } from '#domain';
-import { domainControllerName } from '../network/hosts.ts';
-import { qualifyName } from '../network/names.ts';
+import {
+  findControllerByAddress,
+  getControllerHostName,
+  listControllerNames,
+  locateController,
+} from '../network/domain-controller.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
-import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
+import {
+  blankLine,
+  commandResponse,
+  messageLine,
+  outputResponse,
+  rawLine,
+  systemErrorResponse,
+  systemLine,
+} from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import { netErrorResponse } from './net-service.ts';
-import { findServer, reachesDomainController } from './remote-server.ts';
+import { findRespondingController, findServer } from './remote-server.ts';
 
 const daySeconds = 86_400;
 
@@ -45,13 +59,12 @@ export const timeProgram: Program = ({ world, at, words }) => {
 };
 
 /**
- * Simulates `net time [\\\\computer | /domain] [/set] [/y]`, which displays another computer's time. Only the
+ * Simulates `net time [\\\\computer | /domain] [/set] [/y]`, which displays another computer's time. Only a
  * domain controller can be the source for `/set`.
  */
 export function netTime(call: ProgramCall, words: readonly string[]): ProgramResponse {
   const { world, at } = call;
   const node = findNodeByName(world, at.node);
-  const controller = domainControllerName(world);
   const args = words.map((word) => stripQuotes(word).toLowerCase());
   const host = args.find((word) => word.startsWith('\\\\'))?.slice(2);
   const sets = args.includes('/set');
@@ -60,33 +73,53 @@ export function netTime(call: ProgramCall, words: readonly string[]): ProgramRes
   const timeAt = (name: string, offsetMs = 0) =>
     messageLine('netTime.current', { host: name, time: timeOfDay(domainTime(world) + offsetMs) });
   const done = [blankLine, messageLine('net.done')];
-  const controllerNames = [controller, qualifyName(world, controller), world.directory.controllerAddress];
-  if (host !== undefined && !controllerNames.some((name) => sameName(name, host))) {
+  if (
+    host !== undefined &&
+    (findControllerByName(world, host) ?? findControllerByAddress(world, host)) === undefined
+  ) {
     const server = findServer(call, host);
     if (server === undefined) return netErrorResponse(53);
     return sets
-      ? outputResponse([messageLine('netTime.onlyController', { controller })], 50)
+      ? outputResponse(
+          [messageLine('netTime.onlyController', { controller: listControllerNames(world)[0] ?? '' })],
+          50,
+        )
       : outputResponse([timeAt(host.toUpperCase(), clockOffset(server)), ...done]);
   }
-  const isReachable = canReachDomainController(world, node.id);
+  const source = host === undefined ? locateController(world, node) : findRespondingController(call, host);
+  if (source === undefined && host !== undefined) return netErrorResponse(53);
+  const current = source === undefined ? [] : [timeAt(getControllerName(world, source))];
   if (sets)
     return commandResponse({
       commands: [
         { type: 'synchronizeClock', node: node.name, source: host === undefined ? 'domain' : 'controller' },
       ],
-      opening: isReachable ? [timeAt(controller)] : [],
+      opening: current,
       getOutput: () => done,
     });
-  const answers = host === undefined ? isReachable : reachesDomainController(call, host);
-  return answers
-    ? outputResponse([timeAt(controller), ...done])
-    : netErrorResponse(host === undefined ? 1355 : 53);
+  return source === undefined ? netErrorResponse(1355) : outputResponse([...current, ...done]);
 }
 
-/** Simulates `w32tm /resync`, which immediately synchronizes the clock with the domain. */
-export const w32tm: Program = ({ world, at, words }) => {
+/** Lists each domain controller and whether it answers time requests. */
+function monitorControllers(call: ProgramCall, node: ComputerNode): ProgramResponse {
+  const { world } = call;
+  if (locateController(world, node) === undefined) return systemErrorResponse(1355);
+  return outputResponse(
+    listDomainControllers(world).map((controller) => {
+      const { address } = controller;
+      const answers = findRespondingController(call, address) !== undefined;
+      const name = getControllerHostName(world, controller);
+      return systemLine(answers ? 'w32tm.answers' : 'w32tm.timedOut', { name, address });
+    }),
+  );
+}
+
+/** Simulates `w32tm /resync`, which immediately synchronizes the clock with the domain, and `w32tm /monitor`. */
+export const w32tm: Program = (call) => {
+  const { world, at, words } = call;
   const node = findNodeByName(world, at.node);
   const [option = ''] = words.map((word) => stripQuotes(word).toLowerCase());
+  if (node !== undefined && /^[-/]monitor$/.test(option)) return monitorControllers(call, node);
   if (node === undefined || !/^[-/]resync$/.test(option))
     return outputResponse([messageLine('help.w32tm')], option === '/?' ? 0 : 1);
   return commandResponse({

@@ -90,6 +90,14 @@ const powerOff: Command = { type: 'holdPowerButton', device: 'NODE2' };
 const skew: Command = { type: 'setClock', node: 'NODE1', aheadSeconds: 3_600 };
 const unplugged: Command = { type: 'disconnectCable', port: 'NODE1/nic1' };
 const demote: Command = { type: 'removeFromGroup', group: 'Administrators', account, node: 'NODE1' };
+const createObject: Command = { type: 'createComputerObject', name: 'EVS2', grantsPermissions: true };
+const deleteObject: Command = { type: 'changeComputerObject', name: 'EVS2', action: 'delete' };
+const leaveGroup: Command = {
+  type: 'setExchangeGroupMembership',
+  group: 'Exchange Domain Servers',
+  member: 'NODE2',
+  isMember: false,
+};
 const failAddress: Command = { type: 'failResource', resource: 'IP (EVS1)' };
 
 /** A command line, the fault, and the output with and without the fault. */
@@ -121,6 +129,28 @@ const systemSymptoms: readonly (readonly [string, readonly Command[], RegExp, Re
   ['net user /domain', [unplugged], new RegExp(account), /1355/],
   ['tasklist /svc /fi "imagename eq store*"', [offline], /store\.exe +\d+ MSExchangeIS/, /No running task/],
   ['tasklist /s NODE2', [stopNode2], /clussvc\.exe/, /^(?!.*clussvc).*lsass/s],
+  ['adrestore', [createObject, deleteObject], /search: 0/, /cn: EVS2/],
+  [
+    'dsquery user -disabled',
+    [{ type: 'setUserProperties', name: account, disabled: true }],
+    /^$/,
+    new RegExp(`CN=${account},`),
+  ],
+  [
+    'dsget group "CN=Exchange Domain Servers,CN=Users,DC=corp,DC=example" -members',
+    [leaveGroup],
+    /NODE2/,
+    /^(?!.*NODE2).*NODE1/s,
+  ],
+  ['net group "Exchange Domain Servers" /domain', [leaveGroup], /NODE2\$/, /^(?!.*NODE2).*NODE1/s],
+  ['gpresult /s NODE2', [leaveGroup], /Exchange Enterprise Servers/, /^(?!.*Exchange).*Domain Computers/s],
+  ['gpupdate', [unplugged], /has completed/, /1355/],
+  [
+    'policytest',
+    [{ type: 'injectFault', fault: 'auditRightRemoved', target: { kind: 'cluster' } }],
+    /Right found/,
+    /Right NOT found/,
+  ],
   ['gpresult', [skew], /applied from/, /error 1398/],
   [
     `gpresult /s NODE2 /user ${account} /scope user /v`,
@@ -227,6 +257,7 @@ const exemptions = {
     'whoami',
   ],
   'changes the system instead of diagnosing it': [
+    ...['dcpromo', 'dsadd', 'dsmod', 'dsrm'],
     ...['copy', 'del', 'md', 'move', 'ren'],
     ...['convert', 'net stop', 'ntbackup', 'sc config', 'sc start', 'sc stop', 'setup', 'shutdown'],
   ],

@@ -72,12 +72,14 @@ const sampleArguments: Readonly<Record<string, string>> = {
   wlbs: 'query',
 };
 
+const EVS_OBJECT = '"CN=EVS1,CN=Computers,DC=corp,DC=example"';
 const POP3_TYPE = 'Microsoft Exchange POP3 Server Instance';
 
 /** The lines that create the situation that a command is meant for. */
 const prerequisites: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^net start clussvc/, ['net stop clussvc']],
   [/^findstr (ERR|Status)/, ['cluster res "IP (EVS1)" /fail']],
+  [/^adrestore -r/, [`dsadd computer ${EVS_OBJECT}`, `dsrm ${EVS_OBJECT} -noprompt`]],
   [/^list /, ['diskpart']],
   [/^GET /, ['telnet EVS1 80']],
   [/usedefault/, ['cluster group EVS1 /priv Contacts=Amy']],

@@ -110,6 +110,7 @@ export const promptOnlyCases: CommandLineCases = [
     'net start clussvc /forcequorum NODE1,NODE2',
     { type: 'startClusterService', node: 'NODE1', switches: '/forcequorum NODE1,NODE2' },
   ],
+  ['sc config clussvc password= "a b"', { type: 'setServicePassword', node: 'NODE1', password: 'a b' }],
   [
     'sc config pop3svc start= Demand',
     { type: 'setServiceStartType', node: 'NODE1', service: 'POP3Svc', startType: 'manual' },

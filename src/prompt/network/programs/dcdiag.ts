@@ -1,15 +1,24 @@
 import {
   type ComputerNode,
   canReachDomainController,
+  type DomainController,
+  domainControllerSegments,
   exceedsKerberosSkew,
   findNodeByName,
+  getControllerName,
+  listDomainControllers,
   sameName,
   type World,
 } from '#domain';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse } from '../../responses.ts';
-import { isDomainName, SITE_NAME } from '../domain-controller.ts';
-import { domainControllerName } from '../hosts.ts';
+import {
+  findControllerByAddress,
+  isDomainName,
+  isPdcEmulator,
+  locateController,
+  SITE_NAME,
+} from '../domain-controller.ts';
 import { qualifyName, resolveHostName } from '../names.ts';
 import { failWith, line, parseSwitch, rejectArgument, serverProgram } from '../output.ts';
 import { connectTcp } from '../ports.ts';
@@ -47,17 +56,29 @@ function bind(world: World, node: ComputerNode, server: string): ProgramResponse
   return exceedsKerberosSkew(node) ? fail(line('dcdiag.clockSkew', { server })) : null; // F-31
 }
 
-function runTest(world: World, node: ComputerNode, test: string): TestResult {
+/** Lists the domain controllers that are turned off or disconnected. */
+const listFailedControllers = (world: World): readonly DomainController[] =>
+  listDomainControllers(world).filter(({ device }) => domainControllerSegments(world, device).length === 0);
+
+function runTest(world: World, node: ComputerNode, server: string, test: string): TestResult {
   const { domain } = world.directory;
-  const name = qualifyName(world, domainControllerName(world));
+  const name = qualifyName(world, server);
   if (test === 'Connectivity' && !canReachDomainController(world, node.id))
     return { test, errors: [line('dcdiag.notResolved', { name })] };
   if (test === 'DNS' && world.surroundings.dnsDown)
     return { test, errors: [line('dcdiag.noDynamicUpdate', { domain })] }; // F-23
-  return { test, errors: [] };
+  const needsPdc = test === 'KnowsOfRoleHolders' || test === 'FsmoCheck';
+  const errors = listFailedControllers(world)
+    .filter((one) => test === 'Replications' || (needsPdc && isPdcEmulator(world, one)))
+    .map((one) =>
+      line(needsPdc ? 'dcdiag.roleHolderDown' : 'dcdiag.partnerDown', {
+        server: getControllerName(world, one),
+      }),
+    );
+  return { test, errors };
 }
 
-/** Simulates `dcdiag /s:server`, which tests the domain controller from a member server. */
+/** Simulates `dcdiag /s:server`, which tests a domain controller from a member server. */
 export const dcdiag = serverProgram('help.dcdiag', ({ world, args }, node) => {
   const invalid = args.find((arg) => {
     const { name, value } = parseSwitch(arg);
@@ -70,17 +91,19 @@ export const dcdiag = serverProgram('help.dcdiag', ({ world, args }, node) => {
   const [domain] = valuesOf('n');
   if (domain !== undefined && !(isDomainName(world, domain) && canReachDomainController(world, node.id)))
     return failWith('dcdiag.unknownDomain', { domain });
-  const server = domainControllerName(world);
-  const [target = domain === undefined ? node.name : server] = valuesOf('s');
+  const located = domain === undefined ? undefined : locateController(world, node);
+  const [target = located === undefined ? node.name : getControllerName(world, located)] = valuesOf('s');
   const error = bind(world, node, target);
   if (error !== null) return error;
+  const tested = findControllerByAddress(world, resolveHostName(world, serverSender(node), target));
+  const server = tested === undefined ? target : getControllerName(world, tested);
   const isListed = (name: string, test: string) => valuesOf(name).some((value) => sameName(value, test));
   const isSelected = (test: string) =>
     valuesOf('test').length > 0 ? isListed('test', test) : test !== 'DNS' || valuesOf('c').length > 0;
-  const connectivity = runTest(world, node, 'Connectivity');
+  const connectivity = runTest(world, node, server, 'Connectivity');
   const primary = (connectivity.errors.length > 0 ? [] : dcdiagTests.slice(1))
     .filter((test) => isSelected(test) && !isListed('skip', test))
-    .map((test) => runTest(world, node, test));
+    .map((test) => runTest(world, node, server, test));
   const failures = [connectivity, ...primary].filter(({ errors }) => errors.length > 0);
   const format = ({ test, errors }: TestResult) => [
     line('dcdiag.starting', { test }),

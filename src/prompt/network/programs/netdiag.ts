@@ -5,6 +5,8 @@ import {
   exceedsKerberosSkew,
   findConflictingNic,
   getActiveNetworkName,
+  listDomainControllers,
+  listReachableControllers,
   type Nic,
   nicHasLink,
   nicsInBindingOrder,
@@ -15,8 +17,9 @@ import {
 import type { PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse } from '../../responses.ts';
 import { ANY_ADDRESS } from '../addresses.ts';
+import { getControllerHostName } from '../domain-controller.ts';
 import { listNetworkHosts } from '../hosts.ts';
-import { hasWorkingDns, listDnsServers, qualifyName, queryDnsServer } from '../names.ts';
+import { listDnsServers, qualifyName, queryDnsServer } from '../names.ts';
 import { line, parseSwitch, rejectArgument, serverProgram } from '../output.ts';
 import { listWorkingNics, serverSender } from '../reachability.ts';
 
@@ -78,12 +81,24 @@ const domainTest =
 
 const testDns: GlobalTest = (world, node) => {
   const from = serverSender(node);
-  const silent = listDnsServers(world, from)
-    .filter((server) => queryDnsServer(world, from, server) !== 'answers')
+  const servers = listDnsServers(world, from);
+  const working = servers.filter((server) => queryDnsServer(world, from, server) === 'answers');
+  const silent = servers
+    .filter((server) => !working.includes(server))
     .map((address) => line('netdiag.dnsServerDown', { address }));
-  if (!hasWorkingDns(world, from)) return failedBy(...silent, line('netdiag.noDns'));
+  const [address] = working;
+  if (address === undefined) return failedBy(...silent, line('netdiag.noDns'));
   if (!world.surroundings.dnsDown) return { status: 'passed', details: silent };
-  return failedBy(...silent, line('netdiag.updateRejected', { address: world.directory.controllerAddress })); // F-23
+  return failedBy(...silent, line('netdiag.updateRejected', { address })); // F-23
+};
+
+/** Passes as long as one domain controller responds, but warns about each of the others. */
+const testControllerList: GlobalTest = (world, node) => {
+  const reachable = listReachableControllers(world, node.id).map(({ device }) => device);
+  const details = listDomainControllers(world)
+    .filter(({ device }) => !reachable.includes(device))
+    .map((one) => line('netdiag.controllerDown', { name: getControllerHostName(world, one) }));
+  return { status: 'passed', details };
 };
 
 const globalTests = {
@@ -94,7 +109,7 @@ const globalTests = {
       : failedBy(line('netdiag.noGatewayReachable')),
   DNS: testDns,
   DsGetDc: domainTest('noController'),
-  DcList: domainTest('noController'),
+  DcList: domainTest('noController', testControllerList),
   Trust: domainTest('noSecureChannel'),
   Kerberos: domainTest('noController', (_, node) =>
     exceedsKerberosSkew(node) ? failedBy(line('netdiag.clockSkew', clockSkewErrorParams(node))) : passed,

@@ -1,8 +1,9 @@
 import {
   type ClientKind,
   type ComputerNode,
-  canReachDomainController,
   getEvsIpAddress,
+  listRespondingControllers,
+  rows,
   runningProcesses,
   type World,
 } from '#domain';
@@ -44,16 +45,19 @@ const isOutlook = (client: ClientKind): boolean => client === 'outlook' || clien
 /** Lists the lasting connections: Exchange to Active Directory, and a sample of the Outlook sessions. */
 function listConnections(world: World, node: ComputerNode): readonly Socket[] {
   const hasAttendant = runningProcesses(world, node).some(({ image }) => image === 'mad.exe');
-  const directory = hasAttendant && canReachDomainController(world, node.id) ? directoryPorts : [];
+  const hosted = rows(world, 'evs').find(({ group }) => world.entities.group[group]?.owner === node.id);
+  const [controller] = hasAttendant ? listRespondingControllers(world, hosted, node.id) : [];
+  const directory =
+    controller === undefined ? [] : directoryPorts.map((port) => ({ address: controller.address, port }));
   const mailboxes = listClientKindsInUse(world).some(isOutlook) ? listMailboxes(world, SAMPLE_MAILBOXES) : [];
   return [
     ...directory.map(
-      (port, index): Socket => ({
+      (peer, index): Socket => ({
         transport: 'TCP',
         address: primaryAddress(world, serverSender(node)),
         port: FIRST_DYNAMIC_PORT + 100 + index,
         image: 'mad.exe',
-        peer: { address: world.directory.controllerAddress, port },
+        peer,
       }),
     ),
     ...mailboxes

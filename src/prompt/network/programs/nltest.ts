@@ -1,9 +1,20 @@
-import { type ComputerNode, canReachDomainController, findNodeByName, type World } from '#domain';
+import {
+  type ComputerNode,
+  type DomainController,
+  findNodeByName,
+  listDomainControllers,
+  type World,
+} from '#domain';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { outputResponse, rawLine } from '../../responses.ts';
-import { isDomainName, SITE_NAME } from '../domain-controller.ts';
-import { canReachServer, domainControllerName } from '../hosts.ts';
-import { qualifyName } from '../names.ts';
+import {
+  getControllerHostName,
+  isDomainName,
+  isPdcEmulator,
+  locateController,
+  SITE_NAME,
+} from '../domain-controller.ts';
+import { canReachServer } from '../hosts.ts';
 import { failWith, line, parseSwitch, rejectArgument, serverProgram } from '../output.ts';
 
 const statusCodes = {
@@ -24,45 +35,60 @@ const fail = (api: string, status: Status): ProgramResponse =>
 const succeed = (...output: readonly PromptOutputItem[]): ProgramResponse =>
   outputResponse([...output, line('nltest.done')]);
 
-type Operation = (world: World, node: ComputerNode, domain: string) => ProgramResponse;
+type Operation = (world: World, node: ComputerNode, domain: string, needsPdc: boolean) => ProgramResponse;
 
 /** Defines an operation that first has to locate a domain controller. */
 const withController =
-  (describe: (world: World, controller: string) => PromptOutputItem): Operation =>
-  (world, node, domain) =>
-    (domain === '' ? node.domain !== null : isDomainName(world, domain)) &&
-    canReachDomainController(world, node.id)
-      ? succeed(describe(world, qualifyName(world, domainControllerName(world))))
+  (describe: (world: World, controller: DomainController) => readonly PromptOutputItem[]): Operation =>
+  (world, node, domain, needsPdc) => {
+    const controller = locateController(world, node);
+    const isKnown = domain === '' ? node.domain !== null : isDomainName(world, domain);
+    return isKnown && controller !== undefined && (!needsPdc || isPdcEmulator(world, controller))
+      ? succeed(...describe(world, controller))
       : fail('DsGetDcName', 'ERROR_NO_SUCH_DOMAIN');
+  };
+
+const describeController = (world: World, one: DomainController): readonly PromptOutputItem[] => [
+  line('nltest.controller', {
+    controller: getControllerHostName(world, one),
+    address: one.address,
+    domain: world.directory.domain,
+    site: SITE_NAME,
+    pdc: isPdcEmulator(world, one) ? 'PDC ' : '',
+  }),
+];
+
+/** Lists the domain controllers that Active Directory knows, including those that are down. */
+const listControllers = (world: World): readonly PromptOutputItem[] => [
+  line('nltest.list', { domain: world.directory.domain }),
+  ...listDomainControllers(world).map((one) =>
+    line('nltest.listItem', {
+      controller: getControllerHostName(world, one),
+      pdc: isPdcEmulator(world, one) ? '[PDC]' : '     ',
+      site: SITE_NAME,
+    }),
+  ),
+];
 
 /** Reports the secure channel. It does not use Kerberos, so clock skew does not affect it. */
 const checkSecureChannel: Operation = (world, node, domain) => {
   // Net Logon runs only on domain members.
   if (node.domain === null) return fail('I_NetLogonControl', 'RPC_S_UNKNOWN_IF');
   if (domain !== '' && !isDomainName(world, domain)) return fail('I_NetLogonControl', 'ERROR_NO_SUCH_DOMAIN');
-  const isUp = canReachDomainController(world, node.id);
+  const controller = locateController(world, node);
+  const isUp = controller !== undefined;
   const channel = line('nltest.channel', {
     flags: isUp ? '30 HAS_IP  HAS_TIMESERV' : '0',
-    controller: isUp ? `\\\\${qualifyName(world, domainControllerName(world))}` : '',
+    controller: isUp ? `\\\\${getControllerHostName(world, controller)}` : '',
     status: formatStatus(isUp ? 'NERR_Success' : 'ERROR_NO_LOGON_SERVERS'),
   });
   return { ...succeed(channel), exitCode: isUp ? 0 : 1 };
 };
 
 const operations = new Map<string, Operation>([
-  [
-    'dsgetdc',
-    withController(({ directory: { domain, controllerAddress: address } }, controller) =>
-      line('nltest.controller', { controller, address, domain, site: SITE_NAME }),
-    ),
-  ],
-  [
-    'dclist',
-    withController(({ directory: { domain } }, controller) =>
-      line('nltest.list', { controller, domain, site: SITE_NAME }),
-    ),
-  ],
-  ['dsgetsite', withController(() => rawLine(SITE_NAME))],
+  ['dsgetdc', withController(describeController)],
+  ['dclist', withController(listControllers)],
+  ['dsgetsite', withController(() => [rawLine(SITE_NAME)])],
   ['query', checkSecureChannel],
   ['sc_query', checkSecureChannel],
   ['sc_verify', checkSecureChannel],
@@ -71,7 +97,7 @@ const operations = new Map<string, Operation>([
 
 export const nltestOperations: readonly string[] = [...operations.keys()];
 
-/** The locator flags, all of which the only domain controller satisfies. */
+/** The locator flags. Every domain controller satisfies them, except for `pdc`. */
 const locatorFlags = ['force', 'pdc', 'gc', 'kdc', 'timeserv', 'writable'];
 
 /** Simulates `nltest [/server:name] operation`. */
@@ -87,5 +113,6 @@ export const nltest = serverProgram('help.nltest', ({ world, args }, node) => {
   const target = findNodeByName(world, server);
   if (target === undefined || !canReachServer(world, node, target))
     return fail('I_NetLogonControl', 'RPC_S_SERVER_UNAVAILABLE');
-  return operation(world, target, chosen.value.split('\\')[0] ?? '');
+  const needsPdc = switches.some(({ name }) => name === 'pdc');
+  return operation(world, target, chosen.value.split('\\')[0] ?? '', needsPdc);
 });

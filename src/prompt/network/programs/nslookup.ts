@@ -1,9 +1,9 @@
-import { getEvsIpAddress, rows, type World } from '#domain';
+import { getEvsIpAddress, listDomainControllers, rows, type World } from '#domain';
 import type { InteractiveProgram, ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, outputResponse, rawLine } from '../../responses.ts';
 import { stripQuotes } from '../../tokens.ts';
 import { isDottedQuad } from '../addresses.ts';
-import { domainControllerName } from '../hosts.ts';
+import { getControllerHostName, isPdcEmulator } from '../domain-controller.ts';
 import { listMailDomains } from '../mailboxes.ts';
 import {
   findNameOfAddress,
@@ -33,8 +33,6 @@ function hostAnswer(world: World, name: string): readonly PromptOutputItem[] {
   return [line(key, { name, address: addresses.join(', ') })];
 }
 
-const controllerOf = (world: World): string => qualifyName(world, domainControllerName(world));
-
 /** Returns the record, followed by the address of the host that it names. */
 const withHost = (record: string, host: string, address: string): readonly PromptOutputItem[] => [
   rawLine(record),
@@ -44,18 +42,17 @@ const withHost = (record: string, host: string, address: string): readonly Promp
 function serviceAnswer(world: World, name: string): readonly PromptOutputItem[] {
   const [, service = '', zone] =
     /^_([a-z]+)\._(?:tcp|udp)\.(?:(?:dc|gc|pdc)\._msdcs\.)?(.+)$/.exec(name) ?? [];
-  const { domain, controllerAddress } = world.directory;
-  if (!Object.hasOwn(servicePorts, service) || zone !== domain.toLowerCase()) return [];
+  if (!Object.hasOwn(servicePorts, service) || zone !== world.directory.domain.toLowerCase()) return [];
   const port = name.includes('.gc._msdcs.') ? servicePorts.gc : servicePorts[service];
-  const fields = { priority: 0, weight: 100, port, 'svr hostname': controllerOf(world) };
-  const details = Object.entries(fields).map(
-    ([label, value]) => `\n          ${label.padEnd(14)} = ${value}`,
-  );
-  return withHost(
-    `${name}  SRV service location:${details.join('')}`,
-    controllerOf(world),
-    controllerAddress,
-  );
+  return listDomainControllers(world)
+    .filter((controller) => !name.includes('.pdc._msdcs.') || isPdcEmulator(world, controller))
+    .flatMap((controller) => {
+      const host = getControllerHostName(world, controller);
+      const details = Object.entries({ priority: 0, weight: 100, port, 'svr hostname': host }).map(
+        ([label, value]) => `\n          ${label.padEnd(14)} = ${value}`,
+      );
+      return withHost(`${name}  SRV service location:${details.join('')}`, host, controller.address);
+    });
 }
 
 /** The mail exchanger (MX) record of each mail domain names the first Exchange Virtual Server [SIM]. */
@@ -67,11 +64,11 @@ function mailAnswer(world: World, name: string): readonly PromptOutputItem[] {
 }
 
 function nameServerAnswer(world: World, name: string): readonly PromptOutputItem[] {
-  const { domain, controllerAddress } = world.directory;
-  const host = controllerOf(world);
-  return name === domain.toLowerCase()
-    ? withHost(`${name}  nameserver = ${host}`, host, controllerAddress)
-    : [];
+  if (name !== world.directory.domain.toLowerCase()) return [];
+  return listDomainControllers(world).flatMap((controller) => {
+    const host = getControllerHostName(world, controller);
+    return withHost(`${name}  nameserver = ${host}`, host, controller.address);
+  });
 }
 
 const answerers = [hostAnswer, serviceAnswer, mailAnswer, nameServerAnswer];
@@ -95,7 +92,7 @@ function serverLines(
   isDefault: boolean,
 ): readonly PromptOutputItem[] {
   const status = queryDnsServer(world, from, server);
-  const name = status === 'answers' ? controllerOf(world) : 'UnKnown';
+  const name = (status === 'answers' ? findNameOfAddress(world, server) : undefined) ?? 'UnKnown';
   return [
     ...(status === 'timedOut' ? [line('nslookup.timeout')] : []),
     ...(status === 'answers' ? [] : [line(`nslookup.noServerName.${status}`, { address: server })]),
@@ -112,7 +109,8 @@ function query(world: World, resolver: Resolver, typed: string): ProgramResponse
   const isReverse = isDottedQuad(typed);
   const name = isReverse ? findNameOfAddress(world, typed) : qualifyName(world, typed);
   const exists = name !== undefined && answerers.some((answer) => answer(world, name).length > 0);
-  const params = { server: controllerOf(world), name: typed, type: resolver.type.toUpperCase() };
+  const server = findNameOfAddress(world, resolver.server) ?? resolver.server;
+  const params = { server, name: typed, type: resolver.type.toUpperCase() };
   if (!exists) return outputResponse([...heading, line('nslookup.noSuchName', params)], 1);
   const records = isReverse
     ? [line('nslookup.host', { name, address: typed })]
