@@ -210,6 +210,7 @@ const names = [
   'help.dsrm',
   'help.gpupdate',
   'help.policytest',
+  'cluster.notAdministrator',
   'help.cd',
   'help.dir',
   'help.findstr',

@@ -37,7 +37,7 @@ export function changePassword(call: SubcommandCall): ProgramResponse {
   });
 }
 
-/** An unquoted `&` cuts off the line, and what remains of the new password usually violates the policy (O-23). */
+/** An unquoted `&` cuts off the line, and the shortened password usually violates the policy (O-23). */
 function rejectPasswords({ world }: SubcommandCall, password: string): ProgramResponse {
   const name = findClusterServiceAccount(world)?.name ?? '';
   const verdict = validateCommand(world, {

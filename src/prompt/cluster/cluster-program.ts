@@ -4,8 +4,10 @@ import {
   findNodeByName,
   getActiveNetworkName,
   isClusterAuthenticationBroken,
+  isLocalAdministrator,
   isNodeOperational,
   listOperationalMemberIds,
+  loggedOnUser,
   nicsOf,
   resourceState,
   rows,
@@ -13,7 +15,7 @@ import {
   type World,
 } from '#domain';
 import type { Program, ProgramResponse } from '../prompt-types.ts';
-import { messageLine, outputResponse, systemErrorResponse } from '../responses.ts';
+import { messageLine, outputResponse, systemErrorResponse, systemLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
 import { type ClusterObjectType, parseClusterCommandLine } from './cluster-command-line.ts';
 import { clusterRootCommand } from './cluster-root-command.ts';
@@ -53,6 +55,9 @@ export const clusterProgram: Program = ({ world, at, words }) => {
   const names = main === 'changePass' ? (line.cluster?.split(',') ?? [null]) : [line.cluster];
   if (!spec.withoutCluster.includes(main)) {
     if (!names.every((name) => isClusterReachable(world, local.name, name))) return systemErrorResponse(1722);
+    const user = loggedOnUser(local);
+    if (user !== null && !isLocalAdministrator(world, local, user))
+      return systemErrorResponse(5, systemLine('cluster.notAdministrator', { user, node: local.name })); // O-38
     // Only a local connection bypasses network authentication (K-27, K-28).
     if (isClusterAuthenticationBroken(world) && names.some((name) => name !== null && name !== '.'))
       return systemErrorResponse(5);

@@ -6,7 +6,7 @@ import type { Program } from '../prompt-types.ts';
 import { blankLine, commandResponse, outputResponse, systemErrorResponse, systemLine } from '../responses.ts';
 import { findDirectoryError } from './connection.ts';
 
-/** Simulates `gpupdate [/target:computer] [/force] [/wait:seconds]`, which applies Group Policy immediately (O-19). */
+/** Simulates `gpupdate [/target:computer] [/force] [/wait:n]`, which applies Group Policy now (O-19). */
 export const gpupdate: Program = (call) => {
   if (asksForHelp(call)) return outputResponse([systemLine('help.gpupdate')]);
   const word = call.words.find((one) => !/^[/-](force|target:(computer|user)|wait:-?\d+)$/i.test(one));
@@ -25,7 +25,7 @@ export const gpupdate: Program = (call) => {
   });
 };
 
-/** Simulates policytest.exe, which checks the Exchange servers' auditing right on each domain controller (O-35). */
+/** Simulates policytest.exe, which checks Exchange's auditing right on each domain controller (O-35). */
 export const policytest: Program = (call) => {
   const { world, words } = call;
   if (words.length > 0) return outputResponse([systemLine('help.policytest')], asksForHelp(call) ? 0 : 87);

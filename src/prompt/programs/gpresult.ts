@@ -80,7 +80,7 @@ function rightSource({ world, node }: Report, right: UserRight): readonly Prompt
   return [systemLine(isApplied ? 'gpresult.fromPolicy' : 'gpresult.policyPending')];
 }
 
-/** Lists the policies and the groups in the computer's token, which gains a group only at a restart (O-31). */
+/** Lists the policies and the computer's groups. A new membership needs a restart (O-31). */
 function domainSettings({ world, node }: Report): readonly PromptOutputItem[] {
   if (node.domain === null) return [];
   const [servers, enterprise] = exchangeGroups;

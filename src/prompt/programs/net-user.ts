@@ -36,7 +36,7 @@ const localAdministrator = {
   mustChangePassword: false,
 };
 
-/** Simulates `net user [name [password [/add] | /active:{yes | no}]] [/domain]`. Only domain accounts can be changed. */
+/** Simulates `net user [name [password [/add] | /active:{yes | no}]] [/domain]`. It cannot change local users. */
 export function netUser(call: ProgramCall, words: readonly string[]): ProgramResponse {
   const { world, at } = call;
   const switches = words.filter((word) => word.startsWith('/')).map((word) => word.toLowerCase());

@@ -22,7 +22,6 @@ import {
   messageLine,
   outputResponse,
   rawLine,
-  systemErrorResponse,
   systemLine,
 } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -103,7 +102,7 @@ export function netTime(call: ProgramCall, words: readonly string[]): ProgramRes
 /** Lists each domain controller and whether it answers time requests. */
 function monitorControllers(call: ProgramCall, node: ComputerNode): ProgramResponse {
   const { world } = call;
-  if (locateController(world, node) === undefined) return systemErrorResponse(1355);
+  if (locateController(world, node) === undefined) return netErrorResponse(1355);
   return outputResponse(
     listDomainControllers(world).map((controller) => {
       const { address } = controller;
@@ -114,7 +113,7 @@ function monitorControllers(call: ProgramCall, node: ComputerNode): ProgramRespo
   );
 }
 
-/** Simulates `w32tm /resync`, which immediately synchronizes the clock with the domain, and `w32tm /monitor`. */
+/** Simulates `w32tm /resync`, which synchronizes the clock with the domain, and `w32tm /monitor`. */
 export const w32tm: Program = (call) => {
   const { world, at, words } = call;
   const node = findNodeByName(world, at.node);

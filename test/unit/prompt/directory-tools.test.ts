@@ -167,3 +167,13 @@ test('the network programs use the second domain controller while the first is o
   check('policytest', 0, /"DC".*1722.*"DC2".*Right found/s);
   check('dcpromo', 50, /not simulated/);
 });
+
+test('cluster.exe denies access to a user who is not a local administrator (O-38)', () => {
+  const run = clusterRun();
+  const check = createChecker(run);
+  check('net user ann An0ther!pass /add /domain', 0);
+  run.do({ type: 'logOff', node: 'NODE1' });
+  run.do({ type: 'logOn', node: 'NODE1', account: 'ann', password: 'An0ther!pass' });
+  check('cluster group EVS1 /moveto:NODE2', 5, /not an administrator on NODE1/);
+  check(`dsmod user ${user('clussvc')} -disabled yes`, 5);
+});
