@@ -193,7 +193,7 @@ cases:
       - refused: { step: { setup: A }, code: exchange.noMsdtc }
 
   - id: E-35-forestprep-names-the-first-full-administrator
-    cites: [E-35]
+    cites: [E-35, O-120]
     given:
       nodes: [A, B]
       prepared: none

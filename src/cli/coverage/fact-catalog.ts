@@ -70,6 +70,8 @@ export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...databases,
   ...databaseFailures,
   ...servicePacks,
+  ...activeDirectory,
+  ...directoryFailures,
 };
 
 /** The core facts and the background facts, for which tests are optional. */
@@ -83,8 +85,6 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...clusterExe,
   ...clusterAdministrator,
   ...exams,
-  ...activeDirectory,
-  ...directoryFailures,
   ...addresses,
   ...goexchange,
   ...nlbNetworking,
