@@ -56,7 +56,8 @@ export const clusterProgram: Program = ({ world, at, words }) => {
   if (!spec.withoutCluster.includes(main)) {
     if (!names.every((name) => isClusterReachable(world, local.name, name))) return systemErrorResponse(1722);
     const user = loggedOnUser(local);
-    if (user !== null && !isLocalAdministrator(world, local, user))
+    // The engine checks the permissions for adding a node, on every computer that is involved (L-47).
+    if (main !== 'addNodes' && user !== null && !isLocalAdministrator(world, local, user))
       return systemErrorResponse(5, systemLine('cluster.notAdministrator', { user, node: local.name })); // O-38
     // Only a local connection bypasses network authentication (K-27, K-28).
     if (isClusterAuthenticationBroken(world) && names.some((name) => name !== null && name !== '.'))
