@@ -72,12 +72,12 @@ activities:
     topics: [70-293.plan-clusters, 70-284.storage, 70-284.protocols, 70-293.plan-backups]
 
   # Day 3: Troubleshooting and the exam
-  - { lab: 27-not-arrived, day: 3, start: "09:00", minutes: 30 }
-  - { lab: 28-the-red-light, day: 3, start: "09:35", minutes: 30 }
-  - { lab: 29-after-the-alarm, day: 3, start: "10:15", minutes: 35, coach: false }
-  - { lab: 33-all-lamps-green, day: 3, start: "10:55", minutes: 25, coach: false, hints: false }
-  - { lab: 43-log-drive-filling-up, day: 3, start: "11:30", minutes: 30 }
+  - { lab: 27-not-arrived, day: 3, start: "09:00", minutes: 25 }
+  - { lab: 28-the-red-light, day: 3, start: "09:30", minutes: 25 }
+  - { lab: 29-after-the-alarm, day: 3, start: "10:00", minutes: 30, coach: false }
+  - { lab: 33-all-lamps-green, day: 3, start: "10:40", minutes: 25, coach: false, hints: false }
+  - { lab: 43-log-drive-filling-up, day: 3, start: "11:10", minutes: 30 }
+  - { lab: 47-deleted-computer-object, day: 3, start: "11:45", minutes: 30 }
   - { lab: 45-corrupt-database, day: 3, start: "13:00", minutes: 30 }
-  - { lab: 47-deleted-computer-object, day: 3, start: "13:35", minutes: 30 }
-  - { lab: 37-half-an-hour, day: 3, start: "14:10", minutes: 35, coach: false, realTime: true }
-  - { exam: exchange-clusters, day: 3, start: "15:00" }
+  - { lab: 37-half-an-hour, day: 3, start: "13:40", minutes: 35, coach: false, realTime: true }
+  - { exam: exchange-clusters, day: 3, start: "14:30" }

@@ -8,7 +8,8 @@ blunders:
     insert:
       - after: start
         steps:
-          - wait: 8m
+          - { wait: 8m, do: { type: offlineResource, resource: EVS1 Network Name } }
+          - wait: 30s
             do:
               type: setResourceProperties
               resource: EVS1 Network Name
@@ -23,7 +24,8 @@ blunders:
     insert:
       - after: start
         steps:
-          - { wait: 8m, do: { type: deleteResource, resource: EVS1 Network Name } }
+          - { wait: 8m, do: { type: offlineResource, resource: EVS1 Network Name } }
+          - { wait: 30s, do: { type: deleteResource, resource: EVS1 Network Name } }
     expect: { outcome: lost, unmet: [mail, supported, redundancy] }
 
   # A name that has a computer object cannot come online without Kerberos (O-7).
@@ -34,7 +36,8 @@ blunders:
     insert:
       - after: start
         steps:
-          - wait: 7m
+          - { wait: 7m, do: { type: offlineResource, resource: EVS1 Network Name } }
+          - wait: 30s
             do:
               type: setResourceProperties
               resource: EVS1 Network Name
@@ -63,7 +66,7 @@ blunders:
           - { wait: 13m, do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 1000 } }
 
-  # Restarts one node after the other. This fixes no variant, and turns a domain controller restart into an outage.
+  # Restarts both nodes. This fixes no variant, and turns a domain controller restart into an outage.
   - id: restarts-nodes
     tempting: true
     insert:

@@ -100,7 +100,7 @@ twists:
       - id: controller # F2-18
         past:
           - { wait: 49h27m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
-          - { wait: 14m, do: { type: injectFault, fault: controllerRestart, target: { kind: device, device: DC1 } } }
+          - { wait: 11m, do: { type: injectFault, fault: controllerRestart, target: { kind: device, device: DC1 } } }
 
 objectives:
   - id: mail

@@ -93,10 +93,9 @@ causes:
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
       - >-
-        Lässt sich ein Objekt nicht wiederherstellen, schalten Sie den Namen zunächst ohne
-        Kerberos-Authentifizierung online. Schalten Sie ihn dann offline, aktivieren Sie Kerberos wieder und
-        schalten Sie die Gruppe online. Der Clusterdienst legt ein neues Objekt an, die Benutzer werden aber
-        ein zweites Mal unterbrochen.
+        Lässt sich ein Objekt nicht wiederherstellen, schalten Sie den Namen offline, deaktivieren Sie die
+        Kerberos-Authentifizierung und schalten Sie ihn online. Aktivieren Sie Kerberos danach auf demselben
+        Weg wieder und schalten Sie die Gruppe online. Der Clusterdienst legt ein neues Objekt an.
     takeaway: >-
       Der Clusterdienst ändert das Kennwort des Computerobjekts eines virtuellen Servers nie.
       Bereinigungsskripts halten das Objekt deshalb für ungenutzt. Nehmen Sie diese Objekte von jeder
@@ -118,8 +117,8 @@ causes:
     fix:
       - >-
         Öffnen Sie in der Gruppenrichtlinie unter Default Domain Controllers Policy den Eintrag „Zuweisen von
-        Benutzerrechten“. Fügen Sie Exchange Enterprise Servers dem Recht „Verwalten von Überwachungs- und
-        Sicherheitsprotokollen“ hinzu. Alternativ können Sie DomainPrep erneut ausführen.
+        Benutzerrechten“. Fügen Sie Exchange Enterprise Servers dem Recht zum Verwalten von Überwachungs- und
+        Sicherheitsprotokollen hinzu. Alternativ können Sie DomainPrep erneut ausführen.
       - >-
         Warten Sie fünf Minuten, bis DC1 die Richtlinie übernommen hat. Prüfen Sie das Recht an der
         Eingabeaufforderung mit policytest.
@@ -142,16 +141,22 @@ causes:
     question: Welche Benutzer sind betroffen, und welchen Server benötigen gerade nur sie?
   node1-path:
     fix: [Verbinden Sie HBA2 von NODE1 mit Port B0 von ARRAY1.]
+    question: Über wie viele Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
   node2-path:
     fix: [Verbinden Sie HBA1 von NODE2 mit Port A1 von ARRAY1.]
+    question: Über wie viele Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
   node1-feed:
     fix: [Schließen Sie PSU2 von NODE1 an eine freie Steckdose von UPS-A an.]
+    question: Laufen alle Geräte weiter, wenn eine Stromquelle ausfällt?
   node2-feed:
     fix: [Schließen Sie PSU1 von NODE2 an eine freie Steckdose von PDU-A an.]
+    question: Laufen alle Geräte weiter, wenn eine Stromquelle ausfällt?
   array-feed:
     fix: [Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.]
+    question: Laufen alle Geräte weiter, wenn eine Stromquelle ausfällt?
   heartbeat:
     fix: [Verbinden Sie NIC2 von NODE1 über ein Crossoverkabel mit NIC2 von NODE2.]
+    question: Über wie viele Netzwerke können die Knoten Heartbeats austauschen?
 tempting:
   leaves-kerberos-off: >-
     Ohne Kerberos lässt sich der Netzwerkname online schalten, die Clients müssen dann aber NTLM verwenden.

@@ -85,9 +85,9 @@ causes:
         object.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
       - >-
-        If you cannot restore an object, bring the name online without Kerberos authentication. Then take it
-        offline, enable Kerberos again, and bring the group online. The Cluster service creates a new object,
-        but users are interrupted a second time.
+        If you cannot restore an object, take the name offline, disable Kerberos authentication, and bring the
+        name online. Then repeat these steps to enable Kerberos again, and bring the group online. The Cluster
+        service creates a new object.
     takeaway: >-
       The Cluster service never changes the password of a virtual server's computer object, so cleanup scripts
       mistake the object for an unused one. Exclude these objects from every cleanup.
@@ -106,7 +106,7 @@ causes:
     fix:
       - >-
         In Group Policy, open “User Rights Assignment” in the Default Domain Controllers Policy. Add Exchange
-        Enterprise Servers to “Manage auditing and security log”. Alternatively, run DomainPrep again.
+        Enterprise Servers to the Manage auditing and security log right. Alternatively, run DomainPrep again.
       - >-
         Wait five minutes for DC1 to apply the policy. At a command prompt, run policytest to verify the
         right.
@@ -127,16 +127,22 @@ causes:
     question: Which users are affected, and which server do they need that the other users do not?
   node1-path:
     fix: [Connect HBA2 on NODE1 to port B0 on ARRAY1.]
+    question: How many paths does each node have to the shared disks?
   node2-path:
     fix: [Connect HBA1 on NODE2 to port A1 on ARRAY1.]
+    question: How many paths does each node have to the shared disks?
   node1-feed:
     fix: [Connect PSU2 on NODE1 to a free outlet on UPS-A.]
+    question: Would every device keep running if one power source failed?
   node2-feed:
     fix: [Connect PSU1 on NODE2 to a free outlet on PDU-A.]
+    question: Would every device keep running if one power source failed?
   array-feed:
     fix: [Connect PSU2 on ARRAY1 to a free outlet on UPS-A.]
+    question: Would every device keep running if one power source failed?
   heartbeat:
     fix: [Connect NIC2 on NODE1 to NIC2 on NODE2 with a crossover cable.]
+    question: Over how many networks can the nodes exchange heartbeats?
 tempting:
   leaves-kerberos-off: >-
     Disabling Kerberos brings the network name online, but clients must then use NTLM. Exchange Server 2003

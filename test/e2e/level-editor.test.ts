@@ -116,3 +116,17 @@ test('a new level is created, validated, exported and completed in another brows
   await card.getByText('Gold').waitFor();
   expect(pageProblems(other)).toEqual([]);
 });
+
+test('the Active Directory faults start with a target that they can affect', async () => {
+  const page = await newPage(browser, { reducedMotion: true });
+  await page.goto(`${baseUrl}#/course`);
+  await press(page, 'Create level');
+  await press(page, 'Add fault');
+  const kind = page.getByRole('combobox').filter({ has: page.locator('option[value=objectDeleted]') });
+  const readField = (name: string) => page.getByRole('textbox', { name, exact: true }).inputValue();
+  await kind.selectOption('objectDeleted');
+  await expect.poll(() => readField('Resource')).toBe('EVS1 Network Name');
+  await kind.selectOption('controllerRestart');
+  await expect.poll(() => readField('Device')).toBe('DC1');
+  await page.context().close();
+});

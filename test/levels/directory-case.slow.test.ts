@@ -9,6 +9,7 @@ const setKerberos = (requireKerberos: boolean): Command => ({
   resource: 'EVS1 Network Name',
   parameters: { networkName: 'EVS1', requireDns: true, requireKerberos },
 });
+const offline: Command = { type: 'offlineResource', resource: 'EVS1 Network Name' };
 const online: Command = { type: 'onlineGroup', group: 'EVS1' };
 
 /** Reconnects the missing cable, and then runs each command at the given minute. */
@@ -26,13 +27,27 @@ function play(variant: string, steps: readonly (readonly [minute: number, Comman
 describe('the other repairs in level 47', () => {
   it('awards gold for creating a new object by turning Kerberos off and on again (O-10)', () => {
     const session = play('deleted', [
+      [5, offline],
       [6, setKerberos(false)],
       [6, online],
-      [9, { type: 'offlineResource', resource: 'EVS1 Network Name' }],
+      [9, offline],
       [10, setKerberos(true)],
       [10, online],
     ]);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold', unfixedCauses: [] });
+  });
+
+  it('restores access but does not complete the level if Kerberos stays off (O-1)', () => {
+    const session = play('deleted', [
+      [5, offline],
+      [6, setKerberos(false)],
+      [6, online],
+    ]);
+    const met = session
+      .frame()
+      .world.events.flatMap((event) => (event.type === 'objective.met' ? event.data.objective : []));
+    expect(met).toEqual(['mail', 'redundancy']);
+    expect(session.report()).toMatchObject({ outcome: 'lost', unfixedCauses: ['deleted'] });
   });
 
   it('awards gold for restoring the auditing right with DomainPrep (O-35)', () => {
