@@ -137,6 +137,14 @@ describe('Active Directory in the consoles', () => {
     expect(listReachableClusterNames(world, from)).toEqual([cluster]);
   });
 
+  it('does not open the cluster for a user who is not an administrator (O-38)', () => {
+    const from = findNodeByName(start, 'A') ?? expect.unreachable();
+    expect(connectToCluster(start, { ...from, loggedOn: 'ada' }, '.')).toEqual({
+      ok: false,
+      problem: 'notAdministrator',
+    });
+  });
+
   it("lists a server's domain controllers with their states", () => {
     const states = ({ world, evs }: DatabaseLab) => listControllerRows(world, evs).map(({ state }) => state);
     const manual = play(useDc2, failDc2);
@@ -146,6 +154,21 @@ describe('Active Directory in the consoles', () => {
     expect(states(play(removeRight))).toEqual(['unsuitable', 'unsuitable']);
     expect(states(play(offline))).toEqual(['unknown', 'unknown']);
   });
+});
+
+it.each([
+  { fault: 'objectDeleted', target: { kind: 'resource', resource: 'Name (EVS1)' } },
+  { fault: 'auditRightRemoved', target: { kind: 'cluster' } },
+] as const)('attributes the outage after a move to $fault, until it is repaired', (fault) => {
+  const lab = play({ type: 'injectFault', ...fault }, { type: 'moveGroup', group: 'EVS1', to: 'B' });
+  const causes = () => Object.values(lab.world.ledger.open).map((outage) => outage?.cause);
+  expect(causes()).toEqual([{ kind: 'fault', fault: expect.stringContaining(fault.fault) }]);
+  lab
+    .run({ type: 'healFault', ...fault })
+    .wait(minutes(6))
+    .run(online)
+    .wait(minutes(6));
+  expect(causes()).toEqual([]);
 });
 
 describe('several domain controllers', () => {

@@ -4,9 +4,11 @@ import {
   clusterNameResource,
   findNodeByName,
   isClusterAuthenticationBroken,
+  isLocalAdministrator,
   isRunningAsClusterMember,
   isWindowsRunning,
   listClusterNodes,
+  loggedOnUser,
   nicsOf,
   nicsReachEachOther,
   resourceState,
@@ -25,7 +27,8 @@ export type ConnectionProblem =
   | 'notAMember'
   | 'serviceNotRunning'
   | 'unreachable'
-  | 'accessDenied';
+  | 'accessDenied'
+  | 'notAdministrator';
 
 export type ConnectionResult =
   | { readonly ok: true; readonly connection: ClusterConnectionTarget }
@@ -35,8 +38,12 @@ export type ConnectionResult =
 export function connectToCluster(world: World, from: ComputerNode, typed: string): ConnectionResult {
   const name = typed.trim();
   const result = locateCluster(world, from, name);
+  if (!result.ok) return result;
+  const user = loggedOnUser(from);
+  if (user !== null && !isLocalAdministrator(world, from, user))
+    return { ok: false, problem: 'notAdministrator' }; // O-38
   // Only the local connection bypasses network authentication. Open connections are unaffected (K-27, K-28).
-  const isDenied = result.ok && name !== '.' && isClusterAuthenticationBroken(world);
+  const isDenied = name !== '.' && isClusterAuthenticationBroken(world);
   return isDenied ? { ok: false, problem: 'accessDenied' } : result;
 }
 
