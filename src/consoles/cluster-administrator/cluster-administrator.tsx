@@ -22,6 +22,7 @@ import type { ClusterObject } from './model/cluster-object.ts';
 import {
   type ClusterConnectionTarget,
   type ConnectionProblem,
+  connectToCluster,
   findConnectionProblem,
 } from './model/connection.ts';
 import {
@@ -195,6 +196,8 @@ function useNavigation(
     // Leave an unfinished wizard or property sheet alone.
     if (object === undefined || local === undefined || (dialog !== null && dialog.kind !== 'openConnection'))
       return;
+    const attempt = connectToCluster(world, local, '.');
+    if (!attempt.ok && attempt.problem === 'notAdministrator') return;
     if (!isConnected) setConnection({ kind: 'node', node: local.id });
     setSelection(selectionShowing(world, object.id));
     setDialog(null);

@@ -163,11 +163,10 @@ it.each([
   const lab = play({ type: 'injectFault', ...fault }, { type: 'moveGroup', group: 'EVS1', to: 'B' });
   const causes = () => Object.values(lab.world.ledger.open).map((outage) => outage?.cause);
   expect(causes()).toEqual([{ kind: 'fault', fault: expect.stringContaining(fault.fault) }]);
-  lab
-    .run({ type: 'healFault', ...fault })
-    .wait(minutes(6))
-    .run(online)
-    .wait(minutes(6));
+  lab.run({ type: 'healFault', ...fault }).wait(minutes(15));
+  // The group may already have restarted automatically.
+  lab.attempt(online);
+  lab.wait(minutes(6));
   expect(causes()).toEqual([]);
 });
 
