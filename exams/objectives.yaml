@@ -96,8 +96,8 @@ outside:
       de: "Installieren von Hotfixes sowie von Service Packs auf Front-End-Servern"
   - exam: "70-284"
     text:
-      en: "Computer objects for virtual servers in Active Directory"
-      de: "Computerobjekte virtueller Server in Active Directory"
+      en: "Active Directory replication, sites, and organizational units"
+      de: "Replikation, Standorte und Organisationseinheiten in Active Directory"
   - exam: "70-284"
     text:
       en: "Server health and performance monitoring"

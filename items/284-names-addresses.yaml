@@ -219,6 +219,12 @@ items:
     handbook: name-and-address
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
     steps:
+      - offline: { resource: Name (EVS1) }
+      - wait: 3m
+      - set: { resource: Name (EVS1), requireKerberos: false }
+      - computerObject: { do: delete, of: Name (EVS1) }
+      - online: { group: EVS1 }
+      - within: { time: 5m, expect: { group: EVS1, state: Online } }
       - refused: { step: { run: 'cluster res "Name (EVS1)" /priv RequireKerberos=1' }, code: 5023 }
     goal:
       - wait: 3m
@@ -226,6 +232,7 @@ items:
       - run: cluster res "Name (EVS1)" /priv RequireKerberos=1
       - online: { group: EVS1 }
       - within: { time: 5m, expect: { group: EVS1, state: Online } }
+      - expect: { exists: { computerObject: Name (EVS1) } }
     options:
       - { id: name, right: true, do: [{ offline: { resource: Name (EVS1) } }] }
       - { id: attendant, do: [{ offline: { resource: SA (EVS1) } }] }

@@ -619,3 +619,63 @@ items:
           pause: >-
             Ein angehaltener Knoten wird übersprungen, kann die Gruppe aber erst nach dem Fortsetzen
             übernehmen.
+
+  - id: 293-password-leaked-during-node-repair
+    objective: 70-293.recover-nodes
+    cites: [O-21, O-20]
+    handbook: service-account
+    given: { nodes: [APP1, APP2, APP3], quorum: { kind: disk, owner: APP1 } }
+    steps:
+      - shutdown: APP3
+      - wait: 5m
+    exhibit: { kind: command, node: APP1, run: [cluster node] }
+    goal:
+      - reboot: APP2
+      - wait: 10m
+      - expect: { node: APP2, state: Up }
+      - logOff: APP2
+      - logOn: { node: APP2, account: svc-cluster, password: Maple-73k }
+    options:
+      - { id: force, right: true, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat /force" }] }
+      - { id: plain, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat" }] }
+      - { id: skip, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat /skipdc" }] }
+      - { id: both, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat /force /skipdc" }] }
+    text:
+      en:
+        question: >-
+          The password of the Cluster service account, Heart-8eat, was accidentally sent to a supplier. One
+          Windows Server 2003 cluster uses the account. The exhibit shows its nodes, whose states cannot change
+          until a spare part arrives next week.
+
+          You need to replace the password with Maple-73k today, in the domain and on every available node,
+          without stopping the Cluster service. Which command should you run?
+        exhibit: Node states
+        options:
+          force: cluster /changepass:Maple-73k,Heart-8eat /force
+          plain: cluster /changepass:Maple-73k,Heart-8eat
+          skip: cluster /changepass:Maple-73k,Heart-8eat /skipdc
+          both: cluster /changepass:Maple-73k,Heart-8eat /force /skipdc
+        why:
+          force: This continues although APP3 is down. Enter the new password in its Services console after the repair.
+          plain: By default, the command makes no change unless every node is up or paused.
+          skip: This option skips the domain, not the unavailable node, so the command is still rejected.
+          both: With /skipdc, the exposed password would remain valid in the domain.
+      de:
+        question: >-
+          Das Kennwort des Clusterdienstkontos, Heart-8eat, wurde versehentlich an einen Lieferanten
+          geschickt. Das Konto wird von einem einzigen Windows Server 2003-Cluster verwendet. Am Status seiner
+          Knoten (siehe Abbildung) ändert sich nichts, bis nächste Woche ein Ersatzteil eintrifft.
+
+          Sie müssen das Kennwort noch heute in der Domäne und auf allen verfügbaren Knoten in Maple-73k
+          ändern, ohne den Clusterdienst zu beenden. Welchen Befehl führen Sie aus?
+        exhibit: Status der Knoten
+        options:
+          force: cluster /changepass:Maple-73k,Heart-8eat /force
+          plain: cluster /changepass:Maple-73k,Heart-8eat
+          skip: cluster /changepass:Maple-73k,Heart-8eat /skipdc
+          both: cluster /changepass:Maple-73k,Heart-8eat /force /skipdc
+        why:
+          force: Der Befehl läuft trotz des inaktiven APP3. Tragen Sie das Kennwort dort nach der Reparatur unter „Dienste“ ein.
+          plain: Standardmäßig ändert der Befehl nichts, solange nicht alle Knoten aktiv oder angehalten sind.
+          skip: Die Option überspringt die Domäne und nicht den fehlenden Knoten. Der Befehl wird weiterhin abgelehnt.
+          both: Mit /skipdc bliebe das offengelegte Kennwort in der Domäne gültig.
