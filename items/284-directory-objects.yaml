@@ -23,7 +23,8 @@ items:
       - { id: prestage, right: true, do: [{ computerObject: { do: create, of: MAIL7, rights: true } }] }
       - { id: delete, do: [{ computerObject: { do: delete, of: OTHER1 } }] }
       - { id: role, do: [{ delegate: { account: svc-cluster, role: fullAdministrator } }] }
-      - { id: ntlm, do: [{ set: { resource: MAIL7, requireKerberos: false } }] }
+      - id: ntlm
+        do: [{ offline: { resource: MAIL7 } }, { set: { resource: MAIL7, requireKerberos: false } }]
     text:
       en:
         question: >-
@@ -32,7 +33,7 @@ items:
           Exchange Virtual Server, but it fails on both nodes. The domain has its default settings.
 
           You need to bring MAIL7 online in a configuration that Exchange Server 2003 supports, without
-          putting the other names at risk. Which two actions achieve this goal? Each correct answer is a
+          putting the other names at risk. Which two solutions should you propose? Each correct answer is a
           complete solution. (Choose two.)
         options:
           create: Grant the service account the Create Computer Objects permission.
@@ -91,7 +92,8 @@ items:
       - { id: permissions, right: true, do: [{ computerObject: { do: grantPermissions, of: POST1 } }] }
       - { id: container, do: [{ computerObject: { do: allowCreation } }] }
       - { id: reset, do: [{ computerObject: { do: reset, of: POST1 } }] }
-      - { id: ntlm, do: [{ set: { resource: POST1, requireKerberos: false } }] }
+      - id: ntlm
+        do: [{ offline: { resource: POST1 } }, { set: { resource: POST1, requireKerberos: false } }]
     text:
       en:
         question: >-
@@ -103,9 +105,9 @@ items:
           You need to bring the name online without replacing the team's computer account. What should you do?
         exhibit: System log of NODE1
         options:
-          permissions: Have the Cluster service account granted password reset and write access to POST1.
-          container: Have the Cluster service account granted Create Computer Objects on the parent container.
-          reset: Have POST1 reset in Active Directory Users and Computers.
+          permissions: Request password reset and write permissions on the object for the cluster's service account.
+          container: Request Create Computer Objects on the parent container for the cluster's service account.
+          reset: Ask the team to reset the POST1 computer account.
           ntlm: Clear Enable Kerberos Authentication on the resource.
         why:
           permissions: To take over the object, the account must set its password, DNS host name and service principal names.
@@ -122,8 +124,8 @@ items:
           Sie müssen den Namen online schalten, ohne das Computerkonto des Teams zu ersetzen. Was tun Sie?
         exhibit: Systemprotokoll von NODE1
         options:
-          permissions: Dem Clusterdienstkonto Schreibzugriff und „Kennwort zurücksetzen“ auf POST1 erteilen lassen.
-          container: Dem Clusterdienstkonto „Computerobjekte erstellen“ für den übergeordneten Container erteilen lassen.
+          permissions: Für das Clusterdienstkonto Schreibzugriff und „Kennwort zurücksetzen“ auf dem Objekt beantragen.
+          container: Für das Clusterdienstkonto „Computerobjekte erstellen“ auf dem Container beantragen.
           reset: Das Konto POST1 in „Active Directory-Benutzer und -Computer“ zurücksetzen lassen.
           ntlm: Die Kerberos-Authentifizierung für die Ressource ausschalten.
         why:
@@ -245,7 +247,7 @@ items:
 
           You need to ensure that the move succeeds without an extended outage. What should you do first?
         options:
-          enable: Enable the EVS1 computer account in Active Directory.
+          enable: Enable the virtual server's object in Active Directory.
           reset: Reset the EVS1 computer account to renew its password.
           node: Restart MBX2 to renew its Kerberos tickets.
           create: Allow the Cluster service account to create computer objects.
@@ -263,7 +265,7 @@ items:
 
           Das Verschieben muss ohne längeren Ausfall gelingen. Was tun Sie zuerst?
         options:
-          enable: Das Computerkonto EVS1 in Active Directory aktivieren.
+          enable: Das Objekt des virtuellen Servers in Active Directory aktivieren.
           reset: Das Computerkonto EVS1 zurücksetzen, um sein Kennwort zu erneuern.
           node: MBX2 neu starten, um die Tickets zu erneuern.
           create: Dem Clusterdienstkonto das Erstellen von Computerobjekten erlauben.
@@ -283,7 +285,6 @@ items:
       - userRight: { policy: nodes, right: logOnAsService, account: svc-cluster, granted: false }
       - reboot: NODE2
       - wait: 10m
-      - stopService: NODE2
     goal:
       - within: { time: 5m, expect: { group: EVS1, owner: NODE2, state: Online } }
     options:
@@ -377,8 +378,8 @@ items:
           does not start again on either node. The domain controller responds normally. The exhibit shows the
           Application log.
 
-          You need to restore mail service without removing the rest of the template. Which two actions
-          achieve this goal? Each correct answer is a complete solution. (Choose two.)
+          You need to restore mail service without removing the rest of the template. Which two solutions
+          should you propose? Each correct answer is a complete solution. (Choose two.)
         exhibit: Application log of NODE1
         options:
           policy: Grant Exchange Enterprise Servers the auditing right on the domain controllers.
@@ -450,7 +451,7 @@ items:
           You need to restore mail delivery. Your solution must tolerate the failure of another domain
           controller. What should you do?
         options:
-          automatic: Select Automatically discover servers for EVS1.
+          automatic: Switch to automatic server discovery.
           other: Replace DC3 with DC2 on the Directory Access tab.
           move: Move EVS1 to NODE2 to open new connections.
           restart: Restart the System Attendant to force a new discovery.
@@ -470,7 +471,7 @@ items:
           Sie müssen die Zustellung wiederherstellen. Die Lösung muss den Ausfall eines weiteren
           Domänencontrollers verkraften. Was tun Sie?
         options:
-          automatic: Für EVS1 „Server automatisch ermitteln“ aktivieren.
+          automatic: Zur automatischen Serverermittlung wechseln.
           other: Auf der Registerkarte „Verzeichniszugriff“ DC3 durch DC2 ersetzen.
           move: EVS1 für neue Verbindungen auf NODE2 verschieben.
           restart: Die Systemaufsicht neu starten, um eine Ermittlung zu erzwingen.
@@ -507,9 +508,9 @@ items:
 
           You need to add NODE2 without weakening the policy or installing updates. What should you do?
         options:
-          long: Change the service account's password to a 16-character phrase.
-          complex: Change the service account's password to 14 random letters, digits and symbols.
-          admins: Add the service account to the Domain Admins group.
+          long: Switch to a passphrase that is 16 characters long.
+          complex: Switch the account to a password of 14 random letters, digits and symbols.
+          admins: Add the account to the Domain Admins group.
           restart: Restart NODE1 so that the Cluster service logs on again.
         why:
           long: With 15 or more characters, cluster authentication no longer depends on a LAN Manager hash.
@@ -562,7 +563,8 @@ items:
           - wait: 20m
         holds:
           - expect: { group: EVS1, stateNot: Online }
-          - expect: { resource: Name (EVS1), state: Online }
+          - expect: { event: 1069, about: SA (EVS1), on: NODE1, since: start }
+          - expect: { event: 1069, about: SA (EVS1), on: NODE2, since: start }
       - id: object
         do:
           - computerObject: { do: delete, of: Name (EVS1) }

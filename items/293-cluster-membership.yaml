@@ -659,7 +659,7 @@ items:
           force: This continues although APP3 is down. Enter the new password in its Services console after the repair.
           plain: By default, the command makes no change unless every node is up or paused.
           skip: This option skips the domain, not the unavailable node, so the command is still rejected.
-          both: With /skipdc, the exposed password would remain valid in the domain.
+          both: The /skipdc option is for a password that the domain already has. The exposed one would remain valid.
       de:
         question: >-
           Das Kennwort des Clusterdienstkontos, Heart-8eat, wurde versehentlich an einen Lieferanten
@@ -678,4 +678,4 @@ items:
           force: Der Befehl läuft trotz des inaktiven APP3. Tragen Sie das Kennwort dort nach der Reparatur unter „Dienste“ ein.
           plain: Standardmäßig ändert der Befehl nichts, solange nicht alle Knoten aktiv oder angehalten sind.
           skip: Die Option überspringt die Domäne und nicht den fehlenden Knoten. Der Befehl wird weiterhin abgelehnt.
-          both: Mit /skipdc bliebe das offengelegte Kennwort in der Domäne gültig.
+          both: /skipdc setzt voraus, dass die Domäne das neue Kennwort schon kennt. Das offengelegte bliebe gültig.

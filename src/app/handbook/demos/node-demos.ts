@@ -9,6 +9,8 @@ import {
   waitUntilStep,
 } from './demo-definition.ts';
 
+const NEW_PASSWORD = 'Qu0rum-Next';
+
 const up = (node: string) => ({ node, state: 'Up' as const });
 const stopped = (node: string) => ({ node, service: 'Stopped' as const });
 const cut = (network: string): ScenarioStep => ({ fault: { kind: 'cut', network, between: [['A'], ['B']] } });
@@ -41,10 +43,19 @@ export const nodeDemos = {
   },
   password: {
     given: activePassiveCluster,
-    before: [{ fault: { kind: 'passwordChanged' } }, { wait: '1m' }],
+    before: [{ account: { name: 'svc-cluster', do: 'setPassword', password: NEW_PASSWORD } }, { wait: '1m' }],
     holds: [up('A'), up('B')],
     acts: [
       [{ reboot: 'B' }, waitUntilStep({ event: 7000, on: 'B' }), staysTrueStep({ node: 'B', state: 'Down' })],
+      [
+        { run: { line: `cluster /changepassword:${NEW_PASSWORD},Heart-8eat /skipdc /force`, on: 'A' } },
+        staysTrueStep({ node: 'B', state: 'Down' }),
+      ],
+      [
+        { run: { line: `sc config clussvc password= ${NEW_PASSWORD}`, on: 'B' } },
+        { startService: 'B' },
+        waitUntilStep(up('B')),
+      ],
     ],
   },
   joining: {
