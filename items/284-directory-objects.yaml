@@ -471,10 +471,10 @@ items:
           Sie müssen die Zustellung wiederherstellen. Die Lösung muss den Ausfall eines weiteren
           Domänencontrollers verkraften. Was tun Sie?
         options:
-          automatic: Zur automatischen Serverermittlung wechseln.
+          automatic: Zur automatischen Servererkennung wechseln.
           other: Auf der Registerkarte „Verzeichniszugriff“ DC3 durch DC2 ersetzen.
           move: EVS1 für neue Verbindungen auf NODE2 verschieben.
-          restart: Die Systemaufsicht neu starten, um eine Ermittlung zu erzwingen.
+          restart: Die Systemaufsicht neu starten, um eine Erkennung zu erzwingen.
         why:
           automatic: DSAccess findet dann die verfügbaren Domänencontroller und wechselt bei Bedarf zwischen ihnen.
           other: Die Zustellung liefe wieder, würde bei einem Ausfall von DC2 aber erneut stocken.

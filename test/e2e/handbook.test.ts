@@ -154,6 +154,20 @@ it('the service pack exercise updates both nodes and the virtual server', async 
   await page.context().close();
 });
 
+it('a Kerberos symptom leads to the computer object exercise, which ends with a repair', async () => {
+  const page = await open('#/handbook');
+  await page.getByRole('searchbox', { name: 'Search' }).fill('Outlook prompts for a password');
+  await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
+  await waitForTopic(page, 'Computer objects and Kerberos');
+  await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
+  for (const step of [1, 2, 3]) {
+    await page.getByRole('button', { name: `Run: ${step}.` }).press('Enter');
+    await expect.poll(() => page.locator('.try-completed').count()).toBe(step);
+  }
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
 it('a debrief links to related handbook topics', async () => {
   const page = await open('#/course');
   await importRun(page, wonSession());
