@@ -151,7 +151,7 @@ items:
     steps:
       - offline: { resource: ARCHIVE1 }
       - wait: 1m
-      - set: { resource: ARCHIVE1, requireKerberos: false, affectGroup: false }
+      - set: { resource: ARCHIVE1, requireKerberos: false, requireDns: false, affectGroup: false }
       - online: { resource: ARCHIVE1 }
       - wait: 5m
       - offline: { resource: ARCHIVE1 }

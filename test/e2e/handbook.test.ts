@@ -155,7 +155,7 @@ it('the service pack exercise updates both nodes and the virtual server', async 
 });
 
 it('a Kerberos symptom leads to the computer object exercise, which ends with a repair', async () => {
-  const page = await open('#/handbook');
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
   await page.getByRole('searchbox', { name: 'Search' }).fill('Outlook prompts for a password');
   await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
   await waitForTopic(page, 'Computer objects and Kerberos');
