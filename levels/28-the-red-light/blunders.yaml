@@ -3,6 +3,7 @@ blunders:
   # Restarts the healthy node, the last one that was still logged on with the old password.
   - id: brings-them-in-line
     for: password
+    leaveOut: [password]
     insert:
       - after: start
         steps:

@@ -1,8 +1,8 @@
 # Repair NODE2 without interrupting users.
 steps:
   # Both nodes have the old password. NODE1 would fail at its next restart (F2-13).
-  - { for: password, do: { type: setServicePassword, node: NODE1, password: Heart-8eat } }
-  - { for: password, do: { type: setServicePassword, node: NODE2, password: Heart-8eat } }
+  - { for: password, name: password, do: { type: setServicePassword, node: NODE1, password: Heart-8eat } }
+  - { for: password, name: password, do: { type: setServicePassword, node: NODE2, password: Heart-8eat } }
   - { for: service-right, do: { type: setUserRight, node: NODE2, right: logOnAsService, account: svc-cluster, granted: true } }
   - { for: administrator, do: { type: addToGroup, group: Administrators, account: svc-cluster, node: NODE2 } }
   - { for: clock, do: { type: synchronizeClock, node: NODE2, source: domain } }
