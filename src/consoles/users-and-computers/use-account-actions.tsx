@@ -2,10 +2,11 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Account, World } from '#domain';
 import { listDomainAccounts } from '#domain/selectors';
-import { type MenuEntry, type MenuItem, MessageBox } from '#ui';
+import type { MenuEntry, MenuItem } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { AccountProperties } from './account-properties.tsx';
+import { Confirmation } from './confirmation.tsx';
 import { ResetPasswordDialog } from './reset-password.tsx';
 
 /** An action on a user account. Each opens its own dialog. */
@@ -60,18 +61,11 @@ export function useAccountActions(world: World, commands: CommandRunner): Accoun
       account && <AccountProperties account={account} world={world} commands={commands} onClose={close} />,
     delete: () =>
       account && (
-        <MessageBox
-          kind="warning"
-          title={t('users.title')}
-          buttons={['yes', 'no']}
-          defaultButton="no"
-          onAnswer={(answer) => {
-            close();
-            if (answer === 'yes') commands.submit({ type: 'deleteUser', name: account.name });
-          }}
-        >
-          {t('users.deleteQuestion', { name: account.displayName || account.name })}
-        </MessageBox>
+        <Confirmation
+          question={t('users.deleteQuestion', { name: account.displayName || account.name })}
+          onConfirm={() => commands.submit({ type: 'deleteUser', name: account.name })}
+          onClose={close}
+        />
       ),
   };
   return { entriesFor, begin, dialog: open === null ? null : dialogs[open.action]() };

@@ -2,10 +2,11 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { exchangeGroups, findComputerObject } from '#domain/selectors';
-import { type MenuEntry, type MenuItem, MessageBox } from '#ui';
+import type { MenuEntry, MenuItem } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { ComputerProperties } from './computer-dialogs.tsx';
+import { Confirmation } from './confirmation.tsx';
 import type { DirectoryObject } from './directory-tree.ts';
 import { ExchangeGroupProperties } from './exchange-group-properties.tsx';
 import { useAccountActions } from './use-account-actions.tsx';
@@ -94,17 +95,10 @@ function ObjectDialog({ action, name, ...dialog }: ObjectDialogProps): ReactNode
     return object && <ComputerProperties {...dialog} object={object} />;
   }
   return (
-    <MessageBox
-      kind="warning"
-      title={t('users.title')}
-      buttons={['yes', 'no']}
-      defaultButton="no"
-      onAnswer={(answer) => {
-        dialog.onClose();
-        if (answer === 'yes') dialog.commands.submit({ type: 'changeComputerObject', name, action });
-      }}
-    >
-      {t(`users.computer.confirm.${action}`, { name })}
-    </MessageBox>
+    <Confirmation
+      question={t(`users.computer.confirm.${action}`, { name })}
+      onConfirm={() => dialog.commands.submit({ type: 'changeComputerObject', name, action })}
+      onClose={dialog.onClose}
+    />
   );
 }
