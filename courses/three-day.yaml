@@ -77,7 +77,7 @@ activities:
   - { lab: 29-after-the-alarm, day: 3, start: "10:00", minutes: 30, coach: false }
   - { lab: 33-all-lamps-green, day: 3, start: "10:40", minutes: 25, coach: false, hints: false }
   - { lab: 43-log-drive-filling-up, day: 3, start: "11:10", minutes: 30 }
-  - { lab: 47-deleted-computer-object, day: 3, start: "11:45", minutes: 30 }
+  - { lab: 47-failover-test, day: 3, start: "11:45", minutes: 30 }
   - { lab: 45-corrupt-database, day: 3, start: "13:00", minutes: 30 }
   - { lab: 37-half-an-hour, day: 3, start: "13:40", minutes: 35, coach: false, realTime: true }
   - { exam: exchange-clusters, day: 3, start: "14:30" }

@@ -8,7 +8,7 @@ import { button, fastForwardUntil, openConsole, windowByTitle } from '../support
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
-const LEVEL = '47-deleted-computer-object';
+const LEVEL = '47-failover-test';
 const SERVER_SCREEN = '.kvm-panel';
 
 /** Reads event 1207 and checks that the Computers container has no object for EVS1. */

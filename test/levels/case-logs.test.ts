@@ -24,8 +24,8 @@ describe('the logs at the start of a case', { timeout: 60_000 }, () => {
     ['31-half-the-house', 'log-drive', 'NODE2', 428, 112],
     ['31-half-the-house', 'dismounted', 'NODE2', 9539, undefined],
     ['32-every-second-click', 'both-stopped', 'WEB1', 6, undefined],
-    ['47-deleted-computer-object', 'deleted', 'NODE1', 1207, 8240],
-    ['47-deleted-computer-object', 'disabled', 'NODE2', 1207, 1331],
+    ['47-failover-test', 'deleted', 'NODE1', 1207, 8240],
+    ['47-failover-test', 'disabled', 'NODE2', 1207, 1331],
   ])('%s, variant %s: %s has event %i', (level, variant, node, eventId, status) => {
     const event = listWindowsEvents(startVariant(level, variant), node).findLast(
       (one) => one.eventId === eventId,

@@ -14,7 +14,7 @@ const online: Command = { type: 'onlineGroup', group: 'EVS1' };
 
 /** Reconnects the missing cable, and then runs each command at the given minute. */
 function play(variant: string, steps: readonly (readonly [minute: number, Command])[]): Session {
-  const session = startVariant('47-deleted-computer-object', variant);
+  const session = startVariant('47-failover-test', variant);
   const cables = session.level.reference.filter(({ command }) => command.type === 'connectCable');
   for (const [minute, command] of [...cables.map(({ command }) => [0, command] as const), ...steps]) {
     session.advanceTo(ms(minutes(minute)));

@@ -28,7 +28,7 @@ const excludedLevels = [
   '44-dial-tone-recovery',
   '45-corrupt-database',
   '46-roll-out-service-pack',
-  '47-deleted-computer-object',
+  '47-failover-test',
 ];
 /**
  * Levels whose objectives or later solution steps depend on group placement. Drills must move groups back.

@@ -82,9 +82,9 @@ export function FaultPanel({ game }: { readonly game: Game }) {
 /** Returns the current world, ignoring frames in which only the clock has advanced. */
 function useLastChangedWorld(session: Session): World {
   const world = useThrottledWorld(session);
-  const { entities, charts, surroundings, cluster, nlb } = world;
+  const { entities, charts, surroundings, cluster, nlb, directory } = world;
   // biome-ignore lint/correctness/useExhaustiveDependencies: these are the parts that faults depend on
-  return useMemo(() => world, [entities, charts, surroundings, cluster, nlb]);
+  return useMemo(() => world, [entities, charts, surroundings, cluster, nlb, directory]);
 }
 
 function report(verdict: Verdict, successText: string): void {

@@ -94,8 +94,10 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
   const program = findParameterPageId(resource.resourceType);
   if (program !== undefined)
     return <ResourceParameterForm page={program} parameters={parameters} onChange={set} />;
+  // A network name always has both of its options, even if they were never set.
+  const isName = resource.resourceType === 'Network Name';
   const flag = (key: 'enableNetbios' | 'requireDns' | 'requireKerberos') =>
-    parameters[key] === undefined ? null : (
+    parameters[key] === undefined && !(isName && key !== 'enableNetbios') ? null : (
       <CheckBox
         key={key}
         isChecked={parameters[key] ?? false}

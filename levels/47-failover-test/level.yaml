@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../../public/level.schema.json
-id: 47-deleted-computer-object
+id: 47-failover-test
 chapter: call
 course: { minutes: 20, difficulty: 3, skills: [diagnosis, windows, exchange], buildsOn: [27-not-arrived, 41-a-helping-hand] }
 weekday: monday
