@@ -104,11 +104,11 @@ const factIds = {
   'exchange.serviceDied': 'R-36',
   'exchange.checkFailed': 'R-35',
   'exchange.noDirectory': 'F-27',
-  'exchange.notInDomainServers': 'R-12',
-  'directory.accessDenied': 'V-85',
+  'exchange.notInDomainServers': 'O-31',
+  'directory.accessDenied': 'O-33',
   'exchange.versionMismatch': 'Y-18',
 } as const satisfies Readonly<
-  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'Y'}-${number}`>
+  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'O' | 'Y'}-${number}`>
 >;
 
 /** Returns a localized explanation of a cluster.log line type and the ID of the related fact. */

@@ -29,6 +29,20 @@ import type { ScrollbackEntry } from './terminal.ts';
 import { currentShellState, type TerminalControl, useTerminal } from './use-terminal.ts';
 import './command-prompt.css';
 
+/** Opens each console that a command starts, if it is installed. */
+function useStartedConsoles(
+  startedConsoles: readonly string[],
+  { session, node, openConsole }: Omit<ConsoleProps, 'world'>,
+): void {
+  const opened = useRef(startedConsoles.length); // Effects run again when a hidden desktop reappears.
+  useEffect(() => {
+    const started = startedConsoles.slice(opened.current);
+    opened.current = startedConsoles.length;
+    const installed = installedConsoles(session.level.tools, session.frame().world, node);
+    for (const id of installed.filter((tool) => started.includes(tool))) openConsole(id);
+  }, [startedConsoles, session, node, openConsole]);
+}
+
 /** A server's Command Prompt window. */
 export function CommandPrompt({ session, node, openConsole }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-prompt');
@@ -42,14 +56,7 @@ export function CommandPrompt({ session, node, openConsole }: ConsoleProps): Rea
   useEffect(() => {
     if (isOver) close();
   }, [isOver, close]);
-  const { startedConsoles } = terminal;
-  const opened = useRef(startedConsoles.length); // Effects run again when a hidden desktop reappears.
-  useEffect(() => {
-    const started = startedConsoles.slice(opened.current);
-    opened.current = startedConsoles.length;
-    const installed = installedConsoles(session.level.tools, session.frame().world, node);
-    for (const id of installed.filter((tool) => started.includes(tool))) openConsole(id);
-  }, [startedConsoles, session, node, openConsole]);
+  useStartedConsoles(terminal.startedConsoles, { session, node, openConsole });
   useInitialFocus(input);
   useLayoutEffect(() => {
     if (terminal.nextId > 0 && screen.current) screen.current.scrollTop = screen.current.scrollHeight;
