@@ -17,8 +17,8 @@ briefing:
     Vorgaben: Schließen Sie die Arbeiten bis 16:00 Uhr ab und halten Sie Unterbrechungen möglichst kurz. Die
     erste Sicherung zählt nur, wenn Sie sie vor dem Start von Setup und vor der Aktualisierung von EVS1
     erstellen. Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon
-    zweieinhalb Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Ist
-    bereits ein Knoten aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
+    zweieinhalb Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Wurde
+    ein Knoten schon vor Ihrer Ankunft aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, 300 Benutzer" }

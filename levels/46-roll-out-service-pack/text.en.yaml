@@ -15,7 +15,7 @@ briefing:
     Constraints: Finish by 4:00 PM. The first backup counts only if you take it before you run Setup or
     upgrade EVS1. Keep interruptions as short as possible. EVS1 cannot fail over while the nodes run different
     versions. The active node might fail as early as two and a half hours after the first node is updated, or
-    at 10:30 AM if a node has already been updated.
+    at 10:30 AM if a colleague updated a node before you arrived.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, 300 users" }

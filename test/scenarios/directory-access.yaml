@@ -198,3 +198,13 @@ cases:
       - expect: { event: 2102, on: A }
       - expect: { event: 2081, on: A }
       - expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 }
+
+  - id: F2-18-a-restarting-domain-controller-returns-automatically
+    cites: [F2-18, O-58]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
+    steps:
+      - fault: { kind: controllerRestart }
+      - within: { time: 5m, expect: { event: 2102, on: A } }
+      - always: { for: 20m, expect: { group: EVS1, state: Online, owner: A } }
+      - expect: { event: 2081, on: A }
+      - expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 }

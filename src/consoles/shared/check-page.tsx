@@ -31,7 +31,11 @@ export function PrerequisiteCheckPage({
   );
   return (
     <div className="k-stack">
-      <p role="status">{verdict.ok ? t('setup.checksOk') : t('setup.checksFailed')}</p>
+      <p role="status">
+        {verdict.ok
+          ? t(verdict.warnings.length === 0 ? 'setup.checksOk' : 'setup.checksWarn')
+          : t('setup.checksFailed')}
+      </p>
       <div className="k-checks">
         <TaskList label={t('setup.checks')} tasks={tasks} />
       </div>

@@ -23,6 +23,8 @@ export interface FailoverTest {
 /** The maximum duration of a failover test. A fault within this time of its start has interrupted it. */
 const MAX_TEST_MS = 180_000;
 
+const versionFailures: readonly string[] = ['evsNotUpgraded', 'exchangeOlder', 'exchangePartlyUpdated'];
+
 /**
  * Returns the downtime of the outage that a command started at `at`, or 0 if the cluster did not recover
  * automatically or the trainee also stopped the destination node.
@@ -48,7 +50,15 @@ function downtimeCausedBy(
       event.at >= at &&
       event.at < end.at,
   );
-  if (stoppedDestination) return 0;
+  // A move to a node with a different Exchange version is bound to fail, so it tests nothing (Y-18, Y-19).
+  const wasIncompatible = events.some(
+    (event) =>
+      event.type === 'resource.failed' &&
+      versionFailures.includes(event.data.reason) &&
+      event.at >= at &&
+      event.at < end.at,
+  );
+  if (stoppedDestination || wasIncompatible) return 0;
   const lost = ledger.entries
     .filter(({ cause, ...entry }) => entry.evs === evs && cause.kind === 'command' && cause.seq === seq)
     .filter(({ from, to }) => from >= at && to <= end.at);

@@ -14,6 +14,7 @@ import {
 } from './computer-facts.ts';
 import { computerMachine } from './computer-machine.ts';
 import { findComputerByDevice, nicsOf } from './computers.ts';
+import { isControllerRestarting, restartController } from './directory/controllers.ts';
 import { renewComputerToken } from './directory/exchange-groups.ts';
 import { applyGroupPolicy } from './directory/group-policy.ts';
 import { failRunningJobs } from './failed-jobs.ts';
@@ -128,6 +129,7 @@ const powerEffects: Readonly<Record<string, MachineActionHandler>> = {
   poweredOn: (tx, chartId) => {
     const device = tx.get('device', deviceIdFromChartId(chartId));
     tx.emit('device.poweredOn', device.id, { device: device.name });
+    if (isControllerRestarting(tx.world, device.id)) restartController(tx, device.id);
     notifyComputer(tx, chartId, 'POWER_ON');
   },
   poweredOff: (tx, chartId) => {

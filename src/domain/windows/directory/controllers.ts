@@ -27,12 +27,12 @@ const RESTART_MS = minutes(13);
 export const isControllerRestarting = ({ surroundings }: World, device: DeviceId): boolean =>
   surroundings.restartingControllers?.includes(device) === true;
 
+/** Begins the restart. One that is already in progress starts over, as it does after a power cycle. */
 export function restartController(tx: Tx, device: DeviceId): void {
-  if (isControllerRestarting(tx.world, device)) return;
-  tx.setSurroundings({
-    restartingControllers: [...(tx.world.surroundings.restartingControllers ?? []), device],
-  });
-  tx.schedule('controllers', { type: 'RESTARTED', device }, RESTART_MS);
+  const { restartingControllers = [] } = tx.world.surroundings;
+  tx.setSurroundings({ restartingControllers: [...new Set([...restartingControllers, device])] });
+  tx.cancel('controllers', device);
+  tx.schedule('controllers', { type: 'RESTARTED', device }, RESTART_MS, device);
 }
 
 export function finishControllerRestart(tx: Tx, { device }: QueuedEvent): void {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Command, World } from '#domain';
+import { type Command, canReachDomainController, listFailoverTests, nodeId, type World } from '#domain';
 import { hours, minutes } from '#kernel';
 import { DatabaseLab } from '../../../support/database-lab.ts';
 
@@ -32,5 +32,27 @@ describe.each(Object.keys(faults) as (keyof typeof faults)[])('the latent fault 
     const totals = minutesByCause(lab.run(trigger).wait(hours(2)).world);
     expect(totals[name]).toBeLessThan(5);
     expect(totals[fault]).toBeGreaterThan(115);
+  });
+});
+
+describe('a domain controller restart', () => {
+  it('starts over after a power cycle', () => {
+    const lab = new DatabaseLab()
+      .run({ type: 'injectFault', fault: 'controllerRestart', target: { kind: 'device', device: 'DC' } })
+      .wait(minutes(10))
+      .run({ type: 'holdPowerButton', device: 'DC' }, { type: 'pressPowerButton', device: 'DC' });
+    expect(canReachDomainController(lab.wait(minutes(10)).world, nodeId('A'))).toBe(false);
+    expect(canReachDomainController(lab.wait(minutes(5)).world, nodeId('A'))).toBe(true);
+  });
+});
+
+describe('a move to a node with another service pack', () => {
+  it('is not a failover test', () => {
+    const move = { type: 'moveGroup', group: 'EVS1', to: 'B' } as const;
+    expect(listFailoverTests(new DatabaseLab().run(move).wait(hours(1)).world)).toHaveLength(1);
+    const lab = new DatabaseLab()
+      .run({ type: 'installExchangeServicePack', node: 'B', pack: 2 })
+      .wait(hours(1));
+    expect(listFailoverTests(lab.run(move).wait(hours(1)).world)).toEqual([]);
   });
 });
