@@ -131,6 +131,14 @@ function reportMountPoint(tx: Tx, chartId: string, { id, parameters }: Resource)
   tx.emit('resource.mountPointInvalid', id, { ...names(tx, chartId), path }, 'error');
 }
 
+/** Updates a name's computer object, or logs that no domain controller was found to do so (V-47, V-48). */
+function updateOwnComputerObject(tx: Tx, chartId: string): void {
+  const { resource, group } = rowOf(tx.world, chartId);
+  if (canReachDomainController(tx.world, group.owner)) ensureComputerObject(tx, resource);
+  else if (resource.parameters.requireKerberos === true)
+    tx.emit('resource.noComputerObject', resource.id, { ...names(tx, chartId), existed: true }, 'warning');
+}
+
 /** Applies the effects of coming online, and starts any dependents that should be online. */
 function cameOnline(tx: Tx, chartId: string): void {
   const { resource, group } = rowOf(tx.world, chartId);
@@ -140,8 +148,7 @@ function cameOnline(tx: Tx, chartId: string): void {
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
     tx.patch('resource', resource.id, { replayMs: 0, hangLimitMs });
   reportMountPoint(tx, chartId, resource);
-  if (resource.resourceType === 'Network Name' && canReachDomainController(tx.world, group.owner))
-    ensureComputerObject(tx, resource);
+  if (resource.resourceType === 'Network Name') updateOwnComputerObject(tx, chartId);
   if (resource.resourceType === 'Network Name' && tx.world.surroundings.dnsDown)
     // DNS registration failed, but it is not required, so the name stays online (F-23).
     tx.emit('resource.dnsNotRegistered', resource.id, { ...names(tx, chartId), required: false }, 'warning');
