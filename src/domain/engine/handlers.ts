@@ -139,7 +139,7 @@ export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
   faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
   colleagues: runColleagueAction,
   directory: tickDirectoryOutage,
-  controllers: finishControllerRestart,
+  controllers: (tx, event) => finishControllerRestart(tx, event.device as DeviceId),
   policy: handlePolicyTimer,
   loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
   nlb: handleNlbTimer,

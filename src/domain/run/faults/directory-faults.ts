@@ -10,6 +10,7 @@ import {
 } from '../../windows/commands/directory-support.ts';
 import {
   findControllerByName,
+  finishControllerRestart,
   isControllerRestarting,
   restartController,
 } from '../../windows/directory/controllers.ts';
@@ -86,6 +87,10 @@ const controllerRestartFault: FaultSpec = {
   inject(tx, hit) {
     const controller = findControllerByName(tx.world, hit);
     if (controller !== undefined) restartController(tx, controller.device);
+  },
+  heal(tx, hit) {
+    const controller = findControllerByName(tx.world, hit);
+    if (controller !== undefined) finishControllerRestart(tx, controller.device);
   },
   healed(world, hit) {
     const controller = findControllerByName(world, hit);

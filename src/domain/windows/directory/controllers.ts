@@ -1,4 +1,4 @@
-import { minutes, type QueuedEvent } from '#kernel';
+import { minutes } from '#kernel';
 import type { DeviceId } from '../../core/ids.ts';
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -35,7 +35,8 @@ export function restartController(tx: Tx, device: DeviceId): void {
   tx.schedule('controllers', { type: 'RESTARTED', device }, RESTART_MS, device);
 }
 
-export function finishControllerRestart(tx: Tx, { device }: QueuedEvent): void {
+export function finishControllerRestart(tx: Tx, device: DeviceId): void {
+  tx.cancel('controllers', device);
   const { restartingControllers = [] } = tx.world.surroundings;
   tx.setSurroundings({ restartingControllers: restartingControllers.filter((one) => one !== device) });
 }
