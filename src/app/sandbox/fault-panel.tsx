@@ -12,12 +12,7 @@ import { showNotice } from '../rack-room/notices.ts';
 import { useStore } from '../store/external-store.ts';
 import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { useFaultScope } from './fault-scope.tsx';
-import {
-  type ActiveFault,
-  isAwaitingWindows,
-  listActiveFaults,
-  needsDatabaseRecovery,
-} from './faults/active-faults.ts';
+import { type ActiveFault, findManualRepair, listActiveFaults } from './faults/active-faults.ts';
 import { injectFaults, repairFault } from './faults/fault-commands.ts';
 import { listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
@@ -56,9 +51,9 @@ export function FaultPanel({ game }: { readonly game: Game }) {
                 </span>
                 {formatFault(world, fault)}
               </span>
-              {isAwaitingWindows(world, fault) || needsDatabaseRecovery(fault) ? (
+              {findManualRepair(world, fault) !== undefined ? (
                 <p className="side-quiet">
-                  {t(needsDatabaseRecovery(fault) ? 'faults.recoverDatabase' : 'faults.diskReplaced')}
+                  {t(`faults.${findManualRepair(world, fault) ?? 'diskReplaced'}`)}
                 </p>
               ) : (
                 <button

@@ -20,9 +20,9 @@ import type { Session } from '#session';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import {
+  findManualRepair,
   isAwaitingWindows,
   listActiveFaults,
-  needsDatabaseRecovery,
 } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from '../../../src/app/sandbox/faults/fault-offers.ts';
@@ -45,9 +45,24 @@ const start = (id: (typeof designIds)[number]): Session => starts.get(id)?.fork(
 
 function repairAll(session: Session): void {
   for (const fault of listActiveFaults(worldOf(session)))
-    if (needsDatabaseRecovery(fault))
+    if (findManualRepair(worldOf(session), fault) === 'finishUpdate') finishUpdate(session);
+    else if (findManualRepair(worldOf(session), fault) === 'recoverDatabase')
       repairDatabase(session, fault.target.kind === 'evs' ? fault.target.evs : '');
     else expect(repairFault(session, fault), fault.id).toMatchObject({ ok: true });
+}
+
+/** Follows the panel's advice for a partial update. The servers stay offline until every node is updated. */
+function finishUpdate(session: Session): void {
+  wait(session, 3600);
+  const servers = rows(worldOf(session), 'evs').map(({ name }) => name);
+  for (const group of servers) session.submit({ type: 'offlineGroup', group });
+  for (const { name: node } of listClusterNodes(worldOf(session)))
+    if (session.submit({ type: 'installExchangeServicePack', node, pack: 2 }).ok) wait(session, 3600);
+  for (const name of servers)
+    expect(
+      session.submit({ type: 'upgradeVirtualServer', resource: `${name} System Attendant` }),
+    ).toMatchObject({ ok: true });
+  for (const group of servers) session.submit({ type: 'onlineGroup', group });
 }
 
 /** Follows the panel's advice for a corrupt database. */
@@ -85,7 +100,6 @@ describe.each(designIds)('faults in the %s design', (id) => {
       const name = JSON.stringify(offer);
       expect(injectFaults(session, offer), name).toMatchObject({ ok: true });
       const expected = recoversAutomatically(worldOf(session), offer) ? [] : offer.map(({ fault }) => fault);
-      kind === 'monitorCrash' || kind === 'serviceCrash' ? [] : offer.map(({ fault }) => fault);
       expect(
         listActiveFaults(worldOf(session)).map(({ fault }) => fault),
         name,

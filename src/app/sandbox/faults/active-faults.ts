@@ -96,6 +96,14 @@ export function isAwaitingWindows(world: World, { fault, target }: FaultOnTarget
   return fault === 'systemDisk' && node?.systemDisk === 'blank';
 }
 
-/** Whether only a restore or a database repair, which the user must carry out, removes the fault. */
-export const needsDatabaseRecovery = ({ fault }: FaultOnTarget): boolean =>
-  fault === 'badPage' || fault === 'storeDamaged';
+type ManualRepair = 'recoverDatabase' | 'finishUpdate' | 'diskReplaced';
+
+const manualRepairs: Partial<Record<FaultKind, ManualRepair>> = {
+  badPage: 'recoverDatabase',
+  storeDamaged: 'recoverDatabase',
+  partialUpdate: 'finishUpdate',
+};
+
+/** Returns the work that the user must carry out to remove the fault, or undefined if the panel can repair it. */
+export const findManualRepair = (world: World, fault: FaultOnTarget): ManualRepair | undefined =>
+  isAwaitingWindows(world, fault) ? 'diskReplaced' : manualRepairs[fault.fault];

@@ -69,6 +69,7 @@ function listAllFaults(world: World): readonly FaultOnTarget[] {
 function canTakeEffect(world: World, { fault, target }: FaultOnTarget): boolean {
   const hit = findAffectedObjectName(world, fault, target);
   if (hit === null || isFaultPresent(world, fault, hit)) return false;
+  if (faultSpecs[fault].appliesTo?.(world, hit) === false) return false;
   const node = findNodeByName(world, hit);
   if (node !== undefined && clusterServiceFaults.includes(fault))
     return isRunningAsClusterMember(world, node.id);
