@@ -16,9 +16,10 @@ steps:
 
   # While the domain controller restarts, the correct response is to wait (O-58, O-59).
 
-  - { for: node1-path, name: cable, wait: 2m, do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: ARRAY1/b0 } }
-  - { for: node2-path, name: cable, wait: 2m, do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: ARRAY1/a1 } }
-  - { for: node1-feed, name: cable, wait: 2m, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
-  - { for: node2-feed, name: cable, wait: 2m, do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: PDU-A/out2 } }
-  - { for: array-feed, name: cable, wait: 2m, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
-  - { for: heartbeat, name: cable, wait: 2m, do: { type: connectCable, cableKind: crossover, from: NODE1/nic2, to: NODE2/nic2 } }
+  # Connect the missing cable while EVS1 is starting.
+  - { for: node1-path, name: cable, wait: 20s, do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: ARRAY1/b0 } }
+  - { for: node2-path, name: cable, wait: 20s, do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: ARRAY1/a1 } }
+  - { for: node1-feed, name: cable, wait: 20s, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
+  - { for: node2-feed, name: cable, wait: 20s, do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: PDU-A/out2 } }
+  - { for: array-feed, name: cable, wait: 20s, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
+  - { for: heartbeat, name: cable, wait: 20s, do: { type: connectCable, cableKind: crossover, from: NODE1/nic2, to: NODE2/nic2 } }

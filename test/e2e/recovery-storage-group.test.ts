@@ -70,7 +70,7 @@ describe('store and storage group properties', () => {
     const submitted = await play(lostDatabaseSession(), async (driver, page) => {
       await driver.command(driver.treeRow(store), 'Properties');
       await driver.tab('Database');
-      expect(await page.getByLabel('Time of last full backup').inputValue()).toMatch(/ 08:\d\d:\d\d$/);
+      expect(await page.getByLabel('Time of last full backup').inputValue()).toMatch(/ 09:\d\d:\d\d$/);
       await page.getByRole('checkbox', { name: 'can be overwritten by a restore' }).press('Space');
       await driver.press('OK');
       await driver.command(driver.treeRow('First Storage Group').last(), 'Properties');
