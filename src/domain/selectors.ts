@@ -108,7 +108,11 @@ export * from './windows/components.ts';
 export * from './windows/computers.ts';
 export * from './windows/device-status.ts';
 export * from './windows/directory/controllers.ts';
-export { hasExchangeGroupToken, listExchangeGroupMembers } from './windows/directory/exchange-groups.ts';
+export {
+  hasExchangeGroupToken,
+  listExchangeGroupMembers,
+  toPlainMemberName,
+} from './windows/directory/exchange-groups.ts';
 export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/directory/group-policy.ts';
 export { policyScopes } from './windows/directory/world.ts';
 export * from './windows/editions.ts';

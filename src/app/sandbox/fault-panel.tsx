@@ -43,31 +43,31 @@ export function FaultPanel({ game }: { readonly game: Game }) {
         <p className="side-quiet">{t('faults.noneActive')}</p>
       ) : (
         <ul className="sandbox-list" aria-labelledby="sandbox-active">
-          {active.map((fault) => (
-            <li key={formatFault(world, fault)}>
-              <span>
-                <span className="sandbox-fault-mark" aria-hidden="true">
-                  ▲{' '}
+          {active
+            .map((fault) => ({ fault, manualRepair: findManualRepair(world, fault) }))
+            .map(({ fault, manualRepair }) => (
+              <li key={formatFault(world, fault)}>
+                <span>
+                  <span className="sandbox-fault-mark" aria-hidden="true">
+                    ▲{' '}
+                  </span>
+                  {formatFault(world, fault)}
                 </span>
-                {formatFault(world, fault)}
-              </span>
-              {findManualRepair(world, fault) !== undefined ? (
-                <p className="side-quiet">
-                  {t(`faults.${findManualRepair(world, fault) ?? 'diskReplaced'}`)}
-                </p>
-              ) : (
-                <button
-                  type="button"
-                  className="app-button"
-                  data-size="small"
-                  aria-label={`${t('faults.repair')}: ${formatFault(world, fault)}`}
-                  onClick={() => repair(fault)}
-                >
-                  {t('faults.repair')}
-                </button>
-              )}
-            </li>
-          ))}
+                {manualRepair !== undefined ? (
+                  <p className="side-quiet">{t(`faults.${manualRepair}`)}</p>
+                ) : (
+                  <button
+                    type="button"
+                    className="app-button"
+                    data-size="small"
+                    aria-label={`${t('faults.repair')}: ${formatFault(world, fault)}`}
+                    onClick={() => repair(fault)}
+                  >
+                    {t('faults.repair')}
+                  </button>
+                )}
+              </li>
+            ))}
         </ul>
       )}
     </section>

@@ -1,5 +1,5 @@
 import type { FaultKind, World } from '#domain';
-import { findNodeByName, hasSystemManager } from '#domain/selectors';
+import { findNodeByName, hasSystemManager, memoizeByIdentity } from '#domain/selectors';
 import type { ConsoleId } from '#levels';
 
 /** The conditions for the consoles that are not installed on every server. */
@@ -21,17 +21,11 @@ const consolesByFault: Readonly<Record<string, readonly ConsoleId[]>> = {
 } satisfies Partial<Record<FaultKind, readonly ConsoleId[]>>;
 
 /** The desktop asks on every frame, so the events are searched only when they have changed. */
-const repairConsolesCache = new WeakMap<World['events'], readonly ConsoleId[]>();
-
-function listRepairConsoles({ events }: World): readonly ConsoleId[] {
-  const ids =
-    repairConsolesCache.get(events) ??
-    events
-      .filter((event) => event.type === 'fault.struck')
-      .flatMap(({ data }) => consolesByFault[data.faultKind] ?? []);
-  repairConsolesCache.set(events, ids);
-  return ids;
-}
+const listRepairConsoles = memoizeByIdentity((events: World['events']) =>
+  events
+    .filter((event) => event.type === 'fault.struck')
+    .flatMap(({ data }) => consolesByFault[data.faultKind] ?? []),
+);
 
 /** Lists the consoles on a server: those of the level that are installed, and any that a fault requires. */
 export function installedConsoles(
@@ -39,6 +33,6 @@ export function installedConsoles(
   world: World,
   node: string,
 ): readonly ConsoleId[] {
-  const ids = new Set([...allowed, ...listRepairConsoles(world)]);
+  const ids = new Set([...allowed, ...listRepairConsoles(world.events)]);
   return [...ids].filter((id) => installConditions[id]?.(world, node) !== false);
 }

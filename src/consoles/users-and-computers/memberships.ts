@@ -1,6 +1,6 @@
 import { toCanonicalAccountName } from '#content';
 import type { CommandOf, DomainAdministratorGroup, ExchangeGroup, World } from '#domain';
-import { domainAdministratorGroups, rows, sameName } from '#domain/selectors';
+import { domainAdministratorGroups, rows, sameName, toPlainMemberName } from '#domain/selectors';
 import { translate } from '#i18n';
 
 /** Converts a typed group name to the form that commands use. Unknown names are only trimmed. */
@@ -29,7 +29,7 @@ export function listExchangeGroupCandidates(world: World, group: ExchangeGroup):
 
 /** Converts a typed name such as `corp\node1$` to the candidate's spelling. Unknown names are only trimmed. */
 export function normalizeExchangeGroupMember(candidates: readonly string[], typed: string): string {
-  const name = typed.trim().replace(/^[^\\]*\\|\$$/g, '');
+  const name = toPlainMemberName(typed);
   return candidates.find((candidate) => sameName(candidate, name)) ?? typed.trim();
 }
 

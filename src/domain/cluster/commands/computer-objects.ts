@@ -3,6 +3,7 @@ import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
 import {
   checkDomainAdmin,
   type SourceComputerFields,
@@ -57,9 +58,7 @@ export const createComputerObject: CommandSpec<CreateComputerObject> = {
   query: (world, { name, ...origin }) =>
     runChecks([
       () => checkDomainAdmin(world, origin),
-      () => rejectIf(name === '', 'name.empty'),
-      () => rejectIf(name.length > 15, 'name.tooLong', { longest: 15 }),
-      () => rejectIf(!/^[A-Za-z0-9-]+$/.test(name), 'name.invalidCharacters', { name }),
+      () => checkNetbiosName(name),
       () => checkNameFree(world, name),
     ]),
   execute(tx, { name, grantsPermissions }) {

@@ -12,6 +12,9 @@ export function listExchangeGroupMembers(world: World, group: ExchangeGroup): re
   return rows(world, 'node').flatMap(({ name, exchange }) => (exchange === null ? [] : [name]));
 }
 
+/** Removes the domain prefix and a computer account's dollar sign, as in `CORP\NODE1$`. */
+export const toPlainMemberName = (typed: string): string => typed.trim().replace(/^[^\\]*\\|\$$/g, '');
+
 export const isExchangeGroupMember = (world: World, group: ExchangeGroup, name: string): boolean =>
   listExchangeGroupMembers(world, group).some((member) => sameName(member, name));
 

@@ -9,7 +9,7 @@ import {
   sourceComputerSchemaFields,
 } from '../../commands/directory-support.ts';
 import { type ExchangeGroup, exchangeGroups } from '../../principals.ts';
-import { isExchangeGroupMember, setExchangeGroupMember } from '../exchange-groups.ts';
+import { isExchangeGroupMember, setExchangeGroupMember, toPlainMemberName } from '../exchange-groups.ts';
 
 /** Adds a computer or Exchange Domain Servers to an Exchange group, or removes it (O-30, O-31). */
 export interface SetExchangeGroupMembership extends SourceComputerFields {
@@ -19,12 +19,9 @@ export interface SetExchangeGroupMembership extends SourceComputerFields {
   readonly isMember: boolean;
 }
 
-/** Returns the member's name as Active Directory spells it. A computer account can end in a dollar sign. */
+/** Returns the member's name as Active Directory spells it. */
 function findMemberName(world: World, { group, member }: SetExchangeGroupMembership): string | undefined {
-  const name = member
-    .trim()
-    .replace(/^[^\\]*\\/, '')
-    .replace(/\$$/, '');
+  const name = toPlainMemberName(member);
   const [nested] = exchangeGroups;
   if (group !== nested && sameName(name, nested)) return nested;
   const node = findNodeByName(world, name);
