@@ -107,7 +107,7 @@ function columnsOf(rows: readonly ListRow[], t: Translate): readonly ListColumn<
     width: 140,
   };
   return [
-    { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: hasSource ? 190 : 230 },
+    { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: 250 },
     { id: 'setting', label: t('policy.setting'), text: (row) => row.setting },
     ...(hasSource ? [source] : []),
   ];
