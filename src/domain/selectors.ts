@@ -27,6 +27,7 @@ export {
   decideFailureResponse,
   findLastFailureReason,
 } from './cluster/resources/restart-policy.ts';
+export { findVolumeCheck } from './cluster/resources/volume-checks.ts';
 export * from './cluster/states.ts';
 export * from './cluster/stopped-cluster.ts';
 export {
@@ -55,6 +56,7 @@ export {
   isMailAwaitingDirectoryLookup,
 } from './exchange/directory-outage.ts';
 export * from './exchange/disk-stalls.ts';
+export { isDiskIoSlow } from './exchange/disk-stalls.ts';
 export * from './exchange/exchange-resources.ts';
 export * from './exchange/exchange-servers.ts';
 export * from './exchange/free-space.ts';
@@ -70,6 +72,7 @@ export { buildMaintenanceSchedule } from './goexchange/commands/plan-maintenance
 export { predictMaintenanceRunStatus } from './goexchange/readiness.ts';
 export * from './goexchange/scripts.ts';
 export * from './hardware/devices.ts';
+export { getDiskSignature, getExpectedSignature, isSignatureRecognized } from './hardware/disk-signatures.ts';
 export * from './hardware/fibre-channel-loops.ts';
 export * from './hardware/parts.ts';
 export * from './records/cluster-log.ts';

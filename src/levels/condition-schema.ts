@@ -78,6 +78,11 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('mailRecovered'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('kerberosWorking'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('directoryAvailable'), evs: evsNameSchema }),
+  z.strictObject({
+    kind: z.literal('volumeReady'),
+    letter: z.string().regex(/^[C-Z]$/),
+    minSizeMb: z.int().positive().optional(),
+  }),
   z.strictObject({ kind: z.literal('logSpaceFree'), evs: evsNameSchema }),
 ]);
 

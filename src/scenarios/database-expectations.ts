@@ -60,7 +60,7 @@ export function checkStoreBackup(
 
 function programOf(job: Job): string | null {
   if (job.jobKind === 'databaseTool') return getToolProgram(job.payload.tool);
-  return job.jobKind === 'repairVolume' ? 'chkdsk' : null;
+  return job.jobKind === 'repairVolume' || job.jobKind === 'checkVolume' ? 'chkdsk' : null;
 }
 
 export function checkRunningProgram(

@@ -36,7 +36,9 @@ export const databaseExpectationFields = {
   shutdown: z.enum(['clean', 'dirty']).optional(),
   mail: z.enum(['all', 'partLost', 'none']).optional(),
   running: z.enum(['eseutil', 'isinteg', 'chkdsk']).optional(),
-  complaint: z.enum(['noMailbox', 'mailGone', 'passwordPrompt', 'noNewMail', 'newColleague']).optional(),
+  complaint: z
+    .enum(['noMailbox', 'mailGone', 'passwordPrompt', 'noNewMail', 'newColleague', 'slow'])
+    .optional(),
 };
 
 export type StoreBackupStep = z.output<typeof storeBackupSchema>;

@@ -42,6 +42,17 @@ export const diskStepSchema = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('delete'), node: name, disk }),
   z.strictObject({ do: z.literal('convert'), node: name, disk, to: z.enum(['basic', 'dynamic', 'mbr']) }),
   z.strictObject({ do: z.literal('toNtfs'), node: name, disk }),
+  z.strictObject({ do: z.literal('extend'), node: name, disk }),
+  z.strictObject({ do: z.literal('writeSignature'), node: name, disk }),
+]);
+
+/** A LUN, identified by its disk number or by the name of its Physical Disk resource. */
+const lun = z.union([disk, name]);
+
+/** An action on the storage array. */
+export const arrayStepSchema = z.discriminatedUnion('do', [
+  z.strictObject({ do: z.literal('grow'), disk: lun, by: sizeSchema }),
+  z.strictObject({ do: z.literal('replace'), disk: lun }),
 ]);
 
 /** The `expect` fields for volumes, CPU utilization and risks. */
@@ -57,3 +68,4 @@ export const environmentExpectationFields = {
 };
 
 export type DiskStep = z.output<typeof diskStepSchema>;
+export type ArrayStep = z.output<typeof arrayStepSchema>;

@@ -4,20 +4,43 @@ import {
   findNodeByName,
   findResourceByName,
   freeDiskSpaceMb,
+  getDiskSignature,
+  getExpectedSignature,
   listCurrentRiskReasons,
   listNodesWithDiskMounted,
   rows,
   volumeAccessPath,
   type World,
 } from '#domain';
-import type { DiskStep } from './disk-schema.ts';
+import type { ArrayStep, DiskStep } from './disk-schema.ts';
 import type { ExpectationCheckResult } from './hardware.ts';
 import { omitUndefined } from './properties.ts';
 import type { Expectation } from './scenario-schema.ts';
 import { scenarioSizeToMb } from './sizes.ts';
 
+/** Returns the signature that a resource misses on the disk, or the disk's own if none does. */
+function findWantedSignature(world: World, number: number): string {
+  const disk = rows(world, 'disk').find((row) => row.number === number);
+  if (disk === undefined) return '';
+  const own = getDiskSignature(disk);
+  const expected = rows(world, 'resource')
+    .filter(({ parameters }) => parameters.disk === disk.id)
+    .map(({ parameters }) => getExpectedSignature(world, parameters));
+  return expected.find((signature) => signature !== own) ?? own;
+}
+
+export function arrayStepToCommand(step: ArrayStep, world: World): Command {
+  const disk =
+    typeof step.disk === 'number'
+      ? step.disk
+      : (world.entities.disk[findResourceByName(world, step.disk)?.parameters.disk ?? 'disk:']?.number ?? 0);
+  return step.do === 'grow'
+    ? { type: 'growArrayDisk', disk, byMb: scenarioSizeToMb(step.by) }
+    : { type: 'replaceArrayDisk', disk };
+}
+
 /** Converts a Disk Management step to a command. */
-export function diskStepToCommand(step: DiskStep): Command {
+export function diskStepToCommand(step: DiskStep, world: World): Command {
   const { node, disk } = step;
   if (step.do === 'format') {
     const { fileSystem = 'NTFS', letter = '', folder } = step;
@@ -35,7 +58,10 @@ export function diskStepToCommand(step: DiskStep): Command {
   if (step.do === 'letter') return { type: 'changeDriveLetter', node, disk, letter: step.letter };
   if (step.do === 'mount') return { type: 'addMountPoint', node, disk, path: step.folder };
   if (step.do === 'convert') return { type: 'convertDisk', node, disk, to: step.to };
+  if (step.do === 'writeSignature')
+    return { type: 'writeDiskSignature', node, disk, signature: findWantedSignature(world, disk) };
   const types = {
+    extend: 'extendVolume',
     initialise: 'initialiseDisk',
     unmount: 'removeMountPoint',
     delete: 'deleteVolume',

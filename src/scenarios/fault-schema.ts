@@ -58,6 +58,7 @@ export const isControllerFault = (kind: ScenarioFaultKind): boolean =>
 
 export function requiredFaultFields(faultKind: ScenarioFaultKind): readonly Field[] {
   const spec = Object.entries(faultSpecs).find(([kind]) => kind === faultKind)?.[1];
-  if (spec === undefined || isControllerFault(faultKind)) return fieldsOfLabFaults[faultKind] ?? [];
+  if (spec === undefined || isControllerFault(faultKind) || spec.targets === 'storageArrays')
+    return fieldsOfLabFaults[faultKind] ?? [];
   return [...fieldsByTarget[spec.hits[0]], ...(spec.needs ?? [])];
 }

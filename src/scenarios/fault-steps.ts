@@ -47,7 +47,11 @@ const targetBuilders: {
   port: (fault, { plan }) => ({ kind: 'port', port: portOf(plan, fault) }),
   device: ({ network = '' }) => ({ kind: 'device', device: getNetworkSwitchName(network) }),
   disk: (fault, { world }) => ({ kind: 'disk', letter: letterOf(world, fault) }),
-  resource: ({ resource = '', seenBy }) => ({ kind: 'resource', resource, ...omitUndefined({ seenBy }) }),
+  resource: ({ resource = '', seenBy, node, takes }) => ({
+    kind: 'resource',
+    resource,
+    ...omitUndefined({ seenBy, node, takesMs: takes === undefined ? undefined : timeSpanToMs(takes) }),
+  }),
   network: ({ network = '', between }) => ({ kind: 'network', network, ...omitUndefined({ between }) }),
   evs: ({ evs = '', takes, storageGroup, store, writes }) => ({
     kind: 'evs',
@@ -80,6 +84,8 @@ function toEngineFault(
       return createDeviceFailureFault(getDevicePowerStripName(fault.node ?? ''));
     case 'array':
       return createDeviceFailureFault(STORAGE_ARRAY_NAME);
+    case 'cacheBattery':
+      return { fault: fault.kind, target: { kind: 'device', device: STORAGE_ARRAY_NAME } };
     case 'domainController':
       return createDeviceFailureFault(fault.node ?? '');
     case 'controllerRestart':

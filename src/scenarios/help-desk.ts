@@ -3,6 +3,7 @@ import {
   countAffectedEvsUsers,
   countEmptyMailboxes,
   type ExchangeVirtualServer,
+  isDiskIoSlow,
   isMailAwaitingDirectoryLookup,
   isProtocolAvailable,
   listUsersWithoutAddress,
@@ -28,6 +29,7 @@ const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualSe
     mailServiceState(world, evs.id) === 'up' &&
     (isMailAwaitingDirectoryLookup(evs) ||
       !isProtocolAvailable(world, evs.id, 'Microsoft Exchange SMTP Server Instance')),
+  slow: (world, evs) => mailServiceState(world, evs.id) === 'up' && isDiskIoSlow(world, evs),
   newColleague: (world, evs) => listUsersWithoutAddress(world, evs.id).length > 0,
 };
 

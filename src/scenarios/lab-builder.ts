@@ -1,6 +1,7 @@
 import {
   type Command,
   type CommandOf,
+  findDiskResource,
   findGroupByName,
   findNodeByName,
   findResourceByName,
@@ -329,8 +330,9 @@ function defaultParameters(
   if (type === 'Network Name') return { networkName: name.replaceAll(/[^A-Za-z0-9-]/g, '').slice(0, 15) };
   if (type !== 'Physical Disk') return programParameters[type]?.(name) ?? {};
   if (disk !== undefined) return { disk };
-  const taken = rows(world, 'resource').map(({ parameters }) => parameters.disk);
-  const free = rows(world, 'disk').filter(({ id, number }) => number > 1 && !taken.includes(id));
+  const free = rows(world, 'disk').filter(
+    ({ id, number }) => number > 1 && findDiskResource(world, id) === undefined,
+  );
   return { disk: free[before]?.volume?.letter ?? '' };
 }
 

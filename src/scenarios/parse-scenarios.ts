@@ -184,6 +184,8 @@ class ScenarioChecker {
     if (create !== undefined) this.#checkCreation(create, [...at, 'create']);
     this.#reportIfUnknownName('resource', addDependency?.from, [...at, 'addDependency', 'from']);
     this.#reportIfUnknownName('resource', addDependency?.on, [...at, 'addDependency', 'on']);
+    for (const key of ['resource', 'by'] as const)
+      this.#reportIfUnknownName('resource', step.recoverDisk?.[key], [...at, 'recoverDisk', key]);
     for (const key of [
       'pause',
       'resume',
@@ -194,6 +196,7 @@ class ScenarioChecker {
       'shutdown',
       'reboot',
       'stopTool',
+      'stopCheck',
     ] as const)
       this.#reportIfUnknownName('node', step[key], [...at, key]);
     this.#reportIfUnknownName(

@@ -3,7 +3,7 @@ import { exchangePrerequisiteComponents, windowsEditions } from '#domain';
 import { examObjectiveIds, timeOfDayPattern } from '#levels';
 import { accountStepFields } from './account-schema.ts';
 import { filesStepSchema, storeBackupSchema, storeRestoreSchema } from './database-schema.ts';
-import { diskStepSchema, nonClusterGivenFields, sizeSchema } from './disk-schema.ts';
+import { arrayStepSchema, diskStepSchema, nonClusterGivenFields, sizeSchema } from './disk-schema.ts';
 import { expectSchema } from './expectation-schema.ts';
 import { faultSchema } from './fault-schema.ts';
 import { goExchangeStepFields } from './goexchange-schema.ts';
@@ -215,6 +215,9 @@ const simpleStep = {
   systemManager: systemManagerStepSchema.optional(),
   nlb: nlbStepSchema.optional(),
   disks: diskStepSchema.optional(),
+  array: arrayStepSchema.optional(),
+  recoverDisk: z.strictObject({ resource: name, by: name }).optional(),
+  stopCheck: name.optional(),
   create: createSchema.optional(),
   delete: z.strictObject({ resource: name.optional(), group: name.optional() }).optional(),
   removeEvs: name.optional(),

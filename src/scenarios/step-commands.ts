@@ -10,7 +10,7 @@ import {
 import { accountStepHandlers, getCurrentPassword } from './account-steps.ts';
 import { nlbStepToCommands } from './build-nlb.ts';
 import { filesCommand, storeBackupCommand, storeRestoreCommand } from './database-steps.ts';
-import { diskStepToCommand } from './disk-steps.ts';
+import { arrayStepToCommand, diskStepToCommand } from './disk-steps.ts';
 import { createDeviceFailureFault, injectFaultCommands, repairCommands } from './fault-steps.ts';
 import { goExchangeStepHandlers } from './goexchange-steps.ts';
 import {
@@ -115,7 +115,10 @@ const stepHandlers: StepHandlers = {
   ],
   move: ({ group, to }) => [{ type: 'moveGroup', group, to: to === 'best' ? '' : to }],
   systemManager: (action, { plan, world }) => [systemManagerCommand(action, plan.nodes[0] ?? '', world)],
-  disks: (step) => [diskStepToCommand(step)],
+  disks: (step, { world }) => [diskStepToCommand(step, world)],
+  array: (step, { world }) => [arrayStepToCommand(step, world)],
+  recoverDisk: (step) => [{ type: 'replaceDiskResource', ...step }],
+  stopCheck: (node) => [{ type: 'stopVolumeCheck', node }],
   nlb: (step, { plan, world }) => nlbStepToCommands(step, plan, world),
   create: createCommands,
   removeEvs: (evs, { world }) => [{ type: 'removeVirtualServer', resource: attendantName(world, evs) }],

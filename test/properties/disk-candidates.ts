@@ -1,7 +1,10 @@
-import { type Command, rows, type World } from '#domain';
+import { type Command, getExpectedSignature, rows, type World } from '#domain';
 import { pickFrom } from './pick-from.ts';
 
 const nodeNames = (world: World): readonly string[] => rows(world, 'node').map(({ name }) => name);
+
+const listDiskResources = (world: World) =>
+  rows(world, 'resource').filter(({ resourceType }) => resourceType === 'Physical Disk');
 
 type CommandGenerator = (world: World, pick: number) => readonly Command[];
 
@@ -53,6 +56,33 @@ export const diskCommandGenerators = {
       disk,
       forceDismount: pick % 2 === 0,
     })),
+  growArrayDisk: (world) =>
+    rows(world, 'disk').map(({ number }) => ({ type: 'growArrayDisk', disk: number, byMb: 10_240 })),
+  replaceArrayDisk: (world) =>
+    rows(world, 'disk').map(({ number }) => ({ type: 'replaceArrayDisk', disk: number })),
+  extendVolume: (world) => perNodeAndDisk(world, (node, disk) => ({ type: 'extendVolume', node, disk })),
+  writeDiskSignature(world, pick) {
+    const signature = pickFrom(
+      [
+        '0BADD15C',
+        ...listDiskResources(world).map(({ parameters }) => getExpectedSignature(world, parameters)),
+      ],
+      pick,
+    );
+    return perNodeAndDisk(world, (node, disk) => ({ type: 'writeDiskSignature', node, disk, signature }));
+  },
+  setLocalDriveLetter: (world, pick) =>
+    nodeNames(world).map((node) => ({
+      type: 'setLocalDriveLetter',
+      node,
+      drive: 0,
+      letter: pickFrom(['', 'S', 'U'], pick),
+    })),
+  replaceDiskResource: (world) =>
+    listDiskResources(world).flatMap(({ name: resource }) =>
+      listDiskResources(world).map(({ name: by }) => ({ type: 'replaceDiskResource', resource, by })),
+    ),
+  stopVolumeCheck: (world) => nodeNames(world).map((node) => ({ type: 'stopVolumeCheck', node })),
   convertFileSystem: (world) =>
     perNodeAndDisk(world, (node, disk) => ({ type: 'convertFileSystem', node, disk })),
 } satisfies Readonly<Record<string, CommandGenerator>>;

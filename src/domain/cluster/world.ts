@@ -158,6 +158,8 @@ export interface ResourceParameters extends ProgramParameters {
   readonly requireDns?: boolean;
   readonly requireKerberos?: boolean;
   readonly disk?: DiskId;
+  /** Physical Disk: the signature that identifies the disk. Absent for the disk's original one (H-28). */
+  readonly signature?: string | undefined;
   readonly administrativeGroup?: string;
   readonly routingGroup?: string;
   readonly dataDirectory?: string;

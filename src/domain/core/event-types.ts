@@ -1,12 +1,16 @@
 import type { ServerRole } from '../windows/directory-roles.ts';
 import type { DatabaseEventDataByType } from './database-event-types.ts';
 import type { DirectoryEventDataByType } from './directory-event-types.ts';
+import type { DiskEventDataByType } from './disk-event-types.ts';
 
 /**
  * Maps each event type to its payload. Payloads use names instead of IDs because they appear in messages.
  * Numbers in parentheses are Windows event IDs.
  */
-export interface DomainEventDataByType extends DatabaseEventDataByType, DirectoryEventDataByType {
+export interface DomainEventDataByType
+  extends DatabaseEventDataByType,
+    DiskEventDataByType,
+    DirectoryEventDataByType {
   'cable.connected': { from: string; to: string; cableKind: string };
   'cable.disconnected': { from: string; to: string; cableKind: string };
   'device.placed': { device: string; model: string; rack: string; unit: number };

@@ -69,7 +69,6 @@ import { prepareForest } from '../exchange/commands/prepare-forest.ts';
 import { recordSetup } from '../exchange/commands/record-setup.ts';
 import { removeExchange } from '../exchange/commands/remove-exchange.ts';
 import { removeVirtualServer } from '../exchange/commands/remove-virtual-server.ts';
-import { repairVolume } from '../exchange/commands/repair-volume.ts';
 import { setDefaultPublicStore } from '../exchange/commands/set-default-public-store.ts';
 import { setMonitoring } from '../exchange/commands/set-monitoring.ts';
 import { setProtocolProperties } from '../exchange/commands/set-protocol-properties.ts';
@@ -99,19 +98,12 @@ import { callTechnician } from '../run/commands/call-technician.ts';
 import { healFault } from '../run/commands/heal-fault.ts';
 import { injectFault } from '../run/commands/inject-fault.ts';
 import { incidentCommands } from '../run/incident/incident-commands.ts';
-import { addMountPoint } from '../windows/commands/add-mount-point.ts';
 import { addTargetPortal } from '../windows/commands/add-target-portal.ts';
 import { addToGroup } from '../windows/commands/add-to-group.ts';
-import { changeDriveLetter } from '../windows/commands/change-drive-letter.ts';
 import { configureConnection } from '../windows/commands/configure-connection.ts';
-import { convertDisk } from '../windows/commands/convert-disk.ts';
-import { convertFileSystem } from '../windows/commands/convert-file-system.ts';
 import { createUser } from '../windows/commands/create-user.ts';
 import { deleteUser } from '../windows/commands/delete-user.ts';
-import { deleteVolume } from '../windows/commands/delete-volume.ts';
 import { dissolveTeam } from '../windows/commands/dissolve-team.ts';
-import { formatVolume } from '../windows/commands/format-volume.ts';
-import { initialiseDisk } from '../windows/commands/initialise-disk.ts';
 import { installServicePack } from '../windows/commands/install-service-pack.ts';
 import { installWindows } from '../windows/commands/install-windows.ts';
 import { installWindowsComponents } from '../windows/commands/install-windows-components.ts';
@@ -122,9 +114,7 @@ import { logOn } from '../windows/commands/log-on.ts';
 import { logOnTarget } from '../windows/commands/log-on-target.ts';
 import { pressPowerButton } from '../windows/commands/press-power-button.ts';
 import { reinstallWindows } from '../windows/commands/reinstall-windows.ts';
-import { removeDriveLetter } from '../windows/commands/remove-drive-letter.ts';
 import { removeFromGroup } from '../windows/commands/remove-from-group.ts';
-import { removeMountPoint } from '../windows/commands/remove-mount-point.ts';
 import { removePersistentTarget } from '../windows/commands/remove-persistent-target.ts';
 import { removeTargetPortal } from '../windows/commands/remove-target-portal.ts';
 import { replaceSystemDisk } from '../windows/commands/replace-system-disk.ts';
@@ -146,6 +136,7 @@ import { placeDevice } from './commands/place-device.ts';
 import { removeCard } from './commands/remove-card.ts';
 import { removeDevice } from './commands/remove-device.ts';
 import { directoryCommands } from './directory-commands.ts';
+import { diskCommands } from './disk-commands.ts';
 
 /** All engine commands, in the order in which a trainee first encounters them. */
 export const commandSpecs = {
@@ -172,16 +163,7 @@ export const commandSpecs = {
   removePersistentTarget,
   teamAdapters,
   dissolveTeam,
-  initialiseDisk,
-  formatVolume,
-  changeDriveLetter,
-  removeDriveLetter,
-  addMountPoint,
-  removeMountPoint,
-  deleteVolume,
-  convertDisk,
-  convertFileSystem,
-  repairVolume,
+  ...diskCommands,
   setRegistryValue,
   shutDownComputer,
   restartComputer,

@@ -14,6 +14,7 @@ import { runRecipientUpdateService } from '../exchange/recipient-updates.ts';
 import { settleGoExchange } from '../goexchange/settle-goexchange.ts';
 import { settleGoal } from '../run/settle-goal.ts';
 import { settleLedger } from '../run/settle-ledger.ts';
+import { settleReleasedDisks } from '../windows/disk-changes.ts';
 import { settleHardware } from '../windows/settle-hardware.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
 import { queuedEventHandlers } from './handlers.ts';
@@ -35,6 +36,7 @@ const MAX_DELIVERIES_PER_TIMESTAMP = 10_000;
 export function settleDerivedState(tx: Tx): void {
   if (!tx.touched) return;
   settleHardware(tx);
+  settleReleasedDisks(tx);
   settleCluster(tx);
   convergeOnNlbMembershipChange(tx);
   trackDirectoryOutages(tx);

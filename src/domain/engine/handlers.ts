@@ -11,6 +11,7 @@ import { failOverOrphanedGroup, orphanedGroups } from '../cluster/groups/failove
 import { startGroupsOnNodeUp } from '../cluster/membership/cluster-service-actions.ts';
 import { canAccessQuorum } from '../cluster/membership/quorum-actions.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
+import { finishVolumeCheck } from '../cluster/resources/volume-checks.ts';
 import { isRunningAsClusterMember } from '../cluster/states.ts';
 import { assertDefined } from '../core/checks.ts';
 import type { DeviceId, FaultId, GroupId, JobId, NodeId } from '../core/ids.ts';
@@ -54,6 +55,7 @@ type Handler = (tx: Tx, event: QueuedEvent) => void;
 const finishers: { readonly [K in JobKind]: (tx: Tx, job: JobOf<K>) => string | null } = {
   formatVolume: finishFormatVolume,
   repairVolume: finishRepairVolume,
+  checkVolume: finishVolumeCheck,
   createCluster: finishCreateCluster,
   addNode: finishAddNode,
   installExchange: finishInstallExchange,

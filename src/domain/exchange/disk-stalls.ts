@@ -39,3 +39,15 @@ export function isDiskIoStalled(world: World, evs: ExchangeVirtualServer): boole
     return array !== undefined && waitsForLoop(world, group.owner, array);
   });
 }
+
+/** Whether one of the EVS's disks is on an array whose write cache is off, which slows the server down (H-40). */
+export function isDiskIoSlow(world: World, evs: ExchangeVirtualServer): boolean {
+  const group = world.entities.group[evs.group];
+  return (
+    group !== undefined &&
+    listGroupResources(world, group).some(({ parameters }) => {
+      const array = world.entities.disk[parameters.disk ?? 'disk:']?.array;
+      return array !== undefined && world.entities.device[array]?.cacheDisabled === true;
+    })
+  );
+}

@@ -26,6 +26,7 @@ export const serverLoadParameters = {
     installExchangeServicePack: 45,
     formatVolume: 6,
     repairVolume: 10,
+    checkVolume: 10,
     backUpStores: 12,
     restoreStore: 15,
     databaseTool: 25,

@@ -1,10 +1,14 @@
 import { findNicOnNetwork, isNodeOperational } from '../cluster/connectivity.ts';
 import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
-import { listGroupResources } from '../cluster/resources/resources.ts';
+import { listDirectDependents, listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
+import type { Resource } from '../cluster/world.ts';
 import type { EvsId } from '../core/ids.ts';
 import type { World } from '../core/world.ts';
+import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import { isNicReachableByUsers } from '../windows/network.ts';
+import { findDiskContainingPath } from '../windows/volumes.ts';
+import type { ExchangeVirtualServer } from './world.ts';
 
 /** The resource types that must be online for users to access their mailboxes (E-22, impact 1). */
 const requiredResourceTypes: readonly string[] = [
@@ -15,6 +19,21 @@ const requiredResourceTypes: readonly string[] = [
   INFORMATION_STORE_TYPE,
 ];
 
+/** Whether the resource is a disk that Exchange does not need, such as a new or a replaced one (H-32). */
+function isUnusedDisk(
+  world: World,
+  evs: ExchangeVirtualServer,
+  { id, resourceType, parameters }: Resource,
+): boolean {
+  if (resourceType !== 'Physical Disk' || listDirectDependents(world, id).length > 0) return false;
+  const holdsFiles = evs.storageGroups.some(({ logPath, systemPath, stores }) =>
+    [logPath, systemPath, ...stores.map(({ database }) => database)].some(
+      (path) => findDiskContainingPath(world, path)?.id === parameters.disk,
+    ),
+  );
+  return !holdsFiles || !isSignatureRecognized(world, parameters);
+}
+
 /**
  * Returns `up` if the EVS can serve mailboxes: its node is operational, its required resources are online,
  * its store is responding (F-10), and its address is reachable.
@@ -22,13 +41,14 @@ const requiredResourceTypes: readonly string[] = [
 export function mailServiceState(world: World, evs: EvsId): 'up' | 'down' {
   const row = world.entities.evs[evs];
   const group = row === undefined ? undefined : world.entities.group[row.group];
-  if (group === undefined || !isNodeOperational(world, group.owner)) return 'down';
+  if (row === undefined || group === undefined || !isNodeOperational(world, group.owner)) return 'down';
   const needed = listGroupResources(world, group).filter((resource) =>
     requiredResourceTypes.includes(resource.resourceType),
   );
   const stores = needed.filter(isInformationStore);
   if (stores.length === 0 || stores.some(({ ailment }) => ailment?.kind === 'hung')) return 'down';
-  if (!needed.every((resource) => resourceState(world, resource.id) === 'Online')) return 'down';
+  if (needed.some((one) => resourceState(world, one.id) !== 'Online' && !isUnusedDisk(world, row, one)))
+    return 'down';
   const reachable = needed.some((resource) => {
     const network =
       resource.parameters.network === undefined

@@ -5,6 +5,7 @@ import type { NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { hasExchangeGroupToken } from '../windows/directory/exchange-groups.ts';
+import { isLetterTakenLocally } from '../windows/volumes.ts';
 import { findDirectoryProblem } from './directory-access.ts';
 import { findEvsInGroup } from './exchange-resources.ts';
 import { findExchangeVersionMismatch } from './exchange-upgrade.ts';
@@ -26,6 +27,16 @@ function protocolProblem(world: World, resource: Resource, owner: NodeId): strin
 function listenerProblem(world: World, resource: Resource, owner: NodeId): string | null {
   const conflict = hasBindingConflict(world, resource, owner) ? 'bindingConflict' : null;
   return exchangeProblem(world, resource, owner) ?? conflict;
+}
+
+/** Checks that the databases and logs are not on a drive letter that a local drive has taken (H-36). */
+function storeProblem(world: World, resource: Resource, owner: NodeId): string | null {
+  const isHidden = findEvsInGroup(world, { id: resource.group })?.storageGroups.some(({ logPath, stores }) =>
+    [logPath, ...stores.map(({ database }) => database)].some((path) =>
+      isLetterTakenLocally(world, owner, path),
+    ),
+  );
+  return exchangeProblem(world, resource, owner) ?? (isHidden === true ? 'driveLetterTaken' : null);
 }
 
 function attendantProblem(world: World, resource: Resource, owner: NodeId): string | null {
@@ -52,7 +63,7 @@ function attendantProblem(world: World, resource: Resource, owner: NodeId): stri
 /** For each Exchange resource type, returns the problem that prevents it from starting on a node, or null. */
 export const exchangeOnlineChecks = {
   'Microsoft Exchange System Attendant': attendantProblem,
-  'Microsoft Exchange Information Store': exchangeProblem,
+  'Microsoft Exchange Information Store': storeProblem,
   'Microsoft Exchange Message Transfer Agent': exchangeProblem,
   'Microsoft Exchange Routing Service': exchangeProblem,
   'Microsoft Search Service Instance': exchangeProblem,

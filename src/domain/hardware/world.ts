@@ -49,6 +49,8 @@ export interface Device {
   readonly zones?: readonly Zone[];
   /** Set while a Fibre Channel hub initializes its loop. No traffic passes until this time (T-16). */
   readonly silentUntil?: SimTime;
+  /** Set while a storage array's cache battery is dead, which turns off its write cache (H-40). */
+  readonly cacheDisabled?: true;
 }
 
 /** A physical connector on a device. */
@@ -81,7 +83,14 @@ export interface Disk {
   readonly array: DeviceId;
   /** The disk number in Disk Management, which is the same on every server. */
   readonly number: number;
+  /** The size of the volume, or of the whole disk if it has none. */
   readonly sizeMb: number;
+  /** Space that the array has added behind the volume, and that the volume does not use yet (H-20). */
+  readonly unallocatedMb?: number;
+  /** The signature in the first sector, as eight hexadecimal digits. Absent until it changes (H-28). */
+  readonly signature?: string;
+  /** The previous signature, by which the owner knows the disk for as long as it stays mounted (H-30). */
+  readonly mountedAs?: string;
   readonly initialised: boolean;
   /** Set for a dynamic disk, which a cluster cannot use (L-31). Absent for a basic disk. */
   readonly dynamic?: boolean;
@@ -91,6 +100,8 @@ export interface Disk {
   /** The computers that have explicitly mounted the volume, if any (L-57). Ignored for cluster disks. */
   readonly mountedOn?: readonly NodeId[];
   readonly broken: boolean;
+  /** Set if the RAID set has failed, so that the data cannot be recovered from the array (H-42). */
+  readonly destroyed?: true;
   /** The LUN mask: the computers that can see the disk (T-17). Defaults to all computers. */
   readonly presentedTo?: readonly NodeId[];
 }
@@ -104,6 +115,8 @@ export interface Volume {
   readonly letter: string;
   /** The folder in which the volume is mounted, if any. */
   readonly mountedAt?: MountPoint;
+  /** Set while the volume's dirty bit is set: the time that `chkdsk` needs to check it (H-1, H-5). */
+  readonly dirtyCheckMs?: number;
 }
 
 /** A folder on another shared disk in which a volume is mounted (L-14, L-15). */

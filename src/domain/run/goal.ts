@@ -40,7 +40,15 @@ export type FaultTarget =
   | { readonly kind: 'port'; readonly port: string }
   | { readonly kind: 'device'; readonly device: string }
   | { readonly kind: 'disk'; readonly letter: string }
-  | { readonly kind: 'resource'; readonly resource: string; readonly seenBy?: 'looksAlive' | 'isAlive' }
+  | {
+      readonly kind: 'resource';
+      readonly resource: string;
+      readonly seenBy?: 'looksAlive' | 'isAlive';
+      /** For the `dirty` fault, the time needed to check the volume. */
+      readonly takesMs?: number;
+      /** For the `letterTaken` fault, the node on which the letter is taken. */
+      readonly node?: string;
+    }
   | { readonly kind: 'network'; readonly network: string; readonly between?: readonly (readonly string[])[] }
   /** An EVS. Database faults affect its first mailbox store, unless `storageGroup` or `store` selects another. */
   | {

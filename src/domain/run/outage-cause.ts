@@ -45,14 +45,13 @@ const listLatentFaults = (world: World): readonly { readonly cause: Cause; reado
     return failure === undefined || healed(world, data.hit) ? [] : [{ cause, failure }];
   });
 
-/** Returns the latent fault that has just failed one of the server's resources, if there is one. */
+/** Returns the latent fault that has just failed or delayed one of the server's resources, if there is one. */
 export function findExposedFault(tx: Tx, evs: EvsId): Cause | undefined {
   const group = findEvsGroup(tx.world, evs)?.name;
-  const reasons = listLatestEvents(tx).flatMap(({ type, data }) =>
-    type === 'resource.failed' && data.group === group && latentFailures.has(data.reason)
-      ? [data.reason]
-      : [],
-  );
+  const reasons = listLatestEvents(tx).flatMap(({ type, data }) => {
+    const reason = type === 'resource.failed' ? data.reason : type;
+    return latentFailures.has(reason) && 'group' in data && data.group === group ? [reason] : [];
+  });
   if (reasons.length === 0) return undefined;
   return listLatentFaults(tx.world).findLast(({ failure }) => reasons.includes(failure))?.cause;
 }

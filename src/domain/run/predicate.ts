@@ -67,6 +67,8 @@ export type Predicate =
   | { readonly kind: 'kerberosWorking'; readonly evs: string }
   /** The EVS is running and can use a domain controller (O-33, O-48). */
   | { readonly kind: 'directoryAvailable'; readonly evs: string }
+  /** The volume is on an online cluster disk, is not dirty, and has at least the given size (H-1, H-21). */
+  | { readonly kind: 'volumeReady'; readonly letter: string; readonly minSizeMb?: number | undefined }
   /** Monitoring and Status shows the EVS as available (E-72). */
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 

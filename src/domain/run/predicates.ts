@@ -1,4 +1,5 @@
 import { listClusterNodes } from '../cluster/members.ts';
+import { isClusterVolumeReady } from '../cluster/resources/volume-checks.ts';
 import { groupState, isGroupBusy, nodeState, resourceState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
@@ -141,6 +142,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   directoryAvailable: onServer(
     (world, evs) => evs.directoryAway === undefined && mailServiceState(world, evs.id) === 'up',
   ),
+  volumeReady: (world, { letter, minSizeMb }) => isClusterVolumeReady(world, letter, minSizeMb),
   logSpaceFree: onServer(hasLogSpace),
   redundancyRestored: (world) =>
     listScoredEvss(world).length > 0 &&

@@ -96,6 +96,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   evsUpgraded: allOrNothing,
+  volumeReady: allOrNothing,
   kerberosWorking: allOrNothing,
   directoryAvailable: allOrNothing,
   evsOnline: (world, { count }) => ({ parts: onlineEvsItems(world), wanted: count }),

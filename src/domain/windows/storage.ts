@@ -3,6 +3,7 @@ import type { Resource } from '../cluster/world.ts';
 import type { DeviceId, DiskId, NodeId, PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import type { ScsiBusProblem } from '../hardware/scsi-bus.ts';
 import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import type { Disk } from '../hardware/world.ts';
@@ -82,10 +83,13 @@ export function visibleDisks(world: World, node: NodeId): readonly Disk[] {
     .toSorted((a, b) => a.number - b.number);
 }
 
-/** Finds the disk's Physical Disk resource, if the cluster manages the disk. */
+/** Finds the disk's Physical Disk resource. The cluster does not manage a disk whose signature has changed. */
 export function findDiskResource(world: World, disk: DiskId): Resource | undefined {
   return rows(world, 'resource').find(
-    (resource) => resource.resourceType === 'Physical Disk' && resource.parameters.disk === disk,
+    ({ resourceType, parameters }) =>
+      resourceType === 'Physical Disk' &&
+      parameters.disk === disk &&
+      isSignatureRecognized(world, parameters),
   );
 }
 
@@ -128,5 +132,6 @@ export function isQuorumLogOpenOn(world: World, disk: DiskId): boolean {
 }
 
 export function isQuorumDisk(world: World, disk: DiskId): boolean {
-  return world.entities.resource[world.cluster?.quorumResource ?? 'res:']?.parameters.disk === disk;
+  const quorum = world.entities.resource[world.cluster?.quorumResource ?? 'res:'];
+  return quorum?.parameters.disk === disk && isSignatureRecognized(world, quorum.parameters);
 }

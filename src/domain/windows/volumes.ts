@@ -1,5 +1,6 @@
-import type { DiskId } from '../core/ids.ts';
+import type { DiskId, NodeId } from '../core/ids.ts';
 import { findDiskByLetter, rows, sameName } from '../core/tables.ts';
+import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import type { Disk } from '../hardware/world.ts';
 
@@ -39,4 +40,22 @@ export function findDiskContainingPath(world: World, path: string): Disk | undef
     return folder !== '' && normalizedPath.startsWith(`${folder}\\`);
   });
   return mounted ?? findDiskByLetter(world, path.slice(0, 1));
+}
+
+/** Whether a local drive of the computer has the path's drive letter, so that it hides a shared disk (H-36). */
+export const isLetterTakenLocally = (world: World, node: NodeId, path: string): boolean =>
+  world.entities.node[node]?.localDrives?.some(
+    ({ letter, isWaiting }) => isWaiting !== true && letter !== '' && sameName(letter, path.slice(0, 1)),
+  ) === true;
+
+/** Records that `chkdsk` has repaired a dirty volume (H-9). */
+export function clearDirtyBit(tx: Tx, node: NodeId, id: DiskId): void {
+  const disk = tx.get('disk', id);
+  if (disk.volume?.dirtyCheckMs === undefined) return;
+  const { dirtyCheckMs: _checked, ...volume } = disk.volume;
+  tx.patch('disk', id, { volume });
+  tx.emit('volume.repaired', id, {
+    node: tx.get('node', node).name,
+    volume: volumeAccessPath(tx.world, disk),
+  });
 }

@@ -80,6 +80,16 @@ export interface ComputerNode {
   readonly backups?: readonly BackupSet[];
   /** The iSCSI initiator configuration. Absent until a target portal is added (T-18). */
   readonly iscsi?: IscsiInitiator;
+  /** The USB disks that are attached to the computer, if any. */
+  readonly localDrives?: readonly LocalDrive[];
+}
+
+/** A drive that only one computer has. Its letter is not available to cluster disks there (H-36). */
+export interface LocalDrive {
+  /** Empty if the letter has been removed. */
+  readonly letter: string;
+  /** Set while a cluster disk that was mounted first still has the letter. */
+  readonly isWaiting?: true;
 }
 
 /** The Exchange installation on a computer (E-3). */
@@ -204,6 +214,9 @@ export type Job = JobOf<JobKind>;
 export type JobStep =
   | 'formatting'
   | 'repairing'
+  | 'check.files'
+  | 'check.indexes'
+  | 'check.security'
   | 'cluster.checkNode'
   | 'cluster.configureService'
   | 'cluster.createResources'

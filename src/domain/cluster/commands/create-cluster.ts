@@ -9,6 +9,7 @@ import type { Verdict } from '../../core/reasons.ts';
 import { findDiskByLetter, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { toDiskParameters } from '../../hardware/disk-signatures.ts';
 import type { Disk, Volume } from '../../hardware/world.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import {
@@ -160,7 +161,7 @@ function quorumResourceFields(
     return {
       name: defaultDiskResourceName(tx, disk.id),
       resourceType: 'Physical Disk',
-      parameters: { disk: disk.id },
+      parameters: toDiskParameters(disk),
     };
   const resourceType = parseDisklessQuorumType(choice) ?? 'Local Quorum';
   return { name: resourceType, resourceType, parameters: {} };
@@ -223,7 +224,7 @@ function buildDiskGroups(
       resourceType: 'Physical Disk',
       group,
       dependsOn: [],
-      parameters: { disk: disk.id },
+      parameters: toDiskParameters(disk),
     });
     requestGroupOnline(tx, group);
   }

@@ -14,7 +14,7 @@ import { resourceParametersSchema } from '../resources/parameter-fields.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
 import { rebindAddressToNetwork } from '../settle-networks.ts';
 import { resourceState } from '../states.ts';
-import type { Resource, RestartAction } from '../world.ts';
+import type { Resource, ResourceParameters, RestartAction } from '../world.ts';
 import {
   checkClusterReachable,
   checkNodeIsMember,
@@ -77,7 +77,7 @@ function checkDependencies(world: World, row: Resource, names: readonly string[]
 }
 
 function currentFields(world: World, row: Resource): ResourceParameterFields {
-  const { network, disk, ...rest } = row.parameters;
+  const { network, disk, signature: _signature, ...rest } = row.parameters;
   // The network may have been deleted (I-3).
   const networkName = network === undefined ? undefined : world.entities.network[network]?.name;
   return {
@@ -94,7 +94,9 @@ function checkParameterChange(world: World, row: Resource, parameters: ResourceP
   const requiresOffline = Object.keys(parameters).some((key) => !deferredParameters.includes(key));
   if (!requiresOffline) return null;
   return (
-    rejectIf(resourceState(world, row.id) !== 'Offline', 'resource.notOffline', { resource: row.name }) ??
+    rejectIf(!['Offline', 'Failed'].includes(resourceState(world, row.id)), 'resource.notOffline', {
+      resource: row.name,
+    }) ?? // R-28, I-4
     checkResourceParameters(world, {
       resourceType: row.resourceType,
       group: assertDefined(world.entities.group[row.group]),
@@ -139,6 +141,12 @@ function query(world: World, command: SetResourceProperties): Verdict {
         ? null
         : checkParameterChange(world, getResourceByName(world, resource), parameters),
   ]);
+}
+
+/** Applies parameter changes. Selecting a disk also replaces the signature that the resource looks for. */
+function mergeParameters(world: World, row: Resource, fields: ResourceParameterFields): ResourceParameters {
+  const { signature: _signature, ...others } = row.parameters;
+  return { ...(fields.disk === undefined ? row.parameters : others), ...toStoredParameters(world, fields) };
 }
 
 /** Logs changes to the properties that determine where and whether the resource is restarted. */
@@ -205,9 +213,7 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
       ...(persistentState === undefined ? {} : { wantOnline: persistentState }),
       ...(looksAliveMs === undefined ? {} : { looksAliveMs: looksAliveMs === 0 ? null : looksAliveMs }),
       ...(isAliveMs === undefined ? {} : { isAliveMs: isAliveMs === 0 ? null : isAliveMs }),
-      ...(parameters === undefined
-        ? {}
-        : { parameters: { ...row.parameters, ...toStoredParameters(tx.world, parameters) } }),
+      ...(parameters === undefined ? {} : { parameters: mergeParameters(tx.world, row, parameters) }),
     });
     const isMoved = parameters?.address !== undefined || parameters?.mask !== undefined;
     if (isMoved && parameters.network === undefined) rebindAddressToNetwork(tx, row.id);

@@ -4,9 +4,9 @@ import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsResponsive } from '../../windows/network.ts';
-import { hasStoragePath } from '../../windows/storage.ts';
 import { listNodeIdsInSamePartition, quorumOwner } from '../connectivity.ts';
 import { quorumResource } from '../members.ts';
+import { findDiskProblem, getVolumeCheckMs, startVolumeCheck } from '../resources/volume-checks.ts';
 import { isRunningAsClusterMember } from '../states.ts';
 import { quorumKind } from './quorum-kind.ts';
 import { quorumMachine } from './quorum-machine.ts';
@@ -18,8 +18,12 @@ export function canAccessQuorum(world: World, node: NodeId): boolean {
   if (kind === 'mns')
     return isWindowsResponsive(world, node) && hasVoteMajority(world, effectivePartition(world, node));
   if (kind === 'local') return isWindowsResponsive(world, node);
-  const disk = quorumResource(world)?.parameters.disk;
-  return disk !== undefined && isWindowsResponsive(world, node) && hasStoragePath(world, node, disk);
+  const resource = quorumResource(world);
+  return (
+    resource !== undefined &&
+    isWindowsResponsive(world, node) &&
+    findDiskProblem(world, resource, node) === null
+  );
 }
 
 /** Returns the node's partition. A node that has not joined yet is in a partition of its own. */
@@ -103,5 +107,20 @@ export const quorumMachineSpec: MachineSpec = {
     acquire,
     settle: (tx) => tx.ask('membership', { type: 'QUORUM_SETTLED' }),
     disappoint: (tx, _chartId, params) => stopChallenger(tx, params.challenger as NodeId),
+  },
+  // The whole cluster waits while the quorum disk is checked (H-6).
+  delays: {
+    quorumMountMs({ world }) {
+      const challenger = challengerOf(world);
+      return (
+        world.timing.quorumMountMs +
+        (challenger === null ? 0 : getVolumeCheckMs(world, quorumResource(world), challenger))
+      );
+    },
+  },
+  onChange(tx, _chartId, from, to) {
+    const challenger = challengerOf(tx.world);
+    if (to === 'mounting' && from !== to && challenger !== null)
+      startVolumeCheck(tx, quorumResource(tx.world), challenger);
   },
 };

@@ -2,6 +2,7 @@ import type { ResourceId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import { exchangeFailureReports } from '../../exchange/resource-failures.ts';
+import { getExpectedSignature } from '../../hardware/disk-signatures.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
 import type { Resource } from '../world.ts';
 
@@ -62,6 +63,15 @@ const reports: Readonly<Record<string, Report>> = {
   },
   adapterInvalid: (tx, { id }, names) => tx.emit('resource.adapterInvalid', id, { ...names }, 'error'),
   diskNotFound: (tx, { id }, names) => tx.emit('resource.diskNotFound', id, { ...names }, 'error'),
+  signatureChanged: (tx, { id, parameters }, names) =>
+    tx.emit(
+      'resource.signatureNotFound',
+      id,
+      { ...names, signature: getExpectedSignature(tx.world, parameters) },
+      'error',
+    ),
+  volumeUnreadable: (tx, { id }, names) => tx.emit('resource.volumeUnreadable', id, { ...names }, 'error'),
+  driveLetterTaken: (tx, { id }, names) => tx.emit('exchange.drivePathMissing', id, { ...names }, 'error'),
   reservationLost: (tx, { id }, names) => tx.emit('resource.reservationLost', id, { ...names }, 'error'),
   ...exchangeFailureReports,
 };

@@ -13,7 +13,6 @@ import {
   nicHasLink,
 } from '../../windows/network.ts';
 import { portsOfNic } from '../../windows/nic-teams.ts';
-import { hasStoragePath } from '../../windows/storage.ts';
 import { findVolumeLock } from '../../windows/volume-locks.ts';
 import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
 import { resourceChartId } from '../states.ts';
@@ -22,6 +21,7 @@ import { findMissingRequirement, getResourceConfig } from './completeness.ts';
 import { findComputerObject, findComputerObjectProblem } from './computer-objects.ts';
 import { findPathOrShareProblem } from './program-checks.ts';
 import { getTypePollIntervals, isSystemAttendant } from './resource-types.ts';
+import { findDiskProblem } from './volume-checks.ts';
 
 /** A problem code, or null if the check passed. */
 type Problem = string | null;
@@ -79,11 +79,6 @@ function nameProblem(world: World, resource: Resource, owner: NodeId): Problem {
   return requireDns && world.surroundings.dnsDown ? 'dnsFailed' : null;
 }
 
-function diskProblem(world: World, resource: Resource, owner: NodeId): Problem {
-  const { disk } = resource.parameters;
-  return disk !== undefined && hasStoragePath(world, owner, disk) ? null : 'diskNotFound';
-}
-
 /** Checks that a Generic Service resource names an installed service. A missing name is reported separately. */
 function serviceProblem(world: World, { parameters: { serviceName } }: Resource, owner: NodeId): Problem {
   const node = world.entities.node[owner];
@@ -100,7 +95,7 @@ const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'IP Address': addressProblem,
   'Network Name': nameProblem,
   'Physical Disk': (world, resource, owner) =>
-    diskProblem(world, resource, owner) ?? lockProblem(world, resource),
+    findDiskProblem(world, resource, owner) ?? lockProblem(world, resource),
   'File Share': findPathOrShareProblem,
   'Print Spooler': findPathOrShareProblem,
   'Generic Application': findPathOrShareProblem,
@@ -202,7 +197,7 @@ export function predictHealthFailure(
     if (problem !== null) found.push({ problem, noticedAt });
   }
   if (resource.resourceType === 'Physical Disk') {
-    const lost = diskProblem(world, resource, owner) !== null;
+    const lost = findDiskProblem(world, resource, owner) !== null;
     const noticedAt = nextPoll(world, resource, timing.reservationMs);
     if (lost) found.push({ problem: 'reservationLost', noticedAt }); // Q-14, F-14
     const problem = resource.maintenance === true ? null : lockProblem(world, resource);

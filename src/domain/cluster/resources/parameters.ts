@@ -3,9 +3,11 @@ import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import { allowedVerdict, type Verdict } from '../../core/reasons.ts';
 import { findDiskByLetter, findNetworkByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { toDiskParameters } from '../../hardware/disk-signatures.ts';
 import type { Disk } from '../../hardware/world.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { isValidMask, isValidUnicastAddress, networkAddress } from '../../windows/network.ts';
+import { findDiskResource } from '../../windows/storage.ts';
 import { findDiskByLetterOrMountPath, findDiskContainingPath } from '../../windows/volumes.ts';
 import { getActiveNetworkName } from '../network-names.ts';
 import { resourceState } from '../states.ts';
@@ -79,7 +81,7 @@ function diskChecks(world: World, { parameters, self }: ParameterValidationInput
     () => rejectIf(disk?.volume?.fileSystem === 'RAW', 'volume.unreadable', { disk: parameters.disk ?? '' }), // L-56
     () =>
       rejectIf(
-        rows(world, 'resource').some((other) => other.id !== self?.id && other.parameters.disk === disk?.id),
+        ![undefined, self?.id].includes(disk && findDiskResource(world, disk.id)?.id),
         'disk.alreadyResource',
         { disk: parameters.disk ?? '' },
       ),
@@ -175,6 +177,6 @@ export function toStoredParameters(world: World, fields: ResourceParameterFields
   return {
     ...rest,
     ...(networkRow === undefined ? {} : { network: networkRow.id }),
-    ...(diskRow === undefined ? {} : { disk: diskRow.id }),
+    ...(diskRow === undefined ? {} : toDiskParameters(diskRow)),
   };
 }

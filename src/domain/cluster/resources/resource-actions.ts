@@ -34,6 +34,7 @@ import {
 } from './resource-times.ts';
 import { listDirectDependents, listGroupPossibleOwners } from './resources.ts';
 import { decideFailureResponse } from './restart-policy.ts';
+import { abortVolumeCheck, startVolumeCheck } from './volume-checks.ts';
 
 function rowOf(world: World, chartId: string): { resource: Resource; group: Group } {
   const resource = world.entities.resource[resourceIdFromChartId(chartId)];
@@ -164,9 +165,11 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   const { resource, group } = rowOf(tx.world, chartId);
   const [stateFrom = ''] = from.split('.');
   const [stateTo = ''] = to.split('.');
+  if (from === 'onlinePending.starting') abortVolumeCheck(tx, resource.parameters.disk);
   if (to === 'onlinePending.starting') {
     restoreCheckpoints(tx, resource);
     tx.emit('resource.starting', resource.id, names(tx, chartId), 'debug');
+    startVolumeCheck(tx, resource, group.owner);
     const { separateMonitor } = resource;
     if (resource.ownMonitor !== separateMonitor)
       tx.patch('resource', resource.id, { ownMonitor: separateMonitor });
@@ -220,7 +223,7 @@ export const resourceMachineSpec: MachineSpec = {
         tx.world.charts[chartId]?.context.unclean === true,
       ),
     offlineMs: (tx, chartId) => sampleStopDurationMs(tx, rowOf(tx.world, chartId).resource),
-    pendingTimeoutMs: (tx, chartId) => getStartTimeoutMs(rowOf(tx.world, chartId).resource),
+    pendingTimeoutMs: (tx, chartId) => getStartTimeoutMs(tx.world, rowOf(tx.world, chartId).resource),
     stopTimeoutMs: (tx, chartId) => getStopTimeoutMs(rowOf(tx.world, chartId).resource),
     retryMs: (tx, chartId) =>
       tx.world.charts[chartId]?.context.retried === true

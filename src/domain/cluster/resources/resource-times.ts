@@ -1,7 +1,9 @@
 import { invariant } from '#kernel';
 import type { Tx } from '../../core/tx.ts';
+import type { World } from '../../core/world.ts';
 import type { Resource } from '../world.ts';
 import { isInformationStore } from './resource-types.ts';
+import { getVolumeCheckMs } from './volume-checks.ts';
 
 /** Names a resource's own random stream, so that operating on one does not change the timing of others. */
 const streamOf = (purpose: string, { resourceType, serial }: Resource): string =>
@@ -13,6 +15,11 @@ function drawTime(tx: Tx, resource: Resource, table: 'onlineMs' | 'offlineMs'): 
   return tx.draw(streamOf(table, resource), range);
 }
 
+function checkMsOf(world: World, resource: Resource): number {
+  const owner = world.entities.group[resource.group]?.owner;
+  return owner === undefined ? 0 : getVolumeCheckMs(world, resource, owner);
+}
+
 /**
  * Returns the startup time in milliseconds, or null if the resource never reports online. Includes log replay
  * for a store that did not stop cleanly (E-48, E-49).
@@ -20,7 +27,8 @@ function drawTime(tx: Tx, resource: Resource, table: 'onlineMs' | 'offlineMs'): 
 export function sampleStartDurationMs(tx: Tx, resource: Resource, unclean: boolean): number | null {
   const { behaviour, replayMs } = resource;
   if (behaviour?.online === 'silent') return null;
-  const base = behaviour?.onlineAfterMs ?? drawTime(tx, resource, 'onlineMs');
+  const base =
+    (behaviour?.onlineAfterMs ?? drawTime(tx, resource, 'onlineMs')) + checkMsOf(tx.world, resource);
   if (replayMs > 0) return base + replayMs;
   return isInformationStore(resource) && unclean
     ? base + tx.draw(streamOf('logReplay', resource), tx.world.timing.logReplayMs)
@@ -43,10 +51,15 @@ function keepsReporting({ behaviour, pendingTimeoutMs }: Resource): boolean {
   return reports !== undefined && reports <= pendingTimeoutMs;
 }
 
-/** Returns the startup timeout, or null if there is none. The Information Store never times out (E-47). */
-export function getStartTimeoutMs(resource: Resource): number | null {
+/**
+ * Returns the startup timeout, or null if there is none. The Information Store never times out (E-47), and
+ * neither does a disk that is being checked (H-4).
+ */
+export function getStartTimeoutMs(world: World, resource: Resource): number | null {
   const unlimited =
-    isInformationStore(resource) || (keepsReporting(resource) && resource.behaviour?.online !== 'silent');
+    isInformationStore(resource) ||
+    checkMsOf(world, resource) > 0 ||
+    (keepsReporting(resource) && resource.behaviour?.online !== 'silent');
   return unlimited ? null : resource.pendingTimeoutMs;
 }
 

@@ -13,6 +13,7 @@ import {
 } from '../../windows/commands/disk-support.ts';
 import { startJob } from '../../windows/jobs.ts';
 import { listNodesWithDiskMounted } from '../../windows/storage.ts';
+import { clearDirtyBit } from '../../windows/volumes.ts';
 import type { JobOf } from '../../windows/world.ts';
 import { dismountStoresWithMissingPaths, findStoreMountedOnDisk } from '../store-paths.ts';
 
@@ -28,7 +29,8 @@ export interface RepairVolume {
 }
 
 /** A volume with few files takes two to five minutes to check (H-5) [SIM]. */
-const repairMs = ({ scanSectors }: RepairVolume): number => minutes(scanSectors === true ? 4 : 2);
+const repairMs = (world: World, { disk, scanSectors }: RepairVolume): number =>
+  (getDiskByNumber(world, disk).volume?.dirtyCheckMs ?? minutes(2)) + (scanSectors === true ? minutes(2) : 0);
 
 /** A mounted store keeps its files open, so the volume cannot be locked (K-12). */
 function checkNoOpenFiles(world: World, disk: number): CheckResult {
@@ -37,9 +39,11 @@ function checkNoOpenFiles(world: World, disk: number): CheckResult {
 }
 
 /** Completes the check, unless the computer has lost access to the volume. */
-export function finishRepairVolume({ world }: Tx, { node, payload }: JobOf<'repairVolume'>): string | null {
-  const { id } = getDiskByNumber(world, payload.disk);
-  return listNodesWithDiskMounted(world, id).includes(node) ? null : 'diskNotFound';
+export function finishRepairVolume(tx: Tx, { node, payload }: JobOf<'repairVolume'>): string | null {
+  const { id } = getDiskByNumber(tx.world, payload.disk);
+  if (!listNodesWithDiskMounted(tx.world, id).includes(node)) return 'diskNotFound';
+  clearDirtyBit(tx, node, id);
+  return null;
 }
 
 /**
@@ -71,11 +75,11 @@ export const repairVolume: CommandSpec<RepairVolume> = {
       () => checkQuorumLogNotOpen(world, disk),
       () => (forceDismount === true ? null : checkNoOpenFiles(world, disk)),
     ]);
-    return verdict.ok ? { ...verdict, simSeconds: repairMs(command) / 1000 } : verdict;
+    return verdict.ok ? { ...verdict, simSeconds: repairMs(world, command) / 1000 } : verdict;
   },
   execute(tx, command) {
     const { id } = getNodeByName(tx.world, command.node);
-    startJob(tx, 'repairVolume', id, repairMs(command), ['repairing'], { disk: command.disk });
+    startJob(tx, 'repairVolume', id, repairMs(tx.world, command), ['repairing'], { disk: command.disk });
     dismountStoresWithMissingPaths(tx);
   },
 };

@@ -3,7 +3,7 @@ import type { NodeId } from '../../core/ids.ts';
 import type { World } from '../../core/world.ts';
 import { computerState } from '../../windows/computers.ts';
 import { listNodesWithDiskMounted } from '../../windows/storage.ts';
-import { findDiskContainingPath } from '../../windows/volumes.ts';
+import { findDiskContainingPath, isLetterTakenLocally } from '../../windows/volumes.ts';
 import { findInformationStore } from '../exchange-resources.ts';
 import { getStoreDismountReason, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
@@ -17,7 +17,11 @@ export function getHostName({ entities }: World, evs: ExchangeVirtualServer): st
 /** Whether a path is on a shared disk that the node has mounted (D-83). */
 export function isPathMountedOn(world: World, node: NodeId, path: string): boolean {
   const disk = findDiskContainingPath(world, path);
-  return disk !== undefined && listNodesWithDiskMounted(world, disk.id).includes(node);
+  return (
+    disk !== undefined &&
+    !isLetterTakenLocally(world, node, path) &&
+    listNodesWithDiskMounted(world, disk.id).includes(node)
+  );
 }
 
 /** Returns what the Information Store process is doing, whatever the cluster has detected so far. */

@@ -30,6 +30,8 @@ export const faultOnTargetSchema = z.strictObject({
       kind: z.literal('resource'),
       resource: text,
       seenBy: z.optional(z.enum(['looksAlive', 'isAlive'])),
+      takesMs: z.optional(z.int().check(z.nonnegative())),
+      node: z.optional(text),
     }),
     z.strictObject({
       kind: z.literal('network'),

@@ -28,8 +28,8 @@ export interface FaultSpec {
    */
   readonly inject: (tx: Tx, hit: string, target: FaultTarget) => void;
   /**
-   * The resource failure that this fault causes later, whichever move or failover exposes it. The downtime from
-   * that failure on is attributed to this fault.
+   * The resource failure reason, or the type of the event, that this fault causes later, whichever move or
+   * failover exposes it. The downtime from then on is attributed to this fault.
    */
   readonly latentFailure?: string;
   /** Whether the damage is repaired. */

@@ -39,4 +39,8 @@ export const faultTargetSets = {
   cluster: () => [{ kind: 'cluster' }],
   domainControllers: (world) =>
     listDomainControllers(world).map((one) => ({ kind: 'device', device: getControllerName(world, one) })),
+  storageArrays: (world) =>
+    rows(world, 'device')
+      .filter(({ deviceKind }) => deviceKind === 'storageArray')
+      .map(({ name }) => ({ kind: 'device', device: name })),
 } satisfies Record<string, TargetSet>;

@@ -61,7 +61,10 @@ const resolvers: {
   port: (world, { port }) => (world.entities.port[port as PortId] === undefined ? null : { name: port }),
   device: (world, { device }) => findDeviceByName(world, device),
   disk: (world, { letter }) => (findDiskByLetter(world, letter) === undefined ? null : { name: letter }),
-  resource: (world, { resource }) => findResourceByName(world, resource),
+  resource: (world, { resource, node }) =>
+    node !== undefined && findNodeByName(world, node) === undefined
+      ? null
+      : findResourceByName(world, resource),
   network: (world, { network }) => findNetworkByName(world, network),
   evs(world, target) {
     const evs = findEvsByName(world, target.evs);

@@ -47,6 +47,9 @@ export const causeKinds = [
   'logFileMissing',
   'mailLoop',
   'recoveryStorageGroup',
+  'dirtyVolume',
+  'diskSignature',
+  'driveLetter',
   'nlbStopped',
   'sslWithoutCertificate',
 ] as const;

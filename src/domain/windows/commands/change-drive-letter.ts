@@ -7,6 +7,7 @@ import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
   checkDriveLetterAvailable,
+  checkLetterFreeLocally,
   concurrentAccessWarnings,
   getDiskByNumber,
   listExchangeFilesOnDriveWarnings,
@@ -38,6 +39,7 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
       () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkLetterFreeLocally(world, node, letter),
       () => checkDriveLetterAvailable(world, letter, disk),
     ]);
     if (!verdict.ok) return verdict;

@@ -37,10 +37,10 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
     return { ...verdict, warnings: [dataLossWarning, ...concurrentAccessWarnings(world, node, disk)] };
   },
   execute(tx, { disk }) {
-    const { mountedOn: _mountedOn, ...empty } = getDiskByNumber(tx.world, disk);
+    const { mountedOn: _mountedOn, unallocatedMb = 0, ...empty } = getDiskByNumber(tx.world, disk);
     const volume = volumeAccessPath(tx.world, empty);
     eraseVolumeContents(tx, empty.id);
-    tx.put('disk', empty.id, { ...empty, volume: null });
+    tx.put('disk', empty.id, { ...empty, sizeMb: empty.sizeMb + unallocatedMb, volume: null });
     tx.emit('volume.deleted', empty.id, { disk, volume });
   },
 };

@@ -7,9 +7,9 @@ import { isWindowsRunning } from '../computers.ts';
 import { listStorageArrayPortals } from '../iscsi.ts';
 import { canModifyDisk, findDiskResource, isDiskVisible, isQuorumLogOpenOn } from '../storage.ts';
 import { findVolumeLock } from '../volume-locks.ts';
-import { findDiskContainingPath } from '../volumes.ts';
+import { findDiskContainingPath, isLetterTakenLocally } from '../volumes.ts';
 import type { ComputerNode } from '../world.ts';
-import { checkNodeRunning } from './computer-checks.ts';
+import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 /** Drive letters reserved on every server for the system volume and CD drive. */
 const reservedLetters = ['C', 'D'];
@@ -73,6 +73,19 @@ export function checkQuorumLogNotOpen(world: World, disk: number): CheckResult {
   return rejectIf(isQuorumLogOpenOn(world, getDiskByNumber(world, disk).id), 'volume.holdsQuorum');
 }
 
+/** Checks that a normalized drive letter is neither malformed nor reserved. */
+export const checkDriveLetterValid = (letter: string): CheckResult =>
+  rejectIf(!/^[C-Z]$/.test(letter), 'letter.invalid', { letter }) ??
+  rejectIf(reservedLetters.includes(letter), 'letter.taken', { letter });
+
+/** Checks that no local drive of the computer has the letter (H-36). */
+export function checkLetterFreeLocally(world: World, node: string, text: string): CheckResult {
+  const letter = normalizeDriveLetter(text);
+  return rejectIf(isLetterTakenLocally(world, getNodeByName(world, node).id, letter), 'letter.taken', {
+    letter,
+  });
+}
+
 /** Checks that a drive letter is valid for a shared volume and is not already in use (L-14, L-44). */
 export function checkDriveLetterAvailable(world: World, text: string, number: number): CheckResult {
   const letter = normalizeDriveLetter(text);
@@ -84,12 +97,8 @@ export function checkDriveLetterAvailable(world: World, text: string, number: nu
       payload.letter === letter &&
       payload.disk !== number,
   );
-  const taken =
-    reservedLetters.includes(letter) || isReserved || (other !== undefined && other.number !== number);
-  return (
-    rejectIf(!/^[C-Z]$/.test(letter), 'letter.invalid', { letter }) ??
-    rejectIf(taken, 'letter.taken', { letter })
-  );
+  const taken = isReserved || (other !== undefined && other.number !== number);
+  return checkDriveLetterValid(letter) ?? rejectIf(taken, 'letter.taken', { letter });
 }
 
 /** Returns a warning for each Exchange server whose database or log paths use the disk's drive letter. */

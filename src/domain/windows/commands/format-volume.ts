@@ -14,6 +14,7 @@ import { getNodeByName } from './computer-checks.ts';
 import {
   checkDiskManageable,
   checkDriveLetterAvailable,
+  checkLetterFreeLocally,
   checkNotClusterDisk,
   checkQuorumLogNotOpen,
   checkVolumeNotLocked,
@@ -47,7 +48,8 @@ function checkVolumeLabel({ label, fileSystem }: FormatVolume): CheckResult {
 
 /** Checks that the volume will have an available drive letter or a new or existing mount point (L-14). */
 function checkMountLocation(world: World, { node, disk, letter, mountPath }: FormatVolume): CheckResult {
-  if (letter !== '') return checkDriveLetterAvailable(world, letter, disk);
+  if (letter !== '')
+    return checkDriveLetterAvailable(world, letter, disk) ?? checkLetterFreeLocally(world, node, letter);
   if (mountPath !== undefined) return checkMountPath(world, node, mountPath, disk);
   const keepsMountPoint = getDiskByNumber(world, disk).volume?.mountedAt !== undefined;
   return keepsMountPoint ? null : checkDriveLetterAvailable(world, letter, disk);

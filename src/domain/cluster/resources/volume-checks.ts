@@ -1,0 +1,98 @@
+import type { DiskId, NodeId } from '../../core/ids.ts';
+import { findDiskByLetter, sameName } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
+import type { World } from '../../core/world.ts';
+import { isSignatureRecognized } from '../../hardware/disk-signatures.ts';
+import { listJobsByKind } from '../../windows/computers.ts';
+import { failJob } from '../../windows/failed-jobs.ts';
+import { startJob } from '../../windows/jobs.ts';
+import {
+  findDiskResource,
+  hasStoragePath,
+  isDiskVisible,
+  listNodesWithDiskMounted,
+} from '../../windows/storage.ts';
+import { clearDirtyBit, volumeAccessPath } from '../../windows/volumes.ts';
+import type { JobOf } from '../../windows/world.ts';
+import { listStoredProperties } from '../stored-properties.ts';
+import type { Resource } from '../world.ts';
+
+declare module '../../windows/world.ts' {
+  interface JobPayloads {
+    checkVolume: { readonly disk: DiskId };
+  }
+}
+
+/** Returns the reason that a node cannot open the disk of a Physical Disk resource, or null if it can. */
+export function findDiskProblem(world: World, { parameters }: Resource, node: NodeId): string | null {
+  const { disk } = parameters;
+  if (disk === undefined || !hasStoragePath(world, node, disk)) return 'diskNotFound';
+  if (!isSignatureRecognized(world, parameters)) return 'signatureChanged'; // H-30
+  return (world.entities.disk[disk]?.volume?.fileSystem ?? 'RAW') === 'RAW' ? 'volumeUnreadable' : null; // H-8
+}
+
+const skipsChkdsk = (world: World, { name }: Resource): boolean =>
+  listStoredProperties(world, { kind: 'resource', name }).some(
+    (property) =>
+      property.scope === 'private' && sameName(property.name, 'SkipChkdsk') && property.value === 1,
+  );
+
+/** Returns how long `chkdsk` runs before a disk resource can come online on a node, or 0 (H-1, H-3, H-7). */
+export function getVolumeCheckMs(world: World, resource: Resource | undefined, node: NodeId): number {
+  const disk = world.entities.disk[resource?.parameters.disk ?? 'disk:'];
+  if (resource === undefined || disk?.volume?.dirtyCheckMs === undefined) return 0;
+  const canOpen = isDiskVisible(world, node, disk.id) && findDiskProblem(world, resource, node) === null;
+  return canOpen && !skipsChkdsk(world, resource) ? disk.volume.dirtyCheckMs : 0;
+}
+
+/** Finds the running `chkdsk` that the cluster has started for a disk. */
+export const findVolumeCheck = (world: World, disk: DiskId | undefined): JobOf<'checkVolume'> | undefined =>
+  disk === undefined
+    ? undefined
+    : listJobsByKind(world, 'checkVolume').find(
+        ({ state, payload }) => state === 'running' && payload.disk === disk,
+      );
+
+/** Starts `chkdsk` if the resource's volume is dirty. An interrupted check begins again from zero (H-10). */
+export function startVolumeCheck(tx: Tx, resource: Resource | undefined, node: NodeId): void {
+  const durationMs = getVolumeCheckMs(tx.world, resource, node);
+  const disk = resource?.parameters.disk;
+  if (resource === undefined || disk === undefined || durationMs === 0) return;
+  abortVolumeCheck(tx, disk);
+  tx.emit(
+    'volume.checkStarted',
+    resource.id,
+    {
+      resource: resource.name,
+      group: tx.get('group', resource.group).name,
+      node: tx.get('node', node).name,
+      volume: volumeAccessPath(tx.world, tx.get('disk', disk)),
+    },
+    'warning',
+  );
+  startJob(tx, 'checkVolume', node, durationMs, ['check.files', 'check.indexes', 'check.security'], { disk });
+}
+
+/** Ends a running check, which leaves the volume dirty (H-10). */
+export function abortVolumeCheck(tx: Tx, disk: DiskId | undefined): void {
+  const job = findVolumeCheck(tx.world, disk);
+  if (job !== undefined) failJob(tx, job, 'cancelled');
+}
+
+export function finishVolumeCheck(tx: Tx, { node, payload: { disk } }: JobOf<'checkVolume'>): string | null {
+  if (!isDiskVisible(tx.world, node, disk)) return 'diskNotFound';
+  clearDirtyBit(tx, node, disk);
+  return null;
+}
+
+/** Whether a volume is mounted as a cluster disk, is clean, and would be recognized after a failover. */
+export function isClusterVolumeReady(world: World, letter: string, minSizeMb = 0): boolean {
+  const disk = findDiskByLetter(world, letter);
+  return (
+    disk !== undefined &&
+    disk.sizeMb >= minSizeMb &&
+    (disk.volume?.dirtyCheckMs ?? disk.mountedAs) === undefined &&
+    findDiskResource(world, disk.id) !== undefined &&
+    listNodesWithDiskMounted(world, disk.id).length > 0
+  );
+}

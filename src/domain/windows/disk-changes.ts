@@ -1,0 +1,77 @@
+import type { DiskId } from '../core/ids.ts';
+import { findDiskByLetter, rows } from '../core/tables.ts';
+import type { Tx } from '../core/tx.ts';
+import { deriveSignature, getDiskSignature, getExpectedSignature } from '../hardware/disk-signatures.ts';
+import { eraseVolumeContents } from './shared-volumes.ts';
+import { findDiskResource, isQuorumDisk, listNodesWithDiskMounted } from './storage.ts';
+import { breakVolumeLock } from './volume-locks.ts';
+import type { LocalDrive } from './world.ts';
+
+/** Returns a signature that no disk has had. Original signatures derive from the much smaller disk numbers. */
+export const createSignature = (tx: Tx): string => deriveSignature(1_000_000 + tx.nextNumber());
+
+/**
+ * Writes a signature. The owner of a cluster disk keeps using the disk until it releases it (H-30). To every
+ * other computer, it is a new disk that has not been mounted yet (L-57).
+ */
+export function writeSignature(tx: Tx, id: DiskId, signature: string): void {
+  const { mountedOn: _mountedOn, mountedAs, ...disk } = tx.get('disk', id);
+  if (signature === getDiskSignature(disk)) return;
+  const known = mountedAs ?? getDiskSignature(disk);
+  const isHeld =
+    findDiskResource(tx.world, id) !== undefined && listNodesWithDiskMounted(tx.world, id).length > 0;
+  tx.put('disk', id, { ...disk, signature, ...(isHeld && known !== signature ? { mountedAs: known } : {}) });
+  for (const { id: resource, parameters } of rows(tx.world, 'resource'))
+    if (
+      parameters.disk !== undefined &&
+      parameters.disk !== id &&
+      getExpectedSignature(tx.world, parameters) === signature
+    )
+      tx.patch('resource', resource, { parameters: { ...parameters, disk: id, signature } }); // H-28
+}
+
+/** Erases everything on a disk, including the quorum log. */
+export function eraseDisk(tx: Tx, id: DiskId): void {
+  const log = tx.world.cluster?.quorumLog;
+  if (log !== undefined && isQuorumDisk(tx.world, id))
+    tx.patchCluster({ quorumLog: { ...log, state: 'missing', diskFull: false } });
+  breakVolumeLock(tx, id);
+  eraseVolumeContents(tx, id);
+}
+
+/** Replaces a disk with an empty, uninitialized one that has the same number, size and LUN mask (H-29, H-32). */
+export function replaceWithEmptyDisk(tx: Tx, id: DiskId): void {
+  eraseDisk(tx, id);
+  const { array, number, sizeMb, unallocatedMb = 0, presentedTo } = tx.get('disk', id);
+  tx.put('disk', id, {
+    id,
+    array,
+    number,
+    sizeMb: sizeMb + unallocatedMb,
+    signature: createSignature(tx),
+    initialised: false,
+    volume: null,
+    broken: false,
+    ...(presentedTo === undefined ? {} : { presentedTo }),
+  });
+  tx.emit('disk.replaced', id, { disk: number, array: tx.get('device', array).name });
+}
+
+/** Applies the signature and drive letter changes that were waiting for a node to release a disk. */
+export function settleReleasedDisks(tx: Tx): void {
+  for (const row of rows(tx.world, 'disk')) {
+    if (row.mountedAs === undefined || listNodesWithDiskMounted(tx.world, row.id).length > 0) continue;
+    const { mountedAs: _previous, ...disk } = row;
+    tx.put('disk', disk.id, disk);
+  }
+  for (const { id, localDrives } of rows(tx.world, 'node')) {
+    if (localDrives === undefined) continue;
+    const isFree = ({ letter, isWaiting }: LocalDrive): boolean =>
+      isWaiting === true &&
+      !listNodesWithDiskMounted(tx.world, findDiskByLetter(tx.world, letter)?.id ?? 'disk:').includes(id);
+    if (localDrives.some(isFree))
+      tx.patch('node', id, {
+        localDrives: localDrives.map((drive) => (isFree(drive) ? { letter: drive.letter } : drive)),
+      });
+  }
+}
