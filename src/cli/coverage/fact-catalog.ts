@@ -8,6 +8,7 @@ import databaseFailures from './facts/database-failures.json' with { type: 'json
 import databases from './facts/databases.json' with { type: 'json' };
 import designs from './facts/designs.json' with { type: 'json' };
 import directoryFailures from './facts/directory-failures.json' with { type: 'json' };
+import diskFailures from './facts/disk-failures.json' with { type: 'json' };
 import exams from './facts/exams.json' with { type: 'json' };
 import exchangeOperations from './facts/exchange-operations.json' with { type: 'json' };
 import exchangeSetup from './facts/exchange-setup.json' with { type: 'json' };
@@ -35,6 +36,7 @@ import terms from './facts/terms.json' with { type: 'json' };
 import transactionLogs from './facts/transaction-logs.json' with { type: 'json' };
 import upgrades from './facts/upgrades.json' with { type: 'json' };
 import versions from './facts/versions.json' with { type: 'json' };
+import volumes from './facts/volumes.json' with { type: 'json' };
 
 export interface Fact {
   readonly title: string;
@@ -91,6 +93,8 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...otherSoftware,
   ...sharedDisks,
   ...upgrades,
+  ...volumes,
+  ...diskFailures,
 };
 
 export const CONFIDENCE_LABELS: Readonly<Record<string, string>> = {
