@@ -132,6 +132,12 @@ const translatedEventIds = {
   2112: 1,
   9186: 1,
   9187: 1,
+  1066: 1,
+  26180: 1,
+  134: 1,
+  3101: 1,
+  3102: 1,
+  3110: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */
@@ -171,6 +177,9 @@ const variants: readonly (WindowsEventSelector & { readonly to?: string; readonl
   { eventId: 9519, type: 'database.damaged', text: 'storeNotStarted' },
   { eventId: 9519, type: 'database.driveFull', text: 'storeNotStarted' },
   { eventId: 9519, type: 'database.notMounted', text: 'storeNotStarted' },
+  { eventId: 9519, type: 'exchange.drivePathMissing', text: 'databasePathMissing' },
+  { eventId: 1034, type: 'resource.signatureNotFound', text: 'signatureNotFound' },
+  { eventId: 1035, type: 'resource.volumeUnreadable', text: 'volumeUnreadable' },
   { eventId: 9523, type: 'exchange.remounted', text: 'storageGroupMounted' },
 ];
 

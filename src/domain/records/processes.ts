@@ -127,6 +127,14 @@ const updateProgram = (kind: Job['jobKind'], owner: ProcessCategory): Program =>
     cpu: (facts) => jobCpu(facts, [kind]),
   });
 
+/** Describes chkdsk.exe, which either an administrator or a Physical Disk resource has started (H-3). */
+const chkdskProgram = (kind: 'checkVolume' | 'repairVolume', user: ProcessUser): Program =>
+  windowsProgram('chkdsk.exe', 27_400, {
+    user,
+    runs: ({ jobs }) => jobs.some(({ jobKind }) => jobKind === kind),
+    cpu: (facts) => jobCpu(facts, [kind]),
+  });
+
 /** Jobs performed by Exchange Setup. */
 const setupKinds: readonly Job['jobKind'][] = [
   'installExchange',
@@ -206,6 +214,8 @@ const programs: readonly Program[] = [
   databaseProgram('eseutil'),
   databaseProgram('isinteg'),
   updateProgram('installExchangeServicePack', 'exchangeUpdate'),
+  chkdskProgram('checkVolume', 'cluster'),
+  chkdskProgram('repairVolume', 'administrator'),
 ];
 
 /**
@@ -299,9 +309,7 @@ function storeCpu(facts: ProcessFacts): number {
 }
 
 function systemCpu(facts: ProcessFacts): number {
-  return (
-    cpuIdle.system + cpuForUsers(cpuAtLimit.system, facts) + jobCpu(facts, ['formatVolume', 'repairVolume'])
-  );
+  return cpuIdle.system + cpuForUsers(cpuAtLimit.system, facts) + jobCpu(facts, ['formatVolume']);
 }
 
 /** Returns the shared Resource Monitor, plus one for each resource started in a separate monitor. */

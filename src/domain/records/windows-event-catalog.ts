@@ -14,8 +14,9 @@ export type WindowsEventLevel = 'information' | 'warning' | 'error' | 'successAu
 /**
  * The event data field that identifies which computer logs an entry. `members` is a list of computers.
  * `port` selects the owner of a network adapter's port, and `storagePort` the owner of a Fibre Channel port.
+ * `cluster` is not a field: it selects every cluster node.
  */
-export type EventLogNodeSelector = 'node' | 'on' | 'to' | 'port' | 'storagePort' | 'members';
+export type EventLogNodeSelector = 'node' | 'on' | 'to' | 'port' | 'storagePort' | 'members' | 'cluster';
 
 /** Describes a Windows event that is generated from a domain event. */
 export interface WindowsEventDefinition<T extends DomainEventType> {
@@ -43,6 +44,7 @@ const exchangeCluster = { source: 'MSExchangeCluster', log: 'Application', logge
 const exchangeSetup = { source: 'MSExchangeSetup', log: 'Application', loggedOn: 'node' } as const;
 const ese = { source: 'ESE', log: 'Application', loggedOn: 'node' } as const;
 const ntBackup = { source: 'NTBackup', log: 'Application', loggedOn: 'on' } as const;
+const arrayAgent = { source: 'StorageAgent', log: 'System', loggedOn: 'cluster' } as const;
 const wlbs = { source: 'WLBS', log: 'System', level: 'information' } as const;
 const information = { level: 'information' } as const;
 const warning = { level: 'warning' } as const;
@@ -350,6 +352,18 @@ const catalog = {
     { eventId: 1221, ...store, source: 'MSExchangeIS Mailbox Store', ...information, ...onNode }, // D-71
   ],
   'volume.nearlyFull': [{ eventId: 2013, source: 'Srv', log: 'System', ...warning, ...onNode }], // H-16
+  // Disks and storage arrays. Each array vendor has its own agent, so the source and IDs are [SIM].
+  'volume.checkStarted': [{ eventId: 1066, ...cluster, ...warning, ...onNode }], // V-24, H-3
+  'volume.repaired': [{ eventId: 26180, source: 'Chkdsk', log: 'Application', ...information, ...onNode }], // [GK]
+  'resource.signatureNotFound': [{ eventId: 1034, source: 'ClusDisk', log: 'System', ...error, ...onNode }], // H-30
+  'resource.volumeUnreadable': [{ eventId: 1035, ...cluster, ...error, ...onNode, status: 1005 }], // V-10
+  'exchange.drivePathMissing': [{ eventId: 9519, ...store, ...error, ...onNode, status: 3 }], // F2-49
+  'localDrive.attached': [
+    { eventId: 134, source: 'Removable Storage Service', log: 'System', ...information, ...onNode }, // [GK]
+  ],
+  'array.cacheDisabled': [{ eventId: 3101, ...arrayAgent, ...warning }], // H-40
+  'array.cacheEnabled': [{ eventId: 3102, ...arrayAgent, ...information }],
+  'array.raidFailed': [{ eventId: 3110, ...arrayAgent, ...error }], // H-42
   // Network Load Balancing
   'nlb.hostControlled': [
     { eventId: 5, ...wlbs, ...onNode, when: (data) => data.action === 'start' }, // J-19

@@ -80,13 +80,14 @@ function listAdapterNames(world: World, node: ComputerNode): AdapterNames {
 function isLoggedOnNode(
   data: LogParams,
   loggedOn: EventLogNodeSelector,
-  node: string,
+  node: ComputerNode,
   adapters: AdapterNames,
 ): boolean {
-  if (loggedOn === 'members') return String(data.members).split(', ').includes(node);
+  if (loggedOn === 'cluster') return node.clusterMember;
+  if (loggedOn === 'members') return String(data.members).split(', ').includes(node.name);
   return loggedOn === 'port' || loggedOn === 'storagePort'
     ? adapters[loggedOn].has(String(data.port))
-    : data[loggedOn] === node;
+    : data[loggedOn] === node.name;
 }
 
 function toWindowsEvent(
@@ -132,7 +133,7 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
     if (!canLog) continue;
     for (const entry of (windowsEventCatalog[event.type] ?? []) as readonly AnyEntry[]) {
       const matches = entry.when?.(data as never) ?? true;
-      if (matches && isLoggedOnNode(data, entry.loggedOn, node.name, adapters))
+      if (matches && isLoggedOnNode(data, entry.loggedOn, node, adapters))
         found.push(toWindowsEvent(event, data, entry, adapters));
     }
   }
