@@ -85,7 +85,9 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
     'ClusSvc 1077',
     'ClusSvc 1196',
   ],
-  'requirements-storage': ['Ntfs 55', 'ClusDisk 1034', 'ClusSvc 1035', 'ClusSvc 1183'],
+  'requirements-storage': ['ClusSvc 1035', 'ClusSvc 1183'],
+  'dirty-volumes': ['Ntfs 55', 'ClusSvc 1066'],
+  'disk-signatures': ['ClusDisk 1034'],
   'cluster-service': [
     'ClusSvc 1000',
     'ClusSvc 1009',

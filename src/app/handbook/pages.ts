@@ -1,4 +1,5 @@
 import type { Resources } from '#i18n';
+import { troubleshootingPages } from './troubleshooting-pages.ts';
 
 type Texts = Resources['handbook'];
 
@@ -196,7 +197,18 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       drawn: ['wiring'],
     },
     // Facts about storage requirements: L-31 to L-44, L-14, H-11, H-52, H-133, H-140
-    { id: 'requirements-storage', room: 'dynamic', see: ['single-quorum', 'requirements', 'hardware'] },
+    {
+      id: 'requirements-storage',
+      room: 'dynamic',
+      see: [
+        'single-quorum',
+        'requirements',
+        'hardware',
+        'dirty-volumes',
+        'disk-signatures',
+        'extending-volumes',
+      ],
+    },
     // Facts about network requirements: W-28 to W-39, L-54
     { id: 'requirements-networks', room: 'roles', see: ['networks', 'requirements'] },
     // Facts about Active Directory: L-46, A-43, V-85, F-31, O-58, O-59
@@ -269,7 +281,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       see: ['transaction-logs', 'store-restore', 'log-drive', 'backup'],
     },
     // Facts about full drives: D-7, D-18, D-66 to D-70, D-94, V-82
-    { id: 'log-drive', room: 'logDrive', see: ['transaction-logs', 'store-backup', 'storage-groups'] },
+    {
+      id: 'log-drive',
+      room: 'logDrive',
+      see: ['transaction-logs', 'store-backup', 'storage-groups', 'extending-volumes'],
+    },
     // Facts about restores: D-35 to D-42, D-44, D-54, D-107
     {
       id: 'store-restore',
@@ -286,6 +302,29 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     },
     // Facts about repairs: D-74 to D-84, D-93 to D-96, D-100, D-109, K-7
     { id: 'database-repair', room: 'repair', see: ['store-restore', 'transaction-logs', 'goexchange'] },
+  ]),
+  ...inSection('disks', [
+    // Facts about dirty volumes: H-1 to H-12, F2-47, F2-48
+    {
+      id: 'dirty-volumes',
+      room: 'dirtyVolume',
+      drawn: ['volumeCheck'],
+      see: ['requirements-storage', 'resource-states', 'failover-is-slow'],
+    },
+    // Facts about disk signatures and drive letters: H-28 to H-33, H-36, H-39, R-27, F2-49 to F2-51
+    {
+      id: 'disk-signatures',
+      room: 'diskSignature',
+      drawn: ['signatures'],
+      see: ['requirements-storage', 'hardware', 'store-restore', 'rescue'],
+    },
+    // Facts about LUN expansion and the write cache: H-20 to H-24, H-40, H-42, F2-52
+    {
+      id: 'extending-volumes',
+      room: 'extendVolume',
+      drawn: ['extension'],
+      see: ['log-drive', 'disk-signatures', 'requirements-storage'],
+    },
   ]),
   ...inSection('nlb', [
     // Facts about Network Load Balancing: B-1, B-2, B-34, B-21, B-23 to B-25, B-134, B-135
@@ -332,69 +371,5 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // The comparison with current products is general knowledge [GK].
     { id: 'then-and-now', room: 'move', see: ['cluster', 'evs', 'quorum'], drawn: ['failover', 'copies'] },
   ]),
-  ...inSection('troubleshooting', [
-    {
-      id: 'troubleshooting',
-      room: 'logs',
-      see: [
-        'node-does-not-join',
-        'cluster-does-not-start',
-        'group-does-not-come-online',
-        'mailboxes-unavailable',
-        'web-access-fails',
-        'network-partitioned',
-        'failover-is-slow',
-        'memory-fragmentation',
-        'commands',
-        'error-codes',
-      ],
-    },
-    // Facts about joining: F-26, F-27, F-31, V-26, V-29, V-50, N-14, W-29
-    {
-      id: 'node-does-not-join',
-      room: 'nodes',
-      see: ['troubleshooting', 'service-account', 'group-policy', 'directory', 'networks'],
-    },
-    // Facts about forming a cluster, V-3
-    {
-      id: 'cluster-does-not-start',
-      room: 'quorumLog',
-      see: ['troubleshooting', 'rescue', 'quorum', 'hardware'],
-    },
-    // Facts about failed groups, P-7, V-25, R-50
-    {
-      id: 'group-does-not-come-online',
-      room: 'address',
-      see: ['troubleshooting', 'dependency', 'owners', 'restart', 'failover-limits', 'computer-objects'],
-    },
-    // Facts about mailbox access: D-29, D-66, V-85
-    {
-      id: 'mailboxes-unavailable',
-      room: 'logDrive',
-      see: ['troubleshooting', 'evs-checks', 'storage-groups', 'log-drive', 'database-repair', 'directory'],
-    },
-    // Facts about front-end failures: B-21, J-19, J-25
-    {
-      id: 'web-access-fails',
-      room: 'frontEnds',
-      see: ['troubleshooting', 'front-end', 'convergence', 'affinity'],
-    },
-    // Facts about network failures: W-5 to W-9, V-33, V-36, W-12 to W-14
-    {
-      id: 'network-partitioned',
-      room: 'split',
-      see: ['troubleshooting', 'networks', 'heartbeat', 'arbitration'],
-    },
-    // Facts about failover time, V-39
-    {
-      id: 'failover-is-slow',
-      room: 'seconds',
-      see: ['troubleshooting', 'failover-minute', 'restart', 'evs-checks'],
-    },
-    // Facts about memory fragmentation: L-12, A-40. The event thresholds are from KB325044.
-    { id: 'memory-fragmentation', room: 'active', see: ['troubleshooting', 'active-active', 'evs-limits'] },
-    { id: 'commands', room: 'prompt', see: ['troubleshooting', 'cluster-exe', 'error-codes'] },
-    // Facts about error codes: C-11 to C-13
-    { id: 'error-codes', room: 'logs', see: ['troubleshooting', 'events', 'cluster-log'] },
-  ]),
+  ...inSection('troubleshooting', troubleshootingPages),
 ];

@@ -165,6 +165,9 @@ export const englishSymptoms: Terms = {
   'database-repair': "store won't mount, database does not mount, corrupt database",
   'computer-objects': 'Outlook prompts for a password, computer account deleted',
   'directory-access': 'new user has no email address',
+  'dirty-volumes': 'dirty bit, SkipChkdsk, chkdsk running after failover',
+  'disk-signatures': 'disk signature, ClusterRecovery, signature not found, drive letter missing',
+  'extending-volumes': 'cache battery, unallocated space, Outlook requesting data',
   commands: 'w32tm, wlbs',
   'error-codes': 'net helpmsg, error 1326, 0x80070005',
 };
@@ -181,5 +184,8 @@ export const germanSymptoms: Terms = {
   'log-drive': 'Protokolllaufwerk voll, Protokolle werden nicht gelöscht',
   'database-repair': 'Speicher lässt sich nicht bereitstellen, Datenbank beschädigt',
   'computer-objects': 'Outlook fragt nach Kennwort, Computerkonto gelöscht',
+  'dirty-volumes': 'Dirty Bit, Chkdsk läuft nach Failover',
+  'disk-signatures': 'Datenträgersignatur, Laufwerkbuchstabe fehlt',
+  'extending-volumes': 'Cachebatterie, Volume erweitern, Outlook langsam',
   'error-codes': 'Fehler 1326',
 };

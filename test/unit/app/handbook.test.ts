@@ -114,6 +114,7 @@ describe('links to the handbook', () => {
     ['ESE 225', 'store-backup'],
     ['ESE 452', 'store-restore'],
     ['ESE 474', 'database-repair'],
+    ['ClusDisk 1034', 'disk-signatures'],
     ['VirusScanner 51', 'database-repair'],
   ])('lead from %s to %s', (id, page) => {
     expect(getPageForHelpTopic({ kind: 'event', id })).toBe(page);
@@ -134,7 +135,10 @@ describe('links to the handbook', () => {
     ['computerObject', 'computer-objects'],
     ['groupPolicy', 'group-policy'],
     ['directoryAccess', 'directory-access'],
-  ] as const)('cover the Active Directory problem in the %s exercise', (demo, page) => {
+    ['dirtyVolume', 'dirty-volumes'],
+    ['diskSignature', 'disk-signatures'],
+    ['extendVolume', 'extending-volumes'],
+  ] as const)('cover the subject of the %s exercise', (demo, page) => {
     expect(recommendPagesForRun(runSandbox(demo).world, [])).toContain(page);
   });
 

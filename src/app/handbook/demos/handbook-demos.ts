@@ -4,6 +4,7 @@ import type { DemoId } from '../pages.ts';
 import { databaseDemos } from './database-demos.ts';
 import type { HandbookDemo } from './demo-definition.ts';
 import { directoryDemos } from './directory-demos.ts';
+import { diskDemos } from './disk-demos.ts';
 import { exchangeDemos } from './exchange-demos.ts';
 import { groupDemos } from './group-demos.ts';
 import { nlbDemos } from './nlb-demos.ts';
@@ -18,6 +19,7 @@ export const handbookDemos: Readonly<Record<DemoId, HandbookDemo>> = {
   ...servicePackDemos,
   ...directoryDemos,
   ...databaseDemos,
+  ...diskDemos,
   ...nlbDemos,
 };
 

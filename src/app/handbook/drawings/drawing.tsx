@@ -2,6 +2,7 @@ import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DrawingId } from '../pages.ts';
 import { databaseDrawings } from './databases.ts';
+import { diskDrawings } from './disks.ts';
 import { topologyDrawings } from './layouts.ts';
 import { stateAndTimingDrawings } from './sequences.ts';
 import { DRAWING_WIDTH, type LabeledShape, type LineShape, type Shapes, TEXT_LINE_HEIGHT } from './shapes.ts';
@@ -11,6 +12,7 @@ const drawings: Readonly<Record<DrawingId, () => Shapes>> = {
   ...topologyDrawings,
   ...stateAndTimingDrawings,
   ...databaseDrawings,
+  ...diskDrawings,
 };
 
 /** A diagram with a caption that describes it. */
