@@ -12,6 +12,7 @@ import { canAccessQuorum } from './membership/quorum-actions.ts';
 import { quorumKind } from './membership/quorum-kind.ts';
 import { isFixQuorumMode } from './resources/core-resources.ts';
 import { canCurrentlyFailHealthCheck, predictHealthFailure } from './resources/health.ts';
+import { settleVolumeChecks } from './resources/volume-checks.ts';
 import { syncNetworksWithAdapters } from './settle-networks.ts';
 import {
   interfaceChartId,
@@ -125,6 +126,7 @@ function affectsConnectivity(tx: Tx): boolean {
 export function settleCluster(tx: Tx): void {
   if (tx.world.cluster === null) return;
   if (tx.changed('nic') || tx.ran('clusterService', 'membership')) syncNetworksWithAdapters(tx);
+  settleVolumeChecks(tx);
   if (affectsConnectivity(tx)) {
     settleInterfaces(tx);
     settleMembership(tx);

@@ -13,6 +13,7 @@ import {
   storesOf,
 } from '../exchange/stores.ts';
 import { findActiveMaintenanceRun } from '../goexchange/agents.ts';
+import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import { listNodesWithDiskMounted } from '../windows/storage.ts';
 import { listDatabaseViolations } from './database-invariants.ts';
 
@@ -99,7 +100,9 @@ const sameGroup: Check = (world) =>
 /** L-41: A cluster disk belongs to only one resource and is mounted on at most one node. */
 const disks: Check = (world) =>
   rows(world, 'disk').flatMap((disk) => {
-    const resources = rows(world, 'resource').filter((resource) => resource.parameters.disk === disk.id);
+    const resources = rows(world, 'resource').filter(
+      ({ parameters }) => parameters.disk === disk.id && isSignatureRecognized(world, parameters),
+    );
     const found =
       resources.length > 1 ? [`disk ${disk.number} belongs to ${resources.length} resources`] : [];
     const holders = resources.length > 0 ? listNodesWithDiskMounted(world, disk.id) : [];

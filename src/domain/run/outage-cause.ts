@@ -1,5 +1,6 @@
 import { serializeCanonical } from '#kernel';
 import { isNodeOperational } from '../cluster/connectivity.ts';
+import { quorumResource } from '../cluster/members.ts';
 import type { Group } from '../cluster/world.ts';
 import type { Cause, DomainEvent } from '../core/domain-event.ts';
 import type { EvsId } from '../core/ids.ts';
@@ -47,10 +48,15 @@ const listLatentFaults = (world: World): readonly { readonly cause: Cause; reado
 
 /** Returns the latent fault that has just failed or delayed one of the server's resources, if there is one. */
 export function findExposedFault(tx: Tx, evs: EvsId): Cause | undefined {
-  const group = findEvsGroup(tx.world, evs)?.name;
+  const { world } = tx;
+  // Every group waits while the quorum disk is being mounted (H-6).
+  const awaited = world.charts.quorum?.value === 'mounting' ? quorumResource(world)?.group : undefined;
+  const groups = [findEvsGroup(world, evs)?.name, awaited && world.entities.group[awaited]?.name];
   const reasons = listLatestEvents(tx).flatMap(({ type, data }) => {
     const reason = type === 'resource.failed' ? data.reason : type;
-    return latentFailures.has(reason) && 'group' in data && data.group === group ? [reason] : [];
+    return latentFailures.has(reason) && 'group' in data && groups.includes(String(data.group))
+      ? [reason]
+      : [];
   });
   if (reasons.length === 0) return undefined;
   return listLatentFaults(tx.world).findLast(({ failure }) => reasons.includes(failure))?.cause;

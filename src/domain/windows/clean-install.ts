@@ -56,7 +56,10 @@ const cleanInstallDefaults = {
 } as const satisfies Partial<ComputerNode>;
 
 /** Erases all software and settings when Setup formats the system drive. Backups are preserved. */
-export function wipeComputer(tx: Tx, { id, device, name, backups, clockOffsetMs }: ComputerNode): void {
+export function wipeComputer(
+  tx: Tx,
+  { id, device, name, backups, clockOffsetMs, localDrives }: ComputerNode,
+): void {
   tx.put('node', id, {
     id,
     name,
@@ -65,6 +68,7 @@ export function wipeComputer(tx: Tx, { id, device, name, backups, clockOffsetMs 
     domain: null,
     ...cleanInstallDefaults,
     windowsComponents: [],
+    ...(localDrives === undefined ? {} : { localDrives }),
     ...(backups === undefined ? {} : { backups }),
     ...(clockOffsetMs === undefined ? {} : { clockOffsetMs }),
   });

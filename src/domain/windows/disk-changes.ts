@@ -3,7 +3,7 @@ import { findDiskByLetter, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { deriveSignature, getDiskSignature, getExpectedSignature } from '../hardware/disk-signatures.ts';
 import { eraseVolumeContents } from './shared-volumes.ts';
-import { findDiskResource, isQuorumDisk, listNodesWithDiskMounted } from './storage.ts';
+import { findDiskResource, listNodesWithDiskMounted } from './storage.ts';
 import { breakVolumeLock } from './volume-locks.ts';
 import type { LocalDrive } from './world.ts';
 
@@ -30,11 +30,8 @@ export function writeSignature(tx: Tx, id: DiskId, signature: string): void {
       tx.patch('resource', resource, { parameters: { ...parameters, disk: id, signature } }); // H-28
 }
 
-/** Erases everything on a disk, including the quorum log. */
+/** Erases everything on a disk, and aborts the job that is working on it. */
 export function eraseDisk(tx: Tx, id: DiskId): void {
-  const log = tx.world.cluster?.quorumLog;
-  if (log !== undefined && isQuorumDisk(tx.world, id))
-    tx.patchCluster({ quorumLog: { ...log, state: 'missing', diskFull: false } });
   breakVolumeLock(tx, id);
   eraseVolumeContents(tx, id);
 }

@@ -57,6 +57,9 @@ export function mountAndWriteNewVolume(tx: Tx, node: NodeId, disk: DiskId): void
  */
 export function eraseVolumeContents(tx: Tx, host: DiskId): void {
   destroyDatabasesOnDisk(tx, host);
+  const { cluster, entities } = tx.world;
+  if (cluster !== null && entities.resource[cluster.quorumResource ?? 'res:']?.parameters.disk === host)
+    tx.patchCluster({ quorumLog: { ...cluster.quorumLog, state: 'missing', diskFull: false } });
   for (const { id, volume } of rows(tx.world, 'disk')) {
     if (volume?.mountedAt?.disk !== host) continue;
     const { mountedAt: _mountedAt, ...rest } = volume;

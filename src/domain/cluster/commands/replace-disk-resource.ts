@@ -32,7 +32,7 @@ function checkReplaceable(world: World, { resource, by }: ReplaceDiskResource): 
 
 /**
  * Moves a disk resource's dependents to another disk resource. No data is copied (H-32, H-33). The old resource
- * remains until an administrator deletes it, but its failures no longer affect the group.
+ * remains until an administrator deletes it, and fails if it is started, but no longer causes a failover.
  */
 export const replaceDiskResource: CommandSpec<ReplaceDiskResource> = {
   type: 'replaceDiskResource',

@@ -4,8 +4,7 @@ import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { runningJobs } from '../../windows/computers.ts';
 import { failJob } from '../../windows/failed-jobs.ts';
-import { findDiskResource } from '../../windows/storage.ts';
-import { resourceChartId, resourceState } from '../states.ts';
+import { interruptVolumeCheck } from '../resources/volume-checks.ts';
 
 export interface StopVolumeCheck {
   readonly type: 'stopVolumeCheck';
@@ -30,9 +29,7 @@ export const stopVolumeCheck: CommandSpec<StopVolumeCheck> = {
     ]),
   execute(tx, { node }) {
     const job = assertDefined(findChkdsk(tx.world, node));
-    failJob(tx, job, 'cancelled');
-    const resource = job.jobKind === 'checkVolume' ? findDiskResource(tx.world, job.payload.disk) : undefined;
-    if (resource !== undefined && resourceState(tx.world, resource.id) === 'Online Pending')
-      tx.ask(resourceChartId(resource.id), { type: 'FAIL', reason: 'checkAborted' });
+    if (job.jobKind === 'checkVolume') interruptVolumeCheck(tx, job, 'checkAborted');
+    else failJob(tx, job, 'cancelled');
   },
 };

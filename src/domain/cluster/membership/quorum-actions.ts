@@ -103,6 +103,10 @@ export const quorumMachineSpec: MachineSpec = {
       };
       tx.emit('quorum.challenged', 'quorum', data, 'debug');
     },
+    checkDisk(tx) {
+      const challenger = challengerOf(tx.world);
+      if (challenger !== null) startVolumeCheck(tx, quorumResource(tx.world), challenger);
+    },
     refuse: rejectChallenge,
     acquire,
     settle: (tx) => tx.ask('membership', { type: 'QUORUM_SETTLED' }),
@@ -117,10 +121,5 @@ export const quorumMachineSpec: MachineSpec = {
         (challenger === null ? 0 : getVolumeCheckMs(world, quorumResource(world), challenger))
       );
     },
-  },
-  onChange(tx, _chartId, from, to) {
-    const challenger = challengerOf(tx.world);
-    if (to === 'mounting' && from !== to && challenger !== null)
-      startVolumeCheck(tx, quorumResource(tx.world), challenger);
   },
 };

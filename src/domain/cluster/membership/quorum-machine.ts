@@ -14,7 +14,7 @@ export interface QuorumFacts {
 
 export type QuorumEvent = { readonly facts: QuorumFacts } & (
   | { type: 'CHALLENGE'; challenger: NodeId }
-  | { type: 'RELEASE' }
+  | { type: 'RELEASE' | 'CHECK_INTERRUPTED' }
   | { type: 'HANDOVER'; owner: NodeId }
 );
 
@@ -30,6 +30,13 @@ const rejectChallenge = {
   },
 } as const;
 
+/** Frees the device because the challenger has stopped or lost access to it. */
+const abandonChallenge = {
+  guard: 'challengerGone',
+  target: 'free',
+  actions: [{ type: 'disappoint', params: challengerParams }, 'clearOwners', 'settle'],
+} as const;
+
 /** The state machine for the quorum device's challenge/defense protocol. */
 export const quorumMachine = setup({
   types: {
@@ -39,9 +46,11 @@ export const quorumMachine = setup({
   },
   actions: {
     resetBus() {},
+    checkDisk() {},
     refuse(_, _params: { challenger: NodeId | null }) {},
     acquire() {},
     settle() {},
+    clearOwners: assign({ owner: null, challenger: null }),
     disappoint(_, _params: { challenger: NodeId | null }) {},
   },
   guards: {
@@ -77,15 +86,7 @@ export const quorumMachine = setup({
             target: 'held',
             actions: [{ type: 'refuse', params: challengerParams }, assign({ challenger: null }), 'settle'],
           },
-          {
-            guard: 'challengerGone',
-            target: 'free',
-            actions: [
-              { type: 'disappoint', params: challengerParams },
-              assign({ owner: null, challenger: null }),
-              'settle',
-            ],
-          },
+          abandonChallenge,
           { target: 'mounting' },
         ],
       },
@@ -96,18 +97,14 @@ export const quorumMachine = setup({
       },
     },
     mounting: {
-      on: { CHALLENGE: rejectChallenge },
+      entry: 'checkDisk',
+      on: {
+        CHALLENGE: rejectChallenge,
+        CHECK_INTERRUPTED: [abandonChallenge, { target: 'mounting', reenter: true }],
+      },
       after: {
         quorumMountMs: [
-          {
-            guard: 'challengerGone',
-            target: 'free',
-            actions: [
-              { type: 'disappoint', params: challengerParams },
-              assign({ owner: null, challenger: null }),
-              'settle',
-            ],
-          },
+          abandonChallenge,
           {
             target: 'held',
             actions: [

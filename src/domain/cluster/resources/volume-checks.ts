@@ -1,5 +1,6 @@
+import { chartStatePath } from '../../core/charts.ts';
 import type { DiskId, NodeId } from '../../core/ids.ts';
-import { findDiskByLetter, sameName } from '../../core/tables.ts';
+import { findDiskByLetter, rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isSignatureRecognized } from '../../hardware/disk-signatures.ts';
@@ -14,6 +15,8 @@ import {
 } from '../../windows/storage.ts';
 import { clearDirtyBit, volumeAccessPath } from '../../windows/volumes.ts';
 import type { JobOf } from '../../windows/world.ts';
+import { quorumResource } from '../members.ts';
+import { resourceChartId, resourceState } from '../states.ts';
 import { listStoredProperties } from '../stored-properties.ts';
 import type { Resource } from '../world.ts';
 
@@ -77,6 +80,31 @@ export function startVolumeCheck(tx: Tx, resource: Resource | undefined, node: N
 export function abortVolumeCheck(tx: Tx, disk: DiskId | undefined): void {
   const job = findVolumeCheck(tx.world, disk);
   if (job !== undefined) failJob(tx, job, 'cancelled');
+}
+
+/** Ends a check prematurely. The disk resource that was waiting for it fails (H-10). */
+export function interruptVolumeCheck(tx: Tx, job: JobOf<'checkVolume'>, reason: string): void {
+  failJob(tx, job, reason === 'checkAborted' ? 'cancelled' : 'diskNotFound');
+  for (const { id, parameters } of rows(tx.world, 'resource'))
+    if (parameters.disk === job.payload.disk && resourceState(tx.world, id) === 'Online Pending')
+      tx.ask(resourceChartId(id), { type: 'FAIL', reason });
+}
+
+/** Ends the checks that have lost their disk, and tells the arbitration if the check that it waits for is gone. */
+export function settleVolumeChecks(tx: Tx): void {
+  if (tx.changed('disk', 'device', 'port', 'cable', 'node'))
+    for (const job of listJobsByKind(tx.world, 'checkVolume').filter(({ state }) => state === 'running')) {
+      const { disk } = job.payload;
+      if (!hasStoragePath(tx.world, job.node, disk) || findDiskResource(tx.world, disk) === undefined)
+        interruptVolumeCheck(tx, job, 'diskNotFound');
+    }
+  const { world } = tx;
+  if (!tx.changed('job') || chartStatePath(world, 'quorum') !== 'mounting') return;
+  const isWaiting = world.queue.some(
+    ({ to, at }) => to === 'quorum' && at > world.now + world.timing.quorumMountMs,
+  );
+  if (isWaiting && findVolumeCheck(world, quorumResource(world)?.parameters.disk) === undefined)
+    tx.ask('quorum', { type: 'CHECK_INTERRUPTED' });
 }
 
 export function finishVolumeCheck(tx: Tx, { node, payload: { disk } }: JobOf<'checkVolume'>): string | null {
