@@ -222,6 +222,13 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     height: 460,
     load: lazyView(async () => (await import('./group-policy/group-policy.tsx')).GroupPolicy),
   },
+  'cluster-recovery': {
+    icon: 'cluster',
+    folder: 'administrativeTools',
+    width: 600,
+    height: 460,
+    load: lazyView(async () => (await import('./cluster-recovery/cluster-recovery.tsx')).ClusterRecovery),
+  },
   'windows-setup': {
     icon: 'computer',
     folder: 'windowsCd',

@@ -28,6 +28,7 @@ export const consoleIds = [
   'windows-setup',
   'goexchange',
   'goexchange-setup',
+  'cluster-recovery',
 ] as const;
 
 export type ConsoleId = (typeof consoleIds)[number];

@@ -11,6 +11,7 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'command-prompt': 'cluster-exe',
   'network-connections': 'requirements-networks',
   'disk-management': 'requirements-storage',
+  'cluster-recovery': 'requirements-storage',
   'users-and-computers': 'service-account',
   'computer-management': 'service-account',
   'local-security-policy': 'service-account',

@@ -12,12 +12,19 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
+const diskTools = ['cluster-administrator', 'event-viewer', 'command-prompt', 'disk-management'] as const;
+
 /** The consoles that the trainee needs to repair a fault, which an instructor can inject in any level. */
 const consolesByFault: Readonly<Record<string, readonly ConsoleId[]>> = {
   partialUpdate: ['exchange-service-pack'],
   objectDeleted: ['cluster-administrator', 'event-viewer', 'command-prompt', 'users-and-computers'],
   auditRightRemoved: ['cluster-administrator', 'event-viewer', 'command-prompt', 'group-policy'],
   passwordChanged: ['event-viewer', 'services', 'command-prompt', 'users-and-computers'],
+  dirty: [...diskTools, 'task-manager'],
+  signature: [...diskTools, 'cluster-recovery'],
+  letterTaken: diskTools,
+  raidFailure: [...diskTools, 'cluster-recovery', 'backup', 'exchange-system-manager'],
+  cacheBattery: ['event-viewer'],
 } satisfies Partial<Record<FaultKind, readonly ConsoleId[]>>;
 
 /** The desktop asks on every frame, so the events are searched only when they have changed. */

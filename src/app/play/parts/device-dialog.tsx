@@ -7,7 +7,7 @@ import { translate } from '#i18n';
 import type { Session } from '#session';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { IscsiPortEditor } from './iscsi-ports.tsx';
-import { LunMaskEditor } from './lun-masks.tsx';
+import { LunList, RecreateLunDialog } from './lun-list.tsx';
 import { ScsiSettingsEditor } from './scsi-settings.tsx';
 import { SlotList } from './slot-list.tsx';
 import { ZoneEditor } from './zone-editor.tsx';
@@ -27,7 +27,7 @@ export function hasDeviceSettings(world: World, device: Device): boolean {
   return Object.values(sectionsOf(world, device)).includes(true);
 }
 
-/** Edits a device's hardware settings: cards, SCSI, iSCSI ports, zones and LUN masks. */
+/** Edits a device's hardware settings: cards, SCSI, iSCSI ports, zones and LUNs. */
 export function DeviceSettingsDialog(props: {
   readonly session: Session;
   readonly world: World;
@@ -37,6 +37,7 @@ export function DeviceSettingsDialog(props: {
   const { t } = useTranslation(['app', 'room']);
   const { session, world, device, onClose } = props;
   const [lastVerdict, setLastVerdict] = useState<Verdict | null>(null);
+  const [recreating, setRecreating] = useState<number | null>(null);
   const has = sectionsOf(world, device);
   const onSet = (command: Command) => {
     const verdict = session.submit(command);
@@ -45,32 +46,37 @@ export function DeviceSettingsDialog(props: {
   };
   const section = { session, world, device, onSet };
   return (
-    <ModalDialog title={t('room:parts.settingsOf', { device: device.name })} size="wide" onClose={onClose}>
-      <div className="parts-scroll">
-        {has.slots && <SlotList {...section} />}
-        {has.scsi && <ScsiSettingsEditor {...section} />}
-        {has.iscsi && <IscsiPortEditor {...section} />}
-        {has.zones && <ZoneEditor {...section} />}
-        {has.disks && <LunMaskEditor {...section} />}
-      </div>
-      <p className="parts-reason" role="status" data-ok={lastVerdict?.ok}>
-        {lastVerdict !== null &&
-          (lastVerdict.ok ? t('room:parts.done') : describeReason(lastVerdict, translate))}
-      </p>
-      <div className="app-row app-dialog-actions">
-        {has.remove && (
-          <button
-            type="button"
-            className="app-button"
-            onClick={() => onSet({ type: 'removeDevice', device: device.name })}
-          >
-            {t('room:parts.remove')}
+    <>
+      <ModalDialog title={t('room:parts.settingsOf', { device: device.name })} size="wide" onClose={onClose}>
+        <div className="parts-scroll">
+          {has.slots && <SlotList {...section} />}
+          {has.scsi && <ScsiSettingsEditor {...section} />}
+          {has.iscsi && <IscsiPortEditor {...section} />}
+          {has.zones && <ZoneEditor {...section} />}
+          {has.disks && <LunList {...section} onRecreate={setRecreating} />}
+        </div>
+        <p className="parts-reason" role="status" data-ok={lastVerdict?.ok}>
+          {lastVerdict !== null &&
+            (lastVerdict.ok ? t('room:parts.done') : describeReason(lastVerdict, translate))}
+        </p>
+        <div className="app-row app-dialog-actions">
+          {has.remove && (
+            <button
+              type="button"
+              className="app-button"
+              onClick={() => onSet({ type: 'removeDevice', device: device.name })}
+            >
+              {t('room:parts.remove')}
+            </button>
+          )}
+          <button type="button" className="app-button" onClick={onClose}>
+            {t('shell.close')}
           </button>
-        )}
-        <button type="button" className="app-button" onClick={onClose}>
-          {t('shell.close')}
-        </button>
-      </div>
-    </ModalDialog>
+        </div>
+      </ModalDialog>
+      {recreating !== null && (
+        <RecreateLunDialog {...section} disk={recreating} onClose={() => setRecreating(null)} />
+      )}
+    </>
   );
 }

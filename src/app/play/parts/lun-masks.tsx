@@ -1,24 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { Disk } from '#domain';
 import { diskUnreachableReason, rows } from '#domain/selectors';
-import { formatNumber } from '#i18n';
 import type { DeviceSectionProps } from './section-props.ts';
 
-/** Edits which servers each disk is presented to (T-17), and shows why a server cannot access a disk. */
-export function LunMaskEditor(props: DeviceSectionProps) {
-  const { t } = useTranslation('room');
-  const disks = rows(props.world, 'disk').filter(({ array }) => array === props.device.id);
-  return (
-    <section className="parts-section" aria-labelledby="disks-title">
-      <h3 id="disks-title">{t('parts.disksTitle')}</h3>
-      {disks.map((disk) => (
-        <LunMask key={disk.id} {...props} disk={disk} />
-      ))}
-    </section>
-  );
-}
-
-function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { readonly disk: Disk }) {
+/** Edits which servers a disk is presented to (T-17), and shows why a server cannot access it. */
+export function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { readonly disk: Disk }) {
   const { t } = useTranslation('room');
   const { number, presentedTo } = disk;
   const nodes = rows(world, 'node');
@@ -27,10 +13,7 @@ function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { readonl
   const verdict = session.query({ type: 'setLunMask', disk: number, nodes: null });
   const canMask = verdict.ok || verdict.reason !== 'disk.noMasking';
   return (
-    <fieldset className="parts-set">
-      <legend>
-        {t('parts.diskNumber', { disk: number, size: formatNumber(Math.round(disk.sizeMb / 1024)) })}
-      </legend>
+    <>
       {canMask && (
         <label className="parts-check">
           <input
@@ -60,6 +43,6 @@ function LunMask({ world, session, onSet, disk }: DeviceSectionProps & { readonl
           );
         })}
       </div>
-    </fieldset>
+    </>
   );
 }
