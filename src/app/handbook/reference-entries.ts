@@ -59,6 +59,9 @@ const symptomGuides: Readonly<Record<keyof Resources['handbook']['symptoms'], tr
   'database-repair': true,
   'service-packs': true,
   'computer-objects': true,
+  'dirty-volumes': true,
+  'disk-signatures': true,
+  'extending-volumes': true,
   'group-policy': true,
   'directory-access': true,
 };
