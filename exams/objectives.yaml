@@ -100,6 +100,10 @@ outside:
       de: "Replikation, Standorte und Organisationseinheiten in Active Directory"
   - exam: "70-284"
     text:
+      en: "Choosing RAID levels and sizing storage for performance"
+      de: "Auswählen von RAID-Stufen und Dimensionieren des Speichersystems nach Leistung"
+  - exam: "70-284"
+    text:
       en: "Server health and performance monitoring"
       de: "Überwachen von Serverzustand und Leistung"
   - exam: "70-284"

@@ -33,8 +33,8 @@ items:
         options:
           before: Set the disk's SkipChkdsk property to 1, and then move the group.
           after: Move the group, and set SkipChkdsk to 1 if a check starts.
-          timeout: Reduce the disk's pending timeout to one minute, and then move the group.
-          restart: Set the disk's restart policy to Do not restart, and then move the group.
+          timeout: Reduce the pending timeout of the disk to one minute, and then move the group.
+          restart: Turn off disk restarts, and then move the group.
         why:
           before: The disk mounts without a check. Run Chkdsk tonight, and then set the property back to 0.
           after: The property is read when the disk starts to come online. It does not stop a running check.
@@ -52,8 +52,8 @@ items:
         options:
           before: Für den Datenträger SkipChkdsk auf 1 setzen, dann die Gruppe verschieben.
           after: Die Gruppe verschieben und SkipChkdsk auf 1 setzen, falls eine Prüfung beginnt.
-          timeout: Das Zeitlimit des Datenträgers auf eine Minute senken, dann die Gruppe verschieben.
-          restart: Für den Datenträger „Nicht neu starten“ wählen, dann die Gruppe verschieben.
+          timeout: Das Zeitlimit der Datenträgerressource auf eine Minute senken, dann die Gruppe verschieben.
+          restart: Ressourcenneustarts abschalten, dann die Gruppe verschieben.
         why:
           before: Der Datenträger geht ungeprüft online. Führen Sie Chkdsk nachts aus, und setzen Sie den Wert wieder auf 0.
           after: Die Eigenschaft wird zu Beginn des Onlineschaltens gelesen. Eine laufende Prüfung beendet sie nicht.
@@ -211,7 +211,10 @@ items:
       - within: { time: 15m, expect: { resource: SA (EVS1), state: Online } }
     options:
       - { id: format, do: [{ disks: { do: format, node: NODE1, disk: 2, letter: E } }, { wait: 5m }] }
-      - { id: create, do: [{ create: { group: EVS1, resource: { name: New disk, type: Physical Disk, disk: E } } }] }
+      - {
+          id: create,
+          do: [{ create: { group: EVS1, resource: { name: New disk, type: Physical Disk, disk: E } } }],
+        }
       - { id: replace, do: [{ recoverDisk: { resource: Disk (EVS1), by: New disk } }] }
       - { id: delete, do: [{ delete: { resource: Disk (EVS1) } }] }
     text:
@@ -276,7 +279,13 @@ items:
       - { id: dynamic, do: [{ disks: { do: convert, node: NODE1, disk: 2, to: dynamic } }] }
       - { id: extend, right: true, do: [{ disks: { do: extend, node: NODE1, disk: 2 } }] }
       - id: cycle
-        do: [{ offline: { resource: Disk (EVS1) } }, { wait: 1m }, { online: { resource: Disk (EVS1) } }, { wait: 1m }]
+        do:
+          [
+            { offline: { resource: Disk (EVS1) } },
+            { wait: 1m },
+            { online: { resource: Disk (EVS1) } },
+            { wait: 1m },
+          ]
     text:
       en:
         question: >-

@@ -154,11 +154,14 @@ it('the service pack exercise updates both nodes and the virtual server', async 
   await page.context().close();
 });
 
-it('a Kerberos symptom leads to the computer object exercise, which ends with a repair', async () => {
+it.each([
+  ['Outlook prompts for a password', 'Computer objects and Kerberos'],
+  ['chkdsk running after failover', 'Dirty volumes and Chkdsk'],
+])('the symptom "%s" leads to an exercise that ends with a repair', async (symptom, title) => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
-  await page.getByRole('searchbox', { name: 'Search' }).fill('Outlook prompts for a password');
+  await page.getByRole('searchbox', { name: 'Search' }).fill(symptom);
   await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
-  await waitForTopic(page, 'Computer objects and Kerberos');
+  await waitForTopic(page, title);
   await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
   for (const step of [1, 2, 3]) {
     await page.getByRole('button', { name: `Run: ${step}.` }).press('Enter');
