@@ -6,6 +6,7 @@ import {
   freeDiskSpaceMb,
   getDiskSignature,
   getExpectedSignature,
+  isLetterTakenLocally,
   listCurrentRiskReasons,
   listNodesWithDiskMounted,
   rows,
@@ -93,10 +94,12 @@ export function checkVolume(
   const system = disk.volume?.fileSystem ?? 'none';
   if (fileSystem !== undefined && fileSystem !== system)
     return `the file system on disk ${disk.number} is ${system}`;
-  const where = volumeAccessPath(world, disk);
+  const mountedOn = listNodesWithDiskMounted(world, disk.id);
+  const path = volumeAccessPath(world, disk);
+  const where = mountedOn.some((node) => isLetterTakenLocally(world, node, path)) ? '' : path;
   if (at !== undefined && at !== where)
     return `disk ${disk.number} ${where ? `is mounted at ${where}` : 'has no drive letter or mount path'}`;
-  const holders = listNodesWithDiskMounted(world, disk.id).map((id) => world.entities.node[id]?.name ?? '');
+  const holders = mountedOn.map((id) => world.entities.node[id]?.name ?? '');
   const matches =
     heldBy === undefined ||
     (holders.length === heldBy.length && holders.every((node) => heldBy.includes(node)));

@@ -76,7 +76,10 @@ describe('scenario file validation', () => {
   it.each([
     [
       'disks: { do: defragment, node: A, disk: 2 }',
-      { allowed: 'initialise, format, letter, mount, unmount, delete, convert, toNtfs' },
+      {
+        allowed:
+          'initialise, format, letter, mount, unmount, delete, convert, toNtfs, extend, writeSignature',
+      },
     ],
     ['disks: { do: letter, node: A, disk: 2, letter: F, size: 1 }', { known: 'do, node, disk, letter' }],
     ['account: { name: ada, do: rename }', { allowed: 'setPassword, lock, unlock, disable, enable' }],

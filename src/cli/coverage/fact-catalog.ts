@@ -74,6 +74,8 @@ export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...servicePacks,
   ...activeDirectory,
   ...directoryFailures,
+  ...volumes,
+  ...diskFailures,
 };
 
 /** The core facts and the background facts, for which tests are optional. */
@@ -93,8 +95,6 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...otherSoftware,
   ...sharedDisks,
   ...upgrades,
-  ...volumes,
-  ...diskFailures,
 };
 
 export const CONFIDENCE_LABELS: Readonly<Record<string, string>> = {
