@@ -94,6 +94,12 @@ function runStage(context: ProgramContext, stage: Stage, piped: readonly string[
 
 type StageResult = Pick<ProgramResponse, 'opening' | 'output' | 'exitCode'>;
 
+/** Runs a later stage, which cannot submit commands. */
+function runFilter(context: ProgramContext, stage: Stage, piped: readonly string[]): StageResult {
+  const response = runStage(context, stage, piped);
+  return response.commands === undefined ? response : outputResponse([systemLine('shell.pipedChange')], 1);
+}
+
 /** Passes the first stage's result through the redirections and the remaining stages. */
 function runFilters(
   context: ProgramContext,
@@ -106,7 +112,7 @@ function runFilters(
   let lastExitCode = 0;
   for (const [index, stage] of stages.entries()) {
     const result =
-      index === 0 ? firstResult : runStage({ ...context, at }, stage, renderOutput(stdout, context.reader));
+      index === 0 ? firstResult : runFilter({ ...context, at }, stage, renderOutput(stdout, context.reader));
     const { opening = [], output = [], exitCode = 0 } = result;
     const isError = writesToStderr(stage, exitCode);
     const routed = routeOutput({ ...context, at }, connectStreams(stage.redirections), {

@@ -110,8 +110,12 @@ describe('the command prompt', () => {
     await type(page, 'dir /b & findstr NODE2 nodes.txt', /nodes\.txt\n.*NODE2 +2 Up/s);
     await type(page, 'diskpart', /DiskPart version/);
     await type(page, 'list volume', /DISKPART> list volume.*Volume 1 +Q/s);
+    await type(page, 'select volume q', /Volume 1 is now/);
+    await type(page, 'extend', /could not change the volume/);
+    await type(page, 'detail disk', /Disk ID: [0-9A-F]{8}/);
     await page.keyboard.press('Control+c');
     await type(page, 'tasklist /svc', /clussvc\.exe +\d+ ClusSvc/);
+    await type(page, 'dumpcfg & fsutil dirty query q:', /Signature: [0-9A-F]{8}.*Q: is NOT Dirty/s);
     expect(await findScreenProblems(page, 'command prompt tools', '.kvm-panel')).toEqual([]);
     await page.getByLabel(/^Command line on NODE1/).focus();
     await type(page, 'nlbmgr', /'nlbmgr' is not recognized/);

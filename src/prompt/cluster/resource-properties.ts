@@ -1,6 +1,7 @@
 import {
   type CommandOf,
-  type DiskId,
+  getExpectedSignature,
+  isSignatureRecognized,
   type Resource,
   type ResourceParameterFields,
   type ResourceTypeName,
@@ -28,10 +29,10 @@ type ResourceProperties = readonly PropertySpec<Resource, ResourcePatch>[];
 
 const restartActions: readonly RestartAction[] = ['doNotRestart', 'restart', 'restartAffectGroup'];
 
-/** Returns a volume's drive letter, such as `S:`, or its mount point path (L-14). */
-function driveOf(world: World, id: DiskId | undefined): string {
-  const disk = id === undefined ? undefined : world.entities.disk[id];
-  return disk === undefined ? '' : volumeAccessPath(world, disk);
+/** Returns the drive, such as `S:`, or the mount point path of a disk that the resource recognizes (L-14). */
+function driveOf(world: World, { parameters }: Resource): string {
+  const disk = parameters.disk === undefined ? undefined : world.entities.disk[parameters.disk];
+  return disk === undefined || !isSignatureRecognized(world, parameters) ? '' : volumeAccessPath(world, disk);
 }
 
 /**
@@ -185,10 +186,15 @@ const privateByType: { readonly [T in ResourceTypeName]?: ResourceProperties } =
   'Physical Disk': [
     {
       ...stringProperty('Drive', 'disk'),
-      read: (world, { parameters: { disk } }) => driveOf(world, disk),
+      read: driveOf,
       write: (value: string) => ({ parameters: { disk: value.replace(/:?\\?$/, '').toUpperCase() } }),
     },
-    storedDword('SkipChkdsk', 0, 1), // H-8
+    {
+      name: 'Signature', // H-28, H-31
+      format: 'dword',
+      read: (world, { parameters }) => Number.parseInt(getExpectedSignature(world, parameters) || '0', 16),
+    },
+    storedDword('SkipChkdsk', 0, 1), // H-7
     storedDword('ConditionalMount', 1, 1),
   ],
   'File Share': [

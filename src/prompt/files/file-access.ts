@@ -15,6 +15,7 @@ import { findRespondingController, findServer } from '../programs/remote-server.
 import type { ProgramContext, PromptOutputItem, ShellState, UserFile } from '../prompt-types.ts';
 import { messageLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
+import { findUsbDisk } from './drives.ts';
 import { listExchangeFolders } from './exchange-files.ts';
 import { baseNameOf, createWildcardTest, parentOf, resolveWindowsPath } from './paths.ts';
 import { listMountedDisks, listShares } from './shares.ts';
@@ -45,7 +46,7 @@ export interface Folder {
   readonly localPath: string;
   /** The server that holds the folder. For the archive share, it is the local server. */
   readonly node: ComputerNode;
-  /** The shared disk, or undefined for the system drive and the archive share. */
+  /** The shared disk, or undefined for a local drive and the archive share. */
   readonly disk: Disk | undefined;
   readonly subfolders: readonly string[];
   readonly listFiles: () => readonly SimulatedFile[];
@@ -77,16 +78,14 @@ export function openFolder(context: ProgramContext, typed: string): Folder | Fil
 function openLocalFolder(context: ProgramContext, node: ComputerNode, path: string): Folder | FileError {
   const { world, at } = context;
   const mounted = listMountedDisks(world, node);
-  const disk = findDiskContainingPath(world, path);
+  const isUsb = findUsbDisk(world, node, path) !== undefined;
+  const disk = isUsb ? undefined : findDiskContainingPath(world, path);
   const volume = getVolume(context, { localPath: path, node, disk });
   if (disk === undefined ? !isInFolder(path, volume.root) : !mounted.includes(disk)) return 'noFolder';
   if (disk?.volume?.fileSystem === 'RAW') return 'unformatted';
   const entries: readonly FolderContents[] = [
     { path: volume.root },
-    ...listMountPointFolders(context),
-    ...listSystemFolders(world, node, context.reader),
-    ...listSharedFolders(world),
-    ...listExchangeFolders(world, node),
+    ...(isUsb ? [] : listSimulatedFolders(context, node)),
     ...(at.files ?? [])
       .filter(({ kind, folder }) => kind === 'folder' && folder === volume.key)
       .map(({ name }) => ({ path: `${volume.root}${name}` })),
@@ -111,8 +110,16 @@ function openLocalFolder(context: ProgramContext, node: ComputerNode, path: stri
   };
 }
 
-function listMountPointFolders({ world }: ProgramContext): readonly FolderContents[] {
-  return Object.values(world.entities.disk).map((disk) => ({ path: mountPath(world, disk) }));
+function listSimulatedFolders(
+  { world, reader }: ProgramContext,
+  node: ComputerNode,
+): readonly FolderContents[] {
+  return [
+    ...Object.values(world.entities.disk).map((disk) => ({ path: mountPath(world, disk) })),
+    ...listSystemFolders(world, node, reader),
+    ...listSharedFolders(world),
+    ...listExchangeFolders(world, node),
+  ];
 }
 
 type FolderLocation = Pick<Folder, 'localPath' | 'node' | 'disk'>;
@@ -123,6 +130,8 @@ export const isOnArchiveShare = ({ localPath }: FolderLocation): boolean => loca
 export function getVolume({ world }: ProgramContext, folder: FolderLocation) {
   const { node, disk } = folder;
   if (isOnArchiveShare(folder)) return { root: getArchiveShare(world), key: 'archive' };
+  const usb = findUsbDisk(world, node, folder.localPath);
+  if (usb !== undefined) return { root: `${usb.letter}:`, key: `${node.id}:usb${usb.drive}`.toLowerCase() };
   const root = disk === undefined ? 'C:' : volumeAccessPath(world, disk).replace(/\\$/, '');
   return { root, key: (disk?.id ?? node.id).toLowerCase() };
 }

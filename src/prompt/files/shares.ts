@@ -10,6 +10,7 @@ import {
 } from '#domain';
 import type { PromptOutputText } from '../prompt-types.ts';
 import { rawLine, systemLine } from '../responses.ts';
+import { listUsbDisks } from './drives.ts';
 
 export interface Share {
   readonly name: string;
@@ -28,7 +29,10 @@ export function listMountedDisks(world: World, node: ComputerNode): readonly Dis
 export function listShares(world: World, node: ComputerNode): readonly Share[] {
   const isOnlineHere = ({ id, group }: Resource) =>
     resourceState(world, id) === 'Online' && world.entities.group[group]?.owner === node.id;
-  const letters = listMountedDisks(world, node).flatMap(({ volume }) => volume?.letter || []);
+  const letters = [
+    ...listMountedDisks(world, node).map(({ volume }) => volume),
+    ...listUsbDisks(world, node),
+  ].flatMap((volume) => volume?.letter || []);
   const fileShares = rows(world, 'resource')
     .filter((resource) => resource.resourceType === 'File Share' && isOnlineHere(resource))
     .map(({ parameters: { shareName = '', sharePath = '', remark = '', maxUsers } }) => ({
@@ -44,7 +48,7 @@ export function listShares(world: World, node: ComputerNode): readonly Share[] {
     return [{ name, path: `${evs.dataDirectory}\\${name}`, remark: systemLine('share.tracking') }];
   });
   return [
-    ...['C', ...letters.toSorted()].map((letter) => ({
+    ...['C', ...new Set(letters.toSorted())].map((letter) => ({
       name: `${letter}$`,
       path: `${letter}:\\`,
       remark: systemLine('share.default'),

@@ -1,4 +1,5 @@
-import { findDiskByLetter, findNodeByName, listNodesWithDiskMounted } from '#domain';
+import { findNodeByName } from '#domain';
+import { findMountedVolume } from '../files/drives.ts';
 import type { Program } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
@@ -21,16 +22,13 @@ export const convertProgram: Program = ({ world, at, words }) => {
   if (letter === undefined || fileSystem === undefined)
     return outputResponse([messageLine('help.convert')], 1);
   if (fileSystem !== 'ntfs') return outputResponse([messageLine('convert.onlyNtfs')], 1);
-  if (letter === 'C') return outputResponse([messageLine('convert.already', { letter })], 1);
   const node = findNodeByName(world, at.node);
-  const disk = findDiskByLetter(world, letter);
-  if (node === undefined || disk === undefined || !listNodesWithDiskMounted(world, disk.id).includes(node.id))
-    return outputResponse([messageLine('chkdsk.noVolume')], 1);
-  if (disk.volume?.fileSystem === 'NTFS')
-    return outputResponse([messageLine('convert.already', { letter })], 1);
+  const disk = findMountedVolume(world, node, letter);
+  if (node === undefined || disk === undefined) return outputResponse([messageLine('chkdsk.noVolume')], 1);
+  if (disk.fileSystem === 'NTFS') return outputResponse([messageLine('convert.already', { letter })], 1);
   return commandResponse({
     commands: [{ type: 'convertFileSystem', node: node.name, disk: disk.number }],
-    opening: [messageLine('chkdsk.type', { fileSystem: disk.volume?.fileSystem ?? '' })],
+    opening: [messageLine('chkdsk.type', { fileSystem: disk.fileSystem })],
     getOutput: () => [messageLine('convert.complete')],
     formatError: () => [messageLine('chkdsk.inUse')],
   });

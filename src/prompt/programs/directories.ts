@@ -1,5 +1,6 @@
 import { freeDiskSpaceMb, freeSpaceOnComputerMb } from '#domain';
 import { formatTimestamp } from '../calendar.ts';
+import { findUsbDisk } from '../files/drives.ts';
 import { type Folder, fileErrorLine, openFolder } from '../files/file-access.ts';
 import {
   baseNameOf,
@@ -96,7 +97,7 @@ function listPath(call: ProgramCall, typed: string, switches: DirSwitches): Prog
   if (typeof folder === 'string') return outputResponse([fileErrorLine(folder)], 1);
   const listings = collect(call, folder, isPattern ? baseNameOf(path) : '*', switches);
   const isBare = switches.includes('b');
-  const heading = isBare ? [] : volumeHeading(folder);
+  const heading = isBare ? [] : volumeHeading(call, folder);
   if (listings.length === 0) {
     const opening = isBare ? [] : [...heading, ...folderHeading(folder)];
     return { opening, output: [systemLine('dir.notFound')], exitCode: 1 };
@@ -141,10 +142,14 @@ function sortEntries(entries: readonly Entry[], switches: DirSwitches): readonly
   return entries.toSorted(by(nameKey, 1)).toSorted(by(key, order.includes('-') ? -1 : 1));
 }
 
-function volumeHeading({ path, disk }: Folder): readonly PromptOutputItem[] {
+function volumeHeading(
+  { world }: ProgramCall,
+  { path, disk, node, localPath }: Folder,
+): readonly PromptOutputItem[] {
+  const usb = findUsbDisk(world, node, localPath);
   const drive = /^\\\\[^\\]+\\[^\\]+/.exec(path)?.[0] ?? path.slice(0, 1);
-  const label = disk?.volume?.label ?? '';
-  const serial = (0x2c40 + (disk?.number ?? 0)).toString(16).toUpperCase();
+  const label = (usb ?? disk?.volume)?.label ?? '';
+  const serial = (0x2c40 + ((usb ?? disk)?.number ?? 0)).toString(16).toUpperCase();
   return [
     systemLine(label === '' ? 'dir.noLabel' : 'dir.label', { drive, label }),
     systemLine('dir.serial', { serial: `6F1A-${serial}` }),
@@ -186,7 +191,8 @@ function fullListing(
   const all = listings.flatMap(({ entries }) => entries);
   const freeMb =
     disk === undefined
-      ? Math.min(MAX_FREE_MB, freeSpaceOnComputerMb(world, node.name, localPath))
+      ? (findUsbDisk(world, node, localPath)?.freeMb ??
+        Math.min(MAX_FREE_MB, freeSpaceOnComputerMb(world, node.name, localPath)))
       : freeDiskSpaceMb(world, disk);
   return [
     ...listings.flatMap(({ folder, entries }) => [

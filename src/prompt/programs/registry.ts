@@ -2,6 +2,7 @@ import { listDomainAccounts } from '#domain';
 import { clusterProgram } from '../cluster/cluster-program.ts';
 import { databasePrograms } from '../databases/program-table.ts';
 import { directoryPrograms } from '../directory/program-table.ts';
+import { diskPrograms } from '../disks/program-table.ts';
 import { filePrograms } from '../file-commands/program-table.ts';
 import { listHostNames } from '../network/names.ts';
 import { networkPrograms } from '../network/program-table.ts';
@@ -9,16 +10,13 @@ import { restrictOnWorkstation } from '../network/workstation.ts';
 import type { Program, ProgramCall, ProgramEntry, ProgramResponse, ShellState } from '../prompt-types.ts';
 import { notRecognizedResponse, outputResponse, systemLine } from '../responses.ts';
 import { parseProgramCall } from '../tokens.ts';
-import { chkdsk } from './chkdsk.ts';
 import { consolePrograms, offersConsole } from './consoles.ts';
 import { convertProgram } from './convert.ts';
 import { changeDirectory, createChangeDriveProgram, dir } from './directories.ts';
-import { diskpart } from './diskpart.ts';
 import { findstr } from './findstr.ts';
 import { gpresult } from './gpresult.ts';
 import { ipconfig } from './ipconfig.ts';
 import { iscsicli } from './iscsicli.ts';
-import { mountvol } from './mountvol.ts';
 import { nbtstat } from './nbtstat.ts';
 import { completeNet, netProgram } from './net.ts';
 import { nlb } from './nlb.ts';
@@ -31,6 +29,7 @@ import { exchangeSetupProgram } from './setup.ts';
 import { shellBuiltins } from './shell-builtins.ts';
 import { shutdown } from './shutdown.ts';
 import { systeminfo } from './systeminfo.ts';
+import { taskkill } from './taskkill.ts';
 import { tasklist } from './tasklist.ts';
 import { moreProgram, textSearchProgram, typeProgram } from './text-files.ts';
 import { timeProgram, w32tm } from './time.ts';
@@ -40,6 +39,7 @@ import { exchangeUpdateProgram } from './update.ts';
 export const programTable: Readonly<Record<string, ProgramEntry>> = {
   ...databasePrograms,
   ...directoryPrograms,
+  ...diskPrograms,
   ...filePrograms,
   ...networkPrograms,
   cd: {
@@ -49,7 +49,6 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     takesPaths: 'folders',
     aliases: ['chdir'],
   },
-  chkdsk: { run: chkdsk, summary: 'prompt-system:summary.chkdsk' },
   cls: { run: shellBuiltins.cls, summary: 'prompt-system:summary.cls' },
   cluster: { run: clusterProgram, summary: 'prompt-system:summary.cluster', stderrFromExitCode: 1 },
   convert: { run: convertProgram, summary: 'prompt-system:summary.convert' },
@@ -73,7 +72,6 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     takesPaths: 'files',
     readsInput: true,
   },
-  mountvol: { run: mountvol, summary: 'prompt-system:summary.mountvol' },
   nbtstat: { run: nbtstat, summary: 'prompt-system:summary.nbtstat' },
   net: {
     run: netProgram,
@@ -108,12 +106,6 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
   w32tm: { run: w32tm, summary: 'prompt-system:summary.w32tm', complete: () => ['/monitor', '/resync'] },
   whoami: { run: shellBuiltins.whoami, summary: 'prompt-system:summary.whoami' },
   dir: { run: dir, summary: 'prompt-system:summary.dir', stderrFromExitCode: 1, takesPaths: 'files' },
-  diskpart: {
-    run: diskpart,
-    summary: 'prompt-system:summary.diskpart',
-    readsInput: true,
-    takesPaths: 'files',
-  },
   findstr: {
     run: findstr,
     summary: 'prompt-system:summary.findstr',
@@ -135,6 +127,15 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     summary: 'prompt-system:summary.start',
     stderrFromExitCode: 1,
     complete: () => Object.keys(consolePrograms),
+  },
+  taskkill: {
+    run: taskkill,
+    summary: 'prompt-system:summary.taskkill',
+    stderrFromExitCode: 1,
+    complete: (world, words) =>
+      words.at(-1)?.toLowerCase() === '/im'
+        ? ['chkdsk.exe', 'eseutil.exe', 'isinteg.exe', 'update.exe']
+        : ['/f', '/im', '/pid', '/s', '/t', ...listServerNames(world)],
   },
   tasklist: {
     run: tasklist,

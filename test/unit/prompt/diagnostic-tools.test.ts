@@ -98,6 +98,11 @@ const leaveGroup: Command = {
   member: 'NODE2',
   isMember: false,
 };
+const diskFault = (fault: 'dirty' | 'signature'): Command => ({
+  type: 'injectFault',
+  fault,
+  target: { kind: 'resource', resource: 'Disk S:' },
+});
 const failAddress: Command = { type: 'failResource', resource: 'IP (EVS1)' };
 
 /** A command line, the fault, and the output with and without the fault. */
@@ -172,6 +177,9 @@ const systemSymptoms: readonly (readonly [string, readonly Command[], RegExp, Re
     /^(?!.*Volume 2).*Volume 1/s,
   ],
   ['cd /d s:\\', [offline], /^$/, /cannot find/],
+  ['fsutil dirty query s:', [diskFault('dirty')], /S: is NOT Dirty/, /S: is Dirty/],
+  ['chkntfs s:', [diskFault('dirty')], /S: is not dirty/, /S: is dirty/],
+  ['dumpcfg', [diskFault('signature'), offline], /Disk 2, drive S:/, /Disk 2, drive -/],
   ['chkdsk s:', [offline], /no problems/, /Cannot open volume/],
   ['cluster node NODE2', [stopNode2], /NODE2 +2 Up/, /NODE2 +2 Down/],
   ['ipconfig', [unplugged], /10\.1\.0\.11/, /disconnected/],
@@ -257,7 +265,7 @@ const exemptions = {
     'whoami',
   ],
   'changes the system instead of diagnosing it': [
-    ...['dcpromo', 'dsadd', 'dsmod', 'dsrm'],
+    ...['dcpromo', 'dsadd', 'dsmod', 'dsrm', 'taskkill'],
     ...['copy', 'del', 'md', 'move', 'ren'],
     ...['convert', 'net stop', 'ntbackup', 'sc config', 'sc start', 'sc stop', 'setup', 'shutdown'],
   ],

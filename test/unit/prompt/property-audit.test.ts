@@ -54,6 +54,7 @@ test('the manual lists every settable property once, as having an effect or not'
 });
 
 test('a stored property that the engine does not read is listed as having no effect', () => {
-  const unread = listProperties((spec) => !('read' in spec) && !(spec.name in detectionProperties));
+  const readByEngine = [...Object.keys(detectionProperties), 'SkipChkdsk'];
+  const unread = listProperties((spec) => !('read' in spec) && !readByEngine.includes(spec.name));
   expect(withoutEffect).toEqual(expect.arrayContaining([...unread]));
 });

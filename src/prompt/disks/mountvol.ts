@@ -1,17 +1,16 @@
-import {
-  type ComputerNode,
-  canModifyDisk,
-  type Disk,
-  findDiskByLetterOrMountPath,
-  findNodeByName,
-  listNodesWithDiskMounted,
-  mountPath,
-  visibleDisks,
-  type World,
-} from '#domain';
+import { type Command, type ComputerNode, findNodeByName, type World } from '#domain';
+import { findMountedVolume } from '../files/drives.ts';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
-import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
+import {
+  blankLine,
+  commandResponse,
+  messageLine,
+  outputResponse,
+  rawLine,
+  systemLine,
+} from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
+import { type DiskView, listDiskViews } from './disk-views.ts';
 
 /** Returns the volume GUID path for a disk number. The system volume is number 0. */
 function volumeId(number: number): string {
@@ -19,29 +18,19 @@ function volumeId(number: number): string {
 }
 
 /** Returns the volumes that this node can access, excluding disks owned by another cluster node. */
-function accessibleVolumes(world: World, node: ComputerNode): readonly Disk[] {
-  return visibleDisks(world, node.id).filter(
-    (disk) => disk.volume !== null && canModifyDisk(world, node.id, disk.id),
-  );
+function accessibleVolumes(world: World, node: ComputerNode): readonly DiskView[] {
+  return listDiskViews(world, node).filter(({ volume }) => volume !== null);
 }
 
 /** Returns the volume's drive letter and mount point on this node. */
-function mountPointsOf(world: World, node: ComputerNode, disk: Disk): readonly string[] {
-  if (!listNodesWithDiskMounted(world, disk.id).includes(node.id)) return [];
-  const letter = disk.volume?.letter ?? '';
-  const path = mountPath(world, disk);
+function mountPointsOf({ volume }: DiskView): readonly string[] {
+  const { letter = '', path = '' } = volume ?? {};
   return [...(letter === '' ? [] : [`${letter}:\\`]), ...(path === '' ? [] : [`${path}\\`])];
 }
 
 function listing(world: World, node: ComputerNode): readonly PromptOutputItem[] {
-  const rows = [
-    { number: 0, places: ['C:\\'] },
-    ...accessibleVolumes(world, node).map((disk) => ({
-      number: disk.number,
-      places: mountPointsOf(world, node, disk),
-    })),
-  ];
-  return rows.flatMap(({ number, places: mountPoints }) => [
+  const rows = accessibleVolumes(world, node).map((disk) => ({ ...disk, mountPoints: mountPointsOf(disk) }));
+  return rows.flatMap(({ number, mountPoints }) => [
     rawLine(`    ${volumeId(number)}`),
     ...(mountPoints.length === 0
       ? [messageLine('mountvol.noPlace')]
@@ -52,47 +41,36 @@ function listing(world: World, node: ComputerNode): readonly PromptOutputItem[] 
 
 const isRoot = (mountPoint: string): boolean => /^[A-Za-z]:\\?$/.test(mountPoint);
 
-/** Returns the disk number of the volume mounted at a path, or null if there is none. */
-function volumeAt(world: World, node: ComputerNode, mountPoint: string): number | null {
-  if (/^c:\\?$/i.test(mountPoint)) return 0;
-  const disk = findDiskByLetterOrMountPath(world, mountPoint.replace(/:?\\?$/, ''));
-  return disk === undefined || !listNodesWithDiskMounted(world, disk.id).includes(node.id)
-    ? null
-    : disk.number;
-}
+const submit = (command: Command): ProgramResponse =>
+  commandResponse({ commands: [command], tellsWarnings: true, formatError: () => [] });
 
 function remove(world: World, node: ComputerNode, mountPoint: string): ProgramResponse {
-  const number = volumeAt(world, node, mountPoint);
-  if (number === null) return outputResponse([messageLine('mountvol.noVolume')], 1);
+  const volume = findMountedVolume(world, node, mountPoint);
+  if (volume === undefined) return outputResponse([messageLine('mountvol.noVolume')], 1);
+  const { number, drive } = volume;
   if (number === 0) return outputResponse([messageLine('mountvol.systemVolume')], 1);
+  if (drive !== undefined) return submit({ type: 'setLocalDriveLetter', node: node.name, drive, letter: '' });
   const type = isRoot(mountPoint) ? 'removeDriveLetter' : 'removeMountPoint';
-  return commandResponse({
-    commands: [{ type, node: node.name, disk: number }],
-    tellsWarnings: true,
-    formatError: () => [],
-  });
+  return submit({ type, node: node.name, disk: number });
 }
 
 function mount(world: World, node: ComputerNode, mountPoint: string, volume: string): ProgramResponse {
   const wanted = volume.replace(/\\?$/, '\\').toLowerCase();
   const disk = accessibleVolumes(world, node).find(({ number }) => volumeId(number).toLowerCase() === wanted);
-  if (disk === undefined && wanted !== volumeId(0).toLowerCase())
-    return outputResponse([messageLine('mountvol.noVolume')], 1);
-  if (disk === undefined) return outputResponse([messageLine('mountvol.systemVolume')], 1);
-  const on = { node: node.name, disk: disk.number };
+  if (disk === undefined) return outputResponse([messageLine('mountvol.noVolume')], 1);
+  const { number, drive } = disk;
+  if (number === 0) return outputResponse([messageLine('mountvol.systemVolume')], 1);
   if (!isRoot(mountPoint))
-    return commandResponse({
-      commands: [{ type: 'addMountPoint', ...on, path: mountPoint }],
-      tellsWarnings: true,
-      formatError: () => [],
-    });
-  const hasLetter = mountPointsOf(world, node, disk).some(isRoot);
-  if (hasLetter) return outputResponse([messageLine('mountvol.hasLetter')], 1);
-  return commandResponse({
-    commands: [{ type: 'changeDriveLetter', ...on, letter: mountPoint.slice(0, 1).toUpperCase() }],
-    tellsWarnings: true,
-    formatError: () => [],
-  });
+    return drive === undefined
+      ? submit({ type: 'addMountPoint', node: node.name, disk: number, path: mountPoint })
+      : outputResponse([systemLine('mountvol.usbFolder')], 1);
+  if (mountPointsOf(disk).some(isRoot)) return outputResponse([messageLine('mountvol.hasLetter')], 1);
+  const letter = mountPoint.slice(0, 1).toUpperCase();
+  return submit(
+    drive === undefined
+      ? { type: 'changeDriveLetter', node: node.name, disk: number, letter }
+      : { type: 'setLocalDriveLetter', node: node.name, drive, letter },
+  );
 }
 
 /**
@@ -115,8 +93,8 @@ export const mountvol: Program = ({ world, at, words }) => {
   if (volumeOrSwitch === '' || more.length > 0) return outputResponse([messageLine('help.mountvol')], 1);
   if (/^\/d$/i.test(volumeOrSwitch)) return remove(world, node, mountPoint);
   if (!/^\/l$/i.test(volumeOrSwitch)) return mount(world, node, mountPoint, volumeOrSwitch);
-  const number = volumeAt(world, node, mountPoint);
-  return number === null
+  const number = findMountedVolume(world, node, mountPoint)?.number;
+  return number === undefined
     ? outputResponse([messageLine('mountvol.noVolume')], 1)
     : outputResponse([rawLine(`    ${volumeId(number)}`)]);
 };

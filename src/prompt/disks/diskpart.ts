@@ -1,26 +1,23 @@
-import {
-  type ComputerNode,
-  canModifyDisk,
-  type Disk,
-  findNodeByName,
-  freeDiskSpaceMb,
-  listNodesWithDiskMounted,
-  mountPath,
-  systemDiskSize,
-  visibleDisks,
-} from '#domain';
+import { executeCommand, findNodeByName, type Verdict } from '#domain';
 import { readSimulatedFile } from '../files/file-access.ts';
-import type { InteractiveProgram, Program, ProgramContext, PromptOutputItem } from '../prompt-types.ts';
+import { asksForHelp, parseSwitches } from '../programs/switches.ts';
+import type {
+  InteractiveProgram,
+  Program,
+  ProgramContext,
+  ProgramResponse,
+  PromptOutputItem,
+} from '../prompt-types.ts';
 import { blankLine, outputResponse, systemLine, tableOutput } from '../responses.ts';
 import type { SystemMessageName } from '../system-text-keys.ts';
-import { asksForHelp, parseSwitches } from './switches.ts';
-
-/** A disk as this server sees it. Each disk has at most one partition, which fills it. */
-interface DiskView extends Pick<Disk, 'number' | 'sizeMb' | 'dynamic' | 'gpt'> {
-  /** False while another node has reserved the disk (L-41). */
-  readonly isReadable: boolean;
-  readonly volume: { letter: string; label: string; fileSystem: string; path: string; freeMb: number } | null;
-}
+import { type DiskView, formatSize, listDiskViews } from './disk-views.ts';
+import {
+  type ChangeParser,
+  type DiskChange,
+  parseAssign,
+  parseExtend,
+  parseRemove,
+} from './diskpart-changes.ts';
 
 interface Session extends ProgramContext {
   readonly disks: readonly DiskView[];
@@ -33,22 +30,38 @@ interface Step {
   readonly output: readonly PromptOutputItem[];
   readonly selects?: number;
   readonly failed?: true;
+  readonly change?: DiskChange;
 }
+
+type DiskpartCommand = (session: Session, args: readonly string[]) => Step;
+
+/** The exit code after a command has failed. */
+const COMMAND_FAILED = 4;
 
 const failure = (name: SystemMessageName): Step => ({ output: [systemLine(name)], failed: true });
 const print = (...output: readonly PromptOutputItem[]): Step => ({ output });
 
+/** Defines a command that changes the selected volume. */
+const changeVolume =
+  (parse: ChangeParser): DiskpartCommand =>
+  ({ at, selected }, args) => {
+    if (selected?.volume == null) return failure('diskpart.noVolume');
+    if (selected.number === 0) return failure('diskpart.systemVolume');
+    const change = parse({ node: at.node, disk: selected, args });
+    return typeof change === 'string' ? failure(change) : { output: [], change };
+  };
+
 /** The commands. As in Windows, each word can be shortened to three letters. */
-const commands: Readonly<Record<string, (session: Session, argument: string) => Step>> = {
+const commands: Readonly<Record<string, DiskpartCommand>> = {
   'list disk': (session) => print(diskTable(session, session.disks)),
   'list volume': (session) => print(volumeTable(session, session.volumes)),
   'list partition': listPartitions,
-  'select disk': ({ disks }, argument) => {
+  'select disk': ({ disks }, [argument]) => {
     const disk = disks.find(({ number }) => String(number) === argument);
     if (disk === undefined) return failure('diskpart.badDisk');
     return { output: [systemLine('diskpart.diskSelected', { number: disk.number })], selects: disk.number };
   },
-  'select volume': ({ volumes }, argument) => {
+  'select volume': ({ volumes }, [argument = '']) => {
     const letter = argument.replace(':', '').toUpperCase();
     const number = volumes.findIndex(
       ({ volume }, index) => String(index) === argument || (letter !== '' && volume?.letter === letter),
@@ -57,19 +70,29 @@ const commands: Readonly<Record<string, (session: Session, argument: string) => 
     if (disk === undefined) return failure('diskpart.badVolume');
     return { output: [systemLine('diskpart.volumeSelected', { number })], selects: disk.number };
   },
+  'select partition': ({ selected }, [argument]) => {
+    if (selected === undefined) return failure('diskpart.noDisk');
+    if (selected.volume === null || argument !== '1') return failure('diskpart.badPartition');
+    return print(systemLine('diskpart.partitionSelected'));
+  },
   'detail disk': (session) => {
     const { selected } = session;
     if (selected === undefined) return failure('diskpart.noDisk');
     const table =
       selected.volume === null ? systemLine('diskpart.noVolumes') : volumeTable(session, [selected]);
-    return print(diskTable(session, [selected]), blankLine, table);
+    const { signature } = selected;
+    const id = signature === null ? [] : [systemLine('diskpart.diskId', { signature }), blankLine];
+    return print(...id, diskTable(session, [selected]), blankLine, table);
   },
   'detail volume': (session) => {
     const { selected } = session;
     if (selected?.volume == null) return failure('diskpart.noVolume');
-    const sizes = { size: formatSize(selected.sizeMb), free: formatSize(selected.volume.freeMb) };
+    const sizes = { size: formatSize(selected.volume.sizeMb), free: formatSize(selected.volume.freeMb) };
     return print(diskTable(session, [selected]), blankLine, systemLine('diskpart.capacity', sizes));
   },
+  extend: changeVolume(parseExtend),
+  assign: changeVolume(parseAssign),
+  remove: changeVolume(parseRemove),
   rescan: () => print(systemLine('diskpart.rescanned')),
   help: () => print(systemLine('help.diskpartCommands')),
   rem: () => print(),
@@ -77,7 +100,7 @@ const commands: Readonly<Record<string, (session: Session, argument: string) => 
 
 const isExit = (line: string): boolean => /^\s*exit?\s*$/i.test(line);
 
-/** Simulates the listing commands of `diskpart`, which come from the keyboard, a script or a pipe. */
+/** Simulates `diskpart`, whose commands come from the keyboard, a script or a pipe. */
 export const diskpart: Program = (call) => {
   const switches = parseSwitches(call.words, [], ['s']);
   if (typeof switches === 'string')
@@ -87,25 +110,69 @@ export const diskpart: Program = (call) => {
   const script = path === undefined ? { lines: call.input } : readSimulatedFile(call, path);
   if (typeof script === 'string') return outputResponse([...output, systemLine('diskpart.noScript')], 3);
   if (script.lines === null) return { output, interactive: createInterpreter(undefined) };
-  let selected: number | undefined;
-  for (const line of script.lines) {
-    if (isExit(line)) break;
-    const step = runCommand(call, selected, line);
-    output.push(blankLine, ...step.output);
-    if (step.failed) return outputResponse(output, 4);
-    selected = step.selects ?? selected;
-  }
-  return outputResponse(output);
+  return { opening: output, ...toResponse(planScript(call, script.lines), [blankLine]) };
 };
+
+/** Plans a script up to its first error. Each line sees a preview of the changes that precede it. */
+function planScript(context: ProgramContext, lines: readonly string[]): readonly Step[] {
+  const steps: Step[] = [];
+  let { world } = context;
+  let selected: number | undefined;
+  for (const line of lines) {
+    if (isExit(line)) break;
+    const step = runCommand({ ...context, world }, selected, line);
+    steps.push(step);
+    if (step.failed) break;
+    selected = step.selects ?? selected;
+    if (step.change === undefined) continue;
+    const preview = executeCommand(world, {
+      seq: 0,
+      at: world.now,
+      actor: 'script',
+      command: step.change.command,
+    });
+    if (!preview.verdict.ok) break;
+    world = preview.world;
+  }
+  return steps;
+}
+
+function reportChange({ success }: DiskChange, verdict: Verdict | undefined): Step {
+  if (verdict === undefined) return failure('diskpart.failed');
+  if (verdict.ok)
+    return print(
+      systemLine(success),
+      ...verdict.warnings.map((each) => ({ kind: 'reason' as const, ...each })),
+    );
+  const { reason, params } = verdict;
+  return { output: [systemLine('diskpart.failed'), { kind: 'reason', reason, params }], failed: true };
+}
+
+/** Submits the changes of the steps, and prints `separator` and the result of each step until one fails. */
+function toResponse(steps: readonly Step[], separator: readonly PromptOutputItem[]): ProgramResponse {
+  const changes = steps.flatMap(({ change }) => change ?? []);
+  const outcome = (verdicts: readonly Verdict[]) => {
+    const output: PromptOutputItem[] = [];
+    for (const step of steps) {
+      const { change } = step;
+      const result = change === undefined ? step : reportChange(change, verdicts[changes.indexOf(change)]);
+      output.push(...separator, ...result.output);
+      if (result.failed) return { output, exitCode: COMMAND_FAILED };
+    }
+    return { output, exitCode: 0 };
+  };
+  if (changes.length === 0) return outcome([]);
+  return { commands: changes.map(({ command }) => command), isSequence: true, outcome };
+}
 
 function createInterpreter(selected: number | undefined): InteractiveProgram {
   return {
     prompt: 'DISKPART> ',
-    completions: [...Object.keys(commands).flatMap((name) => name.split(' ')), 'exit'],
+    completions: [...Object.keys(commands).flatMap((name) => name.split(' ')), 'letter=', 'exit'],
     readLine: (call) => {
       if (isExit(call.rest)) return outputResponse([systemLine('diskpart.leaving')]);
-      const { output, selects = selected } = runCommand(call, selected, call.rest);
-      return { output, interactive: createInterpreter(selects) };
+      const step = runCommand(call, selected, call.rest);
+      return { ...toResponse([step], []), interactive: createInterpreter(step.selects ?? selected) };
     },
   };
 }
@@ -119,34 +186,14 @@ function runCommand(context: ProgramContext, selected: number | undefined, line:
   if (words.length === 0 || node === undefined) return print();
   const isTyped = (full: string, index: number) =>
     (words[index]?.length ?? 0) >= 3 && full.startsWith(words[index] ?? '');
-  const [, command] = Object.entries(commands).find(([name]) => name.split(' ').every(isTyped)) ?? [];
+  // `rem` is a command of its own, and not an abbreviation of `remove`.
+  const matches = Object.entries(commands).filter(([each]) => each.split(' ').every(isTyped));
+  const [name = '', command] = matches.find(([each]) => each === words[0]) ?? matches[0] ?? [];
   if (command === undefined) return failure('help.diskpartCommands');
-  const disks = listDisks(context, node);
+  const disks = listDiskViews(context.world, node);
   const volumes = disks.filter(({ volume }) => volume !== null);
   const session = { ...context, disks, volumes, selected: disks.find(({ number }) => number === selected) };
-  return command(session, words[2] ?? '');
-}
-
-function listDisks({ world }: ProgramContext, node: ComputerNode): readonly DiskView[] {
-  const { sizeMb, freeMb } = systemDiskSize;
-  const shared = visibleDisks(world, node.id).map((disk): DiskView => {
-    const isReadable = canModifyDisk(world, node.id, disk.id);
-    if (!isReadable || disk.volume === null) return { ...disk, isReadable, volume: null };
-    const isMounted = listNodesWithDiskMounted(world, disk.id).includes(node.id);
-    const access = isMounted ? { path: mountPath(world, disk) } : { path: '', letter: '' };
-    return {
-      ...disk,
-      isReadable,
-      volume: { ...disk.volume, ...access, freeMb: freeDiskSpaceMb(world, disk) },
-    };
-  });
-  const volume = { letter: 'C', label: '', fileSystem: 'NTFS', path: '', freeMb };
-  return [{ number: 0, sizeMb, isReadable: true, volume }, ...shared];
-}
-
-function formatSize(mb: number): string {
-  if (mb === 0) return '0 B';
-  return mb < 10_000 ? `${mb} MB` : `${Math.round(mb / 1_024)} GB`;
+  return command(session, words.slice(name.split(' ').length));
 }
 
 type ColumnName = SystemMessageName extends infer Name
@@ -175,7 +222,7 @@ function diskTable(session: Session, disks: readonly DiskView[]): PromptOutputIt
       marker(session, disk) + text(session, 'diskpart.disk', disk.number),
       text(session, disk.isReadable ? 'diskpart.online' : 'diskpart.unreadable'),
       formatSize(disk.sizeMb),
-      formatSize(disk.isReadable && disk.volume === null ? disk.sizeMb : 0),
+      formatSize(disk.unallocatedMb),
       disk.dynamic === true ? ' *' : '',
       disk.gpt === true ? ' *' : '',
     ]),
@@ -191,7 +238,7 @@ function volumeTable(session: Session, disks: readonly DiskView[]): PromptOutput
       disk.volume?.label ?? '',
       disk.volume?.fileSystem ?? '',
       text(session, disk.dynamic === true ? 'diskpart.simple' : 'diskpart.partition'),
-      formatSize(disk.sizeMb),
+      formatSize(disk.volume?.sizeMb ?? 0),
       text(session, 'diskpart.healthy'),
       disk.number === 0 ? 'System' : (disk.volume?.path ?? ''),
     ]),
@@ -204,6 +251,8 @@ function listPartitions(session: Session): Step {
   if (selected.volume === null) return print(systemLine('diskpart.noVolumes'));
   const row = [`  ${text(session, 'diskpart.partition')} 1`, text(session, 'diskpart.primary')];
   return print(
-    table({ partition: 15, type: 16, size: 8, offset: 8 }, [[...row, formatSize(selected.sizeMb), '32 KB']]),
+    table({ partition: 15, type: 16, size: 8, offset: 8 }, [
+      [...row, formatSize(selected.volume.sizeMb), '32 KB'],
+    ]),
   );
 }
