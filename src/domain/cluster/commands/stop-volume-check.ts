@@ -1,34 +1,45 @@
-import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
+import { z } from 'zod/mini';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { runningJobs } from '../../windows/computers.ts';
 import { failJob } from '../../windows/failed-jobs.ts';
+import type { Job } from '../../windows/world.ts';
 import { interruptVolumeCheck } from '../resources/volume-checks.ts';
 
 export interface StopVolumeCheck {
   readonly type: 'stopVolumeCheck';
   readonly node: string;
+  /** The number of the disk that is being checked. Defaults to the newest check on the computer. */
+  readonly disk?: number;
 }
 
-const findChkdsk = (world: World, node: string) =>
-  runningJobs(world, getNodeByName(world, node)).findLast(
-    ({ jobKind }) => jobKind === 'checkVolume' || jobKind === 'repairVolume',
-  );
+function findCheckedDisk(world: World, job: Job): number | undefined {
+  if (job.jobKind === 'checkVolume') return world.entities.disk[job.payload.disk]?.number;
+  return job.jobKind === 'repairVolume' ? job.payload.disk : undefined;
+}
+
+const findChkdsk = (world: World, { node, disk }: StopVolumeCheck): Job | undefined =>
+  runningJobs(world, getNodeByName(world, node)).findLast((job) => {
+    const checked = findCheckedDisk(world, job);
+    return checked !== undefined && checked === (disk ?? checked);
+  });
 
 /** Ends `chkdsk.exe`. The volume stays dirty, and a disk resource that was waiting for the check fails (H-10). */
 export const stopVolumeCheck: CommandSpec<StopVolumeCheck> = {
   type: 'stopVolumeCheck',
-  schema: () => singleNameCommandSchema('node'),
+  schema: () => z.strictObject({ node: z.string(), disk: z.optional(z.int().check(z.nonnegative())) }),
   place: 'Task Manager ▸ chkdsk.exe ▸ End Process',
   prompt: 'taskkill /f /im chkdsk.exe',
-  query: (world, { node }) =>
+  query: (world, command) =>
     runChecks([
-      () => checkNodeRunning(world, node),
-      () => rejectIf(findChkdsk(world, node) === undefined, 'volume.noCheckRunning', { node }),
+      () => checkNodeRunning(world, command.node),
+      () =>
+        rejectIf(findChkdsk(world, command) === undefined, 'volume.noCheckRunning', { node: command.node }),
     ]),
-  execute(tx, { node }) {
-    const job = assertDefined(findChkdsk(tx.world, node));
+  execute(tx, command) {
+    const job = assertDefined(findChkdsk(tx.world, command));
     if (job.jobKind === 'checkVolume') interruptVolumeCheck(tx, job, 'checkAborted');
     else failJob(tx, job, 'cancelled');
   },
