@@ -78,6 +78,7 @@ activities:
   - { lab: 33-all-lamps-green, day: 3, start: "10:40", minutes: 25, coach: false, hints: false }
   - { lab: 43-log-drive-filling-up, day: 3, start: "11:10", minutes: 30 }
   - { lab: 47-failover-test, day: 3, start: "11:45", minutes: 30 }
-  - { lab: 45-corrupt-database, day: 3, start: "13:00", minutes: 30 }
-  - { lab: 37-half-an-hour, day: 3, start: "13:40", minutes: 35, coach: false, realTime: true }
+  - { lab: 45-corrupt-database, day: 3, start: "12:55", minutes: 30 }
+  - { lab: 48-shared-disk, day: 3, start: "13:25", minutes: 30 }
+  - { lab: 37-half-an-hour, day: 3, start: "13:55", minutes: 35, coach: false, realTime: true }
   - { exam: exchange-clusters, day: 3, start: "14:30" }

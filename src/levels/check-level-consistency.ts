@@ -304,7 +304,7 @@ function checkFaults(level: LevelFile, errors: LevelErrorCollector): void {
     checkFlapping(fault, [...place, 'flapping'], errors);
     const { target } = fault;
     const path = [...place, 'target'];
-    if (target.kind === 'node')
+    if ('node' in target && target.node !== undefined)
       checkKnownName(target.node, computerNames(level), 'computer', [...path, 'node'], errors);
     if (target.kind === 'port') checkPort(level, target.port, [...path, 'port'], errors);
     if (target.kind === 'network')

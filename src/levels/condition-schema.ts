@@ -140,6 +140,7 @@ export const objectiveConditionKinds = [
   'logSpaceFree',
   'kerberosWorking',
   'directoryAvailable',
+  'volumeReady',
 ] as const;
 
 /** The condition kinds that only checklist steps can use. */

@@ -28,6 +28,8 @@ const targets = {
       .enum(['looksAlive', 'isAlive'])
       .optional()
       .describe('The health check that detects the resource failure.'),
+    takes: durationSchema.optional().describe('The time that chkdsk needs to check a dirty volume.'),
+    node: machineNameSchema.optional().describe('The node on which a USB disk takes the drive letter.'),
   }),
   network: z.strictObject({
     kind: z.literal('network'),
@@ -71,7 +73,7 @@ export const faultTargetSchema = z.discriminatedUnion(
 
 /** Converts a YAML fault target to the engine's format. */
 export function toFaultTarget(target: z.output<typeof faultTargetSchema>): FaultTarget {
-  if (target.kind !== 'evs') return target as FaultTarget;
-  const { takes, ...evs } = target;
-  return (takes === undefined ? evs : { ...evs, takesMs: durationToMs(takes) }) as FaultTarget;
+  if (!('takes' in target)) return target as FaultTarget;
+  const { takes, ...fields } = target;
+  return (takes === undefined ? fields : { ...fields, takesMs: durationToMs(takes) }) as FaultTarget;
 }

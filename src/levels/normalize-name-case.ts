@@ -86,7 +86,8 @@ function normalizeTarget(
   target: Target,
   normalize: Readonly<Record<'computer' | 'device' | 'port', NameNormalizer>>,
 ): Target {
-  if (target.kind === 'node') return { ...target, node: normalize.computer(target.node) };
+  if ('node' in target && target.node !== undefined)
+    return { ...target, node: normalize.computer(target.node) };
   if (target.kind === 'device') return { ...target, device: normalize.device(target.device) };
   if (target.kind === 'network' && target.between !== undefined)
     return { ...target, between: target.between.map((side) => side.map(normalize.computer)) };

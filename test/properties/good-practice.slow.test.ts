@@ -29,6 +29,7 @@ const excludedLevels = [
   '45-corrupt-database',
   '46-roll-out-service-pack',
   '47-failover-test',
+  '48-shared-disk',
 ];
 /**
  * Levels whose objectives or later solution steps depend on group placement. Drills must move groups back.

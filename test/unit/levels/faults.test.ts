@@ -47,9 +47,25 @@ describe('a level can schedule', () => {
       takesMs: 300_000,
     });
   });
+
+  it('a volume check with a specified duration', () => {
+    const { fault } = compiled('dirty', '{ kind: resource, resource: "Disk Q:", takes: 15m }');
+    expect(fault?.target).toEqual({ kind: 'resource', resource: 'Disk Q:', takesMs: 900_000 });
+  });
+
+  it('a drive letter conflict on a node whose name is written in lowercase', () => {
+    const { fault } = compiled('letterTaken', '{ kind: resource, resource: "Disk Q:", node: node2 }');
+    expect(fault?.target).toEqual({ kind: 'resource', resource: 'Disk Q:', node: 'NODE2' });
+  });
 });
 
 describe('the level compiler rejects', () => {
+  it('a drive letter conflict on an unknown node', () => {
+    expect(compiled('letterTaken', '{ kind: resource, resource: "Disk Q:", node: NODE9 }').errors).toEqual([
+      'faults[0].target.node name.unknownMeant',
+    ]);
+  });
+
   it('a target that the fault kind does not support', () => {
     expect(compiled('replay', targets.node).errors).toEqual(['faults[0].target fault.target']);
   });
