@@ -75,7 +75,7 @@ blunders:
         steps:
           - { wait: 7m, do: { type: holdPowerButton, device: NODE1 } }
           - { wait: 30s, do: { type: pressPowerButton, device: NODE1 } }
-    expect: { outcome: won, medal: silver }
+    expect: { outcome: won }
 
   # Runs the failover test while the USB disk still has the drive letter (F2-49).
   - id: tests-without-checking

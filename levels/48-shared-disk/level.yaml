@@ -152,7 +152,6 @@ causes:
     kind: dirtyVolume
     components: ["Disk S:"]
     fixed: [{ kind: volumeReady, letter: S }]
-    required: true
     clues:
       - { kind: resource, name: "Disk S:", state: Online Pending }
       - { kind: event, id: 1066, computer: NODE1 }
