@@ -1,9 +1,11 @@
-import type { Disk, NodeId, World } from '#domain';
+import type { Disk, NodeId, Resource, World } from '#domain';
 import {
   chartStatePath,
   findDiskResource,
+  findVolumeCheck,
   hasStoragePath,
   isQuorumDefended,
+  isSignatureRecognized,
   isWindowsResponsive,
   listClusterNodes,
   listClusterPartitions,
@@ -18,21 +20,52 @@ import {
 } from '#domain/selectors';
 import { type Disclosure, showsServers } from './disclosure.ts';
 import { findDelayEnd } from './timers.ts';
-import type { QuorumView, SharedDiskView, StorageArrayView, VotingSide } from './view-model.ts';
+import type {
+  QuorumView,
+  SharedDiskView,
+  StorageArrayView,
+  VolumeCheckView,
+  VotingSide,
+} from './view-model.ts';
 
 /** Returns the shared disks other than the quorum disk. Cluster Administrator shows only clustered disks. */
 export function projectDisks(world: World, disclosure: Disclosure): readonly SharedDiskView[] {
   if (!disclosure.resources) return [];
   const quorumDisk = quorumResource(world)?.parameters.disk;
   return rows(world, 'disk')
-    .filter(
-      ({ id }) => id !== quorumDisk && (disclosure.internals || findDiskResource(world, id) !== undefined),
-    )
-    .map((disk) => projectDisk(world, disk, showsServers(disclosure)));
+    .filter(({ id }) => id !== quorumDisk)
+    .flatMap((disk) => {
+      const resource = findDiskResource(world, disk.id);
+      const former = resource === undefined ? findFormerResource(world, disk) : undefined;
+      if (disclosure.internals) {
+        const view = projectDisk(world, disk, resource, true);
+        return { ...view, check: projectCheck(world, disk), isUnrecognized: former !== undefined };
+      }
+      if (resource !== undefined) return projectDisk(world, disk, resource, showsServers(disclosure));
+      // Removing the card would reveal the cause, so it shows the resource instead of the disk's volume.
+      return former === undefined
+        ? []
+        : { ...projectDisk(world, disk, former, showsServers(disclosure)), path: former.name, label: '' };
+    });
 }
 
-function projectDisk(world: World, disk: Disk, showsPaths: boolean): SharedDiskView {
-  const resource = findDiskResource(world, disk.id);
+/** Finds the resource that used a disk until the disk's signature changed. */
+const findFormerResource = (world: World, disk: Disk): Resource | undefined =>
+  rows(world, 'resource').find(
+    ({ parameters }) => parameters.disk === disk.id && !isSignatureRecognized(world, parameters),
+  );
+
+function projectCheck(world: World, disk: Disk | undefined): VolumeCheckView | null {
+  const job = findVolumeCheck(world, disk?.id);
+  return job === undefined ? null : { startedAt: job.startedAt, endsAt: job.endsAt };
+}
+
+function projectDisk(
+  world: World,
+  disk: Disk,
+  resource: Resource | undefined,
+  showsPaths: boolean,
+): SharedDiskView {
   const state = resource === undefined ? null : resourceState(world, resource.id);
   const isReserved = resource !== undefined && (state === 'Online' || state === 'Offline Pending');
   return {
@@ -43,19 +76,21 @@ function projectDisk(world: World, disk: Disk, showsPaths: boolean): SharedDiskV
     state,
     reservedBy: isReserved ? (world.entities.group[resource.group]?.owner ?? null) : null,
     isReachable: showsPaths ? rows(world, 'node').some(({ id }) => hasStoragePath(world, id, disk.id)) : null,
+    check: null,
+    isUnrecognized: false,
   };
 }
 
 /** Returns the arrays that provide disks. Cluster Administrator shows neither arrays nor storage paths. */
 export function projectArrays(world: World, disclosure: Disclosure): readonly StorageArrayView[] {
   if (!showsServers(disclosure)) return [];
-  return rows(world, 'device').flatMap(({ id, name }) => {
+  return rows(world, 'device').flatMap(({ id, name, cacheDisabled }) => {
     const disks = rows(world, 'disk').flatMap((disk) => (disk.array === id ? [disk.id] : []));
     if (disks.length === 0) return [];
     const nodes = rows(world, 'node')
       .map((node) => node.id)
       .filter((node) => disks.some((disk) => storagePathCount(world, node, disk) > 0));
-    return [{ id, name, disks, nodes }];
+    return [{ id, name, disks, nodes, isWriteCacheOff: disclosure.internals && cacheDisabled === true }];
   });
 }
 
@@ -69,6 +104,8 @@ export function projectQuorum(world: World, { resources, internals }: Disclosure
     kind,
     disk: disk?.id ?? null,
     path: disk === undefined ? '' : volumeAccessPath(world, disk),
+    check: internals ? projectCheck(world, disk) : null,
+    isUnrecognized: internals && !isSignatureRecognized(world, resource.parameters),
   };
   if (!internals)
     return {

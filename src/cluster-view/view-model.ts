@@ -120,6 +120,15 @@ export interface SharedDiskView {
   readonly state: ResourceState | null;
   readonly reservedBy: NodeId | null;
   readonly isReachable: boolean | null;
+  readonly check: VolumeCheckView | null;
+  /** Whether a Physical Disk resource expects a signature that this disk no longer has (H-30). */
+  readonly isUnrecognized: boolean;
+}
+
+/** A `chkdsk` run that delays a disk from coming online (H-3). */
+export interface VolumeCheckView {
+  readonly startedAt: number;
+  readonly endsAt: number;
 }
 
 export interface StorageArrayView {
@@ -128,6 +137,7 @@ export interface StorageArrayView {
   readonly disks: readonly DiskId[];
   /** The servers that have a working path to at least one of the disks. */
   readonly nodes: readonly NodeId[];
+  readonly isWriteCacheOff: boolean;
 }
 
 export interface QuorumView {
@@ -135,6 +145,9 @@ export interface QuorumView {
   readonly disk: DiskId | null;
   readonly path: string;
   readonly owner: NodeId | null;
+  readonly check: VolumeCheckView | null;
+  /** Whether the quorum disk no longer has the signature that the cluster expects (Q-49). */
+  readonly isUnrecognized: boolean;
   /** The arbitration in progress (Q-15 to Q-18). */
   readonly challenge: {
     readonly challenger: NodeId;

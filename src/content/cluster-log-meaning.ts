@@ -107,8 +107,16 @@ const factIds = {
   'exchange.notInDomainServers': 'O-31',
   'directory.accessDenied': 'O-33',
   'exchange.versionMismatch': 'Y-18',
+  'resource.signatureNotFound': 'H-30',
+  'resource.volumeUnreadable': 'H-8',
+  'resource.diskReplaced': 'H-32',
+  'volume.checkStarted': 'H-3',
+  'job.finished.chkdsk': 'H-9',
+  'job.failed.chkdskInterrupted': 'H-9',
+  'job.failed.chkdskIncomplete': 'H-9',
+  'exchange.drivePathMissing': 'H-36',
 } as const satisfies Readonly<
-  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'O' | 'Y'}-${number}`>
+  Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'O' | 'Y' | 'H'}-${number}`>
 >;
 
 /** Returns a localized explanation of a cluster.log line type and the ID of the related fact. */

@@ -166,13 +166,33 @@ export function describeResource(group: GroupView, resource: ResourceView, isOwn
   return { title: getResourceLabel(group, resource), status, tone, detail: '', description };
 }
 
-/** Names the array that provides a disk, if there is more than one. */
+/** Names the array that provides a disk, if there is more than one or its write cache is off. */
 function describeLocation({ arrays }: ClusterViewModel, disk: DiskId | null): string | false {
   const array = arrays.find(({ disks }) => disk !== null && disks.includes(disk));
+  if (array?.isWriteCacheOff === true)
+    return `${t('cluster-view:array.name', { name: array.name })}: ${t('cluster-view:array.cacheOff')}`;
   return arrays.length > 1 && array !== undefined && t('cluster-view:array.name', { name: array.name });
 }
 
-export function describeDisk(model: ClusterViewModel, disk: SharedDiskView): Card {
+/** Returns the completed fraction of a volume check, or null if none is running. */
+export const getCheckProgress = (check: SharedDiskView['check'], now: number): number | null =>
+  check === null
+    ? null
+    : Math.min(1, Math.max(0, (now - check.startedAt) / (check.endsAt - check.startedAt)));
+
+/** Describes a disk that is being checked or is not recognized. Returns null for any other disk. */
+function describeVolumeProblem(
+  { check, isUnrecognized }: SharedDiskView | QuorumView,
+  now: number,
+): Pick<Card, 'status' | 'tone' | 'detail'> | null {
+  if (isUnrecognized) return { status: '', tone: 'alarm', detail: t('cluster-view:disk.unrecognized') };
+  const progress = getCheckProgress(check, now);
+  return progress === null
+    ? null
+    : { status: formatPercent(progress, 0), tone: 'warning', detail: t('cluster-view:disk.checking') };
+}
+
+export function describeDisk(model: ClusterViewModel, disk: SharedDiskView, now: number): Card {
   const { path, label, number, state, reservedBy } = disk;
   const title = path === '' ? t('cluster-view:disk.number', { number }) : `${path} ${label}`.trim();
   const clustered = state === null ? t('cluster-view:disk.notClustered') : stateText(state);
@@ -182,16 +202,16 @@ export function describeDisk(model: ClusterViewModel, disk: SharedDiskView): Car
   const isHolderSilent = model.nodes.some(({ id, isSilent }) => id === reservedBy && isSilent);
   const problem = disk.isReachable === false ? 'alarm' : isHolderSilent ? 'warning' : null;
   const tone = state === null ? 'idle' : (problem ?? stateTones[state]);
-  return {
-    title,
+  const shown = (disk.isReachable !== false && describeVolumeProblem(disk, now)) || {
     status: '',
     tone,
     detail,
-    description: sentences(
-      t('cluster-view:disk.name', { name: title }),
-      detail,
-      describeLocation(model, disk.id),
-    ),
+  };
+  const name = t('cluster-view:disk.name', { name: title });
+  return {
+    title,
+    ...shown,
+    description: sentences(name, shown.detail, shown.status, describeLocation(model, disk.id)),
   };
 }
 
@@ -199,6 +219,9 @@ export function describeQuorum(model: ClusterViewModel, quorum: QuorumView, now:
   const title = t(`cluster-view:quorum.kind.${quorum.kind}`, { path: quorum.path }).trim();
   const owner = model.nodes.find(({ id }) => id === quorum.owner);
   const location = describeLocation(model, quorum.disk);
+  const problem = describeVolumeProblem(quorum, now);
+  if (problem !== null)
+    return { title, ...problem, description: sentences(title, problem.detail, problem.status, location) };
   const challenge = quorum.kind === 'disk' ? quorum.challenge : null;
   if (challenge !== null) {
     const params = { challenger: nodeName(model, challenge.challenger), owner: owner?.name ?? '' };

@@ -2,7 +2,7 @@ import type { QuorumView, SharedDiskView, StorageArrayView } from '#cluster-view
 import type { DiskId } from '#domain';
 import { formatPercent, t } from '#i18n';
 import type { WallPhrase, WallRect, WallText } from '#rack/model';
-import { describeDisk, describeQuorum, describeSide } from './cards.ts';
+import { describeDisk, describeQuorum, describeSide, getCheckProgress } from './cards.ts';
 import { describeLogDisk } from './database-cards.ts';
 import { CARD_HEIGHT, cardFigure, gridCells, PADDING, type Sketch, titleLine } from './sketch.ts';
 
@@ -41,10 +41,10 @@ export function drawDisklessQuorum(sketch: Sketch, quorum: QuorumView, y: number
   return bounds.height;
 }
 
-/** Draws the shared disks in one panel, or in a panel for each array if there are several. */
+/** Draws the shared disks in one panel, or in a panel for each array if there are several or one has a warning. */
 export function drawDiskPanels(sketch: Sketch, top: number): readonly WallRect[] {
   const { arrays } = sketch.model;
-  if (arrays.length < 2) return [drawDiskPanel(sketch, top, null)];
+  if (arrays.length < 2 && arrays[0]?.isWriteCacheOff !== true) return [drawDiskPanel(sketch, top, null)];
   let y = top;
   return arrays.map((array) => {
     const panel = drawDiskPanel(sketch, y, array);
@@ -55,17 +55,22 @@ export function drawDiskPanels(sketch: Sketch, top: number): readonly WallRect[]
 
 function arrayTitle({ model }: Sketch, array: StorageArrayView, panel: WallRect): WallText {
   const names = model.nodes.flatMap(({ id, name }) => (array.nodes.includes(id) ? [name] : [])).join(', ');
-  const trailing: WallPhrase =
+  const connection: WallPhrase =
     names === ''
       ? { text: t('cluster-view:array.notConnected'), color: 'alarm', icon: 'alarm' }
       : { text: t('cluster-view:array.connectedTo', { names }), color: 'storage' };
+  const trailing: WallPhrase =
+    names !== '' && array.isWriteCacheOff
+      ? { text: t('cluster-view:array.cacheOff'), color: 'warning', icon: 'warning' }
+      : connection;
   const line = { x: panel.x + PADDING, y: panel.y + 14, width: panel.width - 2 * PADDING };
   return { ...line, text: array.name, style: 'name', color: 'plain', trailing };
 }
 
 /** Adds the used space to the card of a disk that holds logs. A working disk takes the gauge's status. */
 function describeDiskWithGauge({ model, logDisks, now }: Sketch, disk: SharedDiskView) {
-  const card = describeDisk(model, disk);
+  const card = describeDisk(model, disk, now);
+  if (disk.check !== null) return { ...card, fraction: getCheckProgress(disk.check, now) };
   const space = logDisks.find(({ id }) => id === disk.id);
   if (space === undefined) return { ...card, fraction: null };
   const { fraction, tone, description } = describeLogDisk(space, now);
@@ -94,7 +99,7 @@ function drawDiskPanel(sketch: Sketch, y: number, array: StorageArrayView | null
     const secondsLeft = (time: number) => Math.ceil(((challenge?.endsAt ?? 0) - time) / 1000);
     const remaining =
       challenge === null ? null : secondsLeft(now) / Math.max(1, secondsLeft(challenge.startedAt));
-    content.push(cardFigure('quorum', card, bounds, remaining));
+    content.push(cardFigure('quorum', card, bounds, getCheckProgress(model.quorum.check, now) ?? remaining));
     sketch.hotspots.push({
       selection: { kind: 'quorum', id: 'quorum' },
       bounds,

@@ -64,7 +64,9 @@ function getMinute(world: World): number | null {
 
 function hasCountdown({ model }: ClusterSnapshot): boolean {
   return (
-    model.quorum?.challenge != null || model.nlb?.hosts.some(({ drainsAt }) => drainsAt !== null) === true
+    model.quorum?.challenge != null ||
+    [model.quorum, ...model.disks].some((disk) => disk?.check != null) ||
+    model.nlb?.hosts.some(({ drainsAt }) => drainsAt !== null) === true
   );
 }
 

@@ -5,6 +5,7 @@ import type { Translate } from '#i18n';
 import type { SimTime } from '#kernel';
 import { callerOf, listOutageCalls, type OutageCallTextKey } from './calls.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
+import { listSlowReports, type MailStorageTables } from './slow-reports.ts';
 import { createTicketCard, listFaultsDueForTicket, type TicketsByFault, ticketIdOf } from './tickets.ts';
 
 /** A pager message. It reports a symptom or a user complaint, never the cause. */
@@ -25,13 +26,13 @@ export interface PagerMessage {
 export interface PagerOptions {
   readonly tickets?: TicketsByFault | undefined;
   readonly hasManager?: boolean;
-  /** Only `full` monitoring, the default, raises alerts about lost redundancy. */
+  /** Only `full` monitoring, the default, raises alerts about lost redundancy and storage arrays. */
   readonly monitoring?: RiskReportingMode | undefined;
 }
 
-/** The part of the world that the pager reads: events, the current time, jobs and status updates. */
+/** The part of the world that the pager reads: events, the current time, jobs, disks and status updates. */
 export type PagerWorldState = Pick<World, 'events' | 'now'> & {
-  readonly entities: Pick<World['entities'], 'job'>;
+  readonly entities: Pick<World['entities'], 'job'> & MailStorageTables;
   readonly goal?: Pick<World['goal'], 'incident'>;
 };
 
@@ -92,7 +93,7 @@ export function createPagerMessageSelector(
   };
 }
 
-/** Whether two messages have the same time and text, as when one group failure is reported several times. */
+/** Whether two messages have the same time and text, as when several nodes report one failure. */
 const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolean =>
   one.at === other?.at && one.title === other.title && one.body === other.body;
 
@@ -100,7 +101,7 @@ const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolea
 interface Alert {
   readonly event: DomainEvent;
   readonly at: SimTime;
-  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket';
+  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket' | 'slow';
   /** Placeholder values for the message text. */
   readonly params?: Readonly<Record<string, string | number>>;
 }
@@ -123,14 +124,20 @@ function listAlerts(
   const others = events
     .filter(({ type }) => type !== 'network.down')
     .filter((event) => !isRestoredEmpty(event, events))
-    .filter(({ type }) => monitoring === 'full' || !type.startsWith('risk.'));
+    .filter((event) => !isAutomaticCheck(event))
+    .filter(({ type }) => monitoring === 'full' || !/^(risk|array)\./.test(type));
   return [
     ...listOutageCalls(events, now, hasManager, world.goal?.incident?.updates),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
+    ...listSlowReports(events, now, world.entities).map((alert): Alert => ({ ...alert, turn: 'slow' })),
     ...networkAlerts,
     ...others.map((event): Alert => ({ event, at: event.at, turn: '' })),
   ];
 }
+
+/** Whether the event ends a `chkdsk` run that the cluster started. Only an administrator's jobs are reported. */
+const isAutomaticCheck = ({ type, data }: DomainEvent): boolean =>
+  (type === 'job.finished' || type === 'job.failed') && data.jobKind === 'checkVolume';
 
 /** Whether users got their mailboxes back empty. They report that instead of saying that email works again. */
 const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly DomainEvent[]): boolean =>
@@ -139,7 +146,7 @@ const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly Do
 
 function recipientOf({ event, turn }: Alert): Pick<PagerMessage, 'replyTo'> {
   if (turn === '') return event.type === 'users.lost' ? { replyTo: 'reception' } : {};
-  if (turn === 'silent' || turn === 'heard') return {};
+  if (turn === 'silent' || turn === 'heard' || turn === 'slow') return {};
   return { replyTo: turn === 'ticket' ? ticketIdOf(event) : callerOf(turn) };
 }
 
@@ -151,6 +158,12 @@ function createCard(
 ): PagerCard | null {
   if (turn === '' || turn === 'silent')
     return createPagerCard(event, translate, getJobParams(event, world, translate));
+  if (turn === 'slow')
+    return {
+      tone: 'warning',
+      title: translate('room:pager.outlookSlow.title', {}),
+      body: translate('room:pager.outlookSlow.body', {}),
+    };
   const isRecovery = turn === 'heard';
   const key = isRecovery ? ('room:pager.networkHeard' as const) : (`room:pager.call.${turn}` as const);
   return {

@@ -2,7 +2,7 @@ import { type FormEvent, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isSameSelection, type Selection } from '#cluster-view';
 import { describeReason } from '#content';
-import type { Verdict, World } from '#domain';
+import type { FaultKind, Verdict, World } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
@@ -17,6 +17,12 @@ import { injectFaults, repairFault } from './faults/fault-commands.ts';
 import { listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
 
+/** The notices for repairs that leave further work to the user. */
+const repairNotices: Partial<Record<FaultKind, 'diskReplaced' | 'lunReplaced'>> = {
+  systemDisk: 'diskReplaced',
+  raidFailure: 'lunReplaced',
+};
+
 /** Injects faults on the selected object, and lists the active faults for repair. */
 export function FaultPanel({ game }: { readonly game: Game }) {
   const { t } = useTranslation('sandbox');
@@ -27,7 +33,7 @@ export function FaultPanel({ game }: { readonly game: Game }) {
   const repair = (fault: ActiveFault) => {
     // The button is about to disappear, so keep the keyboard focus in the panel.
     heading.current?.focus();
-    const done = fault.fault === 'systemDisk' ? 'faults.diskReplaced' : 'faults.repaired';
+    const done = `faults.${repairNotices[fault.fault] ?? 'repaired'}` as const;
     report(repairFault(game.session, fault), t(done, { fault: formatFault(world, fault) }));
   };
   return (

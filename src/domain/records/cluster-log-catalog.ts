@@ -75,6 +75,8 @@ const DLL = { component: 'resource' } as const;
 
 const stoppedStates = ['stopped', 'waitingForRestart'];
 
+const isVolumeCheck = ({ jobKind }: { readonly jobKind: string }): boolean => jobKind === 'checkVolume';
+
 /** Maps domain events to cluster.log lines (Q-12, KB286052). Unlisted event types are not logged. */
 const catalog = {
   // Cluster service lifecycle
@@ -316,6 +318,32 @@ const catalog = {
   ],
   'resource.diskNotFound': [{ ...DLL, ...err, ...onNode, text: 'resource.diskNotFound', status: 2 }],
   'resource.reservationLost': [{ ...DLL, ...err, ...onNode, text: 'resource.reservationLost', status: 21 }],
+  'resource.signatureNotFound': [
+    { ...DLL, ...err, ...onNode, text: 'resource.signatureNotFound', status: 2 },
+  ],
+  'resource.volumeUnreadable': [
+    { ...DLL, ...err, ...onNode, text: 'resource.volumeUnreadable', status: 1005 },
+  ],
+  'resource.diskReplaced': [{ ...FM, ...info, ...onMembers, text: 'resource.diskReplaced' }],
+  'volume.checkStarted': [{ ...DLL, ...warn, ...onNode, text: 'volume.checkStarted' }],
+  'job.finished': [{ ...DLL, ...info, ...onNode, text: 'job.finished.chkdsk', when: isVolumeCheck }],
+  'job.failed': [
+    {
+      ...DLL,
+      ...err,
+      ...onNode,
+      text: 'job.failed.chkdskInterrupted',
+      when: (d) => isVolumeCheck(d) && d.reason === 'cancelled',
+    },
+    {
+      ...DLL,
+      ...err,
+      ...onNode,
+      text: 'job.failed.chkdskIncomplete',
+      when: (d) => isVolumeCheck(d) && d.reason === 'diskNotFound',
+    },
+  ],
+  'exchange.drivePathMissing': [{ ...DLL, ...err, ...onNode, text: 'exchange.drivePathMissing', status: 3 }],
   'exchange.onlineFailed': [
     { ...DLL, ...err, ...onNode, text: 'exchange.onlineFailed', status: (d) => d.causeStatus },
   ],

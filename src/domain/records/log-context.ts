@@ -49,6 +49,8 @@ export class LogContext {
   private readonly owners = new Map<string, string>();
   /** For each node and service, the resources that keep the service running. */
   private readonly serviceUsers = new Map<string, Set<string>>();
+  /** The resource and volume of each check that the cluster has started, keyed by job ID. */
+  private readonly volumeChecks = new Map<string, LogParams>();
 
   constructor(world: World) {
     this.world = world;
@@ -62,8 +64,16 @@ export class LogContext {
       this.resourceTypes.set(event.data.resource, event.data.resourceType);
     if (event.type === 'resource.stateChanged') return { ...data, ...this.trackService(event.data) };
     if (event.type.startsWith('store.')) return { ...data, node: this.hostOf(String(data.server)) };
+    if (data.jobKind === 'checkVolume') return { ...this.trackVolumeCheck(String(data.job), index), ...data };
     const causeStatus = this.causeStatusOf(event, index);
     return causeStatus === undefined ? data : { ...data, causeStatus };
+  }
+
+  /** Returns the data of a check's `volume.checkStarted` event, which directly precedes the job's start. */
+  private trackVolumeCheck(job: string, index: number): LogParams {
+    const previous = this.world.events[index - 1];
+    if (previous?.type === 'volume.checkStarted') this.volumeChecks.set(job, previous.data);
+    return this.volumeChecks.get(job) ?? {};
   }
 
   private causeStatusOf({ type, at }: DomainEvent, index: number): number | undefined {

@@ -101,8 +101,7 @@ describe('pager', () => {
     const messages = listPagerMessages(world, translateEnglish).filter(
       ({ title }) => title === 'EVS1 has failed',
     );
-    expect(new Set(failed.map(({ at }) => at)).size).toBe(1);
-    expect(failed.length).toBeGreaterThan(1);
+    expect(failed).toHaveLength(1);
     expect(messages).toHaveLength(1);
   });
 

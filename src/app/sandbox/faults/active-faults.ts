@@ -10,6 +10,7 @@ import {
   computerState,
   findCableAtPort,
   findDeviceByName,
+  findDiskByLetter,
   findEvsByName,
   findFileProblem,
   findNodeByName,
@@ -39,6 +40,8 @@ type Presence = (world: World, hit: string) => boolean;
 const presenceChecks: Partial<Record<FaultKind, Presence>> = {
   // Windows restarts the service automatically, so there is nothing to repair.
   serviceCrash: () => false,
+  // The engine does not distinguish a destroyed RAID set from a disk that has failed for another reason.
+  raidFailure: (world, hit) => findDiskByLetter(world, hit)?.destroyed === true,
   // Any dismounted store keeps the engine from counting this fault as repaired.
   storeLeftDismounted(world, hit) {
     const evs = findEvsByName(world, hit);

@@ -10,11 +10,13 @@ import {
 } from '#domain';
 import {
   findComputerByDevice,
+  findDiskResource,
   findNodeByName,
   isRunningAsClusterMember,
   isWindowsRunning,
   listClusterNodes,
   listGroupResources,
+  quorumResource,
   resourceState,
   rows,
 } from '#domain/selectors';
@@ -84,10 +86,18 @@ function canTakeEffect(world: World, { fault, target }: FaultOnTarget): boolean 
 function createTargetFilter(world: World, selection: Selection | null): (one: FaultOnTarget) => boolean {
   if (selection === null) return ({ target }) => target.kind === 'cluster';
   const keys = new Set(listRelatedTargets(world, selection).map(keyOf));
-  return ({ fault, target }) =>
-    target.kind === 'cluster'
-      ? selection.kind === 'quorum' && fault.startsWith('quorum')
-      : keys.has(keyOf(target));
+  const diskResource = findSelectedDiskResource(world, selection);
+  return ({ fault, target }) => {
+    if (target.kind === 'cluster') return selection.kind === 'quorum' && fault.startsWith('quorum');
+    const isVolumeFault = target.kind === 'resource' && faultSpecs[fault].resourceType === 'Physical Disk';
+    return keys.has(keyOf(target)) || (isVolumeFault && target.resource === diskResource?.name);
+  };
+}
+
+/** Volume faults name the Physical Disk resource, but users also look for them on the disk itself. */
+function findSelectedDiskResource(world: World, selection: Selection) {
+  if (selection.kind === 'disk') return findDiskResource(world, selection.id);
+  return selection.kind === 'quorum' ? quorumResource(world) : undefined;
 }
 
 /** Identifies the object that a target refers to. A port counts as a part of its device. */

@@ -113,13 +113,23 @@ function transfer(tx: Tx, group: Group, wanted: NodeId): void {
   if (target !== null) changeGroupOwner(tx, group, target);
 }
 
+/** Logs a group failure once. It is logged again only after another operation or a later resource failure. */
+function reportFailure(tx: Tx, group: Group): void {
+  const { events } = tx.world;
+  const node = nameOf(tx.world, group.owner);
+  const last = events.findLast(({ type, subject }) => subject === group.id && type.startsWith('group.'));
+  const cause = events.findLast(({ type, data }) => type === 'resource.failed' && data.group === group.name);
+  const isLogged = last?.type === 'group.failed' && last.data.node === node && last.at >= (cause?.at ?? 0);
+  if (!isLogged) tx.emit('group.failed', group.id, { group: group.name, node }, 'error');
+}
+
 function report(tx: Tx, chartId: string): void {
   const group = rowOf(tx.world, chartId);
   const data = { group: group.name, node: nameOf(tx.world, group.owner) };
   const state = groupState(tx.world, group);
   if (listGroupResources(tx.world, group).length === 0) return; // G-9: an empty group has no state change to log
   if (state === 'Online') tx.emit('group.online', group.id, data);
-  else if (state === 'Failed') tx.emit('group.failed', group.id, data, 'error');
+  else if (state === 'Failed') reportFailure(tx, group);
   else if (state === 'Offline') tx.emit('group.offline', group.id, data);
   tx.ask(`clussvc:${group.owner}`, { type: 'GROUPS_CHANGED' });
 }
@@ -140,10 +150,7 @@ export const groupMachineSpec: MachineSpec = {
     announceMove,
     transfer: (tx, chartId, params) => transfer(tx, rowOf(tx.world, chartId), params.target as NodeId),
     failOver,
-    giveUp: (tx, chartId) => {
-      const group = rowOf(tx.world, chartId);
-      tx.emit('group.failed', group.id, { group: group.name, node: nameOf(tx.world, group.owner) }, 'error');
-    },
+    giveUp: (tx, chartId) => reportFailure(tx, rowOf(tx.world, chartId)),
     report,
   },
 };

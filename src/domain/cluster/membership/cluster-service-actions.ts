@@ -25,7 +25,7 @@ import {
 import { shouldBeOnline, staysOfflineOnClusterStart } from '../groups/persistent-state.ts';
 import { quorumResource } from '../members.ts';
 import { isFixQuorumMode, listClusterIpAndNameResources } from '../resources/core-resources.ts';
-import { logResourceFailure } from '../resources/failure-events.ts';
+import { logQuorumDiskProblem, logResourceFailure } from '../resources/failure-events.ts';
 import { findOnlineBlocker } from '../resources/health.ts';
 import { listGroupResources } from '../resources/resources.ts';
 import {
@@ -199,6 +199,7 @@ function couldNotStart(tx: Tx, chartId: string): void {
   if (hasSponsor && isClusterAuthenticationBroken(tx.world)) tx.emit('node.joinDenied', node, data, 'error');
   else if (hasSponsor) tx.emit('node.joinFailed', node, data, 'error');
   else if (others) tx.emit('node.cannotReachMembers', node, data, 'error');
+  else logQuorumDiskProblem(tx, node);
   tx.emit('node.couldNotJoinOrForm', node, { node: nameOf(tx.world, node) }, 'error');
   clearStartSwitches(tx, node);
 }

@@ -1,10 +1,12 @@
-import type { ResourceId } from '../../core/ids.ts';
+import type { NodeId, ResourceId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import { exchangeFailureReports } from '../../exchange/resource-failures.ts';
 import { getExpectedSignature } from '../../hardware/disk-signatures.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
+import { quorumResource } from '../members.ts';
 import type { Resource } from '../world.ts';
+import { findDiskProblem } from './volume-checks.ts';
 
 interface Names {
   readonly resource: string;
@@ -101,4 +103,17 @@ export function logResourceFailure(tx: Tx, resource: Resource, reason: string, n
     else tx.emit('exchange.onlineFailed', resource.id, { ...names }, 'error');
   }
   tx.emit('resource.failed', resource.id, { ...names, reason }, 'error');
+}
+
+/** Logs why a node cannot form the cluster, if the quorum disk's signature or volume is the cause. */
+export function logQuorumDiskProblem(tx: Tx, node: NodeId): void {
+  const resource = quorumResource(tx.world);
+  if (resource?.resourceType !== 'Physical Disk') return;
+  const problem = findDiskProblem(tx.world, resource, node);
+  if (problem !== 'signatureChanged' && problem !== 'volumeUnreadable') return;
+  reports[problem]?.(tx, resource, {
+    resource: resource.name,
+    group: tx.get('group', resource.group).name,
+    node: tx.get('node', node).name,
+  });
 }
