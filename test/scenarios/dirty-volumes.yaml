@@ -299,3 +299,27 @@ cases:
       - always: { for: 9m, expect: { usersWithMail: { evs: EVS2 }, atLeast: 100 } }
       - expect: { running: chkdsk, on: A }
       - within: { time: 6m, expect: { group: EVS1, state: Online } }
+
+  - id: H-53-a-missing-dependency-leaves-a-store-dismounted
+    cites: [H-53, H-52]
+    given:
+      nodes: [A, B]
+      evs: [{ name: EVS1, owner: A, users: 100 }]
+      spareDisks: [new]
+    steps:
+      - disks: { do: initialise, node: A, disk: 3 }
+      - disks: { do: format, node: A, disk: 3, folder: 'E:\Data' }
+      - within: { time: 2m, expect: { volume: { disk: 3 }, at: 'E:\Data' } }
+      - create:
+          resource: { name: D2, type: Physical Disk, disk: 'E:\Data', dependsOn: [Disk (EVS1)] }
+          group: EVS1
+      - online: { resource: D2 }
+      - within: { time: 1m, expect: { resource: D2, state: Online } }
+      - systemManager: { do: createMailboxStore, server: EVS1, store: New, database: 'E:\Data\new.edb' }
+      - systemManager: { do: mountStore, server: EVS1, store: New }
+      - within: { time: 5m, expect: { store: { evs: EVS1, store: New }, mounted: true } }
+      - fault: { kind: dirty, resource: D2, takes: 10m }
+      - move: { group: EVS1, to: B }
+      - within: { time: 8m, expect: { resource: IS (EVS1), state: Online, owner: B } }
+      - within: { time: 3m, expect: { store: { evs: EVS1 }, mounted: true } }
+      - expect: { store: { evs: EVS1, store: New }, mounted: false }

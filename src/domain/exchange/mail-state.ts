@@ -19,7 +19,7 @@ const requiredResourceTypes: readonly string[] = [
   INFORMATION_STORE_TYPE,
 ];
 
-/** Whether the resource is a disk that Exchange does not need, such as a new or a replaced one (H-32). */
+/** Whether the resource is a disk without dependents that no mounted store uses (H-32, H-53). */
 function isUnusedDisk(
   world: World,
   evs: ExchangeVirtualServer,
@@ -27,8 +27,12 @@ function isUnusedDisk(
 ): boolean {
   if (resourceType !== 'Physical Disk' || listDirectDependents(world, id).length > 0) return false;
   const holdsFiles = evs.storageGroups.some(({ logPath, systemPath, stores }) =>
-    [logPath, systemPath, ...stores.map(({ database }) => database)].some(
-      (path) => findDiskContainingPath(world, path)?.id === parameters.disk,
+    stores.some(
+      ({ database, dismounted }) =>
+        dismounted !== true &&
+        [logPath, systemPath, database].some(
+          (path) => findDiskContainingPath(world, path)?.id === parameters.disk,
+        ),
     ),
   );
   return !holdsFiles || !isSignatureRecognized(world, parameters);

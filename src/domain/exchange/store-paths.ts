@@ -1,7 +1,9 @@
+import { resourceState } from '../cluster/states.ts';
 import type { DiskId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { findDiskResource } from '../windows/storage.ts';
 import { findVolumeLock } from '../windows/volume-locks.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
 import { patchStores } from './store-updates.ts';
@@ -23,8 +25,8 @@ export function findStoreMountedOnDisk(world: World, disk: DiskId): MessageStore
 }
 
 /**
- * Returns the first of a store's database, log and system paths whose volume is missing or locked (H-11), or
- * null if all of them are available.
+ * Returns the first of a store's database, log and system paths whose volume is missing, locked (H-11) or not
+ * online yet (H-53), or null if all of them are available.
  */
 export function findUnresolvedStorePath(
   world: World,
@@ -33,7 +35,9 @@ export function findUnresolvedStorePath(
 ): string | null {
   const isUnavailable = (path: string): boolean => {
     const disk = findDiskContainingPath(world, path);
-    return disk === undefined || findVolumeLock(world, disk.id) !== undefined;
+    if (disk === undefined || findVolumeLock(world, disk.id) !== undefined) return true;
+    const resource = findDiskResource(world, disk.id);
+    return resource !== undefined && resourceState(world, resource.id) !== 'Online';
   };
   return listStorePaths({ group, store }).find(isUnavailable) ?? null;
 }
