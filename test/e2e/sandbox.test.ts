@@ -66,6 +66,23 @@ describe('the sandbox', () => {
     expect(pageProblems(page)).toEqual([]);
   });
 
+  it('shows a failed cache battery in the cluster view until it is repaired', async () => {
+    const target = page.getByLabel('Target', { exact: true });
+    const label =
+      (await target
+        .getByRole('option', { name: /array|SAN$/i })
+        .first()
+        .textContent()) ?? '';
+    await target.selectOption({ label });
+    const fault = page.getByLabel('Fault', { exact: true });
+    await fault.selectOption(await fault.getByRole('option', { name: /battery/i }).textContent());
+    await button(page, 'Inject fault').click();
+    const warning = page.getByLabel(/Write cache off/).first();
+    await warning.waitFor({ state: 'attached' });
+    await button(page, /^Repair: .*battery/i).click();
+    await warning.waitFor({ state: 'detached' });
+  });
+
   it('keeps the fault controls in view when the inspector opens', async () => {
     await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
     await button(page, 'Enlarge statechart').waitFor();
