@@ -88,7 +88,7 @@ function repair(
     waitFor: {
       timeoutMs: null,
       done: (world) => findJob(world)?.state !== 'running',
-      cancel: { type: 'stopVolumeCheck', node },
+      cancel: { type: 'stopVolumeCheck', node, disk: volume.number },
     },
     outcome: ([verdict], world) => {
       if (verdict?.ok === false) {

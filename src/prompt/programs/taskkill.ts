@@ -1,4 +1,4 @@
-import type { Command, Process } from '#domain';
+import { type Command, type ComputerNode, type Process, runningJobs, type World } from '#domain';
 import { createWildcardTest } from '../files/paths.ts';
 import type { Program } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse, systemLine } from '../responses.ts';
@@ -8,13 +8,28 @@ import { asksForHelp, parseSwitches } from './switches.ts';
 
 const PROCESS_NOT_FOUND = 128;
 
-/** Returns the command that ends a process, or null if the simulation cannot end it. */
-function toEndCommand({ image, owner }: Process, node: string): Command | null {
-  if (owner === 'exchangeUpdate') return { type: 'cancelExchangeServicePack', node };
-  if (owner === 'clustered') return null;
-  if (image === 'chkdsk.exe') return { type: 'stopVolumeCheck', node }; // H-10
+/** Returns the disks that a chkdsk.exe is checking. The cluster's runs as the Cluster service account. */
+function listCheckedDisks(world: World, node: ComputerNode, { user }: Process): readonly number[] {
+  return runningJobs(world, node).flatMap((job) => {
+    if (user !== 'cluster') return job.jobKind === 'repairVolume' ? job.payload.disk : [];
+    return job.jobKind === 'checkVolume' ? (world.entities.disk[job.payload.disk]?.number ?? []) : [];
+  });
+}
+
+/** Returns the commands that end a process, or none if the simulation cannot end it. */
+function toEndCommands(world: World, computer: ComputerNode, process: Process): readonly Command[] {
+  const { image, owner } = process;
+  const node = computer.name;
+  if (owner === 'exchangeUpdate') return [{ type: 'cancelExchangeServicePack', node }];
+  if (owner === 'clustered') return [];
+  if (image === 'chkdsk.exe')
+    return listCheckedDisks(world, computer, process).map((disk) => ({
+      type: 'stopVolumeCheck',
+      node,
+      disk,
+    }));
   const program = (['eseutil', 'isinteg'] as const).find((name) => image === `${name}.exe`);
-  return program === undefined ? null : { type: 'stopDatabaseTool', node, program };
+  return program === undefined ? [] : [{ type: 'stopDatabaseTool', node, program }];
 }
 
 /** Simulates `taskkill [/s server] /f {/im image | /pid id} [/t]`. */
@@ -39,11 +54,11 @@ export const taskkill: Program = (call) => {
   if (missing !== undefined)
     return outputResponse([systemLine('taskkill.notFound', { name: missing.name })], PROCESS_NOT_FOUND);
   const targets = [...new Set(matches.flatMap(({ found }) => found))];
-  const kept = targets.find((process) => toEndCommand(process, node.name) === null);
+  const kept = targets.find((process) => toEndCommands(call.world, node, process).length === 0);
   if (kept !== undefined) return outputResponse([systemLine('taskkill.protected', { image: kept.image })], 1);
   if (!switches.has('f')) return outputResponse([systemLine('taskkill.needsForce')], 1);
   return commandResponse({
-    commands: targets.flatMap((process) => toEndCommand(process, node.name) ?? []),
+    commands: targets.flatMap((process) => toEndCommands(call.world, node, process)),
     getOutput: () => targets.map(({ image, pid }) => systemLine('taskkill.ended', { image, pid })),
     formatError: () => [],
     mapErrorCode: () => 1,
