@@ -26,7 +26,9 @@ const iconsByLevel = {
 
 /** The list of events. It is memoized because a long list is expensive to render. */
 export const EventList = memo(function EventList(props: EventListProps): ReactNode {
-  return <ListView<WindowsEvent> {...props} icon={(event) => ({ name: iconsByLevel[event.level] })} />;
+  return (
+    <ListView<WindowsEvent> {...props} fitsColumns icon={(event) => ({ name: iconsByLevel[event.level] })} />
+  );
 });
 
 /** A banner above the list that indicates an active filter and lets the user clear it. */

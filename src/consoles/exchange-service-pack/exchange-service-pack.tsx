@@ -3,8 +3,9 @@ import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Job, ServicePack, Verdict } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { formatDuration } from '#i18n';
-import { MessageBox, useCloseWindow, Wizard, type WizardPage } from '#ui';
+import { useCloseWindow, Wizard, type WizardPage } from '#ui';
 import { PrerequisiteCheckPage } from '../shared/check-page.tsx';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { ExchangeProgressPage } from '../shared/exchange-progress-page.tsx';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
@@ -53,19 +54,14 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
         onCancel={isRunning ? () => setCanceling(true) : close}
       />
       {isCanceling && isRunning ? (
-        <MessageBox
-          kind="warning"
+        <ConfirmationBox
           title={t('update.title')}
-          buttons={['yes', 'no']}
-          defaultButton="no"
-          onAnswer={(answer) => {
-            setCanceling(false);
-            if (answer === 'yes') commands.submit(cancel);
-          }}
+          onClose={() => setCanceling(false)}
+          onConfirm={() => commands.submit(cancel)}
         >
           <p>{warningTexts(commands.query(cancel)).join(' ')}</p>
           <p>{t('update.confirmCancel')}</p>
-        </MessageBox>
+        </ConfirmationBox>
       ) : null}
     </>
   );

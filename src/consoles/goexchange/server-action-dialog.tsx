@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MessageBox, Wizard } from '#ui';
+import { Wizard } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { useLicenseSelectionPage } from '../shared/license-page.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
 import { NewJobDialog, ScheduleJobDialog } from './job-dialogs.tsx';
@@ -28,18 +29,9 @@ export function ServerActionDialog({
   } = props;
   const command = confirmableCommandBuilders[kind](node, job);
   return (
-    <MessageBox
-      kind="warning"
-      title={t('title')}
-      buttons={['yes', 'no']}
-      defaultButton="no"
-      onAnswer={(answer) => {
-        onClose();
-        if (answer === 'yes') commands.submit(command);
-      }}
-    >
+    <ConfirmationBox title={t('title')} onClose={onClose} onConfirm={() => commands.submit(command)}>
       {[...warningTexts(commands.query(command)), t(`question.${kind}`, { node, job })].join(' ')}
-    </MessageBox>
+    </ConfirmationBox>
   );
 }
 

@@ -108,7 +108,12 @@ function columnsOf(rows: readonly ListRow[], t: Translate): readonly ListColumn<
   };
   return [
     { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: 250 },
-    { id: 'setting', label: t('policy.setting'), text: (row) => row.setting },
+    {
+      id: 'setting',
+      label: t('policy.setting'),
+      text: (row) => row.setting,
+      cell: (row) => <span className="k-wrapped-cell">{row.setting}</span>,
+    },
     ...(hasSource ? [source] : []),
   ];
 }

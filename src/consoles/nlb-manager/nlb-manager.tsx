@@ -7,7 +7,6 @@ import {
   type ListColumn,
   ListView,
   type MenuEntry,
-  MessageBox,
   SplitPane,
   StatusBar,
   type TreeNode,
@@ -15,6 +14,7 @@ import {
   useRefreshFlash,
 } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { NlbClusterSheet } from './cluster-sheet.tsx';
@@ -214,18 +214,9 @@ function NlbDialogs(props: {
         ? [t(promptKey, { node: dialog.node }), { type: 'deleteNlbHost', node: dialog.node }]
         : [t('question.deleteCluster', { nlb: world.nlb?.name ?? '' }), { type: 'deleteNlbCluster' }];
     return (
-      <MessageBox
-        kind="warning"
-        title={t('title')}
-        buttons={['yes', 'no']}
-        defaultButton="no"
-        onAnswer={(answer) => {
-          onClose();
-          if (answer === 'yes') commands.submit(command);
-        }}
-      >
+      <ConfirmationBox title={t('title')} onClose={onClose} onConfirm={() => commands.submit(command)}>
         {text}
-      </MessageBox>
+      </ConfirmationBox>
     );
   }
   if (dialog.kind === 'hostProperties' || dialog.kind === 'controlPorts') {

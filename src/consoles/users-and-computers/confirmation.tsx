@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MessageBox } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 
 export interface ConfirmationProps {
   readonly question: string;
@@ -11,19 +11,9 @@ export interface ConfirmationProps {
 /** Asks before an object is deleted, disabled or reset. No is the default answer. */
 export function Confirmation({ question, onConfirm, onClose }: ConfirmationProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const onAnswer = (answer: string) => {
-    onClose();
-    if (answer === 'yes') onConfirm();
-  };
   return (
-    <MessageBox
-      kind="warning"
-      title={t('users.title')}
-      buttons={['yes', 'no']}
-      defaultButton="no"
-      onAnswer={onAnswer}
-    >
+    <ConfirmationBox title={t('users.title')} onClose={onClose} onConfirm={onConfirm}>
       {question}
-    </MessageBox>
+    </ConfirmationBox>
   );
 }
