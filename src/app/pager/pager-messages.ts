@@ -150,14 +150,21 @@ function recipientOf({ event, turn }: Alert): Pick<PagerMessage, 'replyTo'> {
   return { replyTo: turn === 'ticket' ? ticketIdOf(event) : callerOf(turn) };
 }
 
+/** The jobs that restart the server when they finish. */
+const restartingJobs: readonly string[] = ['installExchangeServicePack'];
+
 function createCard(
   { event, params = {} }: Alert,
   turn: Exclude<Alert['turn'], 'ticket'>,
   world: PagerWorldState,
   translate: Translate,
 ): PagerCard | null {
-  if (turn === '' || turn === 'silent')
-    return createPagerCard(event, translate, getJobParams(event, world, translate));
+  if (turn === '' || turn === 'silent') {
+    const card = createPagerCard(event, translate, getJobParams(event, world, translate));
+    if (card === null || event.type !== 'job.finished' || !restartingJobs.includes(event.data.jobKind))
+      return card;
+    return { ...card, body: translate('room:pager.restarting', { node: event.data.node }) };
+  }
   if (turn === 'slow')
     return {
       tone: 'warning',
