@@ -5,7 +5,7 @@ course: { minutes: 25, difficulty: 2, skills: [exchange, failover, backup], buil
 weekday: saturday
 starts: "08:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 certification: [70-285.upgrade, 70-284.prepare-clusters]
 examLab: false

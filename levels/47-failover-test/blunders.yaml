@@ -26,7 +26,7 @@ blunders:
         steps:
           - { wait: 8m, do: { type: offlineResource, resource: EVS1 Network Name } }
           - { wait: 30s, do: { type: deleteResource, resource: EVS1 Network Name } }
-    expect: { outcome: lost, unmet: [mail, supported, redundancy] }
+    expect: { outcome: lost, unmet: [mail, resources, supported, redundancy] }
 
   # A name that has a computer object cannot come online without Kerberos (O-7).
   - id: disables-kerberos
@@ -42,7 +42,7 @@ blunders:
               type: setResourceProperties
               resource: EVS1 Network Name
               parameters: { networkName: EVS1, requireDns: true, requireKerberos: false }
-    expect: { outcome: lost, unmet: [mail, supported, redundancy] }
+    expect: { outcome: lost, unmet: [mail, resources, supported, redundancy] }
 
   # Evicts the node on which the test failed, although the policy affects both nodes (O-35).
   - id: evicts-node

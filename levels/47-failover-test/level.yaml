@@ -105,12 +105,16 @@ twists:
 objectives:
   - id: mail
     need: { kind: directoryAvailable, evs: EVS1 }
+  # Mailboxes are accessible before the remaining resources, such as SMTP, have started.
+  - id: resources
+    need: { kind: groupOnline, group: EVS1 }
+    after: [mail]
   - id: supported
     need: { kind: kerberosWorking, evs: EVS1 }
-    after: [mail]
+    after: [resources]
   - id: redundancy
     need: { kind: redundancyRestored }
-    after: [mail]
+    after: [resources]
 
 causes:
   - id: deleted

@@ -22,6 +22,7 @@ plan:
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31" }
   - { label: Netzwerkname von EVS1, value: "DNS-Registrierung erforderlich, Kerberos-Authentifizierung aktiviert" }
   - { label: Einziger Domänencontroller, value: "DC1, 10.1.0.10, zugleich DNS-Server und globaler Katalog" }
+  - { label: Updateplan für DC1, value: "Automatischer Neustart zwischen 7:00 und 8:00 Uhr, Dauer bis zu 15 Minuten" }
   - { label: Ihr Konto, value: 'CORP\Administrator, Mitglied der Domänen-Admins' }
 objectives:
   mail:
@@ -35,8 +36,18 @@ objectives:
         Sind beide Knoten betroffen, liegt die Ursache meist in einem gemeinsam genutzten Dienst wie Active
         Directory. Ist der Netzwerkname ausgefallen, prüfen Sie sein Computerobjekt. Ist die Systemaufsicht
         ausgefallen, lesen Sie die Ereignisse von MSExchangeDSAccess und führen Sie policytest aus. Ist EVS1
-        online, lassen Sie die Gruppe weiterlaufen und prüfen Sie, ob DC1 antwortet.
+        online, lassen Sie die Gruppe weiterlaufen und prüfen Sie, ob DC1 antwortet. Falls nicht, sehen
+        Sie im Updateplan nach, bevor Sie annehmen, dass der Server hängt.
       - - "{fixes:root}"
+  resources:
+    title: Alle Ressourcen von EVS1 online schalten
+    hints:
+      - Die Postfächer sind oft schon vor dem Nachrichtenfluss verfügbar. Prüfen Sie jede Ressource in EVS1.
+      - Die SMTP-Ressource startet eventuell noch, wenn der Informationsspeicher online ist. Warten Sie ab.
+      - - Wählen Sie in der Clusterverwaltung die Gruppe EVS1 aus.
+        - >-
+          Ist eine Ressource offline oder ausgefallen, klicken Sie mit der rechten Maustaste auf die Gruppe
+          und wählen Sie „Online schalten“.
   supported:
     title: Unterstützte Konfiguration von EVS1 sicherstellen
     hints:
@@ -132,6 +143,7 @@ causes:
   controller:
     fix:
       - Lassen Sie EVS1 online. Verschieben Sie die Gruppe nicht und starten Sie keinen Knoten neu.
+      - Schalten Sie DC1 im Wartungsfenster nicht aus und wieder ein. Der Neustart würde von vorn beginnen.
       - >-
         Warten Sie, bis DC1 wieder auf ping antwortet. Exchange stellt die Verbindung innerhalb von fünf
         Minuten automatisch wieder her und protokolliert das Ereignis 2081.

@@ -20,6 +20,7 @@ plan:
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31" }
   - { label: EVS1 network name, value: "DNS registration required, Kerberos authentication enabled" }
   - { label: Only domain controller, value: "DC1, 10.1.0.10, also the DNS server and global catalog" }
+  - { label: Update schedule for DC1, value: "Automatic restart between 7:00 and 8:00, down for up to 15 minutes" }
   - { label: Your account, value: 'CORP\Administrator, a member of Domain Admins' }
 objectives:
   mail:
@@ -32,8 +33,15 @@ objectives:
         A problem that affects both nodes usually lies in a service that they share, such as Active Directory.
         If the network name failed, check its computer object. If the System Attendant failed, read the
         MSExchangeDSAccess events and run policytest. If EVS1 is online, leave it running and check whether
-        DC1 responds.
+        DC1 responds. If it does not, check its update schedule before you assume that it is hung.
       - - "{fixes:root}"
+  resources:
+    title: Bring all EVS1 resources online
+    hints:
+      - Users can open their mailboxes before mail flows again. Check the state of every resource in EVS1.
+      - The SMTP resource can still be starting when the store is online. Wait while it is Online Pending.
+      - - In Cluster Administrator, select the EVS1 group.
+        - If a resource is offline or has failed, right-click the group and select “Bring Online”.
   supported:
     title: Leave EVS1 in a supported configuration
     hints:
@@ -118,6 +126,7 @@ causes:
   controller:
     fix:
       - Leave EVS1 online. Do not move the group or restart a node.
+      - Do not turn DC1 off and on during its update window. The restart would begin again.
       - >-
         Wait until DC1 responds to ping again. Within five minutes, Exchange reconnects automatically and
         logs event 2081.

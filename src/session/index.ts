@@ -3,6 +3,7 @@ export {
   type ApproachOutcome,
   compareSolutionToAlternatives,
 } from './compare-approaches.ts';
+export { findClosestMistake } from './counterfactual/closest-mistake.ts';
 export {
   type CounterfactualProgress,
   computeCounterfactuals,
@@ -12,6 +13,11 @@ export type * from './counterfactual/counterfactual-types.ts';
 export { listMailLossCauses, listRequiredDismounts } from './counterfactual/database-actions.ts';
 export { findMistakes, findMistakesStepwise } from './counterfactual/find-mistakes.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
+export {
+  findFutileMove,
+  findManualRecoveries,
+  findVersionMismatch,
+} from './counterfactual/recovery-attempts.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export * from './deprecated.ts';
 export { listScopedFaults } from './fault-scopes.ts';

@@ -46,7 +46,7 @@ describe('the other repairs in level 47', () => {
     const met = session
       .frame()
       .world.events.flatMap((event) => (event.type === 'objective.met' ? event.data.objective : []));
-    expect(met).toEqual(['mail', 'redundancy']);
+    expect(met).toEqual(['mail', 'resources', 'redundancy']);
     expect(session.report()).toMatchObject({ outcome: 'lost', unfixedCauses: ['deleted'] });
   });
 

@@ -1,9 +1,10 @@
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand, describeDomainEvent, downtimeKindMessageKey } from '#content';
-import type { Cause, ScoreReport, World } from '#domain';
+import type { Cause, DowntimeCauseRow, ScoreReport, World } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
 import { formatNumber, translate } from '#i18n';
-import type { Session } from '#session';
+import { findManualRecoveries, findVersionMismatch, type Session } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
@@ -18,7 +19,7 @@ export function DowntimeCauseTable(props: {
 }) {
   const { t } = useTranslation('debrief');
   const { session, world, report } = props;
-  const required = useRequiredDowntime(session, report);
+  const { categoryOf, detailOf } = useRowLabels(session, world, report);
   if (report.causes.length === 0) return <p>{t('ledger.none')}</p>;
   const sum = report.causes.reduce((total, line) => total + line.userMs, 0);
   return (
@@ -41,12 +42,11 @@ export function DowntimeCauseTable(props: {
         <tbody>
           {report.causes.map((line) => (
             <tr key={`${line.fromMs}.${line.toMs}.${line.kind}`}>
-              <th scope="row">
-                {required.includes(line)
-                  ? t('ledger.required')
-                  : translate(downtimeKindMessageKey(line.kind), {})}
-              </th>
-              <td>{describeCause(line.cause, session, world)}</td>
+              <th scope="row">{categoryOf(line)}</th>
+              <td>
+                {describeCause(line.cause, session, world)}
+                {detailOf(line) !== null && <div className="debrief-when">{detailOf(line)}</div>}
+              </td>
               <td className="ledger-time">
                 <span>
                   {formatSimulatedClock(world, line.fromMs)} – {formatSimulatedClock(world, line.toMs)}
@@ -74,6 +74,26 @@ export function DowntimeCauseTable(props: {
       </table>
     </section>
   );
+}
+
+/** Labels each row with its category and with anything besides the cause that shaped the period. */
+function useRowLabels(session: Session, world: World, report: ScoreReport) {
+  const { t } = useTranslation('debrief');
+  const required = useRequiredDowntime(session, report);
+  const manual = useMemo(() => findManualRecoveries(session, report.causes), [session, report]);
+  const mismatch = useMemo(() => findVersionMismatch(world), [world]);
+  const categoryOf = (row: DowntimeCauseRow): string => {
+    if (required.includes(row)) return t('ledger.required');
+    return manual.has(row) ? t('ledger.manual') : translate(downtimeKindMessageKey(row.kind), {});
+  };
+  const detailOf = (row: DowntimeCauseRow): string | null => {
+    const command = manual.get(row)?.command;
+    if (command !== undefined) return t('ledger.yourAction', { action: describeCommand(command, translate) });
+    if (mismatch === undefined || row.cause.kind !== 'fault') return null;
+    const isProlonged = row.cause.fault === mismatch.fault && row.toMs > mismatch.at;
+    return isProlonged ? t('ledger.versionMismatch', { node: mismatch.node }) : null;
+  };
+  return { categoryOf, detailOf };
 }
 
 /** Describes the fault or trainee command that caused an outage. */

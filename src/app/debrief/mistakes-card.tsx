@@ -3,7 +3,14 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import type { DowntimeKind, ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
-import { listMailLossCauses, type Mistake, type Session, type TimedCommand } from '#session';
+import {
+  findFutileMove,
+  findVersionMismatch,
+  listMailLossCauses,
+  type Mistake,
+  type Session,
+  type TimedCommand,
+} from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { listProcessNotes } from './process-notes.ts';
@@ -46,7 +53,7 @@ export function MistakesCard(props: Props) {
         </div>
       )}
       {search.kind === 'found' && count === 0 && (
-        <NoMistakes report={report} requiredMinutes={requiredMinutes} />
+        <NoMistakes world={props.world} report={report} requiredMinutes={requiredMinutes} />
       )}
       {count > 0 && (
         <ol className="spared-list">
@@ -82,14 +89,17 @@ const isOverPar = ({ lostUserMs, floorUserMs }: ScoreReport): boolean =>
 
 /** Accounts for the downtime of a run in which no action could simply have been left out. */
 function NoMistakes({
+  world,
   report,
   requiredMinutes,
-}: Pick<Props, 'report'> & { readonly requiredMinutes: number }) {
+}: Pick<Props, 'world' | 'report'> & { readonly requiredMinutes: number }) {
   const { t } = useTranslation('debrief');
   const own = minutesOf(report, 'ownAction') - requiredMinutes;
   if (report.dataLoss && report.outcome !== 'running') return null;
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
-  if (own === 0) return <p>{t('mistakes.none')}</p>;
+  // The process notes explain these lapses, and an all-clear would contradict them.
+  const hasLapse = (findFutileMove(world) ?? findVersionMismatch(world)) !== undefined;
+  if (own === 0) return hasLapse ? null : <p>{t('mistakes.none')}</p>;
   const key = isOverPar(report) ? 'mistakes.ownOverPar' : 'mistakes.ownWithinPar';
   return <p>{t(key, { minutes: formatMinutes(own) })}</p>;
 }
@@ -99,7 +109,7 @@ function ProcessNotes({ report, world }: Pick<Props, 'report' | 'world'>) {
   const { t } = useTranslation('debrief');
   const waiting = isOverPar(report) ? minutesOf(report, 'diagnosis', 'repair') : 0;
   const slow = waiting > 0 ? [t('mistakes.waiting', { minutes: formatMinutes(waiting) })] : [];
-  return [...slow, ...listProcessNotes(world)].map((note) => <p key={note}>{note}</p>);
+  return [...listProcessNotes(world), ...slow].map((note) => <p key={note}>{note}</p>);
 }
 
 function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake }) {

@@ -1,6 +1,7 @@
 import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { t } from '#i18n';
+import { findFutileMove, findVersionMismatch } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 
 /** Describes lapses in handling the incident that a replay cannot measure in user-minutes. */
@@ -12,7 +13,14 @@ export function listProcessNotes(world: World): readonly string[] {
   const count = eventsSinceRunStart(world.events).filter(
     ({ type }) => type === 'technician.foundNothing',
   ).length;
+  const failures = [
+    ['debrief:mistakes.versionMismatch', findVersionMismatch(world)],
+    ['debrief:mistakes.futileMove', findFutileMove(world)],
+  ] as const;
   return [
+    ...failures.flatMap(([key, failure]) =>
+      failure === undefined ? [] : t(key, { ...failure, time: formatSimulatedClock(world, failure.at) }),
+    ),
     ...(premature === undefined ? [] : [t('debrief:mistakes.prematureUpdate', premature)]),
     ...(count === 0 ? [] : [t('debrief:mistakes.needlessVisits', { count })]),
   ];

@@ -7,6 +7,7 @@ import {
   compareSolutionToAlternatives,
   computeCounterfactualsStepwise,
   createSession,
+  findClosestMistake,
   findMistakesStepwise,
   type Mistake,
   openSave,
@@ -22,6 +23,8 @@ export interface ReferenceRun {
   readonly outages: readonly Outage[];
   /** The downtime of the reference solution and of plausible wrong approaches, or null if there are none. */
   readonly answers: ApproachComparison | null;
+  /** The ID of the wrong approach that the trainee's run most resembles, if any. */
+  readonly closestMistake: string | null;
 }
 
 /** A message from the worker: first the reference run, then search progress, then the search result. */
@@ -37,7 +40,8 @@ const send = (message: ReplayWorkerMessage): void => self.postMessage(message);
 /** The reference run's event types that appear on the timeline. */
 const referenceEventTypes: readonly DomainEventType[] = ['command.accepted', 'objective.met'];
 
-function playReferenceRun({ level, seed }: Session): ReferenceRun {
+function playReferenceRun(own: Session): ReferenceRun {
+  const { level, seed } = own;
   const session = createSession({ level, seed });
   runScript(session, level.reference, level.setup.deadlineMs);
   const { world } = session.frame();
@@ -46,6 +50,7 @@ function playReferenceRun({ level, seed }: Session): ReferenceRun {
     log: session.log(),
     outages: listOutages(world),
     answers: compareSolutionToAlternatives({ level, seed }),
+    closestMistake: findClosestMistake(own),
   };
 }
 

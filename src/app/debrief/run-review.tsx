@@ -42,6 +42,7 @@ export function RunReview(props: Props) {
       text={text}
       report={report}
       approaches={reference?.answers ?? null}
+      closestMistake={reference?.closestMistake ?? null}
     />
   );
   return (

@@ -12,10 +12,12 @@ interface Props {
   readonly text: LevelText | null | undefined;
   readonly report: ScoreReport;
   readonly approaches: ApproachComparison | null;
+  /** The ID of the common mistake that the run most resembles, if any. */
+  readonly closestMistake: string | null;
 }
 
 /** Explains the run's variants and compares possible approaches. Hidden until the run ends. */
-export function VariantSummaryCard({ variants, text, report, approaches: answers }: Props) {
+export function VariantSummaryCard({ variants, text, report, approaches: answers, closestMistake }: Props) {
   const { t } = useTranslation('debrief');
   const describedVariants = variants.filter((id) => text?.twists?.[id] !== undefined);
   if (report.outcome === 'running' || (describedVariants.length === 0 && answers === null)) return null;
@@ -29,7 +31,9 @@ export function VariantSummaryCard({ variants, text, report, approaches: answers
           ))}
         </ul>
       )}
-      {answers !== null && <DowntimeComparison text={text} report={report} answers={answers} />}
+      {answers !== null && (
+        <DowntimeComparison text={text} report={report} answers={answers} closestMistake={closestMistake} />
+      )}
     </section>
   );
 }
@@ -39,7 +43,8 @@ function DowntimeComparison({
   text,
   report,
   answers,
-}: Pick<Props, 'text' | 'report'> & { readonly answers: ApproachComparison }) {
+  closestMistake,
+}: Pick<Props, 'text' | 'report' | 'closestMistake'> & { readonly answers: ApproachComparison }) {
   const { t } = useTranslation('debrief');
   const { right, tempting } = answers;
   const own = { lostUserMs: report.lostUserMs, isWon: report.outcome === 'won' };
@@ -49,14 +54,20 @@ function DowntimeComparison({
       <DowntimeBar kind="own" cost={own} maxMs={maxMs} />
       <DowntimeBar kind="right" cost={right} maxMs={maxMs} />
       {tempting.map((one) => (
-        <DowntimeBar key={one.id} kind="tempting" cost={one} maxMs={maxMs} why={text?.tempting?.[one.id]} />
+        <DowntimeBar
+          key={one.id}
+          kind={one.id === closestMistake ? 'closest' : 'tempting'}
+          cost={one}
+          maxMs={maxMs}
+          why={text?.tempting?.[one.id]}
+        />
       ))}
     </ul>
   );
 }
 
 function DowntimeBar(props: {
-  readonly kind: 'own' | 'right' | 'tempting';
+  readonly kind: 'own' | 'right' | 'tempting' | 'closest';
   readonly cost: ApproachOutcome;
   readonly maxMs: number;
   readonly why?: string | undefined;

@@ -1,0 +1,69 @@
+import type { Command } from '#domain';
+import type { CompiledScriptStep } from '#levels';
+import { createSession } from '../create-session.ts';
+import { canStartLevel } from '../initial-world.ts';
+import { runScript } from '../play-script.ts';
+import type { Session } from '../session-types.ts';
+import { listOwnActions } from './suspect-actions.ts';
+
+interface RunOutline {
+  readonly actions: readonly string[];
+  readonly unmet: string;
+}
+
+/** Identifies an action by its type and destination, ignoring settings in which equivalent runs can differ. */
+function actionKey(command: Command): string {
+  if (command.type === 'connectCable' || command.type === 'backUpStores') return command.type;
+  const target = 'node' in command ? command.node : 'resource' in command ? command.resource : '';
+  return `${command.type} ${String(target).toLowerCase()}`;
+}
+
+function outlineOf(session: Session): RunOutline {
+  const { objectives } = session.frame().world.goal;
+  return {
+    actions: listOwnActions(session).map(({ command }) => actionKey(command)),
+    unmet: objectives.flatMap(({ id, metAt }) => (metAt === null ? id : [])).join(),
+  };
+}
+
+/** Counts the insertions and deletions that turn one sequence into the other. */
+function editDistance(from: readonly string[], to: readonly string[]): number {
+  let previous = Array.from({ length: to.length + 1 }, (_, index) => index);
+  for (const [row, action] of from.entries()) {
+    const current = [row + 1];
+    for (const [column, other] of to.entries()) {
+      const changed = 1 + Math.min(previous[column + 1] ?? 0, current[column] ?? 0);
+      current.push(action === other ? (previous[column] ?? 0) : changed);
+    }
+    previous = current;
+  }
+  return previous.at(-1) ?? 0;
+}
+
+/**
+ * Returns the ID of the common mistake that a finished run most resembles. The run must miss the same
+ * objectives and include each action that sets the mistake apart from the reference solution. Returns null for
+ * a gold run, or if the reference solution or a second mistake is just as close.
+ */
+export function findClosestMistake(session: Session): string | null {
+  const { level, seed } = session;
+  if (level.tempting === undefined || !canStartLevel(level, seed)) return null;
+  const { outcome, medal } = session.report();
+  if (outcome === 'running' || medal === 'gold') return null;
+  const play = (script: readonly CompiledScriptStep[]): RunOutline => {
+    const run = createSession({ level, seed });
+    runScript(run, script, level.setup.deadlineMs);
+    return outlineOf(run);
+  };
+  const own = outlineOf(session);
+  const reference = play(level.reference);
+  const isShared = (action: string) => reference.actions.includes(action) || own.actions.includes(action);
+  const [best, next] = [
+    { id: null, ...reference },
+    ...level.tempting.map(({ id, script }) => ({ id, ...play(script) })),
+  ]
+    .filter(({ unmet, actions }) => unmet === own.unmet && actions.every(isShared))
+    .map(({ id, actions }) => ({ id, distance: editDistance(own.actions, actions) }))
+    .toSorted((a, b) => a.distance - b.distance);
+  return best === undefined || best.distance === next?.distance ? null : best.id;
+}
