@@ -59,7 +59,7 @@ export function LocalSecurityPolicy({ session, node, world }: ConsoleProps): Rea
         reason: t('policy.chooseFirst'),
         onAction: () => setShown(rightOf(id)),
       })}
-      share={0.32}
+      share={0.28}
     >
       {shown === null || computer === undefined ? null : (
         <UserRightSheet
@@ -107,7 +107,7 @@ function columnsOf(rows: readonly ListRow[], t: Translate): readonly ListColumn<
     width: 140,
   };
   return [
-    { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: 250 },
+    { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: 270 },
     {
       id: 'setting',
       label: t('policy.setting'),
