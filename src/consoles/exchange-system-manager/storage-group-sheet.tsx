@@ -41,7 +41,6 @@ export function StorageGroupSheet(props: StorageGroupSheetProps): ReactNode {
   const canOk = !isChanged || verdict.ok;
   const title = group === null ? t('group.new') : t('properties', { name: group.name });
   const submit = () => circular.apply() && commands.submit(command).ok && onClose();
-  const handleAnswer = (isYes: boolean) => (isYes ? submit() : setConfirming(false));
   const ok = () => {
     if (!isChanged) circular.apply() && onClose();
     else if (group !== null && warningTexts(verdict).length > 0) setConfirming(true);
@@ -70,7 +69,12 @@ export function StorageGroupSheet(props: StorageGroupSheetProps): ReactNode {
         ]}
       />
       {isConfirming ? (
-        <MoveFilesConfirmation title={title} verdict={verdict} onAnswer={handleAnswer} />
+        <MoveFilesConfirmation
+          title={title}
+          verdict={verdict}
+          onConfirm={submit}
+          onClose={() => setConfirming(false)}
+        />
       ) : null}
     </>
   );

@@ -47,7 +47,6 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
     onClose();
     if (store === null) onCreated(names.store);
   };
-  const handleAnswer = (isYes: boolean) => (isYes ? submit() : setConfirming(false));
   const ok = () => {
     if (!isChanged) applySettings() && onClose();
     else if (store !== null && warningTexts(verdict).length > 0) setConfirming(true);
@@ -85,7 +84,12 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
         ]}
       />
       {isConfirming ? (
-        <MoveFilesConfirmation title={title} verdict={verdict} onAnswer={handleAnswer} />
+        <MoveFilesConfirmation
+          title={title}
+          verdict={verdict}
+          onConfirm={submit}
+          onClose={() => setConfirming(false)}
+        />
       ) : null}
     </>
   );
