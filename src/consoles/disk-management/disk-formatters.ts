@@ -34,8 +34,10 @@ export function useDiskFormatters(): DiskFormatters {
     status: (row) => {
       if (row.bar.kind === 'formatting')
         return t('disk.formatting', { percent: formatWholePercent(row.bar.progress) });
-      if (row.bar.kind === 'partition')
-        return row.disk === null ? t('disk.healthySystem') : t('disk.healthy');
+      if (row.bar.kind === 'partition') {
+        if (row.disk?.volume?.dirtyCheckMs !== undefined) return t('disk.atRisk');
+        return row.disk === null && row.usbDrive === undefined ? t('disk.healthySystem') : t('disk.healthy');
+      }
       return row.bar.kind === 'unknown' ? t('disk.status.unreadable') : t('disk.unallocated');
     },
   };

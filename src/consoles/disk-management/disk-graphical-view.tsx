@@ -87,6 +87,7 @@ interface DiskOptionProps {
 function DiskOption({ row, share, isSelected, isTabStop, onSelect }: DiskOptionProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const texts = useDiskFormatters();
+  const unallocatedMb = row.disk?.unallocatedMb ?? 0;
   const isKnown = row.bar.kind !== 'unknown';
   return (
     // biome-ignore lint/a11y/useKeyWithClickEvents: the parent list box handles keyboard input
@@ -105,7 +106,7 @@ function DiskOption({ row, share, isSelected, isTabStop, onSelect }: DiskOptionP
           <b>{t('disk.number', { number: row.number })}</b>
         </span>
         <span>{isKnown ? texts.type(row) : t('disk.unknownType')}</span>
-        {isKnown ? <span>{texts.size(row.sizeMb)}</span> : null}
+        {isKnown ? <span>{texts.size(row.sizeMb + unallocatedMb)}</span> : null}
         <span>{t(`disk.status.${row.status}`)}</span>
       </div>
       <div className="k-disk-body">
@@ -116,6 +117,12 @@ function DiskOption({ row, share, isSelected, isTabStop, onSelect }: DiskOptionP
         >
           <BarText row={row} />
         </div>
+        {isKnown && unallocatedMb > 0 ? (
+          <div className="k-bar k-bar-remainder" data-kind="unallocated">
+            <span>{texts.size(unallocatedMb)}</span>
+            <span>{t('disk.unallocated')}</span>
+          </div>
+        ) : null}
       </div>
     </div>
   );
@@ -127,7 +134,10 @@ function BarText({ row }: { row: DiskRow }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const texts = useDiskFormatters();
   const { bar } = row;
-  if (bar.kind === 'unknown') return <span>{t('disk.unreadableHelp')}</span>;
+  if (bar.kind === 'unknown')
+    return (
+      <span>{t(bar.cause === undefined ? 'disk.unreadableHelp' : `disk.unreadableCause.${bar.cause}`)}</span>
+    );
   return (
     <>
       {bar.kind === 'unallocated' ? null : <b>{texts.volume(row)}</b>}

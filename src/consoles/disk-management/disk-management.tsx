@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { findNodeByName } from '#domain/selectors';
+import { findNodeByName, getDiskSignature } from '#domain/selectors';
 import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, StatusBar } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -17,6 +17,7 @@ import { FormatDialog } from './format-dialog.tsx';
 import { InitializeDiskWizard } from './initialize-disk-wizard.tsx';
 import { PartitionWizard } from './partition-wizard.tsx';
 import { volumeToPartitionFields } from './partition-wizard-model.ts';
+import { UsbDriveLetterDialog } from './usb-drive-letter-dialog.tsx';
 import '../shared/windows-consoles.css';
 
 type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
@@ -70,7 +71,7 @@ export function DiskManagement({ session, node }: ConsoleProps): ReactNode {
         <StatusBar
           parts={[
             <span key="m" role="status">
-              {message}
+              {message} <Signature row={rows.find(({ number }) => number === selected)} />
             </span>,
             <Legend key="l" hasDynamic={rows.some((row) => row.isDynamic)} />,
           ]}
@@ -112,6 +113,7 @@ interface DialogsProps {
 }
 
 function Dialogs({ dialog, rows, node, commands, onClose }: DialogsProps): ReactNode {
+  const texts = useDiskFormatters();
   if (dialog === null) return null;
   if (dialog.kind === 'initialise') {
     const uninitialized = listUninitializedDisks(rows);
@@ -127,6 +129,10 @@ function Dialogs({ dialog, rows, node, commands, onClose }: DialogsProps): React
   }
   const row = rows.find((each) => each.number === dialog.disk);
   if (row === undefined) return null;
+  if (row.usbDrive !== undefined) {
+    const usb = { node, drive: row.usbDrive, volume: texts.volume(row) };
+    return <UsbDriveLetterDialog {...usb} commands={commands} onClose={onClose} />;
+  }
   if (dialog.kind === 'partition') {
     return (
       <PartitionWizard
@@ -200,6 +206,13 @@ function volumeColumns(t: Translate, texts: DiskFormatters): readonly ListColumn
       align: 'end',
     },
   ];
+}
+
+/** The selected disk's signature, by which the cluster identifies it (H-28). */
+function Signature({ row }: { row: DiskRow | undefined }): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  if (row?.disk == null || row.status !== 'online') return null;
+  return <span>{t('disk.signature', { signature: getDiskSignature(row.disk) })}</span>;
 }
 
 /** The color legend. Simple volumes are listed only if there is a dynamic disk. */

@@ -23,8 +23,16 @@ export interface DiskMenuContext {
 
 /** Builds a disk's context menu. Commands that the engine would reject are disabled. */
 export function buildDiskMenu(context: DiskMenuContext): readonly MenuItem[] {
-  const { row, node, commands, t } = context;
+  const { row, node, commands, t, open } = context;
   const disk = row.number;
+  if (row.usbDrive !== undefined)
+    return [
+      {
+        id: 'changeLetter',
+        label: t('disk.menu.changeLetter'),
+        onAction: () => open({ kind: 'letter', disk }),
+      },
+    ];
   const initialize = commands.query({ type: 'initialiseDisk', node, disk });
   const fields = { node, disk, fileSystem: 'NTFS', label: '' } as const;
   const partition = queryWithFreeLetter(commands, (letter) =>
@@ -45,7 +53,8 @@ export function buildDiskMenu(context: DiskMenuContext): readonly MenuItem[] {
   const opposite = row.isDynamic ? 'basic' : 'dynamic';
   const conversion = commands.query({ type: 'convertDisk', node, disk, to: opposite });
   const toMbr = commands.query({ type: 'convertDisk', node, disk, to: 'mbr' });
-  const noSpace = format === null ? getRejectionMessage(partition) : t('disk.menu.noSpace');
+  const occupied = (row.disk?.unallocatedMb ?? 0) > 0 ? t('disk.menu.extendHint') : t('disk.menu.noSpace');
+  const noSpace = format === null ? getRejectionMessage(partition) : occupied;
   return [
     item(context, 'initialise', t('disk.menu.initialise'), getRejectionMessage(initialize), {
       kind: 'initialise',

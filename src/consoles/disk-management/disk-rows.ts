@@ -1,11 +1,14 @@
 import type { ComputerNode, Disk, World } from '#domain';
 import {
   canModifyDisk,
+  findVolumeCheck,
   freeDiskSpaceMb,
+  isLetterTakenLocally,
   listJobsByKind,
   listNodesWithDiskMounted,
   mountPath,
   rows,
+  storagePathCount,
   systemDiskSize,
   visibleDisks,
   volumeAccessPath,
@@ -23,7 +26,7 @@ export type DiskBarContent =
       readonly fileSystem: 'NTFS' | 'FAT32' | 'RAW';
       /**
        * Whether this computer has mounted the volume. Volumes formatted elsewhere are not mounted
-       * automatically (L-57).
+       * automatically (L-57), and a local drive can have the volume's letter (H-36).
        */
       readonly isMounted: boolean;
       /** The drive letter (such as `S:`) or mount point path. Empty if the volume has neither. */
@@ -38,13 +41,19 @@ export type DiskBarContent =
       readonly progress: number;
     }
   | { readonly kind: 'unallocated' }
-  | { readonly kind: 'unknown' };
+  | {
+      readonly kind: 'unknown';
+      /** Why the disk is unreadable. Absent if another node has reserved it. */
+      readonly cause?: 'failed' | 'checking';
+    };
 
 /** A disk in the graphical view. */
 export interface DiskRow {
   readonly number: number;
-  /** The shared disk, or null for the local system disk, which cannot be modified. */
+  /** The shared disk, or null for a local disk. */
   readonly disk: Disk | null;
+  /** For a USB disk, its position in the computer's `localDrives`. */
+  readonly usbDrive?: number;
   readonly status: DiskStatus;
   /** Whether the disk is dynamic, which clusters do not support (L-31). */
   readonly isDynamic: boolean;
@@ -75,10 +84,41 @@ export const bootDiskRow: DiskRow = {
   },
 };
 
-/** Lists the disks visible to a server: the local disk first, then the shared disks by number. */
+/** Lists the disks visible to a server: the boot disk, the shared disks by number, and any USB disks. */
 export function listDiskRows(world: World, node: ComputerNode): readonly DiskRow[] {
-  const shared = visibleDisks(world, node.id).toSorted((a, b) => a.number - b.number);
-  return [bootDiskRow, ...shared.map((disk) => rowOf(world, node, disk))];
+  const failed = rows(world, 'disk').filter(
+    ({ id, broken }) => broken && storagePathCount(world, node.id, id) > 0,
+  );
+  const shared = [...visibleDisks(world, node.id), ...failed].toSorted((a, b) => a.number - b.number);
+  return [bootDiskRow, ...shared.map((disk) => rowOf(world, node, disk)), ...listUsbRows(world, node)];
+}
+
+/** The size of every USB disk [SIM]. */
+const USB_DISK_MB = 76_316;
+
+/** Lists a computer's USB disks. One that is waiting for a cluster disk's letter has none yet (H-36). */
+function listUsbRows(world: World, { localDrives = [] }: ComputerNode): readonly DiskRow[] {
+  const firstNumber = Math.max(0, ...rows(world, 'disk').map(({ number }) => number)) + 1;
+  return localDrives.map((drive, usbDrive) => {
+    const letter = drive.isWaiting === true ? '' : drive.letter;
+    const place = letter === '' ? '' : `${letter}:`;
+    return {
+      ...bootDiskRow,
+      number: firstNumber + usbDrive,
+      usbDrive,
+      sizeMb: USB_DISK_MB,
+      freeMb: USB_DISK_MB,
+      bar: {
+        kind: 'partition',
+        letter,
+        label: 'USB DISK',
+        fileSystem: 'NTFS',
+        isMounted: true,
+        place,
+        path: '',
+      },
+    };
+  });
 }
 
 /**
@@ -101,12 +141,18 @@ function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
     isDynamic: disk.dynamic === true,
     isGpt: disk.gpt === true,
   };
+  if (disk.broken) return { ...row, status: 'unreadable', bar: { kind: 'unknown', cause: 'failed' } };
+  if (findVolumeCheck(world, disk.id)?.node === node.id)
+    return { ...row, status: 'online', bar: { kind: 'unknown', cause: 'checking' } };
   if (!canModifyDisk(world, node.id, disk.id))
     return { ...row, status: 'unreadable', bar: { kind: 'unknown' } };
   const formatting = formattingBar(world, node, disk);
   if (formatting !== null) return { ...row, status: 'online', bar: formatting };
   if (!disk.initialised) return { ...row, status: 'notInitialised', bar: { kind: 'unallocated' } };
-  const isMounted = listNodesWithDiskMounted(world, disk.id).includes(node.id);
+  const place = volumeAccessPath(world, disk);
+  const isMounted =
+    listNodesWithDiskMounted(world, disk.id).includes(node.id) &&
+    !isLetterTakenLocally(world, node.id, place);
   const bar: DiskBarContent =
     disk.volume === null
       ? { kind: 'unallocated' }
@@ -116,7 +162,7 @@ function rowOf(world: World, node: ComputerNode, disk: Disk): DiskRow {
           label: disk.volume.label,
           fileSystem: disk.volume.fileSystem,
           isMounted,
-          place: volumeAccessPath(world, disk),
+          place,
           path: mountPath(world, disk),
         };
   return { ...row, status: 'online', bar };

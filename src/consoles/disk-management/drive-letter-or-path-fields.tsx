@@ -12,8 +12,9 @@ export interface DriveLetterOrPathFieldsProps {
   readonly letters: readonly string[];
   readonly letter: string;
   readonly onLetter: (letter: string) => void;
-  readonly path: string;
-  readonly onPath: (path: string) => void;
+  /** The mount point. Needed only if `kinds` includes `folder`. */
+  readonly path?: string;
+  readonly onPath?: (path: string) => void;
 }
 
 /** The inputs for choosing a drive letter or mount point, for both new and existing volumes. */
@@ -41,8 +42,8 @@ export function DriveLetterOrPathFields(props: DriveLetterOrPathFieldsProps): Re
       {kind === 'folder' ? (
         <TextField
           label={t('disk.place.pathLabel')}
-          value={props.path}
-          onChange={props.onPath}
+          value={props.path ?? ''}
+          onChange={(path) => props.onPath?.(path)}
           description={t('disk.place.pathHint')}
         />
       ) : null}

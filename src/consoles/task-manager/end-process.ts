@@ -9,23 +9,39 @@ function findDatabaseTool({ image, owner }: Process) {
   return (['eseutil', 'isinteg'] as const).find((name) => owner === 'windows' && image === `${name}.exe`);
 }
 
-/** Builds the command that ends `eseutil`, `isinteg` or Exchange service pack Setup, or returns null. */
+const isChkdsk = ({ image, owner }: Process): boolean => owner === 'windows' && image === 'chkdsk.exe';
+
+/** Returns the translation key of the warning that is shown before a process is ended. */
+export function getEndProcessWarning(process: Process): 'endUpdate' | 'endChkdsk' | 'endTool' {
+  if (process.owner === 'exchangeUpdate') return 'endUpdate';
+  return isChkdsk(process) ? 'endChkdsk' : 'endTool';
+}
+
+/** Builds the command that ends `chkdsk`, `eseutil`, `isinteg` or Exchange service pack Setup, or returns null. */
 export function buildEndProcessCommand(
   process: Process,
   node: string,
-): CommandOf<'stopDatabaseTool'> | CommandOf<'cancelExchangeServicePack'> | null {
+):
+  | CommandOf<'stopDatabaseTool'>
+  | CommandOf<'stopVolumeCheck'>
+  | CommandOf<'cancelExchangeServicePack'>
+  | null {
   if (process.owner === 'exchangeUpdate') return { type: 'cancelExchangeServicePack', node };
+  if (isChkdsk(process)) return { type: 'stopVolumeCheck', node };
   const program = findDatabaseTool(process);
   return program === undefined ? null : { type: 'stopDatabaseTool', node, program };
 }
 
 /**
- * Returns why End Process is disabled, or null for the database tools, Exchange service pack Setup and Task
- * Manager itself. The engine cannot end other processes, so each message explains how to stop them cleanly.
+ * Returns why End Process is disabled, or null for `chkdsk`, the database tools, Exchange service pack Setup
+ * and Task Manager itself. The engine cannot end other processes, so each message explains how to stop them.
  */
 export function getEndProcessDisabledReason(process: Process): EndProcessDisabledReason | null {
   const { owner } = process;
-  return owner === 'self' || owner === 'exchangeUpdate' || findDatabaseTool(process) !== undefined
+  return owner === 'self' ||
+    owner === 'exchangeUpdate' ||
+    isChkdsk(process) ||
+    findDatabaseTool(process) !== undefined
     ? null
     : owner;
 }

@@ -4,7 +4,7 @@ import type { Process } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { Button, type ListColumn, ListView, type MenuEntry, MessageBox, useCloseWindow } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { buildEndProcessCommand, getEndProcessDisabledReason } from './end-process.ts';
+import { buildEndProcessCommand, getEndProcessDisabledReason, getEndProcessWarning } from './end-process.ts';
 import { formatKilobytes, type TaskManagerTranslator } from './formatters.ts';
 
 export interface ProcessesPageProps {
@@ -59,7 +59,7 @@ export function ProcessesPage({ node, processes, account, commands }: ProcessesP
         >
           {command === null
             ? t('processes.endSelf')
-            : t(ending.owner === 'exchangeUpdate' ? 'processes.endUpdate' : 'processes.endTool', {
+            : t(`processes.${getEndProcessWarning(ending)}`, {
                 image: ending.image,
               })}
         </MessageBox>

@@ -6,7 +6,7 @@ import type {
   RestartAction,
   World,
 } from '#domain';
-import { diskLetterOrMountPath } from '#domain/selectors';
+import { diskLetterOrMountPath, isSignatureRecognized } from '#domain/selectors';
 
 /** The editable values on a resource's property sheet (U-32). */
 export interface ResourceDraft {
@@ -45,10 +45,13 @@ export function createResourceDraft(world: World, resource: Resource): ResourceD
   };
 }
 
-/** Returns the resource's parameters with IDs replaced by names, as commands expect. */
+/** Returns the parameters with IDs replaced by names, as commands expect. Omits an unrecognized disk (H-30). */
 function namedParameters(world: World, resource: Resource): ResourceParameterFields {
-  const { network, disk, ...rest } = resource.parameters;
-  const place = disk === undefined ? undefined : diskLetterOrMountPath(world, disk);
+  const { network, disk, signature: _signature, ...rest } = resource.parameters;
+  const place =
+    disk === undefined || !isSignatureRecognized(world, resource.parameters)
+      ? undefined
+      : diskLetterOrMountPath(world, disk);
   const networkName = network === undefined ? undefined : world.entities.network[network]?.name;
   return {
     ...rest,

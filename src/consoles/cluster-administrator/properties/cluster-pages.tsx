@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { findResourceByName, quorumOwner } from '#domain/selectors';
+import { findResourceByName, isSignatureRecognized, quorumOwner } from '#domain/selectors';
 import { Button, ListBox, NumberField, Select } from '#ui';
 import { getRejectionMessage } from '../../shared/reason-text.ts';
 import type { CommandRunner } from '../../shared/use-commands.tsx';
@@ -25,7 +25,9 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
   const { t } = useTranslation('consoles-cluadmin');
   const chosen = findResourceByName(world, draft.quorum);
   const disk =
-    chosen?.parameters.disk === undefined ? undefined : world.entities.disk[chosen.parameters.disk];
+    chosen?.parameters.disk === undefined || !isSignatureRecognized(world, chosen.parameters)
+      ? undefined
+      : world.entities.disk[chosen.parameters.disk];
   const owner = quorumOwner(world);
   const problem =
     draft.quorum === ''

@@ -7,6 +7,7 @@ import { findParameterPageId } from '../model/parameter-pages.ts';
 import type { ResourceDraft } from '../model/resource-draft.ts';
 import { resourceTypeLabelKeys } from '../model/resource-types.ts';
 import { resourceDisplayState } from '../model/states.ts';
+import { DiskParameters } from './disk-parameters.tsx';
 import { OwnersField } from './owners-field.tsx';
 import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 import { ResourceParameterForm } from './resource-parameter-form.tsx';
@@ -69,7 +70,7 @@ export function DependenciesPage({ world, resource, draft, change }: ResourceShe
 }
 
 /**
- * The Parameters tab's keys for IP Address, Network Name, Physical Disk and System Attendant resources. Their
+ * The Parameters tab's keys for IP Address, Network Name and System Attendant resources. Their
  * other private properties require the command line.
  */
 export const parametersTabKeys = [
@@ -80,7 +81,6 @@ export const parametersTabKeys = [
   'enableNetbios',
   'requireDns',
   'requireKerberos',
-  'disk',
   'administrativeGroup',
   'routingGroup',
   'dataDirectory',
@@ -94,6 +94,15 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
   const program = findParameterPageId(resource.resourceType);
   if (program !== undefined)
     return <ResourceParameterForm page={program} parameters={parameters} onChange={set} />;
+  if (resource.resourceType === 'Physical Disk')
+    return (
+      <DiskParameters
+        world={world}
+        resource={resource}
+        disk={parameters.disk}
+        onChange={(disk) => set({ disk })}
+      />
+    );
   // A network name always has both of its options, even if they were never set.
   const isName = resource.resourceType === 'Network Name';
   const flag = (key: 'enableNetbios' | 'requireDns' | 'requireKerberos') =>
@@ -106,14 +115,9 @@ export function ParametersPage({ world, resource, draft, change }: ResourceSheet
         {t(`field.${key}`)}
       </CheckBox>
     );
-  const fixed = (key: 'disk' | 'administrativeGroup' | 'routingGroup' | 'dataDirectory') =>
+  const fixed = (key: 'administrativeGroup' | 'routingGroup' | 'dataDirectory') =>
     parameters[key] === undefined ? [] : [[t(`field.${key}`), parameters[key] ?? ''] as const];
-  const facts = [
-    ...fixed('disk'),
-    ...fixed('administrativeGroup'),
-    ...fixed('routingGroup'),
-    ...fixed('dataDirectory'),
-  ];
+  const facts = [...fixed('administrativeGroup'), ...fixed('routingGroup'), ...fixed('dataDirectory')];
   return (
     <>
       {parameters.address === undefined ? null : (

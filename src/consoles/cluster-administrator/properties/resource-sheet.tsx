@@ -30,6 +30,7 @@ export function ResourceSheet({
   );
   const page = { world, resource, draft, change };
   const hasParameters =
+    resource.resourceType === 'Physical Disk' ||
     findParameterPageId(resource.resourceType) !== undefined ||
     parametersTabKeys.some((key) => resource.parameters[key] !== undefined);
   return (

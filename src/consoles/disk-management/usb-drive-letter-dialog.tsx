@@ -1,0 +1,50 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { OkCancelDialog } from '../shared/ok-cancel-dialog.tsx';
+import type { CommandRunner } from '../shared/use-commands.tsx';
+import { type DriveLetterOrPathAction, DriveLetterOrPathFields } from './drive-letter-or-path-fields.tsx';
+import { listAvailableDriveLetters } from './drive-letters.ts';
+
+export interface UsbDriveLetterDialogProps {
+  readonly node: string;
+  /** The position of the USB disk in the computer's `localDrives`. */
+  readonly drive: number;
+  /** The volume's name, as shown in the volume list. */
+  readonly volume: string;
+  readonly commands: CommandRunner;
+  readonly onClose: () => void;
+}
+
+/** The Change Drive Letter and Paths dialog for a USB disk, whose letter applies to one computer (H-36). */
+export function UsbDriveLetterDialog({
+  node,
+  drive,
+  volume,
+  commands,
+  onClose,
+}: UsbDriveLetterDialogProps): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  const commandFor = (letter: string) => ({ type: 'setLocalDriveLetter', node, drive, letter }) as const;
+  const letters = listAvailableDriveLetters((letter) => commands.query(commandFor(letter)));
+  const [kind, setKind] = useState<DriveLetterOrPathAction>('letter');
+  const [letter, setLetter] = useState(letters[0] ?? '');
+  return (
+    <OkCancelDialog
+      title={t('disk.letterDialog.title', { volume })}
+      onOk={() => commands.submit(commandFor(kind === 'letter' ? letter : '')).ok && onClose()}
+      onCancel={onClose}
+    >
+      <div className="k-stack">
+        <DriveLetterOrPathFields
+          kinds={['letter', 'removeLetter']}
+          kind={kind}
+          onKind={setKind}
+          letters={letters}
+          letter={letter}
+          onLetter={setLetter}
+        />
+        <p className="k-note">{t('disk.letterDialog.usbHint')}</p>
+      </div>
+    </OkCancelDialog>
+  );
+}
