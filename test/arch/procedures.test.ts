@@ -54,6 +54,9 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'Back up a node for Automated System Recovery': 10,
     'Restore a node with Automated System Recovery': 20,
     'Check a cluster disk': 3,
+    'Extend a cluster disk': 2,
+    'Replace a cluster disk': 4,
+    'Resolve a drive letter conflict': 1,
     'Rebuild a cluster that cannot start': 3,
   },
   balancing: {

@@ -5,6 +5,7 @@ import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { injectFaults } from '../../src/app/sandbox/faults/fault-commands.ts';
+import { resourceDefaults } from '../support/build-cluster.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
 import { blockRackScene, importRun } from '../support/screens/game-page.ts';
 import { submitAndWait } from '../support/screens/recovery-sessions.ts';
@@ -32,7 +33,9 @@ function replacedDiskSession(): Session {
     {
       type: 'createResource',
       group: 'EVS1',
-      name: 'New disk',
+      resource: 'New disk',
+      dependsOn: [],
+      ...resourceDefaults,
       resourceType: 'Physical Disk',
       parameters: { disk: 'S' },
     },

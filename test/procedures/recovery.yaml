@@ -115,6 +115,39 @@
       where: cluster res /maint:off at the prompt
       commands: [setResourceProperties]
       tests: [maintenance-cases]
+- procedure: Extend a cluster disk
+  steps:
+    - do: Expand the LUN
+      where: Wiring list ▸ storage array settings ▸ Expand (H-20)
+      commands: [growArrayDisk]
+      tests: [disk-browser]
+    - do: Check the unallocated space
+      where: Disk Management on the owner node
+      tests: [disk-browser]
+- procedure: Replace a cluster disk
+  steps:
+    - do: Re-create the LUN
+      where: Wiring list ▸ storage array settings ▸ Re-create
+      commands: [replaceArrayDisk]
+      tests: [disk-browser, disk-procedures]
+    - do: Initialize and format the disk
+      where: Disk Management
+      commands: [initialiseDisk, formatVolume]
+      tests: [windows-wizards]
+    - do: Create a Physical Disk resource
+      where: Cluster Administrator ▸ New Resource
+      commands: [createResource]
+      tests: [resource-wizards]
+    - do: Replace the old resource
+      where: Server Cluster Recovery Utility (H-32)
+      commands: [replaceDiskResource]
+      tests: [disk-browser]
+- procedure: Resolve a drive letter conflict
+  steps:
+    - do: Change the USB disk's letter
+      where: Disk Management ▸ Change Drive Letter and Paths (H-36)
+      commands: [setLocalDriveLetter]
+      tests: [disk-browser, disk-procedures]
 - procedure: Rebuild a cluster that cannot start
   steps:
     - do: Clean up each node

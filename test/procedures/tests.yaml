@@ -66,3 +66,5 @@ exchange-update: test/unit/consoles/exchange/service-pack.test.ts
 exchange-update-browser: test/e2e/exchange-service-pack.test.ts
 directory-procedures: test/unit/procedures/active-directory.slow.test.ts
 directory-browser: test/e2e/active-directory-consoles.test.ts
+disk-procedures: test/unit/procedures/disks.slow.test.ts
+disk-browser: test/e2e/disk-recovery.test.ts
