@@ -45,7 +45,7 @@ const cable = (
   to,
 });
 
-const resourceDefaults = { description: '', separateMonitor: false, possibleOwners: [] };
+export const resourceDefaults = { description: '', separateMonitor: false, possibleOwners: [] };
 
 /** The commands that cable the two-node room, with two power feeds for each node and the array. */
 export const wiringCommands: readonly Command[] = [

@@ -41,7 +41,7 @@ describe('disk faults in the consoles', () => {
     run.waitUntil(stateIs('Online Pending'), minutes(5));
     run.wait(10_000);
     expect(rowsOn(run.world, 'NODE2')[2]?.bar).toEqual({ kind: 'unknown', cause: 'checking' });
-    const processes = runningProcesses(run.world, nodeOf(run.world, 'NODE2').id);
+    const processes = runningProcesses(run.world, nodeOf(run.world, 'NODE2'));
     const chkdsk = defined(processes.find(({ image }) => image === 'chkdsk.exe'));
     expect(getEndProcessWarning(chkdsk)).toBe('endChkdsk');
     const command = buildEndProcessCommand(chkdsk, 'NODE2');
