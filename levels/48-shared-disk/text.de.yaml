@@ -120,7 +120,7 @@ objectives:
           Sie mit der rechten Maustaste auf sein Volume und weisen Sie einen anderen Buchstaben zu.
         - Löschen Sie in der Clusterverwaltung die alte Datenträgerressource, falls Sie sie ersetzt haben.
         - >-
-          Klicken Sie mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie „Gruppe verschieben“. Ist
+          Klicken Sie mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie „Gruppe verschieben“ > NODE2. Ist
           die Gruppe bereits auf NODE2 ausgefallen, wählen Sie stattdessen „Online schalten“.
 twists:
   destroyed: >-

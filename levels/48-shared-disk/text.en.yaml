@@ -102,7 +102,7 @@ objectives:
           different letter.
         - In Cluster Administrator, delete the old disk resource if you replaced it and it still exists.
         - >-
-          Right-click the EVS1 group and select “Move Group”. If the group has already failed on NODE2, select
+          Right-click the EVS1 group and select “Move Group” > NODE2. If the group has already failed on NODE2, select
           “Bring Online” instead.
 twists:
   destroyed: >-
