@@ -47,7 +47,7 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
   'event-viewer': {
     icon: 'events',
     folder: 'administrativeTools',
-    width: 880,
+    width: 960,
     height: 480,
     load: lazyView(async () => (await import('./event-viewer/event-viewer.tsx')).EventViewer),
   },

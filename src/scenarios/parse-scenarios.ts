@@ -175,7 +175,7 @@ class ScenarioChecker {
   }
 
   #checkSimple(step: ScenarioStep, at: LevelValuePath): void {
-    const { create, addDependency, set, fault, heal } = step;
+    const { create, addDependency, set } = step;
     this.#reportIfUnknownName('node', typeof step.run === 'object' ? step.run.on : undefined, [
       ...at,
       'run',
@@ -217,9 +217,13 @@ class ScenarioChecker {
       ...at,
       'setup',
     ]);
-    for (const key of ['disks', 'connection', 'install', 'uninstall', 'goexchange'] as const)
+    for (const key of ['disks', 'connection', 'install', 'uninstall', 'goexchange', 'iis'] as const)
       this.#reportIfUnknownName('node', step[key]?.node, [...at, key, 'node']);
-    this.#reportIfUnknownName('node', step.nlb?.host, [...at, 'nlb', 'host']);
+    this.#reportIfUnknownName(
+      'node',
+      step.nlb !== undefined && 'host' in step.nlb ? step.nlb.host : undefined,
+      [...at, 'nlb', 'host'],
+    );
     this.#reportIfUnknownName('resource', step.fail, [...at, 'fail']);
     this.#reportIfUnknownName('group', step.move?.group, [...at, 'move', 'group']);
     if (step.move?.to !== 'best') this.#reportIfUnknownName('node', step.move?.to, [...at, 'move', 'to']);
@@ -233,6 +237,10 @@ class ScenarioChecker {
       for (const kind of ['resource', 'group', 'network'] as const)
         this.#reportIfUnknownName(kind, set[kind], [...at, 'set', kind]);
     }
+    this.#checkFaults(step, at);
+  }
+
+  #checkFaults({ fault, heal }: ScenarioStep, at: LevelValuePath): void {
     for (const [key, part] of Object.entries({ fault, heal })) {
       if (part === undefined) continue;
       for (const kind of requiredFaultFields(part.kind))

@@ -18,6 +18,7 @@ import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
 import { fcAndScsiPorts, hasStoragePath, storagePathCount } from '../windows/storage.ts';
+import { isLetterTakenLocally } from '../windows/volumes.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import type { RiskReason } from './ledger.ts';
 import { singlePowerFeedWeakness } from './weaknesses/wiring-weaknesses.ts';
@@ -85,7 +86,11 @@ function lacksFailoverTarget(world: World, evs: ExchangeVirtualServer): boolean 
       isUp(world, node) &&
       owners.includes(node.id) &&
       !lacksCapacity(world, node, evs) &&
-      disks.every((disk) => hasStoragePath(world, node.id, disk)),
+      disks.every(
+        (disk) =>
+          hasStoragePath(world, node.id, disk) &&
+          !isLetterTakenLocally(world, node.id, world.entities.disk[disk]?.volume?.letter ?? ''),
+      ),
   );
 }
 
