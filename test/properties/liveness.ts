@@ -4,6 +4,7 @@ import {
   type Command,
   computerState,
   executeCommand,
+  getDiskSignature,
   listInvariantViolations,
   nextEventAt,
   rows,
@@ -71,6 +72,7 @@ class Trial {
     for (const { id, name } of rows(this.world, 'node'))
       if (computerState(this.world, id) === 'off') this.#submit({ type: 'pressPowerButton', device: name });
     this.#advance(BOOT_MS);
+    this.#rebuildDisks();
     for (const { name } of rows(this.world, 'node')) {
       this.#submit({ type: 'startClusterService', node: name });
       this.#submit({ type: 'resumeNode', node: name });
@@ -89,6 +91,28 @@ class Trial {
       this.#submit({ type: 'restoreNode', node: name, floppy: 1, media: 1 });
     }
     this.#advance(this.world.timing.restoreNodeMs);
+  }
+
+  /** Formats each replaced disk and gives it the signature of the one that it replaces (H-31, H-32). */
+  #rebuildDisks(): void {
+    const node = rows(this.world, 'node')[0]?.name ?? '';
+    for (const original of rows(this.#start, 'disk')) {
+      const { id, number: disk, volume } = original;
+      if (volume === null || this.world.entities.disk[id]?.initialised !== false) continue;
+      this.#submit({ type: 'initialiseDisk', node, disk });
+      this.#submit({
+        type: 'formatVolume',
+        node,
+        disk,
+        fileSystem: 'NTFS',
+        label: '',
+        letter: volume.letter,
+      });
+      this.#advance(this.world.timing.formatVolumeMs);
+      this.#submit({ type: 'writeDiskSignature', node, disk, signature: getDiskSignature(original) });
+      this.#submit({ type: 'healFault', fault: 'quorumLogMissing', target: { kind: 'cluster' } });
+      this.#advance(BOOT_MS);
+    }
   }
 
   #submit(command: Command): boolean {

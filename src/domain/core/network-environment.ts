@@ -15,8 +15,8 @@ export interface DnsRecord {
   readonly address: string;
   /** Whether another account owns the record, so that the Cluster service cannot update it (I-22). */
   readonly isForeign?: true;
-  /** The earlier address that clients have cached, and the minutes until the last cache expires (I-15). */
-  readonly cached?: { readonly address: string; readonly minutes: number };
+  /** The address that clients cached until `changedAt`, and the minutes until the last cache expires (I-15). */
+  readonly cached?: { readonly address: string; readonly changedAt: number; readonly minutes: number };
 }
 
 /** The kinds of traffic that the nodes need (K-18 to K-21). */

@@ -12,7 +12,12 @@ export function countMisdirectedUsers(world: World, evs: ExchangeVirtualServer):
   const record = findDnsRecord(world, evs.name);
   const resource = record && findNameResource(world, evs.name);
   if (record === undefined || resource === undefined) return 0;
-  return Math.round(evs.users * misdirectedClientFraction(record, listNameAddresses(world, resource)));
+  // Nobody has cached an address that was changed before the server entered service.
+  const { cached, ...current } = record;
+  const isCached = cached !== undefined && cached.changedAt >= (evs.inServiceSince ?? world.now + 1);
+  return Math.round(
+    evs.users * misdirectedClientFraction(isCached ? record : current, listNameAddresses(world, resource)),
+  );
 }
 
 /** Counts the users whose connection the node's network driver has dropped (K-47). */

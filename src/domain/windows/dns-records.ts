@@ -36,16 +36,20 @@ export function scheduleDnsTimer(
 }
 
 /** Returns what clients have cached after a record changes. They do not cache a missing record [SIM]. */
-function cacheAfterChange({ address, cached }: DnsRecord, next: string): DnsRecord['cached'] {
+function cacheAfterChange(
+  { address, cached }: DnsRecord,
+  next: string,
+  changedAt: number,
+): DnsRecord['cached'] {
   if (address === '' || address === next) return cached;
   // If the change is reversed, only the clients that have already fetched the other address must wait.
-  return { address, minutes: DNS_TTL_MINUTES - (cached?.address === next ? cached.minutes : 0) };
+  return { address, changedAt, minutes: DNS_TTL_MINUTES - (cached?.address === next ? cached.minutes : 0) };
 }
 
 /** Writes a record as its new owner. An empty address deletes it. Clients follow as their caches expire. */
 export function changeDnsRecord(tx: Tx, record: DnsRecord, address: string): void {
   const { name } = record;
-  const cached = cacheAfterChange(record, address);
+  const cached = cacheAfterChange(record, address, tx.world.now);
   const isCached = cached !== undefined && cached.minutes > 0;
   storeDnsRecord(tx, { name, address, ...(isCached ? { cached } : {}) });
   if (isCached && cached !== record.cached) scheduleDnsTimer(tx, 'EXPIRE', name, minutes(1));

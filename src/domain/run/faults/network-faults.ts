@@ -1,7 +1,7 @@
 import { minutes } from '#kernel';
 import { findNicOnNetwork } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
-import { isValidMask, networkAddress } from '../../core/addresses.ts';
+import { isValidMask, networkAddress, sameSubnet } from '../../core/addresses.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { findNetworkByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -98,6 +98,14 @@ const maskChangedFault: FaultSpec = {
     const mask = octets.with(last, ((octets[last] ?? 0) * 2) % 256).join('.');
     for (const nic of listClusterNodes(world).flatMap(({ id }) => findNicOnNetwork(world, id, network) ?? []))
       if (isValidMask(mask)) tx.patch('nic', nic.id, { mask });
+  },
+  // Restoring the mask on the nodes lets the resources find their subnet again (I-4).
+  heal(tx) {
+    const { address = '', mask = '' } = listAddressResources(tx.world)[0]?.parameters ?? {};
+    const members = listClusterNodes(tx.world).map(({ id }) => id);
+    for (const nic of rows(tx.world, 'nic'))
+      if (members.includes(nic.node) && nic.mask !== mask && sameSubnet(nic.address, address, mask))
+        tx.patch('nic', nic.id, { mask });
   },
   healed: (world) =>
     listAddressResources(world).every(({ parameters: { network, mask } }) => {
