@@ -85,6 +85,10 @@ twists:
           - { wait: 35h, do: { type: injectFault, fault: letterTaken, target: { kind: resource, resource: "Disk S:", node: NODE2 } } }
           - { wait: 1h, do: { type: moveGroup, group: EVS1, to: NODE2 } }
       - { id: node2-path, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE2/hba1 } }] }
+      - { id: node1-path, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE1/hba2 } }] }
+      - { id: node1-feed, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE1/psu2 } }] }
+      - { id: node2-feed, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE2/psu1 } }] }
+      - { id: heartbeat, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE1/nic2 } }] }
       - { id: array-feed, past: [{ wait: 36h, do: { type: disconnectCable, port: ARRAY1/psu2 } }] }
 
   # EVS1 is offline for the array maintenance from 06:25 to 06:55.
@@ -111,7 +115,7 @@ twists:
 
 objectives:
   - id: disk
-    need: { kind: volumeReady, letter: S }
+    need: { kind: clusterVolumeReady, letter: S }
   - id: access
     need: { kind: everyoneServed }
     after: [disk]
@@ -131,7 +135,7 @@ causes:
     role: root
     kind: hardwareFailure
     components: ["Disk S:", ARRAY1]
-    fixed: [{ kind: volumeReady, letter: S }, { kind: storesHealthy, evs: EVS1 }]
+    fixed: [{ kind: clusterVolumeReady, letter: S }, { kind: storesHealthy, evs: EVS1 }]
     required: true
     clues:
       - { kind: resource, name: "Disk S:", state: Failed }
@@ -141,7 +145,7 @@ causes:
     role: root
     kind: diskSignature
     components: ["Disk S:", ARRAY1]
-    fixed: [{ kind: volumeReady, letter: S }]
+    fixed: [{ kind: clusterVolumeReady, letter: S }]
     required: true
     clues:
       - { kind: resource, name: "Disk S:", state: Failed }
@@ -151,7 +155,7 @@ causes:
     role: root
     kind: dirtyVolume
     components: ["Disk S:"]
-    fixed: [{ kind: volumeReady, letter: S }]
+    fixed: [{ kind: clusterVolumeReady, letter: S }]
     clues:
       - { kind: resource, name: "Disk S:", state: Online Pending }
       - { kind: event, id: 1066, computer: NODE1 }
@@ -171,6 +175,38 @@ causes:
     fixed: [{ kind: portConnected, port: NODE2/hba1 }]
     required: true
     clues: [{ kind: emptyPort, name: NODE2/hba1 }, { kind: event, id: 11, computer: NODE2 }]
+  - id: node1-path
+    for: node1-path
+    role: contributing
+    kind: cableUnplugged
+    components: [NODE1, ARRAY1]
+    fixed: [{ kind: portConnected, port: NODE1/hba2 }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE1/hba2 }, { kind: event, id: 11, computer: NODE1 }]
+  - id: node1-feed
+    for: node1-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [NODE1]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE1 }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE1/psu2 }]
+  - id: node2-feed
+    for: node2-feed
+    role: contributing
+    kind: singlePowerFeed
+    components: [NODE2]
+    fixed: [{ kind: noWeakness, weakness: singleFeed, subject: NODE2 }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE2/psu1 }]
+  - id: heartbeat
+    for: heartbeat
+    role: contributing
+    kind: cableUnplugged
+    components: [Private, NODE1, NODE2]
+    fixed: [{ kind: heartbeatPath, network: Private }]
+    required: true
+    clues: [{ kind: emptyPort, name: NODE1/nic2 }]
   - id: array-feed
     for: array-feed
     role: contributing

@@ -49,5 +49,9 @@ steps:
   # Prepare for the failover test, and then run it.
   - { for: usb-disk, name: prepare, untilObjective: mail, do: { type: setLocalDriveLetter, node: NODE2, drive: 0, letter: U } }
   - { for: node2-path, name: prepare, untilObjective: mail, do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: ARRAY1/a1 } }
+  - { for: node1-path, name: prepare, untilObjective: mail, do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: ARRAY1/b0 } }
+  - { for: node1-feed, name: prepare, untilObjective: mail, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
+  - { for: node2-feed, name: prepare, untilObjective: mail, do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: PDU-A/out2 } }
+  - { for: heartbeat, name: prepare, untilObjective: mail, do: { type: connectCable, cableKind: crossover, from: NODE1/nic2, to: NODE2/nic2 } }
   - { for: array-feed, name: prepare, untilObjective: mail, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
   - { name: test, wait: 3m, untilObjective: mail, do: { type: moveGroup, group: EVS1, to: NODE2 } }

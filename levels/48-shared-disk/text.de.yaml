@@ -101,9 +101,9 @@ objectives:
         In dieser Woche wurde auch im Rack gearbeitet. Könnten beide Knoten EVS1 nach einem weiteren Ausfall
         ausführen?
       - >-
-        Prüfen Sie die Speicherpfade beider Knoten und die Stromversorgung des Arrays. Kontrollieren Sie in
-        der Datenträgerverwaltung auf NODE2, dass kein lokaler Datenträger den Laufwerkbuchstaben eines
-        Clusterdatenträgers belegt.
+        Prüfen Sie die Speicherpfade, die Heartbeatverbindung und die Stromversorgung aller Geräte.
+        Kontrollieren Sie in der Datenträgerverwaltung auf NODE2, dass kein lokaler Datenträger den
+        Laufwerkbuchstaben eines Clusterdatenträgers belegt.
       - - "{fixes:contributing}"
   test:
     title: EVS1 zum Failovertest auf NODE2 verschieben
@@ -136,6 +136,10 @@ twists:
     Seit Dienstag belegte ein USB-Datenträger auf NODE2 den Laufwerkbuchstaben S. Der Informationsspeicher
     konnte auf diesem Knoten deshalb nicht starten.
   node2-path: HBA1 von NODE2 war nicht mit Port A1 von ARRAY1 verbunden.
+  node1-path: HBA2 von NODE1 war nicht mit Port B0 von ARRAY1 verbunden.
+  node1-feed: NODE1 hatte nur eine Stromzuführung, weil PSU2 nicht an UPS-A angeschlossen war.
+  node2-feed: NODE2 hatte nur eine Stromzuführung, weil PSU1 nicht an PDU-A angeschlossen war.
+  heartbeat: Das Crossoverkabel für das private Netzwerk fehlte.
   array-feed: ARRAY1 hatte nur eine Stromzuführung, weil PSU2 nicht an UPS-A angeschlossen war.
 causes:
   destroyed:
@@ -195,6 +199,18 @@ causes:
   node2-path:
     fix: [Verbinden Sie HBA1 von NODE2 mit Port A1 von ARRAY1.]
     question: Über wie viele Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  node1-path:
+    fix: [Verbinden Sie HBA2 von NODE1 mit Port B0 von ARRAY1.]
+    question: Über wie viele Pfade erreicht jeder Knoten die gemeinsamen Datenträger?
+  node1-feed:
+    fix: [Schließen Sie PSU2 von NODE1 an eine freie Steckdose von UPS-A an.]
+    question: Laufen alle Geräte weiter, wenn eine Stromquelle ausfällt?
+  node2-feed:
+    fix: [Schließen Sie PSU1 von NODE2 an eine freie Steckdose von PDU-A an.]
+    question: Laufen alle Geräte weiter, wenn eine Stromquelle ausfällt?
+  heartbeat:
+    fix: [Verbinden Sie NIC2 von NODE1 über ein Crossoverkabel mit NIC2 von NODE2.]
+    question: Über wie viele Netzwerke können die Knoten Heartbeats austauschen?
   array-feed:
     fix: [Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.]
     question: Laufen alle Geräte weiter, wenn eine Stromquelle ausfällt?

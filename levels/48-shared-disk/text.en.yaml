@@ -85,8 +85,8 @@ objectives:
     hints:
       - Other work was done in the rack this week. Could both nodes run EVS1 after another failure?
       - >-
-        Check the storage paths of both nodes and the power feeds of the array. In Disk Management on NODE2,
-        check that no local disk uses the drive letter of a cluster disk.
+        Check the storage paths, the heartbeat connection and every device's power feeds. In Disk Management
+        on NODE2, check that no local disk uses the drive letter of a cluster disk.
       - - "{fixes:contributing}"
   test:
     title: Test failover by moving EVS1 to NODE2
@@ -118,6 +118,10 @@ twists:
     A USB disk on NODE2 had taken drive letter S on Tuesday, so the Information Store could not start on that
     node.
   node2-path: HBA1 on NODE2 was not connected to port A1 on ARRAY1.
+  node1-path: HBA2 on NODE1 was not connected to port B0 on ARRAY1.
+  node1-feed: NODE1 had only one power feed because PSU2 was not connected to UPS-A.
+  node2-feed: NODE2 had only one power feed because PSU1 was not connected to PDU-A.
+  heartbeat: The crossover cable for the private network was missing.
   array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
 causes:
   destroyed:
@@ -166,6 +170,18 @@ causes:
   node2-path:
     fix: [Connect HBA1 on NODE2 to port A1 on ARRAY1.]
     question: How many paths does each node have to the shared disks?
+  node1-path:
+    fix: [Connect HBA2 on NODE1 to port B0 on ARRAY1.]
+    question: How many paths does each node have to the shared disks?
+  node1-feed:
+    fix: [Connect PSU2 on NODE1 to a free outlet on UPS-A.]
+    question: Would every device keep running if one power source failed?
+  node2-feed:
+    fix: [Connect PSU1 on NODE2 to a free outlet on PDU-A.]
+    question: Would every device keep running if one power source failed?
+  heartbeat:
+    fix: [Connect NIC2 on NODE1 to NIC2 on NODE2 with a crossover cable.]
+    question: Over how many networks can the nodes exchange heartbeats?
   array-feed:
     fix: [Connect PSU2 on ARRAY1 to a free outlet on UPS-A.]
     question: Would every device keep running if one power source failed?

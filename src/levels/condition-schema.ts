@@ -79,7 +79,7 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('kerberosWorking'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('directoryAvailable'), evs: evsNameSchema }),
   z.strictObject({
-    kind: z.literal('volumeReady'),
+    kind: z.literal('clusterVolumeReady'),
     letter: z.string().regex(/^[C-Z]$/),
     minSizeMb: z.int().positive().optional(),
   }),
@@ -141,7 +141,7 @@ export const objectiveConditionKinds = [
   'logSpaceFree',
   'kerberosWorking',
   'directoryAvailable',
-  'volumeReady',
+  'clusterVolumeReady',
 ] as const;
 
 /** The condition kinds that only checklist steps can use. */

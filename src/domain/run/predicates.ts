@@ -147,7 +147,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   directoryAvailable: onServer(
     (world, evs) => evs.directoryAway === undefined && mailServiceState(world, evs.id) === 'up',
   ),
-  volumeReady: (world, { letter, minSizeMb }) => isClusterVolumeReady(world, letter, minSizeMb),
+  clusterVolumeReady: (world, { letter, minSizeMb }) => isClusterVolumeReady(world, letter, minSizeMb),
   noComplaints: onServer(
     (world, evs) =>
       mailServiceState(world, evs.id) === 'up' &&

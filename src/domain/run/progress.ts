@@ -97,7 +97,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
   }),
   evsUpgraded: allOrNothing,
   noComplaints: allOrNothing,
-  volumeReady: allOrNothing,
+  clusterVolumeReady: allOrNothing,
   kerberosWorking: allOrNothing,
   directoryAvailable: allOrNothing,
   evsOnline: (world, { count }) => ({ parts: onlineEvsItems(world), wanted: count }),
