@@ -37,17 +37,7 @@ export const databaseExpectationFields = {
   mail: z.enum(['all', 'partLost', 'none']).optional(),
   running: z.enum(['eseutil', 'isinteg', 'chkdsk']).optional(),
   complaint: z
-    .enum([
-      'noMailbox',
-      'mailGone',
-      'passwordPrompt',
-      'noNewMail',
-      'newColleague',
-      'slow',
-      'disconnects',
-      'serverNotFound',
-      'noWebSite',
-    ])
+    .enum(['noMailbox', 'mailGone', 'passwordPrompt', 'noNewMail', 'newColleague', 'slow'])
     .optional(),
 };
 

@@ -3,6 +3,7 @@ import {
   countAffectedEvsUsers,
   countEmptyMailboxes,
   type ExchangeVirtualServer,
+  isDiskIoSlow,
   isMailAwaitingDirectoryLookup,
   isProtocolAvailable,
   listUsersWithoutAddress,
@@ -20,9 +21,6 @@ type Complaint = NonNullable<Expectation['complaint']>;
 /** The time that users take to call the help desk about a problem [SIM]. */
 const REPORT_DELAY_MS = minutes(3);
 
-const isNoticed = (complaint: Complaint) => (_world: World, evs: ExchangeVirtualServer) =>
-  evs.complaints?.some((one) => one === complaint) === true;
-
 const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualServer) => boolean>> = {
   noMailbox: (world, evs) => countAffectedEvsUsers(world, evs.id) > 0,
   mailGone: (_world, evs) => countEmptyMailboxes(evs) > 0,
@@ -31,10 +29,7 @@ const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualSe
     mailServiceState(world, evs.id) === 'up' &&
     (isMailAwaitingDirectoryLookup(evs) ||
       !isProtocolAvailable(world, evs.id, 'Microsoft Exchange SMTP Server Instance')),
-  slow: isNoticed('slow'),
-  disconnects: isNoticed('disconnects'),
-  serverNotFound: isNoticed('serverNotFound'),
-  noWebSite: isNoticed('noWebSite'),
+  slow: (world, evs) => mailServiceState(world, evs.id) === 'up' && isDiskIoSlow(world, evs),
   newColleague: (world, evs) => listUsersWithoutAddress(world, evs.id).length > 0,
 };
 
@@ -71,7 +66,7 @@ export class HelpDesk {
     this.#observed = world;
     this.#problems = rows(world, 'evs').flatMap((server) =>
       Object.entries(symptoms)
-        .filter(([, applies]) => applies(world, server))
+        .filter(([, isNoticed]) => isNoticed(world, server))
         .map(
           ([complaint]) =>
             this.#problems.find((known) => known.complaint === complaint && known.evs === server.name) ?? {

@@ -2,7 +2,6 @@ import { databaseReasonCodes } from './database-reasons.ts';
 import { directoryReasonCodes } from './directory-reasons.ts';
 import { exchangeUpdateReasonCodes } from './exchange-update-reasons.ts';
 import { goExchangeReasonCodes } from './goexchange-reasons.ts';
-import { nameAndSoftwareReasonCodes } from './name-and-software-reasons.ts';
 import { storageReasonCodes } from './storage-reasons.ts';
 
 /**
@@ -331,7 +330,6 @@ export const reasonCodes = [
   'exchange.alreadyDelegated',
   ...storageReasonCodes,
   ...databaseReasonCodes,
-  ...nameAndSoftwareReasonCodes,
   ...directoryReasonCodes,
   ...exchangeUpdateReasonCodes,
   ...goExchangeReasonCodes,

@@ -137,7 +137,6 @@ import { removeCard } from './commands/remove-card.ts';
 import { removeDevice } from './commands/remove-device.ts';
 import { directoryCommands } from './directory-commands.ts';
 import { diskCommands } from './disk-commands.ts';
-import { nameAndSoftwareCommands } from './name-and-software-commands.ts';
 
 /** All engine commands, in the order in which a trainee first encounters them. */
 export const commandSpecs = {
@@ -165,7 +164,6 @@ export const commandSpecs = {
   teamAdapters,
   dissolveTeam,
   ...diskCommands,
-  ...nameAndSoftwareCommands,
   setRegistryValue,
   shutDownComputer,
   restartComputer,

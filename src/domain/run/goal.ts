@@ -1,6 +1,5 @@
 import type { SimTime } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
-import type { FirewallTraffic } from '../core/network-environment.ts';
 import type { FaultKindRegistry } from './faults/fault-kinds.ts';
 import type { Incident } from './incident/incident.ts';
 import type { Predicate } from './predicate.ts';
@@ -63,12 +62,7 @@ export type FaultTarget =
       readonly writesMb?: number;
     }
   /** A cluster-wide target that needs no name: the quorum, DNS or Active Directory. */
-  | {
-      readonly kind: 'cluster';
-      /** For the `firewall` fault, the groups of nodes that it separates and the traffic that it blocks. */
-      readonly between?: readonly (readonly string[])[];
-      readonly blocks?: readonly FirewallTraffic[];
-    };
+  | { readonly kind: 'cluster' };
 
 /**
  * The trigger for a planned fault or action. When its condition becomes true, a seeded random delay starts.

@@ -96,7 +96,6 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   evsUpgraded: allOrNothing,
-  noComplaints: allOrNothing,
   clusterVolumeReady: allOrNothing,
   kerberosWorking: allOrNothing,
   directoryAvailable: allOrNothing,

@@ -65,8 +65,7 @@ const resolvers: {
     node !== undefined && findNodeByName(world, node) === undefined
       ? null
       : findResourceByName(world, resource),
-  network: (world, { network }) =>
-    findNetworkByName(world, network) ?? (world.nlb?.name === network ? world.nlb : null),
+  network: (world, { network }) => findNetworkByName(world, network),
   evs(world, target) {
     const evs = findEvsByName(world, target.evs);
     const namesStore = (target.storageGroup ?? target.store) !== undefined;
