@@ -77,7 +77,7 @@ past:
   lasts: 72h
 
 twists:
-  # A problem from Tuesday that puts the next failover at risk.
+  # A problem from Tuesday that puts the next failover at risk or slows the server down.
   - draw: 1
     from:
       - id: usb-disk # F2-49
@@ -89,6 +89,8 @@ twists:
       - { id: node1-feed, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE1/psu2 } }] }
       - { id: node2-feed, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE2/psu1 } }] }
       - { id: heartbeat, past: [{ wait: 36h, do: { type: disconnectCable, port: NODE1/nic2 } }] }
+      - id: cache-battery # F2-52
+        past: [{ wait: 36h, do: { type: injectFault, fault: cacheBattery, target: { kind: device, device: ARRAY1 } } }]
       - { id: array-feed, past: [{ wait: 36h, do: { type: disconnectCable, port: ARRAY1/psu2 } }] }
 
   # EVS1 is offline for the array maintenance from 06:25 to 06:55.
@@ -207,6 +209,12 @@ causes:
     fixed: [{ kind: heartbeatPath, network: Private }]
     required: true
     clues: [{ kind: emptyPort, name: NODE1/nic2 }]
+  - id: cache-battery
+    for: cache-battery
+    role: contributing
+    kind: hardwareFailure
+    components: [ARRAY1]
+    clues: [{ kind: event, id: 3101, computer: NODE1 }]
   - id: array-feed
     for: array-feed
     role: contributing

@@ -122,6 +122,7 @@ twists:
   node1-feed: NODE1 had only one power feed because PSU2 was not connected to UPS-A.
   node2-feed: NODE2 had only one power feed because PSU1 was not connected to PDU-A.
   heartbeat: The crossover cable for the private network was missing.
+  cache-battery: The cache battery in ARRAY1 had failed. Exchange was slow, but this caused no outage.
   array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
 causes:
   destroyed:
@@ -182,6 +183,9 @@ causes:
   heartbeat:
     fix: [Connect NIC2 on NODE1 to NIC2 on NODE2 with a crossover cable.]
     question: Over how many networks can the nodes exchange heartbeats?
+  cache-battery:
+    fix: [Call a technician to replace the cache battery in ARRAY1.]
+    question: Why does a failover not help when the storage array is slow?
   array-feed:
     fix: [Connect PSU2 on ARRAY1 to a free outlet on UPS-A.]
     question: Would every device keep running if one power source failed?

@@ -47,6 +47,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
     onClose();
     if (store === null) onCreated(names.store);
   };
+  const cancelMove = () => setConfirming(false);
   const ok = () => {
     if (!isChanged) applySettings() && onClose();
     else if (store !== null && warningTexts(verdict).length > 0) setConfirming(true);
@@ -84,12 +85,7 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
         ]}
       />
       {isConfirming ? (
-        <MoveFilesConfirmation
-          title={title}
-          verdict={verdict}
-          onConfirm={submit}
-          onClose={() => setConfirming(false)}
-        />
+        <MoveFilesConfirmation title={title} verdict={verdict} onConfirm={submit} onClose={cancelMove} />
       ) : null}
     </>
   );
