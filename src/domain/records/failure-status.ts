@@ -32,7 +32,7 @@ export const statusByFailureReason: Readonly<Record<string, number>> = {
   directoryAccessDenied: 1314,
   notInExchangeGroup: 5,
   signatureChanged: 2,
-  volumeUnreadable: 1393,
+  volumeUnreadable: 1005,
   checkAborted: 1392,
   driveLetterTaken: 3,
   exchangeOlder: 1306,
