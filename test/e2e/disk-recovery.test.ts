@@ -102,7 +102,7 @@ const usb = desktopTour('USB disk and unallocated space', usbDiskSession, 'NODE1
   await driver.row('(S:)').getByText('Healthy (At Risk)').waitFor();
   await driver.openContextMenu(driver.row('USB DISK'));
   await driver.pick('Change Drive Letter and Paths...');
-  await driver.choose('Drive letter', 'U:');
+  await driver.choose('Drive letter:', 'U:');
   await driver.press('OK');
   await driver.row('USB DISK (U:)').waitFor();
   await driver.page.getByRole('option', { name: '10.00 GB Unallocated' }).click();

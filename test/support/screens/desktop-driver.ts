@@ -56,7 +56,10 @@ export class DesktopDriver {
   /** Selects an option from a drop-down list. */
   async choose(label: string, option: string): Promise<void> {
     await this.page.getByRole('button', { name: label }).last().click();
-    await this.page.getByRole('option', { name: option, exact: true }).click();
+    await this.page
+      .getByRole('option', { name: option, exact: true })
+      .and(this.page.locator(':not(option)'))
+      .click();
   }
 
   /** Locates a list row by name. */
