@@ -140,7 +140,7 @@ twists:
   node1-feed: NODE1 hatte nur eine Stromzuführung, weil PSU2 nicht an UPS-A angeschlossen war.
   node2-feed: NODE2 hatte nur eine Stromzuführung, weil PSU1 nicht an PDU-A angeschlossen war.
   heartbeat: Das Crossoverkabel für das private Netzwerk fehlte.
-  cache-battery: Der Cache-Akku von ARRAY1 war defekt. Exchange war deshalb langsam, fiel aber nicht aus.
+  cache-battery: Die Cachebatterie von ARRAY1 war defekt. Exchange war deshalb langsam, fiel aber nicht aus.
   array-feed: ARRAY1 hatte nur eine Stromzuführung, weil PSU2 nicht an UPS-A angeschlossen war.
 causes:
   destroyed:
@@ -213,7 +213,7 @@ causes:
     fix: [Verbinden Sie NIC2 von NODE1 über ein Crossoverkabel mit NIC2 von NODE2.]
     question: Über wie viele Netzwerke können die Knoten Heartbeats austauschen?
   cache-battery:
-    fix: [Lassen Sie den Cache-Akku von ARRAY1 von einem Techniker austauschen.]
+    fix: [Lassen Sie die Cachebatterie von ARRAY1 von einem Techniker austauschen.]
     question: Warum hilft kein Failover, wenn das Speicherarray langsam ist?
   array-feed:
     fix: [Schließen Sie PSU2 von ARRAY1 an eine freie Steckdose von UPS-A an.]
