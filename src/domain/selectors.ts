@@ -27,7 +27,7 @@ export {
   decideFailureResponse,
   findLastFailureReason,
 } from './cluster/resources/restart-policy.ts';
-export { findVolumeCheck } from './cluster/resources/volume-checks.ts';
+export { findCheckedDisk, findVolumeCheck } from './cluster/resources/volume-checks.ts';
 export * from './cluster/states.ts';
 export * from './cluster/stopped-cluster.ts';
 export {
@@ -120,6 +120,7 @@ export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/direct
 export { policyScopes } from './windows/directory/world.ts';
 export * from './windows/editions.ts';
 export * from './windows/iscsi.ts';
+export * from './windows/local-disks.ts';
 export * from './windows/network.ts';
 export * from './windows/nic-teams.ts';
 export {

@@ -6,6 +6,7 @@ import {
   isLetterTakenLocally,
   listJobsByKind,
   listNodesWithDiskMounted,
+  listUsbDisks,
   mountPath,
   rows,
   storagePathCount,
@@ -93,25 +94,19 @@ export function listDiskRows(world: World, node: ComputerNode): readonly DiskRow
   return [bootDiskRow, ...shared.map((disk) => rowOf(world, node, disk)), ...listUsbRows(world, node)];
 }
 
-/** The size of every USB disk [SIM]. */
-const USB_DISK_MB = 76_316;
-
-/** Lists a computer's USB disks. One that is waiting for a cluster disk's letter has none yet (H-36). */
-function listUsbRows(world: World, { localDrives = [] }: ComputerNode): readonly DiskRow[] {
-  const firstNumber = Math.max(0, ...rows(world, 'disk').map(({ number }) => number)) + 1;
-  return localDrives.map((drive, usbDrive) => {
-    const letter = drive.isWaiting === true ? '' : drive.letter;
+function listUsbRows(world: World, node: ComputerNode): readonly DiskRow[] {
+  return listUsbDisks(world, node).map(({ number, drive, letter, label, sizeMb, freeMb }) => {
     const place = letter === '' ? '' : `${letter}:`;
     return {
       ...bootDiskRow,
-      number: firstNumber + usbDrive,
-      usbDrive,
-      sizeMb: USB_DISK_MB,
-      freeMb: USB_DISK_MB,
+      number,
+      usbDrive: drive,
+      sizeMb,
+      freeMb,
       bar: {
         kind: 'partition',
         letter,
-        label: 'USB DISK',
+        label,
         fileSystem: 'NTFS',
         isMounted: true,
         place,

@@ -4,10 +4,11 @@ import {
   type Disk,
   freeDiskSpaceMb,
   getDiskSignature,
+  type LocalDisk,
   visibleDisks,
   type World,
 } from '#domain';
-import { getAccessPaths, type LocalDisk, listLocalDisks } from '../files/drives.ts';
+import { getAccessPaths, listLocalDisks } from '../files/drives.ts';
 
 /** A disk as one server sees it. Each disk has at most one partition. */
 export interface DiskView extends Pick<Disk, 'number' | 'dynamic' | 'gpt'>, Pick<LocalDisk, 'drive'> {

@@ -3,39 +3,14 @@ import {
   type Disk,
   findDiskByLetterOrMountPath,
   isLetterTakenLocally,
+  type LocalDisk,
   listNodesWithDiskMounted,
+  listUsbDisks,
   mountPath,
-  rows,
   sameName,
   systemDiskSize,
   type World,
 } from '#domain';
-
-/** A disk that only one computer has: the system disk or a USB disk. */
-export interface LocalDisk {
-  readonly number: number;
-  /** Empty if the volume has no drive letter. */
-  readonly letter: string;
-  readonly label: string;
-  readonly sizeMb: number;
-  readonly freeMb: number;
-  /** The index in the computer's `localDrives`. Absent for the system disk. */
-  readonly drive?: number;
-}
-
-/** Every USB disk has the same size and is empty [SIM]. */
-const usbVolume = { label: 'USB DISK', sizeMb: 76_316, freeMb: 76_316 };
-
-/** Returns a computer's USB disks, which are numbered after the shared disks (H-36). */
-export function listUsbDisks(world: World, { localDrives = [] }: ComputerNode): readonly LocalDisk[] {
-  const first = Math.max(0, ...rows(world, 'disk').map(({ number }) => number)) + 1;
-  return localDrives.map(({ letter, isWaiting }, drive) => ({
-    ...usbVolume,
-    number: first + drive,
-    letter: isWaiting === true ? '' : letter,
-    drive,
-  }));
-}
 
 /** Returns the system disk, followed by the USB disks. */
 export function listLocalDisks(world: World, node: ComputerNode): readonly LocalDisk[] {

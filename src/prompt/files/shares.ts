@@ -3,6 +3,7 @@ import {
   type Disk,
   findSystemAttendant,
   listNodesWithDiskMounted,
+  listUsbDisks,
   type Resource,
   resourceState,
   rows,
@@ -10,7 +11,6 @@ import {
 } from '#domain';
 import type { PromptOutputText } from '../prompt-types.ts';
 import { rawLine, systemLine } from '../responses.ts';
-import { listUsbDisks } from './drives.ts';
 
 export interface Share {
   readonly name: string;

@@ -1,4 +1,11 @@
-import { type Command, type ComputerNode, type Process, runningJobs, type World } from '#domain';
+import {
+  type Command,
+  type ComputerNode,
+  findCheckedDisk,
+  type Process,
+  runningJobs,
+  type World,
+} from '#domain';
 import { createWildcardTest } from '../files/paths.ts';
 import type { Program } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse, systemLine } from '../responses.ts';
@@ -10,10 +17,9 @@ const PROCESS_NOT_FOUND = 128;
 
 /** Returns the disks that a chkdsk.exe is checking. The cluster's runs as the Cluster service account. */
 function listCheckedDisks(world: World, node: ComputerNode, { user }: Process): readonly number[] {
-  return runningJobs(world, node).flatMap((job) => {
-    if (user !== 'cluster') return job.jobKind === 'repairVolume' ? job.payload.disk : [];
-    return job.jobKind === 'checkVolume' ? (world.entities.disk[job.payload.disk]?.number ?? []) : [];
-  });
+  return runningJobs(world, node)
+    .filter(({ jobKind }) => jobKind === (user === 'cluster' ? 'checkVolume' : 'repairVolume'))
+    .flatMap((job) => findCheckedDisk(world, job) ?? []);
 }
 
 /** Returns the commands that end a process, or none if the simulation cannot end it. */

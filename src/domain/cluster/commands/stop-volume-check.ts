@@ -6,18 +6,13 @@ import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer
 import { runningJobs } from '../../windows/computers.ts';
 import { failJob } from '../../windows/failed-jobs.ts';
 import type { Job } from '../../windows/world.ts';
-import { interruptVolumeCheck } from '../resources/volume-checks.ts';
+import { findCheckedDisk, interruptVolumeCheck } from '../resources/volume-checks.ts';
 
 export interface StopVolumeCheck {
   readonly type: 'stopVolumeCheck';
   readonly node: string;
   /** The number of the disk that is being checked. Defaults to the newest check on the computer. */
   readonly disk?: number;
-}
-
-function findCheckedDisk(world: World, job: Job): number | undefined {
-  if (job.jobKind === 'checkVolume') return world.entities.disk[job.payload.disk]?.number;
-  return job.jobKind === 'repairVolume' ? job.payload.disk : undefined;
 }
 
 const findChkdsk = (world: World, { node, disk }: StopVolumeCheck): Job | undefined =>

@@ -14,7 +14,7 @@ import {
   listNodesWithDiskMounted,
 } from '../../windows/storage.ts';
 import { clearDirtyBit, volumeAccessPath } from '../../windows/volumes.ts';
-import type { JobOf } from '../../windows/world.ts';
+import type { Job, JobOf } from '../../windows/world.ts';
 import { quorumResource } from '../members.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import { listStoredProperties } from '../stored-properties.ts';
@@ -55,6 +55,12 @@ export const findVolumeCheck = (world: World, disk: DiskId | undefined): JobOf<'
     : listJobsByKind(world, 'checkVolume').find(
         ({ state, payload }) => state === 'running' && payload.disk === disk,
       );
+
+/** Returns the number of the disk that a job is running `chkdsk` on, or undefined for any other job. */
+export function findCheckedDisk(world: World, job: Job): number | undefined {
+  if (job.jobKind === 'checkVolume') return world.entities.disk[job.payload.disk]?.number;
+  return job.jobKind === 'repairVolume' ? job.payload.disk : undefined;
+}
 
 /** Starts `chkdsk` if the resource's volume is dirty. An interrupted check begins again from zero (H-10). */
 export function startVolumeCheck(tx: Tx, resource: Resource | undefined, node: NodeId): void {
