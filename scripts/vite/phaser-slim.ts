@@ -1,11 +1,13 @@
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
+import { removeUnusedMethods } from './remove-unused-methods.ts';
 
 const ENTRY = fileURLToPath(new URL('./phaser-slim-entry.js', import.meta.url));
+const SCENE_FOLDER = fileURLToPath(new URL('../../src/rack/scene', import.meta.url));
 export const PHASER_SLIM_MODULE_ID = '\0phaser-slim';
 
 /** Phaser's build flags, which its source code tests with `typeof FLAG`. */
@@ -100,9 +102,9 @@ const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
 /**
  * Resolves `phaser` to a bundle with only the parts that the rack room uses. The standard bundle is 357 kB
  * gzipped and cannot be tree-shaken. This one is built from `phaser/src` once per process, for both `vite`
- * and `vite build`.
+ * and `vite build`. A build also omits the methods that neither the scene nor the `callers` folders mention.
  */
-export function phaserSlimPlugin(): Plugin {
+export function phaserSlimPlugin(callers: readonly string[] = []): Plugin {
   let bundled: Promise<string> | null = null;
   const code = () => {
     bundled ??= cachedBundle();
@@ -113,8 +115,18 @@ export function phaserSlimPlugin(): Plugin {
     enforce: 'pre',
     config: () => ({ optimizeDeps: { exclude: ['phaser'] } }),
     resolveId: (id) => (id === 'phaser' ? PHASER_SLIM_MODULE_ID : null),
-    load: (id) => (id === PHASER_SLIM_MODULE_ID ? code() : null),
+    async load(id) {
+      if (id !== PHASER_SLIM_MODULE_ID) return null;
+      if (this.environment.mode !== 'build') return code();
+      return removeUnusedMethods(await code(), [SCENE_FOLDER, ...callers].flatMap(readSources).join('\n'));
+    },
   };
+}
+
+function readSources(folder: string): readonly string[] {
+  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
+    .filter((file) => file.endsWith('.ts'))
+    .map((file) => readFileSync(join(folder, file), 'utf8'));
 }
 
 /** Reuses the cached bundle if its inputs are unchanged, because bundling takes several seconds. */

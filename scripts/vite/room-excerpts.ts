@@ -6,6 +6,7 @@ import type { MessageTree, Namespace } from '../../src/i18n/resources.ts';
  */
 export const roomExcerpts = {
   reasons: ['resourceFailure', 'reason.port', 'reason.plug', 'reason.device', 'reason.scsi', 'reason.part'],
+  events: ['pager'],
   debrief: ['clues.daysEarlier'],
 } as const satisfies Partial<Record<Namespace, readonly string[]>>;
 

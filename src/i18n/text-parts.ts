@@ -29,7 +29,7 @@ export const chunkByNamespace = {
   commands: 'room',
   debrief: 'game',
   editor: 'editor',
-  events: 'panels',
+  events: 'game',
   incident: 'panels',
   'levels-schema': 'game',
   rack: 'room',
@@ -73,4 +73,5 @@ export const requiredChunks: Partial<Record<TranslationChunkName, readonly Trans
   panels: ['room'],
   game: ['room', 'panels'],
   consoles: ['room', 'panels', 'game'],
+  inspector: ['room', 'panels', 'game'],
 };
