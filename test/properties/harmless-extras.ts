@@ -98,7 +98,7 @@ const renameRules: Partial<
 > = {
   createCluster: { field: 'cluster', referencedBy: ['cluster'], other: 'POST' },
   createGroup: { field: 'group', referencedBy: ['group'], other: 'Post Group ' },
-  createResource: { field: 'resource', referencedBy: ['resource', 'dependsOn'], other: 'Post Part ' },
+  createResource: { field: 'resource', referencedBy: ['resource', 'dependsOn', 'by'], other: 'Post Part ' },
   createUser: { field: 'name', referencedBy: ['account', 'name'], other: 'svc-post-' },
   configureConnection: { field: 'name', referencedBy: ['name', 'network', 'networks'], other: 'Line ' },
   formatVolume: { field: 'label', referencedBy: ['label'], other: 'Data' },

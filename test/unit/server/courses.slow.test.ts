@@ -320,7 +320,7 @@ describe('quizzes and exams', () => {
   });
 
   it.each([
-    [{ ...QUIZ, questions: 60 }, '400 noQuestions'],
+    [{ ...QUIZ, topics: ['70-284.protocols'], questions: 60 }, '400 noQuestions'],
     [{ ...QUIZ, topics: ['quorum'] }, '404 noTopic'],
     [{ exam: 'final' }, '404 noExam'],
     [{ lab: '99-missing' }, '404 noLevel'],
