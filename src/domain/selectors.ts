@@ -1,5 +1,6 @@
 export { NLB_HEARTBEAT_TIMEOUT_MS } from './balancing/convergence.ts';
 export * from './balancing/hosts.ts';
+export { getBrowserShare, isSwitchFlooded, resolvesClusterAddress } from './balancing/lan.ts';
 export * from './cluster/analysis/analysis.ts';
 export * from './cluster/connectivity.ts';
 export { countRecentFailovers } from './cluster/groups/failover.ts';
@@ -20,6 +21,7 @@ export {
   listComputerObjects,
 } from './cluster/resources/computer-objects.ts';
 export * from './cluster/resources/mount-points.ts';
+export { listClusterDnsRecords } from './cluster/resources/name-registration.ts';
 export * from './cluster/resources/resource-types.ts';
 export * from './cluster/resources/resources.ts';
 export {
@@ -39,6 +41,15 @@ export {
 } from './cluster/stored-properties.ts';
 export * from './cluster/virtual-servers.ts';
 export * from './core/charts.ts';
+export {
+  type BrowserLocation,
+  browserLocations,
+  type FirewallTraffic,
+  firewallTrafficKinds,
+  isBlockedByFirewall,
+  type NlbPlug,
+  nlbPlugs,
+} from './core/network-environment.ts';
 export * from './core/tables.ts';
 export * from './core/world-equality.ts';
 export * from './engine/source-computer.ts';
@@ -47,6 +58,7 @@ export * from './exchange/certificates.ts';
 export { EMPTY_MAILBOX_WEIGHT_PERCENT } from './exchange/client-kinds.ts';
 export * from './exchange/clients.ts';
 export { listBlockedUpgrades } from './exchange/commands/upgrade-virtual-server.ts';
+export { listComplaints } from './exchange/complaints.ts';
 export * from './exchange/connected-users.ts';
 export { freeSpaceOnComputerMb } from './exchange/databases/commands/file-support.ts';
 export * from './exchange/databases/selectors.ts';
@@ -60,9 +72,11 @@ export { isDiskIoSlow } from './exchange/disk-stalls.ts';
 export * from './exchange/exchange-resources.ts';
 export * from './exchange/exchange-servers.ts';
 export * from './exchange/free-space.ts';
+export { listActiveHostHeaders } from './exchange/host-headers.ts';
 export { areUsersPromptedForPassword } from './exchange/kerberos.ts';
 export * from './exchange/mail-state.ts';
 export * from './exchange/protocol-services.ts';
+export { exchangeServices } from './exchange/protocol-services.ts';
 export { listUsersWithoutAddress } from './exchange/recipient-updates.ts';
 export * from './exchange/server-roles.ts';
 export * from './exchange/stores.ts';
@@ -118,6 +132,7 @@ export {
 } from './windows/directory/exchange-groups.ts';
 export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/directory/group-policy.ts';
 export { policyScopes } from './windows/directory/world.ts';
+export { findDnsRecord } from './windows/dns-records.ts';
 export * from './windows/editions.ts';
 export * from './windows/iscsi.ts';
 export * from './windows/local-disks.ts';

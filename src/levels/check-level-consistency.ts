@@ -307,7 +307,7 @@ function checkFaults(level: LevelFile, errors: LevelErrorCollector): void {
     if ('node' in target && target.node !== undefined)
       checkKnownName(target.node, computerNames(level), 'computer', [...path, 'node'], errors);
     if (target.kind === 'port') checkPort(level, target.port, [...path, 'port'], errors);
-    if (target.kind === 'network')
+    if ('between' in target)
       for (const [side, names] of (target.between ?? []).entries())
         for (const [place, name] of names.entries())
           checkKnownName(name, computerNames(level), 'computer', [...path, 'between', side, place], errors);

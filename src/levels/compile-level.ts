@@ -138,6 +138,7 @@ export function toSetup(level: LevelFile): WorldSetup {
     ...(level.mailboxes === undefined ? {} : { mailboxes: toMailboxLayouts(level.mailboxes) }),
     ...(level.clients === undefined ? {} : { clients: level.clients }),
     ...(level.frontEnds === undefined ? {} : { frontEnds: level.frontEnds }),
+    ...(level.webAccess === undefined ? {} : { webAccess: level.webAccess }),
     objectives: level.objectives.map(({ id, need, after }) => ({ id, predicate: need, after })),
     deadlineMs: durationToMs(level.deadline),
     faults: level.faults.map(toScheduledFault),

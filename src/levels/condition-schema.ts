@@ -83,6 +83,7 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
     letter: z.string().regex(/^[C-Z]$/),
     minSizeMb: z.int().positive().optional(),
   }),
+  z.strictObject({ kind: z.literal('noComplaints'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('logSpaceFree'), evs: evsNameSchema }),
 ]);
 

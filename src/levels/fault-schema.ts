@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
+import { type FaultKind, type FaultTarget, faultSpecs, firewallTrafficKinds } from '#domain';
 import {
   durationSchema,
   evsNameSchema,
@@ -10,6 +10,7 @@ import {
 import { durationToMs } from './units.ts';
 
 const name = z.string().min(1).max(64);
+const sides = z.array(z.array(machineNameSchema).min(1)).min(2);
 
 /** Fault target schemas, by kind. */
 const targets = {
@@ -34,11 +35,7 @@ const targets = {
   network: z.strictObject({
     kind: z.literal('network'),
     network: name.describe('The name of a cluster network.'),
-    between: z
-      .array(z.array(machineNameSchema).min(1))
-      .min(2)
-      .optional()
-      .describe('The sets of nodes that can no longer communicate with each other.'),
+    between: sides.optional().describe('The sets of nodes that can no longer communicate with each other.'),
   }),
   evs: z.strictObject({
     kind: z.literal('evs'),
@@ -55,7 +52,15 @@ const targets = {
       .optional()
       .describe('The time required to replay the outstanding transaction logs.'),
   }),
-  cluster: z.strictObject({ kind: z.literal('cluster') }),
+  cluster: z.strictObject({
+    kind: z.literal('cluster'),
+    between: sides.optional().describe('The sets of nodes that a firewall separates. Defaults to all nodes.'),
+    blocks: z
+      .array(z.enum(firewallTrafficKinds))
+      .min(1)
+      .optional()
+      .describe('The traffic that a firewall blocks. Defaults to RPC.'),
+  }),
 } satisfies Readonly<Record<FaultTarget['kind'], z.ZodObject>>;
 
 type TargetSchema = (typeof targets)[keyof typeof targets];

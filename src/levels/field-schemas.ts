@@ -32,3 +32,6 @@ export const slugSchema = z
   .string()
   .regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, 'slug')
   .max(40);
+
+/** A fully qualified DNS name in lowercase. */
+export const dnsNameSchema = z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'domain');

@@ -45,7 +45,7 @@ function typeOf({ type, enum: choices, items }: JsonSchema): FormField['type'] |
   if (choices !== undefined) return 'choice';
   if (type === 'integer' || type === 'number') return 'number';
   if (type === 'string') return 'text';
-  return type === 'array' && items?.type === 'string' ? 'texts' : null;
+  return type === 'array' && items?.type === 'string' && items.enum === undefined ? 'texts' : null;
 }
 
 /** Returns the form fields for each objective condition. */

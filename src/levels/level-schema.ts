@@ -14,10 +14,17 @@ import { skills } from './course-metadata.ts';
 import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
 import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
 import { targetKinds } from './fault-schema.ts';
-import { durationSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
+import {
+  dnsNameSchema,
+  durationSchema,
+  machineNameSchema,
+  portNameSchema,
+  slugSchema,
+} from './field-schemas.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
 import { scriptStepsSchema } from './script-schema.ts';
 import { sizePattern, timeOfDayPattern, weekdays } from './units.ts';
+import { webAccessSchema } from './web-access-schema.ts';
 
 const timeOfDay = z.string().regex(timeOfDayPattern, 'timeOfDay').describe('A time of day, such as 09:00.');
 const size = z.string().regex(sizePattern, 'size').describe('A size, such as 512MB or 100GB.');
@@ -178,6 +185,7 @@ export const levelSchema = z.strictObject({
     .min(1)
     .optional()
     .describe('The Outlook Web Access front-end servers, which browsers reach through an NLB cluster.'),
+  webAccess: webAccessSchema.optional(),
   tools: z.array(z.enum(consoleIds)).min(1),
   certification: z
     .array(z.enum([...examObjectiveIds, ...legacyWholeExamIds]))
@@ -282,7 +290,7 @@ export const levelSchema = z.strictObject({
     .optional()
     .describe('The available Windows Server 2003 service pack CDs.'),
   directory: z.strictObject({
-    domain: z.string().regex(/^[a-z0-9-]+(\.[a-z0-9-]+)+$/, 'domain'),
+    domain: dnsNameSchema,
     netbiosName: z.string().regex(/^[A-Z0-9-]{1,15}$/, 'netbiosName'),
     controller: machineNameSchema,
     controllerAddress: address,

@@ -89,7 +89,7 @@ function normalizeTarget(
   if ('node' in target && target.node !== undefined)
     return { ...target, node: normalize.computer(target.node) };
   if (target.kind === 'device') return { ...target, device: normalize.device(target.device) };
-  if (target.kind === 'network' && target.between !== undefined)
+  if ('between' in target && target.between !== undefined)
     return { ...target, between: target.between.map((side) => side.map(normalize.computer)) };
   return target.kind === 'port' ? { ...target, port: normalize.port(target.port) } : target;
 }

@@ -19,7 +19,7 @@ import {
 } from './lab-setup.ts';
 import { runLongAgoSteps } from './long-ago.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
-import { groupPropertiesCommand, scriptResourceCommand } from './properties.ts';
+import { groupPropertiesCommand, omitUndefined, scriptResourceCommand } from './properties.ts';
 import type { ScenarioLab } from './scenario-lab.ts';
 import type {
   GivenEvs,
@@ -76,9 +76,16 @@ function buildLabFrom(startMs: number, scenario: Pick<TestScenario, 'given' | 's
   if (given.nlb !== undefined) buildNlb(builder, given.nlb);
   const stage = worldToScriptTarget(withCreatedComputerObjects(builder.world, given.objectsMade ?? 0));
   const lab = { stage, plan, setup: createLabWorldSetup(plan) };
-  runLongAgoSteps(lab, given.longAgo ?? []);
+  runLongAgoSteps(lab, [...listInstallSteps(given), ...(given.longAgo ?? [])]);
   return lab;
 }
+
+const listInstallSteps = ({ nodes }: InitialState): readonly ScenarioStep[] =>
+  nodes.flatMap((node) =>
+    typeof node === 'string'
+      ? []
+      : (node.software ?? []).map((software) => ({ install: { node: node.name, software } })),
+  );
 
 /** Caches base clusters by plan, seed and start time. Worlds are immutable, so scenarios can share them. */
 const clusterCache = new Map<string, World>();
@@ -151,7 +158,13 @@ function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>):
     ...storesPlan({ given, steps }, evs, forDtc + 1),
     startsAt: given.startsAt ?? '09:00',
     clients: given.clients ?? null,
-    storage: given.storage ?? 'fabric',
+    webAccess: omitUndefined({
+      owaName: given.owaName,
+      usersFrom: given.usersFrom,
+      nlbPlug: given.nlb && (given.nlb.plug ?? 'switch'),
+    }),
+    storage:
+      given.storage ?? (Object.values(hardwareOf(given)).includes('endsWhilePowered') ? 'scsi' : 'fabric'),
     hardware: hardwareOf(given),
     nlbHosts: listDedicatedNlbHosts({ given, steps }),
     spareDisks: given.spareDisks ?? [],

@@ -57,6 +57,7 @@ export function buildNlb(builder: LabBuilder, nlb: GivenNlb): void {
         node: name,
         rules: portRules.map((rule) => toNlbPortRule(rule, nlb.affinity)),
       });
+  if (nlb.staticArp === true) builder.submitWhenAllowed({ type: 'changeRouterArp', action: 'addStaticArp' });
   for (const host of hosts) setState(builder, host);
   if (matchingHosts.length === hosts.length) waitForConvergence(builder);
 }
@@ -102,6 +103,8 @@ export function nlbStepToCommands(step: NlbStep, plan: LabInventory, world: Worl
     const rules = step.portRules.map((rule) => toNlbPortRule(rule));
     return [{ type: 'setNlbPortRules', rules, ...omitUndefined({ node: step.host }) }];
   }
+  if (step.do === 'setMode') return [{ type: 'setNlbMode', mode: step.mode }];
+  if (step.do === 'plug') return [{ type: 'plugNlbHosts', into: step.into }];
   if (step.do === 'addHost') {
     const { host, network, priority = (world.nlb?.hosts.length ?? 0) + 1, ...rest } = step;
     const fields = hostFields(plan, { name: host, priority, ...rest });

@@ -37,7 +37,17 @@ export const databaseExpectationFields = {
   mail: z.enum(['all', 'partLost', 'none']).optional(),
   running: z.enum(['eseutil', 'isinteg', 'chkdsk']).optional(),
   complaint: z
-    .enum(['noMailbox', 'mailGone', 'passwordPrompt', 'noNewMail', 'newColleague', 'slow'])
+    .enum([
+      'noMailbox',
+      'mailGone',
+      'passwordPrompt',
+      'noNewMail',
+      'newColleague',
+      'slow',
+      'disconnects',
+      'serverNotFound',
+      'noWebSite',
+    ])
     .optional(),
 };
 

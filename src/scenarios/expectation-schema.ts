@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { analysisCodes, clientKinds } from '#domain';
+import { analysisCodes, browserLocations, clientKinds } from '#domain';
 import { databaseExpectationFields } from './database-schema.ts';
 import { environmentExpectationFields } from './disk-schema.ts';
 import { goExchangeExpectationFields } from './goexchange-schema.ts';
@@ -78,8 +78,14 @@ export const expectSchema = z.strictObject({
   ...goExchangeExpectationFields,
   ...databaseExpectationFields,
   usersWithMail: z
-    .strictObject({ evs: name.optional(), storageGroup: name.optional(), by: z.enum(clientKinds).optional() })
+    .strictObject({
+      evs: name.optional(),
+      storageGroup: name.optional(),
+      by: z.enum(clientKinds).optional(),
+      from: z.enum(browserLocations).optional(),
+    })
     .optional(),
+  flooded: z.boolean().optional(),
   nlbHost: name.optional(),
   port: z.number().int().min(0).max(65_535).optional(),
   share: z.strictObject({ atLeast: z.number().optional(), atMost: z.number().optional() }).optional(),

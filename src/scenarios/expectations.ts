@@ -11,6 +11,7 @@ import {
   groupState,
   interfaceState,
   isRunningAsClusterMember,
+  isSwitchFlooded,
   listWindowsEvents,
   lostUserMsForEvs,
   networkState,
@@ -30,7 +31,7 @@ import { checkMaintenanceRun } from './goexchange-steps.ts';
 import { checkConfigurationAnalysis, checkDiskVisibility, type ExpectationCheckResult } from './hardware.ts';
 import type { HelpDesk } from './help-desk.ts';
 import { checkMailboxAccess } from './mail-expectation.ts';
-import { checkNlbHost } from './nlb-expectation.ts';
+import { checkNlbHost, isNlbNetwork } from './nlb-expectation.ts';
 
 export type { ExpectationCheckResult };
 
@@ -108,7 +109,11 @@ const checkers: Readonly<Record<ExpectationSelectorKey, Checker>> = {
   group: checkGroup,
   resource: checkResource,
   groups: checkGroups,
-  network(world, { network, ...expected }) {
+  network(world, { network, flooded, ...expected }) {
+    const isFlooded = isSwitchFlooded(world) && isNlbNetwork(world, String(network));
+    if (flooded !== undefined && flooded !== isFlooded)
+      return `network ${network} is ${isFlooded ? '' : 'not '}flooded`;
+    if (flooded !== undefined && (expected.state ?? expected.stateNot) === undefined) return null;
     const row = findNetworkByName(world, String(network));
     if (row === undefined) return `network ${network} does not exist`;
     return compareState(`network ${network}`, networkState(world, row.id), expected);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { type FaultKind, type FaultTarget, faultSpecs } from '#domain';
+import { type FaultKind, type FaultTarget, faultSpecs, firewallTrafficKinds } from '#domain';
 import { sizeSchema } from './disk-schema.ts';
 import { timeSpanPattern } from './time-spans.ts';
 
@@ -22,6 +22,10 @@ export const faultSchema = z.strictObject({
   network: name.optional(),
   resource: name.optional(),
   between: z.array(z.array(name).min(1)).min(2).optional(),
+  blocks: z
+    .array(z.union([z.enum(firewallTrafficKinds), z.number().int().min(1).max(65_535)]))
+    .min(1)
+    .optional(),
   seenBy: z.enum(['looksAlive', 'isAlive']).optional(),
   inDirectoryOnly: z.boolean().optional(),
   evs: name.optional(),

@@ -2,6 +2,7 @@ import {
   type Command,
   type FaultKind,
   type FaultTarget,
+  type FirewallTraffic,
   faultSpecs,
   findResourceByName,
   type World,
@@ -19,6 +20,7 @@ import {
   STORAGE_ARRAY_NAME,
   switchPortFor,
 } from './lab-setup.ts';
+import { isNlbNetwork } from './nlb-expectation.ts';
 import { omitUndefined } from './properties.ts';
 import { scenarioSizeToMb } from './sizes.ts';
 import type { StepContext } from './step-context.ts';
@@ -33,6 +35,19 @@ function letterOf(world: World, { resource = '' }: ScenarioFault): string {
   const disk = findResourceByName(world, resource)?.parameters.disk;
   return disk === undefined ? '' : (world.entities.disk[disk]?.volume?.letter ?? '');
 }
+
+const trafficByPort: Readonly<Record<number, FirewallTraffic>> = {
+  3343: 'heartbeat',
+  135: 'rpc',
+  137: 'names',
+  138: 'names',
+  139: 'names',
+  445: 'names',
+};
+
+/** Returns the cluster traffic that a blocked port carries. A single dynamic RPC port is no obstacle (K-18 to K-20). */
+const toTraffic = (blocked: FirewallTraffic | number): FirewallTraffic | [] =>
+  typeof blocked === 'string' ? blocked : (trafficByPort[blocked] ?? []);
 
 /** Builds an engine fault target from a scenario fault, keyed by the fault's primary target kind. */
 const targetBuilders: {
@@ -52,7 +67,11 @@ const targetBuilders: {
     resource,
     ...omitUndefined({ seenBy, node, takesMs: takes === undefined ? undefined : timeSpanToMs(takes) }),
   }),
-  network: ({ network = '', between }) => ({ kind: 'network', network, ...omitUndefined({ between }) }),
+  network: ({ network = '', between }, { world }) => ({
+    kind: 'network',
+    network: world.cluster === null && isNlbNetwork(world, network) ? (world.nlb?.name ?? '') : network,
+    ...omitUndefined({ between }),
+  }),
   evs: ({ evs = '', takes, storageGroup, store, writes }) => ({
     kind: 'evs',
     evs,
@@ -63,7 +82,10 @@ const targetBuilders: {
       takesMs: takes === undefined ? undefined : timeSpanToMs(takes),
     }),
   }),
-  cluster: () => ({ kind: 'cluster' }),
+  cluster: ({ between, blocks }) => ({
+    kind: 'cluster',
+    ...omitUndefined({ between, blocks: blocks?.flatMap(toTraffic) }),
+  }),
 };
 
 /** Returns the fault that causes a complete device failure. */

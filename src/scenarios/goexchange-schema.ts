@@ -4,10 +4,10 @@ import { timeOfDayPattern } from '#levels';
 
 const name = z.string().min(1);
 const clock = z.string().regex(timeOfDayPattern, 'timeOfDay');
-const software = { node: name, software: z.enum(['goexchange']) };
+const software = { node: name, software: z.enum(['goexchange', 'filterDriver']) };
 const job = { node: name, job: name.optional() };
 
-/** The steps that install, uninstall and operate GOexchange. */
+/** The steps that install and uninstall software, and operate GOexchange. */
 export const goExchangeStepFields = {
   install: z
     .strictObject({ ...software, evs: name.optional(), mailboxes: z.number().int().min(0).optional() })

@@ -28,19 +28,23 @@ function resolveStore(
 }
 
 /**
- * Converts GOexchange steps to commands. If it is already installed, `install` replaces the license (GX-43).
+ * Converts software steps to commands. If GOexchange is already installed, `install` replaces the license (GX-43).
  */
 export const goExchangeStepHandlers = {
   install(
-    { node, evs, mailboxes }: NonNullable<ScenarioStep['install']>,
+    { node, software, evs, mailboxes }: NonNullable<ScenarioStep['install']>,
     { world }: StepContext,
   ): readonly Command[] {
+    if (software === 'filterDriver')
+      return [{ type: 'injectFault', fault: software, target: { kind: 'node', node } }];
     const type =
       findNodeByName(world, node)?.goexchange === undefined ? 'installGoExchange' : 'licenseGoExchange';
     return [{ type, node, ...omitUndefined({ evs, mailboxes }) }];
   },
-  uninstall: ({ node }: NonNullable<ScenarioStep['uninstall']>): readonly Command[] => [
-    { type: 'uninstallGoExchange', node },
+  uninstall: ({ node, software }: NonNullable<ScenarioStep['uninstall']>): readonly Command[] => [
+    software === 'goexchange'
+      ? { type: 'uninstallGoExchange', node }
+      : { type: 'controlVirusScanner', node, action: 'uninstall' },
   ],
   goexchange(step: GoExchangeStep, { world }: StepContext): readonly Command[] {
     const { node } = step;

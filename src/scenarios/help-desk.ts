@@ -3,7 +3,6 @@ import {
   countAffectedEvsUsers,
   countEmptyMailboxes,
   type ExchangeVirtualServer,
-  isDiskIoSlow,
   isMailAwaitingDirectoryLookup,
   isProtocolAvailable,
   listUsersWithoutAddress,
@@ -21,6 +20,9 @@ type Complaint = NonNullable<Expectation['complaint']>;
 /** The time that users take to call the help desk about a problem [SIM]. */
 const REPORT_DELAY_MS = minutes(3);
 
+const isNoticed = (complaint: Complaint) => (_world: World, evs: ExchangeVirtualServer) =>
+  evs.complaints?.some((one) => one === complaint) === true;
+
 const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualServer) => boolean>> = {
   noMailbox: (world, evs) => countAffectedEvsUsers(world, evs.id) > 0,
   mailGone: (_world, evs) => countEmptyMailboxes(evs) > 0,
@@ -29,7 +31,10 @@ const symptoms: Readonly<Record<Complaint, (world: World, evs: ExchangeVirtualSe
     mailServiceState(world, evs.id) === 'up' &&
     (isMailAwaitingDirectoryLookup(evs) ||
       !isProtocolAvailable(world, evs.id, 'Microsoft Exchange SMTP Server Instance')),
-  slow: (world, evs) => mailServiceState(world, evs.id) === 'up' && isDiskIoSlow(world, evs),
+  slow: isNoticed('slow'),
+  disconnects: isNoticed('disconnects'),
+  serverNotFound: isNoticed('serverNotFound'),
+  noWebSite: isNoticed('noWebSite'),
   newColleague: (world, evs) => listUsersWithoutAddress(world, evs.id).length > 0,
 };
 
@@ -66,7 +71,7 @@ export class HelpDesk {
     this.#observed = world;
     this.#problems = rows(world, 'evs').flatMap((server) =>
       Object.entries(symptoms)
-        .filter(([, isNoticed]) => isNoticed(world, server))
+        .filter(([, applies]) => applies(world, server))
         .map(
           ([complaint]) =>
             this.#problems.find((known) => known.complaint === complaint && known.evs === server.name) ?? {

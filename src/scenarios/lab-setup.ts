@@ -70,7 +70,8 @@ export interface LabInventory {
    */
   readonly storage: 'fabric' | 'loop' | 'hub' | 'scsi' | 'iscsi';
   /** Computers with nonstandard hardware (L-49, L-53). */
-  readonly hardware: Readonly<Record<string, 'listedAlone' | 'unlisted' | 'different'>>;
+  readonly hardware: Readonly<Record<string, 'listedAlone' | 'unlisted' | 'different' | 'endsWhilePowered'>>;
+  readonly webAccess?: WorldSetup['webAccess'];
   /** NLB hosts, which have no shared storage (L-58). */
   readonly nlbHosts: readonly string[];
   /** The share of users for each client type, or null for the default. */
@@ -172,6 +173,7 @@ export function createLabWorldSetup(plan: LabInventory): WorldSetup {
     mailboxes,
     ...(plan.clients === null ? {} : { clients: plan.clients }),
     ...(plan.nlbHosts.length > 0 ? { frontEnds: plan.nlbHosts } : {}),
+    webAccess: plan.webAccess ?? {},
     objectives: [],
     deadlineMs,
     faults: [],
@@ -246,7 +248,13 @@ function server(plan: LabInventory, name: string, index: number): DeviceSetup {
   const own = plan.hardware[name];
   return {
     ...device(name, 'server', []),
-    ports: [...nics, ...storage, toPort(['psu1', 'inlet'])],
+    ports: [
+      ...nics,
+      ...storage.map((port) =>
+        own === 'endsWhilePowered' ? { ...port, needsPowerToTerminate: true as const } : port,
+      ),
+      toPort(['psu1', 'inlet']),
+    ],
     ...(own === 'different' ? { model: 'other' } : {}),
     ...(own === 'listedAlone' || own === 'unlisted' ? { listing: listings[own] } : {}),
   };

@@ -1,11 +1,12 @@
 import {
+  type BrowserLocation,
   computeClientUserCounts,
   countDismountedMailboxes,
   countMailboxes,
   countUnavailableMailboxes,
   type ExchangeVirtualServer,
   findStorageGroupByName,
-  getClientUserCounts,
+  getBrowserShare,
   rows,
   sameName,
   type World,
@@ -17,7 +18,7 @@ import type { Expectation } from './scenario-schema.ts';
  * Calculates mailbox access for one storage group's users. A dismounted store affects only its own users. Any
  * other server problem is spread evenly across all users.
  */
-function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string) {
+function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string, from?: BrowserLocation) {
   const group = findStorageGroupByName(evs, name);
   const part = { ...evs, storageGroups: group === undefined ? [] : [group] };
   const groupMailboxes = countMailboxes(part);
@@ -25,7 +26,7 @@ function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string) 
   const mounted = evs.users - countDismountedMailboxes(world, evs);
   const served = (evs.users - countUnavailableMailboxes(world, evs)) / Math.max(1, mounted);
   const share = (served * (groupMailboxes - countDismountedMailboxes(world, part))) / groupMailboxes;
-  return computeClientUserCounts(world, evs.id, Math.round(evs.users * (1 - share))).map(
+  return computeClientUserCounts(world, evs.id, Math.round(evs.users * (1 - share)), from).map(
     ({ client, users, without }) => ({
       client,
       users: (users * groupMailboxes) / evs.users,
@@ -39,13 +40,14 @@ export function checkMailboxAccess(
   world: World,
   { usersWithMail = {}, atLeast = 0, atMost = 100 }: Expectation,
 ): ExpectationCheckResult {
-  const { evs, storageGroup, by } = usersWithMail;
+  const { evs, storageGroup, from, by = from && 'owa' } = usersWithMail;
+  if (from !== undefined && getBrowserShare(world, from) === 0) return 'no users match the selection';
   const chosen = rows(world, 'evs')
     .filter(({ name }) => sameName(name, evs ?? name))
     .flatMap((row) =>
       storageGroup === undefined
-        ? getClientUserCounts(world, row.id)
-        : clientsOfGroup(world, row, storageGroup),
+        ? computeClientUserCounts(world, row.id, countUnavailableMailboxes(world, row), from)
+        : clientsOfGroup(world, row, storageGroup, from),
     )
     .filter(({ client }) => client === (by ?? client));
   const all = chosen.reduce((sum, { users }) => sum + users, 0);

@@ -1,4 +1,11 @@
-import { findNlbHostByName, hostTrafficShare, nlbHostStatus, type World } from '#domain';
+import {
+  findNetworkByName,
+  findNlbHostByName,
+  hostTrafficShare,
+  networkAddress,
+  nlbHostStatus,
+  type World,
+} from '#domain';
 import type { ExpectationCheckResult } from './hardware.ts';
 import type { Expectation } from './scenario-schema.ts';
 
@@ -30,4 +37,14 @@ export function checkNlbHost(
   return matches
     ? null
     : `host ${name} handles ${Math.round(actualShare * 100)}% of the traffic on port ${targetPort}`;
+}
+
+/** Whether the NLB cluster is on this network. Without a server cluster, only the heartbeat network is another one. */
+export function isNlbNetwork(world: World, name: string): boolean {
+  const { nlb } = world;
+  const network = findNetworkByName(world, name);
+  if (nlb === undefined) return false;
+  return network === undefined
+    ? name !== 'private'
+    : network.subnet === networkAddress(nlb.address, nlb.mask);
 }

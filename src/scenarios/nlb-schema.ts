@@ -4,6 +4,7 @@ import {
   type NlbFiltering,
   type NlbPortRule,
   nlbHostActions,
+  nlbPlugs,
   nlbPortActions,
 } from '#domain';
 
@@ -73,6 +74,8 @@ export const nlbSchema = z.strictObject({
   portRules: portRules.optional(),
   affinity: affinity.optional(),
   mode: z.enum(['unicast', 'multicast', 'igmp']).optional(),
+  plug: z.enum(nlbPlugs).optional(),
+  staticArp: z.boolean().optional(),
   name: name.optional(),
   address: name.optional(),
 });
@@ -87,6 +90,8 @@ export const nlbStepSchema = z.discriminatedUnion('do', [
     initialState: initialState.optional(),
     retainSuspended: z.boolean().optional(),
   }),
+  z.strictObject({ do: z.literal('setMode'), mode: z.enum(['unicast', 'multicast', 'igmp']) }),
+  z.strictObject({ do: z.literal('plug'), into: z.enum(nlbPlugs) }),
   z.strictObject({ do: z.literal('deleteHost'), host: name }),
   z.strictObject({ do: z.literal('control'), host: name, action: z.enum(nlbHostActions) }),
   z.strictObject({

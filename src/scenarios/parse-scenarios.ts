@@ -217,9 +217,13 @@ class ScenarioChecker {
       ...at,
       'setup',
     ]);
-    for (const key of ['disks', 'connection', 'install', 'uninstall', 'goexchange'] as const)
+    for (const key of ['disks', 'connection', 'install', 'uninstall', 'goexchange', 'iis'] as const)
       this.#reportIfUnknownName('node', step[key]?.node, [...at, key, 'node']);
-    this.#reportIfUnknownName('node', step.nlb?.host, [...at, 'nlb', 'host']);
+    this.#reportIfUnknownName(
+      'node',
+      step.nlb !== undefined && 'host' in step.nlb ? step.nlb.host : undefined,
+      [...at, 'nlb', 'host'],
+    );
     this.#reportIfUnknownName('resource', step.fail, [...at, 'fail']);
     this.#reportIfUnknownName('group', step.move?.group, [...at, 'move', 'group']);
     if (step.move?.to !== 'best') this.#reportIfUnknownName('node', step.move?.to, [...at, 'move', 'to']);

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { exchangePrerequisiteComponents, windowsEditions } from '#domain';
+import { browserLocations, exchangePrerequisiteComponents, windowsEditions } from '#domain';
 import { examObjectiveIds, timeOfDayPattern } from '#levels';
 import { accountStepFields } from './account-schema.ts';
 import { filesStepSchema, storeBackupSchema, storeRestoreSchema } from './database-schema.ts';
@@ -91,7 +91,8 @@ const nodeSchema = z.union([
     name,
     state: z.enum(['up', 'paused', 'off', 'serviceStopped']).optional(),
     components: components.optional(),
-    hardware: z.enum(['listedAlone', 'unlisted', 'different']).optional(),
+    hardware: z.enum(['listedAlone', 'unlisted', 'different', 'endsWhilePowered']).optional(),
+    software: z.array(z.enum(['filterDriver', 'goexchange'])).optional(),
   }),
 ]);
 
@@ -126,6 +127,8 @@ const givenSchema = z.strictObject({
   groups: z.array(groupSchema).optional(),
   evs: z.array(evsSchema).optional(),
   nlb: nlbSchema.optional(),
+  usersFrom: z.partialRecord(z.enum(browserLocations), count.max(100)).optional(),
+  owaName: name.optional(),
   ...nonClusterGivenFields,
 });
 
@@ -214,6 +217,8 @@ const simpleStep = {
   restoreState: z.strictObject({ node: name, backup: count }).optional(),
   systemManager: systemManagerStepSchema.optional(),
   nlb: nlbStepSchema.optional(),
+  router: z.enum(['addStaticArp', 'clearArp']).optional(),
+  iis: z.strictObject({ node: name, server: name.optional(), hostHeaders: z.array(name) }).optional(),
   disks: diskStepSchema.optional(),
   array: arrayStepSchema.optional(),
   recoverDisk: z.strictObject({ resource: name, by: name }).optional(),

@@ -120,6 +120,10 @@ const stepHandlers: StepHandlers = {
   recoverDisk: (step) => [{ type: 'replaceDiskResource', ...step }],
   stopCheck: (node) => [{ type: 'stopVolumeCheck', node }],
   nlb: (step, { plan, world }) => nlbStepToCommands(step, plan, world),
+  router: (action) => [{ type: 'changeRouterArp', action }],
+  iis: ({ node, server, hostHeaders }) => [
+    { type: 'setIisHostHeaders', node, hostHeaders, ...omitUndefined({ server }) },
+  ],
   create: createCommands,
   removeEvs: (evs, { world }) => [{ type: 'removeVirtualServer', resource: attendantName(world, evs) }],
   upgradeEvs(servers, { world }) {

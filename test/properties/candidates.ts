@@ -19,6 +19,7 @@ import { exchangeCommandGenerators } from './exchange-candidates.ts';
 import { commandTypesByFamily } from './families.ts';
 import { goExchangeCommandGenerators } from './goexchange-candidates.ts';
 import { iscsiCommandGenerators } from './iscsi-candidates.ts';
+import { nameAndSoftwareCommandGenerators } from './name-and-software-candidates.ts';
 import { nlbCommandGenerators } from './nlb-candidates.ts';
 import { organizationCommandGenerators } from './organization-candidates.ts';
 import { partCommandGenerators } from './part-candidates.ts';
@@ -140,6 +141,7 @@ function credentials(world: World): { readonly account: string; readonly passwor
 const generators: { readonly [T in CommandType]: CommandGenerator } = {
   ...accountCommandGenerators,
   ...diskCommandGenerators,
+  ...nameAndSoftwareCommandGenerators,
   ...databaseCommandGenerators,
   ...exchangeCommandGenerators,
   ...nlbCommandGenerators,

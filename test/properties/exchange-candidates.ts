@@ -1,7 +1,7 @@
 import {
   type Command,
   exchangePrerequisiteComponents,
-  pop3AndImap4Services,
+  exchangeServices,
   rows,
   serviceStartTypes,
   type World,
@@ -28,7 +28,7 @@ export const exchangeCommandGenerators = {
     each(nodeNames(world), (node) => ({
       type: 'setServiceStartType',
       node,
-      service: pickFrom(pop3AndImap4Services, pick),
+      service: pickFrom(exchangeServices, pick),
       startType: pickFrom(serviceStartTypes, Math.trunc(pick / 2)),
     })),
   prepareForest: (world) => each(nodeNames(world), (node) => ({ type: 'prepareForest', node })),

@@ -69,7 +69,7 @@ describe('scenario file validation', () => {
 
   it('lists the valid keys of a node definition', () => {
     expect(parseFile(oneCase('      - wait: 1s\n', 'nodes: [{ name: A, vendor: X }]'))).toMatchObject({
-      error: [{ code: 'key.unknown', params: { known: 'name, state, components, hardware' } }],
+      error: [{ code: 'key.unknown', params: { known: 'name, state, components, hardware, software' } }],
     });
   });
 

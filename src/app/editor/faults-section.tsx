@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import { faultSpecs } from '#domain';
 import {
   faultKinds,
   getFaultTargetFormFields,
@@ -25,8 +26,9 @@ const targets = getFaultTargetFormFields();
 const conditions = getObjectiveFormFields();
 
 /** Returns the target for a fault that affects only one type of resource or device. */
-function findSpecificTarget(kind: string, { directory }: LevelFileInput): Fault['target'] | undefined {
-  if (kind === 'objectDeleted') return { kind: 'resource', resource: 'EVS1 Network Name' };
+function findSpecificTarget(kind: Fault['kind'], { directory }: LevelFileInput): Fault['target'] | undefined {
+  if (faultSpecs[kind].resourceType === 'Network Name')
+    return { kind: 'resource', resource: 'EVS1 Network Name' };
   return kind === 'controllerRestart' ? { kind: 'device', device: directory.controller } : undefined;
 }
 

@@ -3,6 +3,7 @@ import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import { listActiveNlbHostIds } from './hosts.ts';
+import { areHostsSeparated } from './lan.ts';
 import type { NlbCluster, NlbHost, NlbHostPort, NlbHostState } from './world.ts';
 
 /** A host is considered failed after it misses five heartbeats, sent one second apart (B-3, B-4). */
@@ -49,6 +50,18 @@ function settleHosts(tx: Tx, nlb: NlbCluster): void {
   if (hosts.some((host, index) => host !== nlb.hosts[index])) patchNlb(tx, { hosts });
 }
 
+/** Starts convergence when a partition splits the hosts, and when the separate clusters meet again (J-16). */
+function settlePartition(tx: Tx): void {
+  const { world } = tx;
+  const { nlb } = world;
+  if (nlb === undefined || !tx.changedAround()) return;
+  const isSplit = nlb.map.some((a) => nlb.map.some((b) => areHostsSeparated(world, nlb, a, b)));
+  if (isSplit === (nlb.isSplit ?? false)) return;
+  patchNlb(tx, { isSplit });
+  if (!isSplit) tx.emit('nlb.partitionEnded', nlb.name, { nlb: nlb.name }, 'warning');
+  startConvergence(tx);
+}
+
 /**
  * Starts convergence if the set of active hosts has changed: immediately after an administrative change, or
  * after five missed heartbeats if a host is unreachable. Also resets the state of restarted hosts.
@@ -56,6 +69,7 @@ function settleHosts(tx: Tx, nlb: NlbCluster): void {
 export function convergeOnNlbMembershipChange(tx: Tx): void {
   if (tx.world.nlb === undefined) return;
   settleHosts(tx, tx.world.nlb);
+  settlePartition(tx);
   const { nlb } = tx.world;
   if (nlb === undefined || nlb.phase === 'missing') return;
   const live = listActiveNlbHostIds(tx.world, nlb);
@@ -109,7 +123,10 @@ export function handleNlbTimer(tx: Tx, event: QueuedEvent): void {
   else if (!isMismatched(nlb, live)) {
     const map = nlb.aim.filter((node) => live.includes(node));
     patchNlb(tx, { map, aim: map, phase: 'converged' });
-    const members = map.map((node) => tx.get('node', node).name).join(', ');
-    tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: map.length, members });
+    const sides = map.map((a) => map.filter((b) => !areHostsSeparated(tx.world, nlb, a, b)));
+    for (const side of map.length === 0 ? [map] : sides.filter(([first], index) => first === map[index])) {
+      const members = side.map((node) => tx.get('node', node).name).join(', ');
+      tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: side.length, members });
+    }
   }
 }

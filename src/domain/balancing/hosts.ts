@@ -1,8 +1,10 @@
 import type { NodeId } from '../core/ids.ts';
+import { type BrowserLocation, browserLocations } from '../core/network-environment.ts';
 import { findNodeByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
+import { areHostsSeparated, findLearnedHost, getBrowserShare, resolvesClusterAddress } from './lan.ts';
 import type { NlbCluster, NlbHost, NlbHostAction, NlbHostPort, NlbPortAction, NlbPortRule } from './world.ts';
 
 /** The port rule that a new NLB cluster starts with (B-15). */
@@ -133,7 +135,9 @@ const totalWeight = (shares: readonly PortShare[]): number =>
  * host is unreachable or is not accepting new connections (B-24).
  */
 export function hostTrafficShare(world: World, nlb: NlbCluster, host: NlbHost, port: number): number {
-  const shares = trafficSharesForPort(nlb, port);
+  // Each side of a partition forms a cluster of its own (J-16).
+  const map = nlb.map.filter((other) => !areHostsSeparated(world, nlb, host.node, other));
+  const shares = trafficSharesForPort({ ...nlb, map }, port);
   const own = shares.filter(({ node }) => node === host.node);
   const acceptsConnections = host.state === 'started' && isHostReachable(world, host);
   return acceptsConnections && own.length > 0 ? totalWeight(own) / totalWeight(shares) : 0;
@@ -158,17 +162,26 @@ export const OWA_PORT = 443;
 
 /**
  * Returns the fraction of Outlook Web Access connections that fail, as `lost` divided by `of`. All
- * connections fail if no host responds (B-8, B-23).
+ * connections fail if no host responds (B-8, B-23), and so do those from a location that cannot
+ * resolve the cluster's MAC address (J-7, J-10). `from` selects one location.
  */
-export function failedOwaConnectionFraction(world: World): { readonly lost: number; readonly of: number } {
+export function failedOwaConnectionFraction(
+  world: World,
+  from?: BrowserLocation,
+): { readonly lost: number; readonly of: number } {
   const { nlb } = world;
   const shares = nlb === undefined ? [] : trafficSharesForPort(nlb, OWA_PORT);
   if (nlb === undefined || shares.length === 0) return { lost: 1, of: 1 };
-  const responding = nlb.hosts.filter((host) => canServeOwa(world, host));
-  return {
-    lost: totalWeight(shares.filter(({ node }) => responding.every((host) => host.node !== node))),
-    of: totalWeight(shares),
-  };
+  const learned = findLearnedHost(world, nlb);
+  const responding = nlb.hosts.filter(
+    (host) => canServeOwa(world, host) && host.node === (learned ?? host.node),
+  );
+  const served = totalWeight(shares.filter(({ node }) => responding.some((host) => host.node === node)));
+  const locations = from === undefined ? browserLocations : [from];
+  const sumShares = (list: readonly BrowserLocation[]) =>
+    list.reduce((sum, one) => sum + getBrowserShare(world, one), 0);
+  const of = totalWeight(shares) * Math.max(1, sumShares(locations));
+  return { lost: of - served * sumShares(locations.filter((one) => resolvesClusterAddress(nlb, one))), of };
 }
 
 /** Finds an NLB host by its computer name. */

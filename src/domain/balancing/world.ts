@@ -1,4 +1,5 @@
 import type { NicId, NodeId } from '../core/ids.ts';
+import type { BrowserLocation } from '../core/network-environment.ts';
 import type { BoundAddress } from '../windows/world.ts';
 
 /** The cluster operation mode, which determines how hosts share the cluster address (B-18). */
@@ -76,4 +77,10 @@ export interface NlbCluster {
   readonly aim: readonly NodeId[];
   /** `missing` means that a host has missed heartbeats but has not timed out yet (B-3, B-4). */
   readonly phase: 'converged' | 'missing' | 'converging';
+  /** Whether a network partition has split the hosts into separate clusters (J-16). */
+  readonly isSplit?: boolean;
+  /** The mode whose MAC address the router's static ARP entry holds, if it has one (J-7). */
+  readonly staticArp?: NlbMode;
+  /** The earlier mode whose MAC address the subnet's clients or the router still have cached (J-10). */
+  readonly arpCaches?: Readonly<Partial<Record<BrowserLocation, NlbMode>>>;
 }

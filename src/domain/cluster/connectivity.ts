@@ -1,5 +1,6 @@
 import { chartStatePath } from '../core/charts.ts';
 import type { NetworkId, NodeId } from '../core/ids.ts';
+import { areSeparated, isBlockedByFirewall } from '../core/network-environment.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';
@@ -50,15 +51,10 @@ export function isSplitByInjectedPartition(
   b: NodeId,
   { subnet }: Pick<ClusterNetwork, 'subnet'>,
 ): boolean {
-  return world.surroundings.cuts.some((cut) => {
-    if (cut.subnet !== subnet) return false;
-    const sideA = cut.between.findIndex((side) => side.includes(a));
-    const sideB = cut.between.findIndex((side) => side.includes(b));
-    return sideA >= 0 && sideB >= 0 && sideA !== sideB;
-  });
+  return world.surroundings.cuts.some((cut) => cut.subnet === subnet && areSeparated(cut, a, b));
 }
 
-/** Whether two nodes can communicate over the given network. */
+/** Whether two nodes can exchange heartbeats over the given network. */
 export function canReachOverNetwork(world: World, a: NodeId, b: NodeId, network: ClusterNetwork): boolean {
   const nicA = findNicOnNetwork(world, a, network);
   const nicB = findNicOnNetwork(world, b, network);
@@ -66,6 +62,7 @@ export function canReachOverNetwork(world: World, a: NodeId, b: NodeId, network:
     nicA !== undefined &&
     nicB !== undefined &&
     !isSplitByInjectedPartition(world, a, b, network) &&
+    !isBlockedByFirewall(world.surroundings, 'heartbeat', a, b) &&
     nicsReachEachOther(world, nicA, nicB)
   );
 }
@@ -135,6 +132,13 @@ export function quorumOwner(world: World): NodeId | null {
   return (world.charts.quorum?.context.owner ?? null) as NodeId | null;
 }
 
+/** Whether the node gets a reply when it pings an external host (W-17, K-21). */
+function passesEchoTest(world: World, nic: Nic): boolean {
+  const { firewall } = world.surroundings;
+  const isBlocked = firewall?.blocks.includes('ping') === true && firewall.between.flat().includes(nic.node);
+  return !isBlocked && isNicReachableByUsers(world, nic);
+}
+
 /** Computes the state that the cluster's checks would assign to an interface now (W-12 to W-19). */
 export function diagnoseInterface(
   world: World,
@@ -157,7 +161,7 @@ export function diagnoseInterface(
   );
   if (peers.length === 0) return { verdict: linked ? 'up' : 'failed', mediaLost };
   if (reached.length === peers.length) return { verdict: 'up', mediaLost };
-  const alive = reached.length > 0 || (linked && isNicReachableByUsers(world, nic)); // W-17: the echo test
+  const alive = reached.length > 0 || (linked && passesEchoTest(world, nic)); // W-17: the echo test
   const healthyUnreachedPeers = peers.filter(
     (other) => !reached.includes(other) && hasConnectivity(world, other, peers, network),
   );
@@ -175,7 +179,7 @@ function hasConnectivity(
   const nic = findNicOnNetwork(world, node, network);
   if (nic === undefined || !isNodeOperational(world, node)) return false;
   return (
-    isNicReachableByUsers(world, nic) ||
+    passesEchoTest(world, nic) ||
     others.some((third) => third !== node && canReachOverNetwork(world, node, third, network))
   );
 }

@@ -2,6 +2,7 @@ import type { ServerRole } from '../windows/directory-roles.ts';
 import type { DatabaseEventDataByType } from './database-event-types.ts';
 import type { DirectoryEventDataByType } from './directory-event-types.ts';
 import type { DiskEventDataByType } from './disk-event-types.ts';
+import type { NameAndSoftwareEventDataByType } from './name-and-software-event-types.ts';
 
 /**
  * Maps each event type to its payload. Payloads use names instead of IDs because they appear in messages.
@@ -9,6 +10,7 @@ import type { DiskEventDataByType } from './disk-event-types.ts';
  */
 export interface DomainEventDataByType
   extends DatabaseEventDataByType,
+    NameAndSoftwareEventDataByType,
     DiskEventDataByType,
     DirectoryEventDataByType {
   'cable.connected': { from: string; to: string; cableKind: string };

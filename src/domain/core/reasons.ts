@@ -2,6 +2,7 @@ import { databaseReasonCodes } from './database-reasons.ts';
 import { directoryReasonCodes } from './directory-reasons.ts';
 import { exchangeUpdateReasonCodes } from './exchange-update-reasons.ts';
 import { goExchangeReasonCodes } from './goexchange-reasons.ts';
+import { nameAndSoftwareReasonCodes } from './name-and-software-reasons.ts';
 import { storageReasonCodes } from './storage-reasons.ts';
 
 /**
@@ -330,6 +331,7 @@ export const reasonCodes = [
   'exchange.alreadyDelegated',
   ...storageReasonCodes,
   ...databaseReasonCodes,
+  ...nameAndSoftwareReasonCodes,
   ...directoryReasonCodes,
   ...exchangeUpdateReasonCodes,
   ...goExchangeReasonCodes,

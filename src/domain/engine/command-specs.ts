@@ -137,6 +137,7 @@ import { removeCard } from './commands/remove-card.ts';
 import { removeDevice } from './commands/remove-device.ts';
 import { directoryCommands } from './directory-commands.ts';
 import { diskCommands } from './disk-commands.ts';
+import { nameAndSoftwareCommands } from './name-and-software-commands.ts';
 
 /** All engine commands, in the order in which a trainee first encounters them. */
 export const commandSpecs = {
@@ -164,6 +165,7 @@ export const commandSpecs = {
   teamAdapters,
   dissolveTeam,
   ...diskCommands,
+  ...nameAndSoftwareCommands,
   setRegistryValue,
   shutDownComputer,
   restartComputer,

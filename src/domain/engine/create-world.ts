@@ -42,7 +42,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
     charts: {},
     queue: [],
     directory: setup.directory,
-    surroundings: emptyNetworkFaultState,
+    surroundings: { ...emptyNetworkFaultState, ...setup.webAccess },
     cluster: null,
     mailUsers: setup.mailUsers,
     mailboxes: setup.mailboxes ?? {},

@@ -8,6 +8,7 @@ import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { settleBlockedUpgrades } from '../exchange/commands/upgrade-virtual-server.ts';
+import { settleComplaints } from '../exchange/complaints.ts';
 import { settleDatabases } from '../exchange/databases/settle-databases.ts';
 import { trackDirectoryOutages } from '../exchange/directory-outage.ts';
 import { runRecipientUpdateService } from '../exchange/recipient-updates.ts';
@@ -44,6 +45,7 @@ export function settleDerivedState(tx: Tx): void {
   settleBlockedUpgrades(tx);
   settleGoExchange(tx);
   settleDatabases(tx);
+  settleComplaints(tx);
   settleLedger(tx);
   settleGoal(tx);
 }

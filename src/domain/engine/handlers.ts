@@ -1,5 +1,6 @@
 import type { QueuedEvent } from '#kernel';
 import { handleNlbTimer } from '../balancing/convergence.ts';
+import { expireArpCache } from '../balancing/lan.ts';
 import { finishAddNode } from '../cluster/commands/add-node.ts';
 import { finishBackUpNode } from '../cluster/commands/back-up-node.ts';
 import { finishCreateCluster } from '../cluster/commands/create-cluster.ts';
@@ -11,10 +12,11 @@ import { failOverOrphanedGroup, orphanedGroups } from '../cluster/groups/failove
 import { startGroupsOnNodeUp } from '../cluster/membership/cluster-service-actions.ts';
 import { canAccessQuorum } from '../cluster/membership/quorum-actions.ts';
 import { quorumKind } from '../cluster/membership/quorum-kind.ts';
+import { handleDnsTimer } from '../cluster/resources/name-registration.ts';
 import { finishVolumeCheck } from '../cluster/resources/volume-checks.ts';
 import { isRunningAsClusterMember } from '../cluster/states.ts';
 import { assertDefined } from '../core/checks.ts';
-import type { DeviceId, FaultId, GroupId, JobId, NodeId } from '../core/ids.ts';
+import type { DeviceId, EvsId, FaultId, GroupId, JobId, NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { finishInstallExchange } from '../exchange/commands/install-exchange.ts';
 import { finishInstallExchangeServicePack } from '../exchange/commands/install-exchange-service-pack.ts';
@@ -29,6 +31,7 @@ import { finishMergeMailboxes } from '../exchange/databases/mailbox-merges.ts';
 import { finishRestoreStore } from '../exchange/databases/restores.ts';
 import { handleDatabaseTimer } from '../exchange/databases/settle-databases.ts';
 import { tickDirectoryOutage } from '../exchange/directory-outage.ts';
+import { discardIisHostHeaders } from '../exchange/host-headers.ts';
 import { advanceMailboxMove, finishMoveMailboxes } from '../exchange/mailbox-moves.ts';
 import { finishMoveReplicas } from '../exchange/role-changes.ts';
 import { handleGoExchangeTimer } from '../goexchange/settle-goexchange.ts';
@@ -143,6 +146,9 @@ export const queuedEventHandlers: Readonly<Record<string, Handler>> = {
   directory: tickDirectoryOutage,
   controllers: (tx, event) => finishControllerRestart(tx, event.device as DeviceId),
   policy: handlePolicyTimer,
+  dns: handleDnsTimer,
+  arp: expireArpCache,
+  iis: (tx, event) => discardIisHostHeaders(tx, event.evs as EvsId),
   loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
   nlb: handleNlbTimer,
   databases: handleDatabaseTimer,

@@ -1,3 +1,4 @@
+import type { NetworkEnvironment } from '../core/network-environment.ts';
 import type { TimingProfile } from '../core/timing.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
 import type { InitialMailboxLayout } from '../exchange/world.ts';
@@ -52,6 +53,8 @@ export interface WorldSetup {
   readonly clients?: ClientShares;
   /** Names of the front-end servers (B-29). */
   readonly frontEnds?: readonly string[];
+  /** How browsers reach Outlook Web Access (I-45, J-2, J-7). */
+  readonly webAccess?: Pick<NetworkEnvironment, 'owaName' | 'usersFrom' | 'nlbPlug'>;
   readonly objectives: readonly Omit<Objective, 'metAt'>[];
   readonly deadlineMs: number;
   readonly faults: readonly Omit<PlannedFault, 'state' | 'strikesAt' | 'hit'>[];

@@ -2,6 +2,7 @@ import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { EMPTY_MAILBOX_WEIGHT_PERCENT } from './client-kinds.ts';
+import { countDisconnectedUsers, countMisdirectedUsers } from './client-problems.ts';
 import {
   type ClientUserCounts,
   computeClientUserCounts,
@@ -15,15 +16,18 @@ import { mailServiceState } from './mail-state.ts';
 import { countDismountedMailboxes, countMailboxesInTransit } from './stores.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
+const countUsersUnableToConnect = (world: World, evs: ExchangeVirtualServer): number =>
+  countUsersUnableToLogOn(evs) + countMisdirectedUsers(world, evs) + countDisconnectedUsers(world, evs);
+
 /**
  * Counts the unavailable mailboxes of an EVS. All are unavailable if the EVS is down or its disk I/O is
  * stalled (T-16). Otherwise, the count covers dismounted stores (F-19, L-6), mailboxes in transit, and users
- * who cannot log on without a domain controller (O-53).
+ * who cannot log on, find the server or stay connected (O-53, I-15, K-47).
  */
 export function countUnavailableMailboxes(world: World, row: ExchangeVirtualServer): number {
   if (mailServiceState(world, row.id) === 'down' || isDiskIoStalled(world, row)) return row.users;
   const missing = countDismountedMailboxes(world, row) + countMailboxesInTransit(world, row);
-  return Math.min(row.users, missing + countUsersUnableToLogOn(row));
+  return Math.min(row.users, missing + countUsersUnableToConnect(world, row));
 }
 
 /** Returns the total and currently affected users of an EVS for each client kind. */
@@ -59,7 +63,7 @@ export function isAffectedOnlyByMailboxMoves(world: World, evs: EvsId): boolean 
   return (
     countMailboxesInTransit(world, row) > 0 &&
     countDismountedMailboxes(world, row) === 0 &&
-    countUsersUnableToLogOn(row) === 0
+    countUsersUnableToConnect(world, row) === 0
   );
 }
 

@@ -3,6 +3,7 @@ import { listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { ResourceTypeName } from '../cluster/world.ts';
 import type { EvsId } from '../core/ids.ts';
+import type { BrowserLocation } from '../core/network-environment.ts';
 import type { World } from '../core/world.ts';
 import { meetsSslRequirement } from './certificates.ts';
 import {
@@ -14,6 +15,7 @@ import {
 } from './client-kinds.ts';
 import type { ClientKind, ClientShares } from './client-shares.ts';
 import { isMailAwaitingDirectoryLookup } from './directory-outage.ts';
+import { answersToOwaName } from './host-headers.ts';
 import { mailServiceState } from './mail-state.ts';
 
 /** User counts for one client kind on an EVS. */
@@ -51,32 +53,35 @@ export function isProtocolAvailable(world: World, evs: EvsId, type: ResourceType
   );
 }
 
-/** Whether the SSL setting allows this client to connect (E-75). It affects only Outlook Web Access. */
-function sslAllowsClient(world: World, evs: EvsId, client: ClientKind): boolean {
+/** Whether the SSL setting and the host headers let this client connect. They affect only browsers (E-75, I-45). */
+function siteAcceptsClient(world: World, evs: EvsId, client: ClientKind): boolean {
   const row = world.entities.evs[evs];
-  return client !== 'owa' || row === undefined || meetsSslRequirement(world, row);
+  return (
+    client !== 'owa' || row === undefined || (meetsSslRequirement(world, row) && answersToOwaName(world, row))
+  );
 }
 
 /**
  * Returns the total and affected users of an EVS for each client kind. `missing` is the number of mailboxes
  * that no client can access, which is all of them if the EVS is down. If the level defines no client mix,
- * everyone uses Outlook.
+ * everyone uses Outlook. With `from`, all browsers are counted as if they were in that location.
  */
 export function computeClientUserCounts(
   world: World,
   evs: EvsId,
   missing: number,
+  from?: BrowserLocation,
 ): readonly ClientUserCounts[] {
   const users = world.entities.evs[evs]?.users ?? 0;
   return splitUsersByClient(world.clients ?? { outlook: 1 }, users).map(([client, count]) => {
     const instance = resourceTypeByClient[client];
     const isBlocked =
       instance !== null &&
-      !(isProtocolAvailable(world, evs, instance) && sslAllowsClient(world, evs, client));
+      !(isProtocolAvailable(world, evs, instance) && siteAcceptsClient(world, evs, client));
     const without = isBlocked ? count : Math.ceil((count * missing) / Math.max(1, users));
     if (client !== 'owa' || world.frontEnds === undefined) return { client, users: count, without };
     // Add the users whose connections are routed to an unavailable front-end server.
-    const { lost, of } = failedOwaConnectionFraction(world);
+    const { lost, of } = failedOwaConnectionFraction(world, from);
     return { client, users: count, without: without + Math.ceil(((count - without) * lost) / of) };
   });
 }

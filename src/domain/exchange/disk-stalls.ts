@@ -40,11 +40,16 @@ export function isDiskIoStalled(world: World, evs: ExchangeVirtualServer): boole
   });
 }
 
+const hasDisabledCache = memoizeByIdentity((table: object): boolean =>
+  (Object.values(table) as Device[]).some(({ cacheDisabled }) => cacheDisabled === true),
+);
+
 /** Whether one of the EVS's disks is on an array whose write cache is off, which slows the server down (H-40). */
 export function isDiskIoSlow(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
   return (
     group !== undefined &&
+    hasDisabledCache(world.entities.device) &&
     listGroupResources(world, group).some(({ parameters }) => {
       const array = world.entities.disk[parameters.disk ?? 'disk:']?.array;
       return array !== undefined && world.entities.device[array]?.cacheDisabled === true;

@@ -6,6 +6,7 @@ import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { findEvsInGroup } from './exchange-resources.ts';
 import { protocolForResourceType, protocolResource, protocolSettings } from './exchange-servers.ts';
+import { discardIisHostHeaders } from './host-headers.ts';
 import { isOnSharedDisk } from './stores.ts';
 import type { ExchangeVirtualServer, MailProtocol } from './world.ts';
 
@@ -38,6 +39,14 @@ export function findProtocolLogNode(
   const resource = protocolResource(world, evs, protocol);
   const isOnline = resource !== undefined && resourceState(world, resource.id) === 'Online';
   return isOnline ? world.entities.group[evs.group]?.owner : undefined;
+}
+
+/** Applies the effects of a protocol virtual server's start (E-73, I-46). */
+export function handleProtocolStarted(tx: Tx, resource: Resource, group: Group): void {
+  const evs = findEvsInGroup(tx.world, group);
+  if (evs !== undefined && protocolForResourceType(resource.resourceType) === 'http')
+    discardIisHostHeaders(tx, evs.id);
+  recordProtocolLoggingNode(tx, resource, group);
 }
 
 /**

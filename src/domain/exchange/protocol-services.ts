@@ -1,5 +1,5 @@
 import type { ResourceTypeName } from '../cluster/world.ts';
-import type { ComputerNode, ProtocolService, ServiceStartType } from '../windows/world.ts';
+import type { ComputerNode, ExchangeService, ProtocolService, ServiceStartType } from '../windows/world.ts';
 
 /** The services that Exchange Setup leaves disabled, so that an administrator must enable them (E-23). */
 export const pop3AndImap4Services = ['POP3Svc', 'IMAP4Svc'] as const satisfies readonly ProtocolService[];
@@ -11,23 +11,51 @@ export const serviceStartTypes = [
   'disabled',
 ] as const satisfies readonly ServiceStartType[];
 
-/** The Windows service that hosts each resource type. */
-const serviceByResourceType: Readonly<Partial<Record<ResourceTypeName, ProtocolService>>> = {
-  'Microsoft Exchange POP3 Server Instance': 'POP3Svc',
-  'Microsoft Exchange IMAP4 Server Instance': 'IMAP4Svc',
+/** Each service's startup type after Exchange Setup on a cluster node (E-6, E-23). */
+const defaultStartTypes: Readonly<Record<ExchangeService, ServiceStartType>> = {
+  POP3Svc: 'disabled',
+  IMAP4Svc: 'disabled',
+  MSExchangeSA: 'manual',
+  MSExchangeIS: 'manual',
+  MSExchangeMTA: 'manual',
+  MSExchangeES: 'manual',
+  MSExchangeMGMT: 'automatic',
+  RESvc: 'manual',
+  MSSEARCH: 'manual',
+  SMTPSVC: 'manual',
+  W3SVC: 'manual',
 };
 
-/** Returns a service's startup type on a node. The default is `disabled` (E-23). */
-export function startTypeOf(node: ComputerNode, service: ProtocolService): ServiceStartType {
-  return node.startTypes?.[service] ?? 'disabled';
+/** The services whose startup type can be changed once Exchange is installed (K-36). */
+export const exchangeServices = Object.keys(defaultStartTypes) as [ExchangeService, ...ExchangeService[]];
+
+/** The Windows service that hosts each resource type. */
+const serviceByResourceType: Readonly<Partial<Record<ResourceTypeName, ExchangeService>>> = {
+  'Microsoft Exchange POP3 Server Instance': 'POP3Svc',
+  'Microsoft Exchange IMAP4 Server Instance': 'IMAP4Svc',
+  'Microsoft Exchange System Attendant': 'MSExchangeSA',
+  'Microsoft Exchange Information Store': 'MSExchangeIS',
+  'Microsoft Exchange Message Transfer Agent': 'MSExchangeMTA',
+  'Microsoft Exchange Routing Service': 'RESvc',
+  'Microsoft Search Service Instance': 'MSSEARCH',
+  'Microsoft Exchange SMTP Server Instance': 'SMTPSVC',
+  'Microsoft Exchange HTTP Server Instance': 'W3SVC',
+};
+
+/** Returns a service's startup type on a cluster node. */
+export function startTypeOf(node: ComputerNode, service: ExchangeService): ServiceStartType {
+  return node.startTypes?.[service] ?? defaultStartTypes[service];
 }
+
+/** Returns the Windows service for an Exchange resource type, or undefined for any other type. */
+export const findResourceService = (resourceType: ResourceTypeName): ExchangeService | undefined =>
+  serviceByResourceType[resourceType];
 
 /** Returns the Windows service for a POP3 or IMAP4 resource type, or undefined for any other type. */
-export function findProtocolService(resourceType: ResourceTypeName): ProtocolService | undefined {
-  return serviceByResourceType[resourceType];
-}
+export const findProtocolService = (resourceType: ResourceTypeName): ProtocolService | undefined =>
+  pop3AndImap4Services.find((service) => service === serviceByResourceType[resourceType]);
 
-/** Whether a disabled service prevents resources of this type from coming online on the node (E-23). */
+/** Whether a disabled service prevents resources of this type from coming online on the node (E-23, K-36). */
 export function isResourceServiceDisabled(node: ComputerNode, resourceType: ResourceTypeName): boolean {
   const service = serviceByResourceType[resourceType];
   return service !== undefined && startTypeOf(node, service) === 'disabled';

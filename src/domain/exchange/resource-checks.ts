@@ -2,7 +2,7 @@ import { listClusterNodes } from '../cluster/members.ts';
 import { resourceState } from '../cluster/states.ts';
 import type { Resource } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
-import { rows } from '../core/tables.ts';
+import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { hasExchangeGroupToken } from '../windows/directory/exchange-groups.ts';
 import { isLetterTakenLocally } from '../windows/volumes.ts';
@@ -11,17 +11,24 @@ import { findEvsInGroup } from './exchange-resources.ts';
 import { findExchangeVersionMismatch } from './exchange-upgrade.ts';
 import { hasBindingConflict } from './protocol-bindings.ts';
 import { isResourceServiceDisabled } from './protocol-services.ts';
+import type { ExchangeVirtualServer } from './world.ts';
 
-function exchangeProblem(world: World, _resource: Resource, owner: NodeId): string | null {
-  return world.entities.node[owner]?.exchange == null ? 'exchangeMissing' : null; // E-66
-}
-
-/** Checks POP3 and IMAP4: the listener checks must pass, and the Windows service must be enabled (E-23). */
-function protocolProblem(world: World, resource: Resource, owner: NodeId): string | null {
+/** Checks that Exchange is installed (E-66) and that the resource's service is not disabled (E-23, K-36). */
+function exchangeProblem(world: World, { resourceType }: Resource, owner: NodeId): string | null {
   const node = world.entities.node[owner];
-  const disabled = node !== undefined && isResourceServiceDisabled(node, resource.resourceType);
-  return listenerProblem(world, resource, owner) ?? (disabled ? 'serviceDisabled' : null);
+  if (node?.exchange == null) return 'exchangeMissing';
+  return isResourceServiceDisabled(node, resourceType) ? 'serviceDisabled' : null;
 }
+
+/** Whether the server's network name has been changed, so that Active Directory does not know it (I-42). */
+const isRenamed = (
+  world: World,
+  { dependsOn }: Resource,
+  evs: ExchangeVirtualServer | undefined,
+): boolean => {
+  const names = dependsOn.flatMap((id) => world.entities.resource[id]?.parameters.networkName ?? []);
+  return evs !== undefined && names.length > 0 && !names.some((name) => sameName(name, evs.name));
+};
 
 /** Checks that Exchange is installed and that no other listener uses the protocol's binding (E-74). */
 function listenerProblem(world: World, resource: Resource, owner: NodeId): string | null {
@@ -52,8 +59,12 @@ function attendantProblem(world: World, resource: Resource, owner: NodeId): stri
       );
     });
   if (hostsAnotherEvs) return 'secondEvsOnNode'; // E-60
+  const evs = findEvsInGroup(world, { id: resource.group });
+  // A running server has cached its domain controllers, but a starting one must look them up (I-27).
+  if (world.surroundings.dnsServerDown === true) return 'directoryUnreachable';
   return (
-    findDirectoryProblem(world, findEvsInGroup(world, { id: resource.group }), owner) ??
+    findDirectoryProblem(world, evs, owner) ??
+    (isRenamed(world, resource, evs) ? 'serverRenamed' : null) ??
     exchangeProblem(world, resource, owner) ??
     (hasExchangeGroupToken(world, owner) ? null : 'notInExchangeGroup') ??
     findExchangeVersionMismatch(world, resource, owner)
@@ -69,6 +80,6 @@ export const exchangeOnlineChecks = {
   'Microsoft Search Service Instance': exchangeProblem,
   'Microsoft Exchange SMTP Server Instance': listenerProblem,
   'Microsoft Exchange HTTP Server Instance': listenerProblem,
-  'Microsoft Exchange POP3 Server Instance': protocolProblem,
-  'Microsoft Exchange IMAP4 Server Instance': protocolProblem,
+  'Microsoft Exchange POP3 Server Instance': listenerProblem,
+  'Microsoft Exchange IMAP4 Server Instance': listenerProblem,
 };

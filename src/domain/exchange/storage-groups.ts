@@ -22,7 +22,10 @@ export function mountStorageGroups(tx: Tx, resource: Resource, group: Group): vo
 }
 
 function mountUpToLimit(tx: Tx, group: Group, evs: ExchangeVirtualServer): void {
-  const capacity = Math.max(0, MAX_STORAGE_GROUPS - countMountedByOthers(tx.world, evs, group.owner));
+  const allowed = Math.max(0, MAX_STORAGE_GROUPS - countMountedByOthers(tx.world, evs, group.owner));
+  // Fragmented memory has no room for the last storage group (F2-31).
+  const isFragmented = isMemoryFragmented(tx.world, evs);
+  const capacity = isFragmented ? Math.min(allowed, evs.storageGroups.length - 1) : allowed;
   const isSame = evs.storageGroups.every(({ surplus }, index) => (surplus === true) === index >= capacity);
   if (!isSame) {
     tx.patch('evs', evs.id, {
@@ -34,8 +37,14 @@ function mountUpToLimit(tx: Tx, group: Group, evs: ExchangeVirtualServer): void 
   const surplusGroups = Math.max(0, evs.storageGroups.length - capacity);
   if (surplusGroups === 0) return;
   const node = tx.world.entities.node[group.owner]?.name ?? '';
-  tx.emit('exchange.groupsNotMounted', evs.id, { evs: evs.name, node, groups: surplusGroups }, 'error');
+  if (capacity < allowed)
+    tx.emit('store.outOfMemory', evs.id, { evs: evs.name, group: group.name, node }, 'error');
+  else tx.emit('exchange.groupsNotMounted', evs.id, { evs: evs.name, node, groups: surplusGroups }, 'error');
 }
+
+/** Whether the store's virtual memory on the EVS's current node is fragmented (F2-31). */
+export const isMemoryFragmented = ({ entities }: World, evs: ExchangeVirtualServer): boolean =>
+  entities.node[entities.group[evs.group]?.owner ?? 'node:']?.memoryFragmented === true;
 
 /** Whether the node that owns the EVS can mount another storage group (L-5). */
 export function canMountAnotherStorageGroup(world: World, evs: ExchangeVirtualServer): boolean {

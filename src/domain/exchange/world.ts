@@ -78,6 +78,10 @@ export interface ProtocolSettings {
   readonly logDirectory?: string;
   /** Whether browsers must use SSL, which requires a certificate on each node (E-75). */
   readonly requireSsl?: boolean;
+  /** The names besides the EVS's own to which its Web site answers (I-45). */
+  readonly hostHeaders?: readonly string[];
+  /** Host headers that were set in IIS. They apply until Active Directory overwrites them (I-46). */
+  readonly iisHostHeaders?: readonly string[];
   /** The node on which the log was last written. */
   readonly loggedOn?: NodeId;
 }
@@ -122,6 +126,8 @@ export interface ExchangeVirtualServer extends ServerDatabaseFields {
    * is no directory outage.
    */
   readonly directoryAway?: { readonly minutes: number };
+  /** The symptoms that users notice although the server is up, if any. */
+  readonly complaints?: readonly Complaint[];
   /** The domain controllers entered on the Directory Access tab. Absent for automatic discovery (O-48). */
   readonly directoryServers?: readonly DeviceId[];
   /**
@@ -130,3 +136,6 @@ export interface ExchangeVirtualServer extends ServerDatabaseFields {
    */
   readonly inServiceSince: SimTime | null;
 }
+
+/** A problem that users report while their server is up (F2-26, F2-38, F2-41, F2-52, F2-58). */
+export type Complaint = 'disconnects' | 'serverNotFound' | 'noWebSite' | 'slow';

@@ -91,7 +91,8 @@ function diagnoseBus(
     // A storage array with two cables is in the middle of the bus. Every other device is at an end.
     const isArray = tables.device[port.device]?.deviceKind === 'storageArray';
     const isEnd = !isArray || cabled < 2;
-    if (isScsiTerminationOn(tables, port) !== isEnd) return 'termination';
+    const hasPower = port.needsPowerToTerminate !== true || on.has(port.device);
+    if ((isScsiTerminationOn(tables, port) && hasPower) !== isEnd) return 'termination';
     if (on.has(port.device)) ids.push(scsiIdOf(tables, port));
   }
   return new Set(ids).size < ids.length ? 'scsiId' : null;

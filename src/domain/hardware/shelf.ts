@@ -9,6 +9,7 @@ export interface PartPort {
   /** Overrides the factory default ID of a SCSI port (T-15). */
   readonly scsiId?: number;
   readonly terminated?: boolean;
+  readonly needsPowerToTerminate?: true;
 }
 
 /** A device model on the parts shelf, with the data needed to install it in a rack. */

@@ -65,6 +65,8 @@ export interface Port {
   readonly scsiId?: number;
   /** Whether SCSI termination is enabled (T-15). Defaults to true, the factory setting. */
   readonly terminated?: boolean;
+  /** Set if the controller terminates the bus only while its server is on (T-15). */
+  readonly needsPowerToTerminate?: true;
   /** The IP settings of a storage array's iSCSI port (T-18). Absent for the factory default. */
   readonly portal?: { readonly address: string; readonly mask: string };
 }

@@ -19,6 +19,8 @@ export type ServiceCategory =
    * nonclustered computer.
    */
   | { readonly kind: 'resource'; readonly resourceType: string; readonly outside: StartType }
+  /** The virus scanner, which an administrator can start and stop (K-2). */
+  | { readonly kind: 'scanner' }
   /** Runs only on the node where a Generic Service resource that names it is online. */
   | { readonly kind: 'idle' };
 
@@ -35,7 +37,8 @@ export type ServiceInstallCondition =
   | 'www'
   | 'smtp'
   | 'nntp'
-  | 'exchange';
+  | 'exchange'
+  | 'virusScanner';
 
 export interface ServiceEntry {
   /** The service name, as used by `net start`. */
@@ -140,6 +143,10 @@ export const serviceCatalog = {
   shadowCopy: standard('VSS', idle, 'System32\\vssvc.exe'),
   wmi: standard('winmgmt', windows),
   updates: standard('wuauserv', windows),
+  virusScanner: {
+    ...standard('VirusScanner', { kind: 'scanner' }, 'System32\\vscan.exe'),
+    needs: 'virusScanner',
+  },
   exchangeEvent: {
     ...mail,
     name: 'MSExchangeES',
@@ -213,6 +220,7 @@ const has = (component: WindowsComponent) => (node: ComputerNode) =>
 
 const prerequisiteChecks: Readonly<Record<ServiceInstallCondition, (node: ComputerNode) => boolean>> = {
   nothing: () => true,
+  virusScanner: ({ virusScanner }) => virusScanner === 'running' || virusScanner === 'stopped',
   clusterEdition: (node) => supportsClustering(node.edition),
   webServer: isIisInstalled,
   www: has('www'),

@@ -3,8 +3,8 @@ import type { Resource } from '../cluster/world.ts';
 import { chartStatePath } from '../core/charts.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { pop3AndImap4Services, startTypeOf } from '../exchange/protocol-services.ts';
-import type { ComputerNode, ProtocolService } from '../windows/world.ts';
+import { exchangeServices } from '../exchange/protocol-services.ts';
+import type { ComputerNode, ExchangeService } from '../windows/world.ts';
 import { hasProcess } from './processes.ts';
 import {
   type InstalledService,
@@ -35,7 +35,7 @@ export interface ServiceRow {
   /** The IDs of the installed services that depend on this one. */
   readonly neededBy: readonly ServiceId[];
   /** The service name to pass to `setServiceStartType`, or null if the startup type is read-only. */
-  readonly settable: ProtocolService | null;
+  readonly settable: ExchangeService | null;
   /** Why the service cannot be started or stopped manually, or null if it can. */
   readonly untouchable: ServiceReadOnlyReason | null;
 }
@@ -98,20 +98,15 @@ const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
         : rule.outside === 'automatic'
           ? 'started'
           : 'stopped',
-    startType: (rule, node, name) =>
-      isProtocolService(name)
-        ? startTypeOf(node, name)
-        : isClustered(rule, node) && rule.outside === 'automatic'
-          ? 'manual'
-          : rule.outside,
-    untouchable: (rule, _world, node, name) =>
-      isProtocolService(name)
-        ? startTypeOf(node, name) === 'disabled'
-          ? 'disabled'
-          : 'clustered'
-        : isClustered(rule, node) || rule.outside === 'manual'
-          ? 'clustered'
-          : 'notSimulated',
+    startType: (rule, node) =>
+      isClustered(rule, node) && rule.outside === 'automatic' ? 'manual' : rule.outside,
+    untouchable: (rule, _world, node) =>
+      isClustered(rule, node) || rule.outside !== 'automatic' ? 'clustered' : 'notSimulated',
+  },
+  scanner: {
+    status: (_rule, _world, node) => (node.virusScanner === 'running' ? 'started' : 'stopped'),
+    startType: () => 'automatic',
+    untouchable: () => null,
   },
   idle: {
     status: (_rule, world, node, name) =>
@@ -133,8 +128,7 @@ export function serviceRows(world: World, node: ComputerNode): readonly ServiceR
     id: service.catalogId ?? `application:${service.name}`,
     catalogId: service.catalogId,
     name: service.name,
-    ...evaluateRule(service, world, node),
-    settable: isProtocolService(service.name) ? service.name : null,
+    ...withStartType(node, service.name, evaluateRule(service, world, node)),
     logOn: logOnOf(world, node, service),
     program: service.path,
     dependsOn: findIds(({ catalogId }) => service.dependsOn.some((id) => id === catalogId)),
@@ -142,9 +136,21 @@ export function serviceRows(world: World, node: ComputerNode): readonly ServiceR
   }));
 }
 
-/** Whether the service is POP3 or IMAP4, whose startup type the administrator must change (E-23). */
-function isProtocolService(name: string): name is ProtocolService {
-  return (pop3AndImap4Services as readonly string[]).includes(name);
+/** Applies the startup type that an administrator has chosen for an Exchange service (E-23, K-36). */
+function withStartType(
+  node: ComputerNode,
+  name: string,
+  row: Pick<ServiceRow, 'status' | 'startType' | 'untouchable'>,
+) {
+  const settable = node.exchange === null ? undefined : exchangeServices.find((service) => service === name);
+  if (settable === undefined) return { ...row, settable: null };
+  const startType = node.startTypes?.[settable] ?? row.startType;
+  return {
+    ...row,
+    startType,
+    untouchable: startType === 'disabled' ? 'disabled' : row.untouchable,
+    settable,
+  } as const;
 }
 
 function evaluateRule<K extends RuleKind>(

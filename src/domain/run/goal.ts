@@ -1,5 +1,6 @@
 import type { SimTime } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
+import type { FirewallTraffic } from '../core/network-environment.ts';
 import type { FaultKindRegistry } from './faults/fault-kinds.ts';
 import type { Incident } from './incident/incident.ts';
 import type { Predicate } from './predicate.ts';
@@ -62,7 +63,12 @@ export type FaultTarget =
       readonly writesMb?: number;
     }
   /** A cluster-wide target that needs no name: the quorum, DNS or Active Directory. */
-  | { readonly kind: 'cluster' };
+  | {
+      readonly kind: 'cluster';
+      /** For the `firewall` fault, the groups of nodes that it separates and the traffic that it blocks. */
+      readonly between?: readonly (readonly string[])[];
+      readonly blocks?: readonly FirewallTraffic[];
+    };
 
 /**
  * The trigger for a planned fault or action. When its condition becomes true, a seeded random delay starts.

@@ -69,6 +69,8 @@ export type Predicate =
   | { readonly kind: 'directoryAvailable'; readonly evs: string }
   /** The volume is on an online cluster disk, is not dirty, and has at least the given size (H-1, H-21). */
   | { readonly kind: 'clusterVolumeReady'; readonly letter: string; readonly minSizeMb?: number | undefined }
+  /** Every user of the EVS can work, and none of them notices a problem (F2-26, F2-38, F2-41, F2-58). */
+  | { readonly kind: 'noComplaints'; readonly evs: string }
   /** Monitoring and Status shows the EVS as available (E-72). */
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 

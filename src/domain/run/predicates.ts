@@ -5,7 +5,12 @@ import type { Group } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import { findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
+import {
+  countAffectedEvsUsers,
+  countWeightedAffectedEvsUsers,
+  listScoredEvss,
+} from '../exchange/availability.ts';
+import { listComplaints } from '../exchange/complaints.ts';
 import {
   areBackupsScheduled,
   areStoresBackedUp,
@@ -143,6 +148,12 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     (world, evs) => evs.directoryAway === undefined && mailServiceState(world, evs.id) === 'up',
   ),
   clusterVolumeReady: (world, { letter, minSizeMb }) => isClusterVolumeReady(world, letter, minSizeMb),
+  noComplaints: onServer(
+    (world, evs) =>
+      mailServiceState(world, evs.id) === 'up' &&
+      countAffectedEvsUsers(world, evs.id) === 0 &&
+      listComplaints(world, evs).length === 0,
+  ),
   logSpaceFree: onServer(hasLogSpace),
   redundancyRestored: (world) =>
     listScoredEvss(world).length > 0 &&

@@ -96,6 +96,7 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     wanted: nodes,
   }),
   evsUpgraded: allOrNothing,
+  noComplaints: allOrNothing,
   clusterVolumeReady: allOrNothing,
   kerberosWorking: allOrNothing,
   directoryAvailable: allOrNothing,

@@ -42,6 +42,7 @@ export function isAddressInUse(world: World, address: string, exceptResource?: s
     listDomainControllers(world).some((one) => one.address === address) ||
     world.directory.gateway === address ||
     world.surroundings.foreignAddresses.includes(address) ||
+    world.surroundings.oldServers?.some((server) => server.address === address) === true ||
     rows(world, 'resource').some(
       (other) =>
         other.id !== exceptResource &&

@@ -20,6 +20,7 @@ import { applyGroupPolicy } from './directory/group-policy.ts';
 import { failRunningJobs } from './failed-jobs.ts';
 import { findConflictingNic } from './network.ts';
 import { emitLinkEvent } from './nic-team-changes.ts';
+import { reloadSoftware } from './node-software.ts';
 import type { ComputerNode } from './world.ts';
 
 /** Wraps an effect so that it receives the computer to which the statechart belongs. */
@@ -63,6 +64,7 @@ function handleStarted(tx: Tx, node: ComputerNode, params: Readonly<Record<strin
   const unexpectedShutdown = params.unexpectedShutdown === true;
   applyPendingDomainJoin(tx, node);
   applyPendingServicePack(tx, node.id);
+  reloadSoftware(tx, node.id);
   renewComputerToken(tx, node.id);
   applyGroupPolicy(tx, node.id);
   awaitLogon(tx, node);

@@ -50,7 +50,7 @@ export interface ComputerNode {
   /** Exchange Setup answer files on the local disk, if any. */
   readonly answerFiles?: readonly AnswerFile[];
   /** Manually changed startup types of Exchange services. Others keep their Setup defaults (E-23). */
-  readonly startTypes?: Readonly<Partial<Record<ProtocolService, ServiceStartType>>>;
+  readonly startTypes?: Readonly<Partial<Record<ExchangeService, ServiceStartType>>>;
   /** Set if the default website has an SSL certificate (E-75). */
   readonly webCertificate?: true;
   /** The connection binding order (W-37). Defaults to port order. */
@@ -80,6 +80,12 @@ export interface ComputerNode {
   readonly backups?: readonly BackupSet[];
   /** The iSCSI initiator configuration. Absent until a target portal is added (T-18). */
   readonly iscsi?: IscsiInitiator;
+  /** A virus scanner that is not cluster-aware. Its filter driver is loaded in every state (K-1, K-2). */
+  readonly virusScanner?: 'running' | 'stopped' | 'uninstalled';
+  /** Set if an administrator has turned off TCP offloading, which takes effect at the next restart (K-47). */
+  readonly offloading?: 'offAfterRestart' | 'off';
+  /** Whether months of use have fragmented the store's virtual memory. A restart clears it (F2-31). */
+  readonly memoryFragmented?: true;
   /** The USB disks that are attached to the computer, if any. */
   readonly localDrives?: readonly LocalDrive[];
 }
@@ -123,6 +129,15 @@ export type WindowsComponent = 'dotNet' | 'aspNet' | 'www' | 'smtp' | 'nntp';
 
 /** An Exchange service that Setup leaves disabled, identified by its `sc` service name (E-23). */
 export type ProtocolService = 'POP3Svc' | 'IMAP4Svc';
+
+/** A service that Exchange installs or depends on, identified by its `sc` service name (K-36). */
+export type ExchangeService =
+  | ProtocolService
+  | `MSExchange${'SA' | 'IS' | 'MTA' | 'ES' | 'MGMT'}`
+  | 'RESvc'
+  | 'MSSEARCH'
+  | 'SMTPSVC'
+  | 'W3SVC';
 
 /** A Windows service startup type. */
 export type ServiceStartType = 'automatic' | 'manual' | 'disabled';

@@ -57,9 +57,35 @@ describe('a level can schedule', () => {
     const { fault } = compiled('letterTaken', '{ kind: resource, resource: "Disk Q:", node: node2 }');
     expect(fault?.target).toEqual({ kind: 'resource', resource: 'Disk Q:', node: 'NODE2' });
   });
+
+  it('a firewall that blocks specific traffic between specific nodes', () => {
+    const { fault } = compiled('firewall', '{ kind: cluster, between: [[node1], [NODE2]], blocks: [ping] }');
+    expect(fault?.target).toEqual({ kind: 'cluster', between: [['NODE1'], ['NODE2']], blocks: ['ping'] });
+  });
+});
+
+describe('the webAccess key', () => {
+  const compileWith = (value: string) =>
+    compileWithFile('level', `${readLevelFile('level')}webAccess: ${value}\n`);
+
+  it('is passed to the engine', () => {
+    const webAccess = { owaName: 'mail.corp.example', usersFrom: { subnet: 1, outside: 2 }, nlbPlug: 'hub' };
+    expect(compileWith(JSON.stringify(webAccess)).level?.setup.webAccess).toEqual(webAccess);
+  });
+
+  it('rejects a URL as the host name', () => {
+    const { errors } = compileWith('{ owaName: "https://mail.corp.example" }');
+    expect(errors.map(({ path }) => path)).toEqual(['webAccess.owaName']);
+  });
 });
 
 describe('the level compiler rejects', () => {
+  it('a firewall in front of an unknown node', () => {
+    expect(compiled('firewall', '{ kind: cluster, between: [[NODE1], [NODE9]] }').errors).toEqual([
+      'faults[0].target.between[1][0] name.unknownMeant',
+    ]);
+  });
+
   it('a drive letter conflict on an unknown node', () => {
     expect(compiled('letterTaken', '{ kind: resource, resource: "Disk Q:", node: NODE9 }').errors).toEqual([
       'faults[0].target.node name.unknownMeant',

@@ -9,6 +9,7 @@ import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { diskLetterOrMountPath } from '../../windows/volumes.ts';
 import { clusterNameResource } from '../network-names.ts';
 import { findMissingDependencyType, getResourceConfig } from '../resources/completeness.ts';
+import { keepDnsRecords } from '../resources/name-registration.ts';
 import type { ResourceParameterFields } from '../resources/parameter-fields.ts';
 import { resourceParametersSchema } from '../resources/parameter-fields.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
@@ -201,6 +202,7 @@ export const setResourceProperties: CommandSpec<SetResourceProperties> = {
   ) {
     const row = getResourceByName(tx.world, resource);
     const name = parameters?.networkName;
+    if ((parameters?.address ?? row.parameters.address) !== row.parameters.address) keepDnsRecords(tx, row);
     if (name !== undefined && row.id === clusterNameResource(tx.world)?.id) tx.patchCluster({ name }); // G-10
     tx.patch('resource', row.id, {
       ...fields,

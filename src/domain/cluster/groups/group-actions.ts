@@ -1,9 +1,11 @@
 import { invariant } from '#kernel';
+import { chartStatePath } from '../../core/charts.ts';
 import type { GroupId, NodeId, ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { listAgreedMemberIds } from '../connectivity.ts';
+import { quorumKind } from '../membership/quorum-kind.ts';
 import { listGroupResources } from '../resources/resources.ts';
 import { groupState, isRunningAsClusterMember, resourceChartId, resourceState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
@@ -11,6 +13,7 @@ import {
   changeGroupOwner,
   countRecentFailovers,
   hasActiveResources,
+  isQuorumGroup,
   listFailoverTargets,
   pickFailoverTarget,
   recordFailover,
@@ -110,8 +113,20 @@ function failOver(tx: Tx, chartId: string): void {
 function transfer(tx: Tx, group: Group, wanted: NodeId): void {
   const isAvailable = listFailoverTargets(tx.world, group).includes(wanted);
   const target = isAvailable ? wanted : pickFailoverTarget(tx, group, 'bestPossible');
-  if (target !== null) changeGroupOwner(tx, group, target);
+  if (target === null) return;
+  if (isQuorumDiskHeld(tx.world, group)) {
+    // The target cannot open the quorum log, so it halts, and the group comes back online where it was (K-1).
+    tx.emit('node.haltedInconsistent', target, { node: nameOf(tx.world, target) }, 'error');
+    tx.ask(`clussvc:${target}`, { type: 'CRASH' });
+  } else changeGroupOwner(tx, group, target);
 }
+
+/** Whether a filter driver keeps the quorum disk open. It lets go when the Cluster service stops [SIM] (K-1). */
+const isQuorumDiskHeld = (world: World, group: Group): boolean =>
+  world.entities.node[group.owner]?.virusScanner !== undefined &&
+  isQuorumGroup(world, group) &&
+  quorumKind(world) === 'disk' &&
+  chartStatePath(world, `clussvc:${group.owner}`) !== 'stopping';
 
 /** Logs a group failure once. It is logged again only after another operation or a later resource failure. */
 function reportFailure(tx: Tx, group: Group): void {

@@ -39,6 +39,7 @@ import { getWatchdogDelayMs } from '../stored-properties.ts';
 import type { Group, Resource } from '../world.ts';
 import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
+import { isJoinBarred } from './join-barriers.ts';
 import { quorumKind } from './quorum-kind.ts';
 import {
   findServiceAccountBlock,
@@ -71,8 +72,7 @@ function facts(world: World, chartId: string): ClusterServiceFacts & Record<stri
       findServiceAccountBlock(world) === null &&
       missingStartupRights(world, node).length === 0 &&
       canReachDomainController(world, id),
-    joinBarred:
-      joinBarred(world, id) || clockSkewPreventsJoin(world, id) || isClusterAuthenticationBroken(world),
+    joinBarred: isJoinBarred(world, id),
     leavesQuorum: node?.startMode === 'fixQuorum' && !hasOtherActiveNode(world, id),
     secondCluster:
       hasOtherActiveNode(world, id) && (node?.startMode === 'fixQuorum' || isFixQuorumMode(world)),
@@ -98,14 +98,6 @@ function hasConfiguration({ cluster }: World, node: ComputerNode | undefined): b
  */
 function hasOtherActiveNode(world: World, id: NodeId): boolean {
   return rows(world, 'node').some((other) => other.id !== id && isRunningAsClusterMember(world, other.id));
-}
-
-/**
- * Whether the cluster runs with `/fixquorum`, or with a forced quorum that excludes the node (Q-39, Q-41).
- */
-function joinBarred(world: World, node: NodeId): boolean {
-  const { startMode, forcedNodes } = world.cluster ?? { startMode: 'normal', forcedNodes: [] };
-  return startMode === 'fixQuorum' || (startMode === 'forceQuorum' && !forcedNodes.includes(node));
 }
 
 /**

@@ -41,6 +41,16 @@ const reports: Readonly<Record<string, Report>> = {
     tx.emit('resource.duplicateName', id, { ...names, name: parameters.networkName ?? '' }, 'error'),
   dnsFailed: (tx, { id }, names) =>
     tx.emit('resource.dnsNotRegistered', id, { ...names, required: true }, 'error'),
+  dnsRecordForeign: (tx, { id, parameters }, names) =>
+    tx.emit(
+      'resource.dnsUpdateRefused',
+      id,
+      { ...names, name: parameters.networkName ?? '', required: true },
+      'error',
+    ),
+  winsConflict: (tx, { id, parameters }, names) =>
+    tx.emit('resource.winsConflict', id, { ...names, name: parameters.networkName ?? '' }, 'error'),
+  serverRenamed: (tx, { id }, names) => tx.emit('exchange.serverNotInDirectory', id, { ...names }, 'error'),
   noDirectory: (tx, { id }, names) =>
     tx.emit('resource.noComputerObject', id, { ...names, existed: wasOnline(tx, id) }, 'error'),
   kerberosMissing: (tx, { id, parameters }, names) =>

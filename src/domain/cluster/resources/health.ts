@@ -19,6 +19,7 @@ import { resourceChartId } from '../states.ts';
 import type { Resource, ResourceProcessFault, ResourceTypeName } from '../world.ts';
 import { findMissingRequirement, getResourceConfig } from './completeness.ts';
 import { findComputerObject, findComputerObjectProblem } from './computer-objects.ts';
+import { findRegistrationProblem } from './name-registration.ts';
 import { findPathOrShareProblem } from './program-checks.ts';
 import { getTypePollIntervals, isSystemAttendant } from './resource-types.ts';
 import { findDiskProblem } from './volume-checks.ts';
@@ -47,11 +48,6 @@ function addressProblem(world: World, resource: Resource, owner: NodeId): Proble
   return null;
 }
 
-/** Whether NetBIOS is disabled on every IP address that a network name depends on. */
-function withoutNetbios(world: World, addresses: Resource['dependsOn']): boolean {
-  return addresses.every((id) => world.entities.resource[id]?.parameters.enableNetbios === false);
-}
-
 /**
  * Checks a name's computer object. Without a domain controller, the name of an existing EVS starts with its
  * stored password [SIM], so that the System Attendant reports the missing directory (O-59).
@@ -67,16 +63,12 @@ function objectProblem(world: World, resource: Resource, owner: NodeId): Problem
 /** Checks whether a Network Name resource can come online (F-22, F-23, R-58). */
 function nameProblem(world: World, resource: Resource, owner: NodeId): Problem {
   if (world.entities.node[owner]?.actsAsSystem === false) return 'rightMissing'; // F-26
-  const { parameters, dependsOn } = resource;
-  const { networkName = '', requireDns = false, requireKerberos = false } = parameters;
+  const { requireKerberos = false } = resource.parameters;
   const problem = objectProblem(world, resource, owner);
   if (problem !== null) return problem;
   const node = world.entities.node[owner];
   if (requireKerberos && node !== undefined && exceedsKerberosSkew(node)) return 'clockSkewed'; // F-31
-  if (world.surroundings.foreignNames.some((name) => name.toLowerCase() === networkName.toLowerCase()))
-    return 'duplicateName';
-  if (world.surroundings.dnsDown && withoutNetbios(world, dependsOn)) return 'nowhereToRegister'; // V-18
-  return requireDns && world.surroundings.dnsDown ? 'dnsFailed' : null;
+  return findRegistrationProblem(world, resource);
 }
 
 /** Checks that a Generic Service resource names an installed service. A missing name is reported separately. */

@@ -4,7 +4,7 @@ import type { ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { recordProtocolLoggingNode } from '../../exchange/protocol-bindings.ts';
+import { handleProtocolStarted } from '../../exchange/protocol-bindings.ts';
 import { mountStorageGroups } from '../../exchange/storage-groups.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import { breakVolumeLock } from '../../windows/volume-locks.ts';
@@ -24,6 +24,7 @@ import { isCoreResource, isFixQuorumMode } from './core-resources.ts';
 import { logResourceFailure } from './failure-events.ts';
 import { findOnlineBlocker, predictHealthFailure } from './health.ts';
 import { findMountPointProblem } from './mount-points.ts';
+import { registerName } from './name-registration.ts';
 import { restoreCheckpoints } from './registry-checkpoints.ts';
 import { type ResourceFacts, resourceMachine } from './resource-machine.ts';
 import {
@@ -144,15 +145,15 @@ function updateOwnComputerObject(tx: Tx, chartId: string): void {
 function cameOnline(tx: Tx, chartId: string): void {
   const { resource, group } = rowOf(tx.world, chartId);
   mountStorageGroups(tx, resource, group);
-  recordProtocolLoggingNode(tx, resource, group);
+  handleProtocolStarted(tx, resource, group);
   const hangLimitMs = resource.parameters.isAliveTimeoutMs ?? null;
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
     tx.patch('resource', resource.id, { replayMs: 0, hangLimitMs });
   reportMountPoint(tx, chartId, resource);
-  if (resource.resourceType === 'Network Name') updateOwnComputerObject(tx, chartId);
-  if (resource.resourceType === 'Network Name' && tx.world.surroundings.dnsDown)
-    // DNS registration failed, but it is not required, so the name stays online (F-23).
-    tx.emit('resource.dnsNotRegistered', resource.id, { ...names(tx, chartId), required: false }, 'warning');
+  if (resource.resourceType === 'Network Name') {
+    updateOwnComputerObject(tx, chartId);
+    registerName(tx, resource);
+  }
   const core = isFixQuorumMode(tx.world); // only core resources start automatically
   for (const other of listDirectDependents(tx.world, resourceIdFromChartId(chartId))) {
     if (core && !isCoreResource(tx.world, other)) continue;

@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { createEmptyDatabase, findFileProblem } from '../databases/mounting.ts';
-import { canMountAnotherStorageGroup } from '../storage-groups.ts';
+import { canMountAnotherStorageGroup, isMemoryFragmented } from '../storage-groups.ts';
 import { findUnresolvedStorePath } from '../store-paths.ts';
 import { patchStorageGroup } from '../store-updates.ts';
 import { getDismountReason, MAX_STORAGE_GROUPS } from '../stores.ts';
@@ -39,6 +39,7 @@ function query(world: World, command: MountStore): Verdict {
     () => rejectIf(problem === null, 'store.alreadyMounted', { store }),
     () => rejectIf(problem === 'serverDown', 'store.serverDown', { server }),
     () => rejectIf(problem === 'logDriveFull', 'store.logDriveFull', { storageGroup }),
+    () => rejectIf(problem === 'nodeFull' && isMemoryFragmented(world, evs), 'store.outOfMemory', { store }),
     () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
     () => checkStoresNotInMaintenance([placed.store]),
     () => rejectIf(problem === 'damaged', 'store.damaged', { store }),

@@ -6,6 +6,7 @@ import { rejectedVerdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { nodesWithoutCertificate } from '../certificates.ts';
 import { mailProtocols, protocolResource, protocolSettings } from '../exchange-servers.ts';
+import { checkHostHeaders, discardIisHostHeaders } from '../host-headers.ts';
 import { findProtocolLogNode } from '../protocol-bindings.ts';
 import { isOnSharedDisk } from '../stores.ts';
 import type { MailProtocol } from '../world.ts';
@@ -22,6 +23,8 @@ export interface SetProtocolProperties {
   readonly logDirectory?: string | null;
   /** Whether browsers must use SSL. Applies only to HTTP (E-75). */
   readonly requireSsl?: boolean;
+  /** All names besides the EVS's own to which the Web site answers. Applies only to HTTP (I-46). */
+  readonly hostHeaders?: string[];
 }
 
 /** Checks that the SMTP log folder is on a local drive or on one of the server's own shared disks (E-73). */
@@ -64,7 +67,7 @@ function warningsOf(
 }
 
 /**
- * Sets a protocol virtual server's IP binding, SMTP log folder or HTTP SSL requirement (E-73 to E-75). A new
+ * Sets a protocol virtual server's IP binding, SMTP log folder, SSL requirement or host headers (E-73 to E-75). A new
  * binding takes effect the next time the resource comes online.
  */
 export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
@@ -77,6 +80,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
       unassigned: z.optional(z.boolean()),
       logDirectory: z.optional(z.nullable(z.string())),
       requireSsl: z.optional(z.boolean()),
+      hostHeaders: z.optional(z.array(z.string()).check(z.maxLength(32))),
     }),
   place: 'Exchange System Manager ▸ protocol virtual server ▸ Properties ▸ General',
   query(world, command) {
@@ -94,10 +98,16 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
         ),
       () => checkLogDirectory(world, command),
       () => rejectIf(command.requireSsl !== undefined && protocol !== 'http', 'protocol.noSsl', { protocol }),
+      () =>
+        rejectIf(command.hostHeaders !== undefined && protocol !== 'http', 'protocol.noHostHeaders', {
+          protocol,
+        }),
+      () => checkHostHeaders(command.hostHeaders ?? []),
     ]);
     return verdict.ok ? { ...verdict, warnings: warningsOf(world, command) } : verdict;
   },
-  execute(tx, { server, protocol, unassigned, logDirectory, requireSsl }) {
+  execute(tx, { server, protocol, unassigned, logDirectory, requireSsl, hostHeaders }) {
+    if (protocol === 'http') discardIisHostHeaders(tx, getEvsByName(tx.world, server).id);
     const evs = getEvsByName(tx.world, server);
     const {
       unassigned: before = false,
@@ -111,6 +121,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
     const owner = isNewLog ? findProtocolLogNode(tx.world, evs, protocol) : loggedOn;
     const settings = {
       ...rest,
+      ...(hostHeaders === undefined ? {} : { hostHeaders }),
       ...((unassigned ?? before) ? { unassigned: true } : {}),
       ...((requireSsl ?? sslBefore) ? { requireSsl: true } : {}),
       ...(log === undefined ? {} : { logDirectory: log }),

@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import type { QueuedEvent } from '#kernel';
 import { assertDefined } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { firewallTrafficKinds } from '../../core/network-environment.ts';
 import { rejectedVerdict } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
@@ -46,7 +47,11 @@ export const faultOnTargetSchema = z.strictObject({
       writesMb: z.optional(z.int().check(z.positive(), z.lte(10_485_760))),
       takesMs: z.optional(z.int().check(z.nonnegative())),
     }),
-    z.strictObject({ kind: z.literal('cluster') }),
+    z.strictObject({
+      kind: z.literal('cluster'),
+      between: z.optional(z.array(z.array(text))),
+      blocks: z.optional(z.array(z.enum(firewallTrafficKinds))),
+    }),
   ]),
 });
 

@@ -6,12 +6,14 @@ import { directoryFaults } from './directory-faults.ts';
 import { diskFaults } from './disk-faults.ts';
 import type { FaultSpec } from './fault-spec.ts';
 import { hardwareFaults } from './hardware-faults.ts';
+import { nameFaults } from './name-faults.ts';
 import { networkFaults } from './network-faults.ts';
 import { quorumFaults } from './quorum-faults.ts';
 import { resourceFaults } from './resource-faults.ts';
 import { softwareFaults } from './software-faults.ts';
 import { storeFaults } from './store-faults.ts';
 import { resolveTargetToObjectName } from './targets.ts';
+import { webAccessFaults } from './web-access-faults.ts';
 
 /** The specs of all faults, keyed by kind. */
 export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
@@ -25,6 +27,8 @@ export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
   ...storeFaults,
   ...quorumFaults,
   ...softwareFaults,
+  ...nameFaults,
+  ...webAccessFaults,
 };
 
 /**

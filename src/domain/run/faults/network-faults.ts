@@ -1,11 +1,26 @@
 import { minutes } from '#kernel';
+import { findNicOnNetwork } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
+import { isValidMask, networkAddress, sameSubnet } from '../../core/addresses.ts';
 import type { NodeId } from '../../core/ids.ts';
-import { findNetworkByName, findNodeByName } from '../../core/tables.ts';
+import { findNetworkByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import type { FaultTarget } from '../goal.ts';
 import type { FaultSpec, FaultSpecsByKind } from './fault-spec.ts';
 
-const subnetOf = (world: World, network: string): string => findNetworkByName(world, network)?.subnet ?? '';
+/** Returns the subnet of a cluster network, or of the NLB cluster with this name. */
+function subnetOf(world: World, network: string): string {
+  const { nlb } = world;
+  return (
+    findNetworkByName(world, network)?.subnet ??
+    (nlb?.name === network ? networkAddress(nlb.address, nlb.mask) : '')
+  );
+}
+
+const toSides = (world: World, target: FaultTarget): readonly (readonly NodeId[])[] =>
+  (('between' in target && target.between) || []).map((side) =>
+    side.flatMap((name) => findNodeByName(world, name)?.id ?? []),
+  );
 
 /**
  * A network drops traffic between groups of nodes, although all links stay up and external hosts still
@@ -18,12 +33,10 @@ const cutFault: FaultSpec = {
   targetFields: (world) => ({ between: listClusterNodes(world).map(({ name }) => [name]) }),
   needs: ['between'],
   inject(tx, hit, target) {
-    const sides = target.kind === 'network' ? (target.between ?? []) : [];
-    const between = sides.map((side) =>
-      side.map((name) => findNodeByName(tx.world, name)?.id).filter((id): id is NodeId => id !== undefined),
-    );
     const subnet = subnetOf(tx.world, hit);
-    tx.setSurroundings({ cuts: [...tx.world.surroundings.cuts, { subnet, between }] });
+    tx.setSurroundings({
+      cuts: [...tx.world.surroundings.cuts, { subnet, between: toSides(tx.world, target) }],
+    });
   },
   heal(tx, hit) {
     const subnet = subnetOf(tx.world, hit);
@@ -53,12 +66,72 @@ const gatewayFault: FaultSpec = {
   healed: (world, hit) => !world.surroundings.silentSubnets.includes(subnetOf(world, hit)),
 };
 
+/** New firewall rules separate the nodes. By default they block RPC, which prevents the next join (F2-43). */
+const firewallFault: FaultSpec = {
+  visitMs: minutes(20),
+  hits: ['cluster'],
+  targets: 'cluster',
+  inject(tx, _hit, target) {
+    const sides = toSides(tx.world, target);
+    const between = sides.length > 0 ? sides : listClusterNodes(tx.world).map(({ id }) => [id]);
+    const added = (target.kind === 'cluster' ? target.blocks : undefined) ?? (['rpc'] as const);
+    const blocks = [...new Set([...(tx.world.surroundings.firewall?.blocks ?? []), ...added])];
+    tx.setSurroundings({ firewall: { between, blocks } });
+  },
+  heal: (tx) => tx.setSurroundings({ firewall: undefined }),
+  healed: (world) => world.surroundings.firewall === undefined,
+};
+
+const listAddressResources = (world: World) =>
+  rows(world, 'resource').filter(({ resourceType }) => resourceType === 'IP Address');
+
+/** The network team doubles the public subnet on every node, but not in the IP Address resources (F2-36). */
+const maskChangedFault: FaultSpec = {
+  hits: ['cluster'],
+  targets: 'cluster',
+  inject(tx) {
+    const { world } = tx;
+    const network = world.entities.network[listAddressResources(world)[0]?.parameters.network ?? 'net:'];
+    if (network === undefined) return;
+    const octets = network.mask.split('.').map(Number);
+    const last = octets.findLastIndex((octet) => octet > 0);
+    const mask = octets.with(last, ((octets[last] ?? 0) * 2) % 256).join('.');
+    for (const nic of listClusterNodes(world).flatMap(({ id }) => findNicOnNetwork(world, id, network) ?? []))
+      if (isValidMask(mask)) tx.patch('nic', nic.id, { mask });
+  },
+  // Restoring the mask on the nodes lets the resources find their subnet again (I-4).
+  heal(tx) {
+    const { address = '', mask = '' } = listAddressResources(tx.world)[0]?.parameters ?? {};
+    const members = listClusterNodes(tx.world).map(({ id }) => id);
+    for (const nic of rows(tx.world, 'nic'))
+      if (members.includes(nic.node) && nic.mask !== mask && sameSubnet(nic.address, address, mask))
+        tx.patch('nic', nic.id, { mask });
+  },
+  healed: (world) =>
+    listAddressResources(world).every(({ parameters: { network, mask } }) => {
+      const row = world.entities.network[network ?? 'net:'];
+      return (
+        network === undefined ||
+        (row !== undefined &&
+          row.mask === mask &&
+          listClusterNodes(world).every(({ id }) => findNicOnNetwork(world, id, row) !== undefined))
+      );
+    }),
+};
+
 declare module './fault-kinds.ts' {
   interface FaultKindRegistry {
     readonly cut: true;
     readonly gateway: true;
+    readonly firewall: true;
+    readonly maskChanged: true;
   }
 }
 
 /** Network faults that leave every link up. */
-export const networkFaults = { cut: cutFault, gateway: gatewayFault } satisfies FaultSpecsByKind;
+export const networkFaults = {
+  cut: cutFault,
+  gateway: gatewayFault,
+  firewall: firewallFault,
+  maskChanged: maskChangedFault,
+} satisfies FaultSpecsByKind;

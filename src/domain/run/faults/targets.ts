@@ -65,7 +65,8 @@ const resolvers: {
     node !== undefined && findNodeByName(world, node) === undefined
       ? null
       : findResourceByName(world, resource),
-  network: (world, { network }) => findNetworkByName(world, network),
+  network: (world, { network }) =>
+    findNetworkByName(world, network) ?? (world.nlb?.name === network ? world.nlb : null),
   evs(world, target) {
     const evs = findEvsByName(world, target.evs);
     const namesStore = (target.storageGroup ?? target.store) !== undefined;

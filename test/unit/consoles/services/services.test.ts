@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Command, validateCommand, type World } from '#domain';
+import { type Command, exchangeServices, validateCommand, type World } from '#domain';
 import { getServiceEntry, installedServices, type ServiceRow, serviceRows } from '#domain/selectors';
 import { minutes, seconds } from '#kernel';
 import {
@@ -66,7 +66,7 @@ describe('service list', () => {
     expect(installedServices({ ...node, edition: 'standard' })).not.toContain('cluster');
   });
 
-  it('allows a per-node startup type for POP3 and IMAP4 only (E-23)', () => {
+  it('allows a per-node startup type for the Exchange services only (E-23, K-36)', () => {
     const run = createClusterRun();
     const pop = (node: string) => rowOf(run.world, node, 'exchangePop');
     expect(pop('NODE1')).toMatchObject({
@@ -80,7 +80,7 @@ describe('service list', () => {
     const settable = serviceRows(run.world, getNodeByName(run.world, 'NODE1')).flatMap(
       (row) => row.settable ?? [],
     );
-    expect(settable.toSorted()).toEqual(['IMAP4Svc', 'POP3Svc']);
+    expect(settable.toSorted()).toEqual(exchangeServices.toSorted());
     expect(
       validateCommand(createPreClusterRun().world, {
         type: 'setServiceStartType',

@@ -95,6 +95,6 @@ describe('a technician', () => {
     session.submit({ type: 'injectFault', fault: 'duplicateAddress', target: address }, 'instructor');
     session.advanceTo(seconds(1));
     expect(listTechnicianCallOptions(session.frame().world)).toEqual(before);
-    expect(new Set(before.map(({ fault }) => fault)).size).toBe(13);
+    expect(new Set(before.map(({ fault }) => fault)).size).toBe(17);
   });
 });

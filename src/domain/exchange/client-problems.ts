@@ -1,0 +1,29 @@
+import { findNameResource, listNameAddresses } from '../cluster/resources/name-registration.ts';
+import type { World } from '../core/world.ts';
+import { findDnsRecord, misdirectedClientFraction } from '../windows/dns-records.ts';
+import { hasOffloadingProblem } from '../windows/node-software.ts';
+import type { ExchangeVirtualServer } from './world.ts';
+
+/** The share of users who are reconnecting at any time while their connections keep dropping (K-47) [SIM]. */
+const RECONNECTING_FRACTION = 0.02;
+
+/** Counts the users for whom the server's name resolves to another address or to none (I-15, I-23, I-25). */
+export function countMisdirectedUsers(world: World, evs: ExchangeVirtualServer): number {
+  const record = findDnsRecord(world, evs.name);
+  const resource = record && findNameResource(world, evs.name);
+  if (record === undefined || resource === undefined) return 0;
+  // Nobody has cached an address that was changed before the server entered service.
+  const { cached, ...current } = record;
+  const isCached = cached !== undefined && cached.changedAt >= (evs.inServiceSince ?? world.now + 1);
+  return Math.round(
+    evs.users * misdirectedClientFraction(isCached ? record : current, listNameAddresses(world, resource)),
+  );
+}
+
+/** Counts the users whose connection the node's network driver has dropped (K-47). */
+export function countDisconnectedUsers(world: World, evs: ExchangeVirtualServer): number {
+  const owner = world.entities.group[evs.group]?.owner;
+  return owner !== undefined && hasOffloadingProblem(world, owner)
+    ? Math.ceil(evs.users * RECONNECTING_FRACTION)
+    : 0;
+}

@@ -1,0 +1,43 @@
+import { type Command, listClusterDnsRecords, nlbPlugs, rows, type World } from '#domain';
+import { pickFrom } from './pick-from.ts';
+
+type CommandGenerator = (world: World, pick: number) => readonly Command[];
+
+const perNode = (world: World, make: (node: string) => Command | readonly Command[]): readonly Command[] =>
+  rows(world, 'node').flatMap(({ name }) => make(name));
+
+/** Generates commands for name resolution, other software on the nodes, and the network around NLB. */
+export const nameAndSoftwareCommandGenerators = {
+  deleteDnsRecord: (world) =>
+    perNode(world, (node) =>
+      listClusterDnsRecords(world).map(({ name }) => ({ type: 'deleteDnsRecord', node, name })),
+    ),
+  deleteWinsMapping: (world) =>
+    perNode(world, (node) =>
+      listClusterDnsRecords(world).map(({ name }) => ({ type: 'deleteWinsMapping', node, name })),
+    ),
+  shutDownOldServer: (world) =>
+    perNode(world, (node) =>
+      listClusterDnsRecords(world).map(({ address }) => ({ type: 'shutDownOldServer', node, address })),
+    ),
+  setIisHostHeaders: (world) =>
+    perNode(world, (node) => ({
+      type: 'setIisHostHeaders',
+      node,
+      hostHeaders: [`webmail.${world.directory.domain}`],
+    })),
+  controlVirusScanner: (world, pick) =>
+    perNode(world, (node) => ({
+      type: 'controlVirusScanner',
+      node,
+      action: pickFrom(['start', 'stop', 'uninstall'] as const, pick),
+    })),
+  disableOffloading: (world) => perNode(world, (node) => ({ type: 'disableOffloading', node })),
+  setNlbMode: (_world, pick) => [
+    { type: 'setNlbMode', mode: pickFrom(['unicast', 'multicast', 'igmp'] as const, pick) },
+  ],
+  plugNlbHosts: (_world, pick) => [{ type: 'plugNlbHosts', into: pickFrom(nlbPlugs, pick) }],
+  changeRouterArp: (_world, pick) => [
+    { type: 'changeRouterArp', action: pick % 2 === 0 ? 'addStaticArp' : 'clearArp' },
+  ],
+} satisfies Readonly<Record<string, CommandGenerator>>;
