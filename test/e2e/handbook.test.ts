@@ -157,6 +157,7 @@ it('the service pack exercise updates both nodes and the virtual server', async 
 it.each([
   ['Outlook prompts for a password', 'Computer objects and Kerberos'],
   ['chkdsk running after failover', 'Dirty volumes and Chkdsk'],
+  ['no web site is configured', 'Host headers and back-end SSL'],
 ])('the symptom "%s" leads to an exercise that ends with a repair', async (symptom, title) => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
   await page.getByRole('searchbox', { name: 'Search' }).fill(symptom);

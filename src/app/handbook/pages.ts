@@ -1,4 +1,5 @@
 import type { Resources } from '#i18n';
+import { nameAndSoftwarePages } from './name-and-software-pages.ts';
 import { troubleshootingPages } from './troubleshooting-pages.ts';
 
 type Texts = Resources['handbook'];
@@ -75,7 +76,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about virtual servers: G-23, R-55, E-1
     { id: 'virtual-server', room: 'move', see: ['group', 'evs', 'dependency', 'name-and-address'] },
     // Facts about Network Name and IP Address resources: E-26, E-27, R-58, V-16, V-19, V-45, O-2, I-3 to I-5
-    { id: 'name-and-address', room: 'address', see: ['virtual-server', 'dependency', 'computer-objects'] },
+    {
+      id: 'name-and-address',
+      room: 'address',
+      see: ['virtual-server', 'dependency', 'computer-objects', 'dns-and-wins'],
+    },
     // Facts about resource dependencies: G-24, R-20 to, H-52
     {
       id: 'dependency',
@@ -326,6 +331,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       see: ['log-drive', 'disk-signatures', 'requirements-storage'],
     },
   ]),
+  ...inSection('names', nameAndSoftwarePages),
   ...inSection('nlb', [
     // Facts about Network Load Balancing: B-1, B-2, B-34, B-21, B-23 to B-25, B-134, B-135
     {
@@ -335,7 +341,11 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       drawn: ['filtering', 'converged'],
     },
     // Facts about NLB setup: L-58, L-59, B-18 to B-20, B-24, B-25, B-133, J-5
-    { id: 'nlb-setup', room: 'hosts', see: ['balancing', 'filtering', 'host-priority', 'convergence'] },
+    {
+      id: 'nlb-setup',
+      room: 'hosts',
+      see: ['balancing', 'filtering', 'host-priority', 'convergence', 'nlb-switches'],
+    },
     // Facts about NLB filtering: B-12 to B-16, B-26, B-131
     { id: 'filtering', room: 'ports', see: ['host-priority', 'affinity', 'balancing'], drawn: ['filtering'] },
     // Facts about NLB host priority: B-11, B-12
@@ -346,11 +356,13 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     { id: 'convergence', room: 'rules', see: ['nlb-heartbeat', 'host-priority'], drawn: ['converged'] },
     // Facts about NLB affinity: B-15 to B-17, B-130
     { id: 'affinity', room: 'frontEnds', see: ['filtering', 'front-end'] },
+    // Facts about NLB on the network: J-1 to J-4, J-6, J-7, J-9, J-10, J-16, J-21
+    { id: 'nlb-switches', room: 'multicast', see: ['nlb-setup', 'web-access-fails'], drawn: ['flooding'] },
     // Facts about front-end servers: B-29 to B-33, J-36
     {
       id: 'front-end',
       room: 'frontEnds',
-      see: ['balancing', 'affinity', 'not-clustered'],
+      see: ['balancing', 'affinity', 'not-clustered', 'host-headers'],
       drawn: ['frontEnds'],
     },
   ]),

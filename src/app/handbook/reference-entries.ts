@@ -62,6 +62,10 @@ const symptomGuides: Readonly<Record<keyof Resources['handbook']['symptoms'], tr
   'dirty-volumes': true,
   'disk-signatures': true,
   'extending-volumes': true,
+  'dns-and-wins': true,
+  'host-headers': true,
+  'node-software': true,
+  'nlb-switches': true,
   'group-policy': true,
   'directory-access': true,
 };

@@ -20,7 +20,7 @@ export const troubleshootingPages = [
   {
     id: 'node-does-not-join',
     room: 'nodes',
-    see: ['troubleshooting', 'service-account', 'group-policy', 'directory', 'networks'],
+    see: ['troubleshooting', 'service-account', 'group-policy', 'directory', 'networks', 'node-software'],
   },
   // Facts about forming a cluster, V-3
   {
@@ -40,19 +40,28 @@ export const troubleshootingPages = [
       'failover-limits',
       'computer-objects',
       'disk-signatures',
+      'dns-and-wins',
     ],
   },
   // Facts about mailbox access: D-29, D-66, V-85
   {
     id: 'mailboxes-unavailable',
     room: 'logDrive',
-    see: ['troubleshooting', 'evs-checks', 'storage-groups', 'log-drive', 'database-repair', 'directory'],
+    see: [
+      'troubleshooting',
+      'evs-checks',
+      'storage-groups',
+      'log-drive',
+      'database-repair',
+      'directory',
+      'dns-and-wins',
+    ],
   },
   // Facts about front-end failures: B-21, J-19, J-25
   {
     id: 'web-access-fails',
     room: 'frontEnds',
-    see: ['troubleshooting', 'front-end', 'convergence', 'affinity'],
+    see: ['troubleshooting', 'front-end', 'convergence', 'affinity', 'host-headers', 'nlb-switches'],
   },
   // Facts about network failures: W-5 to W-9, V-33, V-36, W-12 to W-14
   {
@@ -67,7 +76,11 @@ export const troubleshootingPages = [
     see: ['troubleshooting', 'failover-minute', 'restart', 'evs-checks', 'dirty-volumes'],
   },
   // Facts about memory fragmentation: L-12, A-40. The event thresholds are from KB325044.
-  { id: 'memory-fragmentation', room: 'active', see: ['troubleshooting', 'active-active', 'evs-limits'] },
+  {
+    id: 'memory-fragmentation',
+    room: 'active',
+    see: ['troubleshooting', 'active-active', 'evs-limits', 'node-software'],
+  },
   { id: 'commands', room: 'prompt', see: ['troubleshooting', 'cluster-exe', 'error-codes'] },
   // Facts about error codes: C-11 to C-13
   { id: 'error-codes', room: 'logs', see: ['troubleshooting', 'events', 'cluster-log'] },

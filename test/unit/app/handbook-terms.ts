@@ -168,6 +168,10 @@ export const englishSymptoms: Terms = {
   'dirty-volumes': 'dirty bit, SkipChkdsk, chkdsk running after failover',
   'disk-signatures': 'disk signature, ClusterRecovery, signature not found, drive letter missing',
   'extending-volumes': 'cache battery, unallocated space, Outlook requesting data',
+  'dns-and-wins': 'WINS, TTL, stale record, 1196, server not found, name resolves to wrong address',
+  'host-headers': 'host header, metabase, no web site is configured',
+  'node-software': 'filter driver, firewall, TCP Chimney, clients keep disconnecting',
+  'nlb-switches': 'switch flooding, static ARP entry, MaskSourceMAC, IGMP',
   commands: 'w32tm, wlbs',
   'error-codes': 'net helpmsg, error 1326, 0x80070005',
 };
@@ -187,5 +191,9 @@ export const germanSymptoms: Terms = {
   'dirty-volumes': 'Dirty Bit, Chkdsk läuft nach Failover',
   'disk-signatures': 'Datenträgersignatur, Laufwerkbuchstabe fehlt',
   'extending-volumes': 'Cachebatterie, Volume erweitern, Outlook langsam',
+  'dns-and-wins': 'WINS, Hosteintrag, Outlook findet den Server nicht',
+  'host-headers': 'Hostheader, Metabasis, keine Website konfiguriert',
+  'node-software': 'Filtertreiber, Firewall, TCP-Abladung',
+  'nlb-switches': 'Switch-Flooding, statischer ARP-Eintrag, VLAN',
   'error-codes': 'Fehler 1326',
 };

@@ -115,6 +115,7 @@ describe('links to the handbook', () => {
     ['ESE 452', 'store-restore'],
     ['ESE 474', 'database-repair'],
     ['ClusDisk 1034', 'disk-signatures'],
+    ['ClusSvc 1196', 'dns-and-wins'],
     ['VirusScanner 51', 'database-repair'],
   ])('lead from %s to %s', (id, page) => {
     expect(getPageForHelpTopic({ kind: 'event', id })).toBe(page);
@@ -138,6 +139,10 @@ describe('links to the handbook', () => {
     ['dirtyVolume', 'dirty-volumes'],
     ['diskSignature', 'disk-signatures'],
     ['extendVolume', 'extending-volumes'],
+    ['staleRecord', 'dns-and-wins'],
+    ['hostHeader', 'host-headers'],
+    ['filterDriver', 'node-software'],
+    ['multicast', 'nlb-switches'],
   ] as const)('cover the subject of the %s exercise', (demo, page) => {
     expect(recommendPagesForRun(runSandbox(demo).world, [])).toContain(page);
   });

@@ -7,6 +7,7 @@ import { directoryDemos } from './directory-demos.ts';
 import { diskDemos } from './disk-demos.ts';
 import { exchangeDemos } from './exchange-demos.ts';
 import { groupDemos } from './group-demos.ts';
+import { nameAndSoftwareDemos } from './name-and-software-demos.ts';
 import { nlbDemos } from './nlb-demos.ts';
 import { nodeDemos } from './node-demos.ts';
 import { servicePackDemos } from './service-pack-demos.ts';
@@ -20,6 +21,7 @@ export const handbookDemos: Readonly<Record<DemoId, HandbookDemo>> = {
   ...directoryDemos,
   ...databaseDemos,
   ...diskDemos,
+  ...nameAndSoftwareDemos,
   ...nlbDemos,
 };
 

@@ -4,6 +4,7 @@ import type { DrawingId } from '../pages.ts';
 import { databaseDrawings } from './databases.ts';
 import { diskDrawings } from './disks.ts';
 import { topologyDrawings } from './layouts.ts';
+import { nameAndSoftwareDrawings } from './names-and-software.ts';
 import { stateAndTimingDrawings } from './sequences.ts';
 import { DRAWING_WIDTH, type LabeledShape, type LineShape, type Shapes, TEXT_LINE_HEIGHT } from './shapes.ts';
 import './drawing.css';
@@ -13,6 +14,7 @@ const drawings: Readonly<Record<DrawingId, () => Shapes>> = {
   ...stateAndTimingDrawings,
   ...databaseDrawings,
   ...diskDrawings,
+  ...nameAndSoftwareDrawings,
 };
 
 /** A diagram with a caption that describes it. */
