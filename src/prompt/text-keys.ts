@@ -144,6 +144,8 @@ export const promptMessageKeys = [
   'net.stillStarting',
   'net.stopping',
   'net.stoppedWell',
+  'net.serviceStarted',
+  'net.serviceStopped',
   'net.stillStopping',
   'net.started',
   'net.done',

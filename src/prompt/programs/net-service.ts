@@ -105,7 +105,7 @@ function isStarted(world: World, name: string): boolean {
 }
 
 /**
- * Returns the error for starting or stopping any service other than the Cluster service. A service that others
+ * Starts or stops the virus scanner (K-2), and returns an error for any other service. A service that others
  * depend on cannot be stopped (C-13).
  */
 function otherService(
@@ -120,6 +120,16 @@ function otherService(
   if (row === undefined) return netErrorResponse(2185);
   if ((row.status === 'stopped') === (action === 'stop'))
     return netErrorResponse(action === 'stop' ? 3521 : 2182);
+  if (row.id === 'virusScanner')
+    return commandResponse({
+      commands: [{ type: 'controlVirusScanner', node: call.at.node, action }],
+      formatError: netErrorLines,
+      getOutput: () => [
+        messageLine(action === 'stop' ? 'net.serviceStopped' : 'net.serviceStarted', {
+          service: displayNameOf(call, row),
+        }),
+      ],
+    });
   if (action === 'stop' && row.untouchable !== 'clustered' && row.neededBy.length > 0)
     return netErrorResponse(1051);
   return outputResponse(

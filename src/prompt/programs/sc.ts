@@ -1,4 +1,5 @@
 import {
+  type Command,
   type ComputerNode,
   getServiceEntry,
   normalizePrincipalName,
@@ -215,24 +216,24 @@ function configureLogon(call: ScCall): ProgramResponse {
   });
 }
 
-/** Starts or stops the Cluster service. Unlike `net`, `sc` does not wait. */
+/** Starts or stops the Cluster service or the virus scanner. Unlike `net`, `sc` does not wait. */
 function control(call: ScCall, row: ServiceRow, action: 'start' | 'stop'): ProgramResponse {
   const formatError = (code: WindowsErrorCode) =>
     errorLines(action === 'start' ? 'StartService' : 'ControlService', code);
-  if (row.untouchable !== null) {
+  if (row.id !== 'cluster' && (action === 'start') === (row.status !== 'stopped')) {
     const code = action === 'start' ? 1056 : 1062;
-    return (action === 'start') === (row.status !== 'stopped')
-      ? outputResponse(formatError(code), code)
-      : outputResponse([messageLine(`consoles-services:untouchable.${row.untouchable}`)], 50);
+    return outputResponse(formatError(code), code);
   }
+  if (row.untouchable !== null)
+    return outputResponse([messageLine(`consoles-services:untouchable.${row.untouchable}`)], 50);
   const node = call.node.name;
   const switches = call.args.slice(1).join(' ');
+  const clusterCommand: Command =
+    action === 'stop'
+      ? { type: 'stopClusterService', node }
+      : { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) };
   return commandResponse({
-    commands: [
-      action === 'stop'
-        ? { type: 'stopClusterService', node }
-        : { type: 'startClusterService', node, ...(switches === '' ? {} : { switches }) },
-    ],
+    commands: [row.id === 'virusScanner' ? { type: 'controlVirusScanner', node, action } : clusterCommand],
     formatError,
     getOutput: (world) => query({ ...call, world, args: [row.name] }, false).output ?? [],
   });

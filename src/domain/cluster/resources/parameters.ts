@@ -6,6 +6,7 @@ import type { World } from '../../core/world.ts';
 import { toDiskParameters } from '../../hardware/disk-signatures.ts';
 import type { Disk } from '../../hardware/world.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
+import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
 import { isValidMask, isValidUnicastAddress, networkAddress } from '../../windows/network.ts';
 import { findDiskResource } from '../../windows/storage.ts';
 import { findDiskByLetterOrMountPath, findDiskContainingPath } from '../../windows/volumes.ts';
@@ -54,9 +55,7 @@ function nameChecks(world: World, { parameters, self }: ParameterValidationInput
   const same = (other: string | undefined): boolean =>
     other !== undefined && other.toLowerCase() === name.toLowerCase();
   return runChecks([
-    () => rejectIf(name === '', 'name.empty'),
-    () => rejectIf(name.length > 15, 'name.tooLong', { longest: 15 }),
-    () => rejectIf(!/^[A-Za-z0-9-]+$/.test(name), 'name.invalidCharacters', { name }),
+    () => checkNetbiosName(name),
     () =>
       rejectIf(
         rows(world, 'node').some((node) => same(node.name)) ||
