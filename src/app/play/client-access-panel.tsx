@@ -1,8 +1,10 @@
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { type ClientKind, clientKinds, type World } from '#domain';
 import { getClientUserCounts, isInboundMailDelayed, listScoredEvss } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { ToneIcon } from '#ui';
+import { compareBrowserLocations } from './browser-access.ts';
 
 interface ClientAccess {
   readonly client: ClientKind;
@@ -37,7 +39,9 @@ export function ClientAccessPanel({ world }: { readonly world: World }) {
         {entries.length === 0 && <p>{t('ways.none')}</p>}
         <ul aria-labelledby="ways-title">
           {entries.map((entry) => (
-            <ClientAccessRow key={entry.client} {...entry} />
+            <ClientAccessRow key={entry.client} {...entry}>
+              {entry.client === 'owa' && <BrowserDetails world={world} />}
+            </ClientAccessRow>
           ))}
         </ul>
         {isMailQueued && (
@@ -50,7 +54,28 @@ export function ClientAccessPanel({ world }: { readonly world: World }) {
   );
 }
 
-function ClientAccessRow({ client, users, without }: ClientAccess) {
+/** Shows the address that browsers use and where it works. It reports symptoms only, never the cause. */
+function BrowserDetails({ world }: { readonly world: World }) {
+  const { t } = useTranslation('room');
+  const name = world.surroundings.owaName;
+  return (
+    <>
+      {name !== undefined && <p className="side-quiet">{t('ways.address', { name })}</p>}
+      {compareBrowserLocations(world).map(({ from, state }) => (
+        <p key={from} className="side-quiet">
+          {t(`ways.from.${from}`, { state: t(`ways.state.${state}`) })}
+        </p>
+      ))}
+    </>
+  );
+}
+
+function ClientAccessRow({
+  client,
+  users,
+  without,
+  children,
+}: ClientAccess & { readonly children: ReactNode }) {
   const { t } = useTranslation('room');
   const tone = without === 0 ? 'good' : client === 'outlookCached' ? 'warning' : 'alarm';
   return (
@@ -66,6 +91,7 @@ function ClientAccessRow({ client, users, without }: ClientAccess) {
         <div style={{ inlineSize: `${(100 * (users - without)) / Math.max(1, users)}%` }} />
       </div>
       {without > 0 && client === 'outlookCached' && <p className="side-quiet">{t('ways.cached')}</p>}
+      {children}
     </li>
   );
 }

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { CommandOf, ExchangeVirtualServer, MailProtocol, World } from '#domain';
 import { getEvsIpAddress, protocolSettings } from '#domain/selectors';
 import { CheckBox, GroupBox, PropertySheet, Select, TextField } from '#ui';
+import { HostHeadersButton } from '../shared/host-headers-button.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
@@ -21,14 +22,14 @@ export interface ProtocolSheetProps {
 /** The default log folder in Windows, which is on the node's local disk (E-73). */
 const DEFAULT_LOG_DIRECTORY = 'C:\\WINDOWS\\System32\\LogFiles';
 
-/** A protocol virtual server's property sheet: IP address, SMTP logging (E-73, E-74) and SSL for HTTP. */
+/** A protocol virtual server's properties: IP address, logging, SSL and host headers (E-73 to E-75, I-46). */
 export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
   const { evs, protocol, world, node, commands, onClose } = props;
   const { t } = useTranslation('consoles-esm');
   const texts = useManagerFormatters();
   const form = useProtocolForm(props);
   const { command, isAddressChanged, isSslChanged, isLogChanged } = form;
-  const isChanged = isAddressChanged || isLogChanged || isSslChanged;
+  const isChanged = isAddressChanged || isLogChanged || isSslChanged || form.areHostHeadersChanged;
   const verdict = commands.query(command);
   const apply = () => !isChanged || commands.submit(command).ok;
   const accessTab = {
@@ -62,15 +63,7 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
           id: 'general',
           label: t('general'),
           content: (
-            <GeneralPage
-              evs={evs}
-              protocol={protocol}
-              world={world}
-              unassigned={form.unassigned}
-              setUnassigned={form.setUnassigned}
-              log={form.log}
-              setLog={form.setLog}
-            >
+            <GeneralPage {...props} form={form}>
               <RejectionOrWarnings verdict={verdict} isShown={isAddressChanged || isLogChanged} />
             </GeneralPage>
           ),
@@ -86,7 +79,10 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
   const saved = protocolSettings(evs, protocol);
   const [unassigned, setUnassigned] = useState(saved.unassigned === true);
   const [requiresSsl, setRequiresSsl] = useState(saved.requireSsl === true);
+  // The log folder is null if logging is disabled.
   const [log, setLog] = useState<string | null>(saved.logDirectory ?? null);
+  const [hostHeaders, setHostHeaders] = useState(saved.hostHeaders ?? []);
+  const areHostHeadersChanged = hostHeaders.join() !== (saved.hostHeaders ?? []).join();
   const isAddressChanged = unassigned !== (saved.unassigned === true);
   const isSslChanged = requiresSsl !== (saved.requireSsl === true);
   const isLogChanged = (log?.trim() ?? null) !== (saved.logDirectory ?? null);
@@ -96,6 +92,7 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
     server: evs.name,
     protocol,
     ...(isAddressChanged ? { unassigned } : {}),
+    ...(areHostHeadersChanged ? { hostHeaders: [...hostHeaders] } : {}),
     ...(isSslChanged ? { requireSsl: requiresSsl } : {}),
     ...(isLogChanged ? { logDirectory: log?.trim() ?? null } : {}),
   };
@@ -106,6 +103,9 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
     setRequiresSsl,
     log,
     setLog,
+    hostHeaders,
+    setHostHeaders,
+    areHostHeadersChanged,
     isAddressChanged,
     isSslChanged,
     isLogChanged,
@@ -113,17 +113,14 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
   };
 }
 
-interface GeneralPageProps extends Pick<ProtocolSheetProps, 'evs' | 'protocol' | 'world'> {
-  readonly unassigned: boolean;
-  readonly setUnassigned: (unassigned: boolean) => void;
-  /** The log folder, or null if logging is disabled. */
-  readonly log: string | null;
-  readonly setLog: (log: string | null) => void;
+interface GeneralPageProps extends ProtocolSheetProps {
+  readonly form: ReturnType<typeof useProtocolForm>;
   readonly children: ReactNode;
 }
 
 function GeneralPage(props: GeneralPageProps): ReactNode {
-  const { evs, protocol, world, unassigned, setUnassigned, log, setLog, children } = props;
+  const { evs, protocol, world, commands, form, children } = props;
+  const { unassigned, setUnassigned, log, setLog } = form;
   const { t } = useTranslation('consoles-esm');
   return (
     <div className="k-stack">
@@ -153,6 +150,14 @@ function GeneralPage(props: GeneralPageProps): ReactNode {
         </GroupBox>
       ) : null}
       <p className="k-note">{t('protocolSheet.next')}</p>
+      {protocol === 'http' ? (
+        <HostHeadersButton
+          networkName={evs.name}
+          hostHeaders={form.hostHeaders}
+          validate={(hostHeaders) => commands.query({ ...form.command, hostHeaders })}
+          onChange={form.setHostHeaders}
+        />
+      ) : null}
       {children}
     </div>
   );

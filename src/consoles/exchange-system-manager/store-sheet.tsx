@@ -23,29 +23,24 @@ import { RejectionOrWarnings } from './warning-notes.tsx';
 
 /** Creates or edits a store on the General and Database tabs (L-7, E-4, A-37). */
 export function StoreSheet(props: StoreSheetProps): ReactNode {
-  const { evs, group, store, storeKind, node, commands, onCreated, onClose } = props;
+  const { store, storeKind, commands, onCreated, onClose } = props;
   const { t } = useTranslation('consoles-esm');
   const { fields, setFields, rename } = useStoreFields(props);
   const publicStore = useDefaultPublicStore(props);
   const overwrite = useOverwriteSetting(props);
   const [isConfirming, setConfirming] = useState(false);
-  const isPublic = storeKind === 'public';
-  const names = { node, server: evs.name, storageGroup: group.name, store: fields.name.trim() };
+  const name = fields.name.trim();
   const database = fields.database.trim();
-  const command: Command = {
-    type: store !== null ? 'setStorePath' : isPublic ? 'createPublicStore' : 'createMailboxStore',
-    ...names,
-    database,
-  };
+  const command = buildStoreCommand(props, name, database);
   const isChanged = store === null || store.database !== database;
   const verdict = commands.query(command);
-  const newTitle = isPublic ? t('store.newPublic') : t('store.new');
+  const newTitle = storeKind === 'public' ? t('store.newPublic') : t('store.new');
   const title = store === null ? newTitle : t('properties', { name: store.name });
   const applySettings = () => publicStore.apply() && overwrite.apply();
   const submit = () => {
     if (!applySettings() || !commands.submit(command).ok) return;
     onClose();
-    if (store === null) onCreated(names.store);
+    if (store === null) onCreated(name);
   };
   const cancelMove = () => setConfirming(false);
   const ok = () => {
@@ -89,6 +84,14 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
       ) : null}
     </>
   );
+}
+
+/** Builds the command that creates the store, or that moves an existing store's database. */
+function buildStoreCommand(props: StoreSheetProps, name: string, database: string): Command {
+  const { evs, group, store, storeKind, node } = props;
+  const create = storeKind === 'public' ? 'createPublicStore' : 'createMailboxStore';
+  const type = store === null ? create : 'setStorePath';
+  return { type, node, server: evs.name, storageGroup: group.name, store: name, database };
 }
 
 interface GeneralPageProps extends StoreSheetProps {

@@ -1,10 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { BoundAddress, Command, NlbCluster, NlbPortRule } from '#domain';
+import type { BoundAddress, Command, NlbCluster, NlbMode, NlbPortRule } from '#domain';
 import { PropertySheet, TextField } from '#ui';
-import { getRejectionMessage } from '../shared/reason-text.ts';
+import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { ClusterAddressesPage } from './parameters-page.tsx';
+import { WarningList } from '../shared/warning-list.tsx';
+import { ClusterAddressesPage, OperationModeField } from './parameters-page.tsx';
 import { PortRuleListEditor } from './port-rules.tsx';
 
 export interface NlbClusterSheetProps {
@@ -13,10 +14,11 @@ export interface NlbClusterSheetProps {
   readonly onClose: () => void;
 }
 
-/** The NLB Cluster Properties sheet. Only the additional IP addresses and the port rules are editable. */
+/** The NLB Cluster Properties sheet. It edits the operation mode, additional IP addresses and port rules. */
 export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const before = nlb.moreAddresses ?? [];
+  const [mode, setMode] = useState(nlb.mode);
   const [rules, setRules] = useState<readonly NlbPortRule[]>(nlb.rules);
   const [moreAddresses, setMoreAddresses] = useState<readonly BoundAddress[]>(before);
   // Saving also overwrites any host's mismatched rules with the cluster's rules (B-20).
@@ -28,6 +30,7 @@ export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps
   const changes: readonly Command[] = [
     ...(JSON.stringify(moreAddresses) === JSON.stringify(before) ? [] : [addressesWith(moreAddresses)]),
     ...(mustSaveRules ? [{ type: 'setNlbPortRules' as const, rules: [...rules] }] : []),
+    ...(mode === nlb.mode ? [] : [{ type: 'setNlbMode' as const, mode }]),
   ];
   const rejection = changes.map(commands.query).find(({ ok }) => !ok);
   const errorText = rejection === undefined ? undefined : getRejectionMessage(rejection);
@@ -43,7 +46,7 @@ export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps
         {
           id: 'parameters',
           label: t('page.parameters'),
-          content: <Parameters nlb={nlb} />,
+          content: <Parameters nlb={nlb} commands={commands} mode={mode} onModeChange={setMode} />,
         },
         {
           id: 'addresses',
@@ -74,19 +77,27 @@ export function NlbClusterSheet({ nlb, commands, onClose }: NlbClusterSheetProps
   );
 }
 
-function Parameters({ nlb }: { nlb: NlbCluster }): ReactNode {
+interface ParametersProps extends Omit<NlbClusterSheetProps, 'onClose'> {
+  readonly mode: NlbMode;
+  readonly onModeChange: (mode: NlbMode) => void;
+}
+
+function Parameters({ nlb, commands, mode, onModeChange }: ParametersProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const facts = [
     [t('parameters.address'), nlb.address],
     [t('parameters.mask'), nlb.mask],
     [t('parameters.name'), nlb.name],
-    [t('parameters.mode'), t(`mode.${nlb.mode}`)],
   ] as const;
   return (
     <div className="k-stack">
       {facts.map(([name, value]) => (
         <TextField key={name} label={name} labelPlacement="side" value={value} isReadOnly />
       ))}
+      <OperationModeField mode={mode} onChange={onModeChange} />
+      <div role="status">
+        <WarningList texts={warningTexts(commands.query({ type: 'setNlbMode', mode }))} />
+      </div>
     </div>
   );
 }

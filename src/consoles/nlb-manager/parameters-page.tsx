@@ -40,17 +40,24 @@ export function NlbParametersPage({ fields, change }: NlbPageProps): ReactNode {
           />
         </div>
       </GroupBox>
-      <RadioGroup
-        label={t('parameters.mode')}
-        value={fields.mode}
-        onChange={(mode) => change({ mode: mode as NlbMode })}
-        options={modes.map((id) => ({
-          id,
-          label: t(`mode.${id}`),
-          description: t(`modeMeaning.${id}`),
-        }))}
-      />
+      <OperationModeField mode={fields.mode} onChange={(mode) => change({ mode })} />
     </div>
+  );
+}
+
+/** Selects the cluster operation mode (B-18). */
+export function OperationModeField(props: {
+  readonly mode: NlbMode;
+  readonly onChange: (mode: NlbMode) => void;
+}): ReactNode {
+  const { t } = useTranslation('consoles-nlb');
+  return (
+    <RadioGroup
+      label={t('parameters.mode')}
+      value={props.mode}
+      onChange={(mode) => props.onChange(mode as NlbMode)}
+      options={modes.map((id) => ({ id, label: t(`mode.${id}`), description: t(`modeMeaning.${id}`) }))}
+    />
   );
 }
 

@@ -3,6 +3,7 @@ import { type Command, defaultPortRule, findNlbHostByName, type NlbCluster, type
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { isSeparator } from '#ui';
+import { compareBrowserLocations } from '../../../../src/app/play/browser-access.ts';
 import {
   buildControlPortsCommand,
   buildHostRuleCommand,
@@ -195,5 +196,23 @@ describe('NLB cluster', () => {
     );
     expect(logEntries.slice(0, 3)).toEqual([answer, 'nlb.hostRemoved', 'nlb.hostRemoved']);
     expect(logEntries.at(-1)).toBe('nlb.created');
+  });
+});
+
+describe('Outlook Web Access in the client access panel', () => {
+  test('is listed by location only while the locations differ (J-7)', () => {
+    const session = createNlbSession();
+    const compare = () => {
+      session.advanceTo(ms(session.frame().world.now + minutes(1)));
+      return compareBrowserLocations(session.frame().world);
+    };
+    expect(compare()).toEqual([]);
+    session.submit({ type: 'injectFault', fault: 'multicastArp', target: { kind: 'cluster' } }, 'instructor');
+    expect(compare()).toEqual([
+      { from: 'subnet', state: 'available' },
+      { from: 'outside', state: 'unavailable' },
+    ]);
+    submitAccepted(session, { type: 'changeRouterArp', action: 'addStaticArp' });
+    expect(compare()).toEqual([]);
   });
 });
