@@ -75,6 +75,7 @@ export * from './exchange/free-space.ts';
 export { listActiveHostHeaders } from './exchange/host-headers.ts';
 export { areUsersPromptedForPassword } from './exchange/kerberos.ts';
 export * from './exchange/mail-state.ts';
+export { findProtocolLogNode } from './exchange/protocol-bindings.ts';
 export * from './exchange/protocol-services.ts';
 export { exchangeServices } from './exchange/protocol-services.ts';
 export { listUsersWithoutAddress } from './exchange/recipient-updates.ts';

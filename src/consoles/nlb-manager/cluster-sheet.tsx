@@ -1,6 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BoundAddress, Command, NlbCluster, NlbMode, NlbPortRule } from '#domain';
+import { nlbMacAddress } from '#domain/selectors';
 import { PropertySheet, TextField } from '#ui';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
@@ -88,6 +89,7 @@ function Parameters({ nlb, commands, mode, onModeChange }: ParametersProps): Rea
     [t('parameters.address'), nlb.address],
     [t('parameters.mask'), nlb.mask],
     [t('parameters.name'), nlb.name],
+    [t('parameters.macAddress'), nlbMacAddress({ address: nlb.address, mode })],
   ] as const;
   return (
     <div className="k-stack">

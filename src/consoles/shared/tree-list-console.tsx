@@ -23,6 +23,8 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
   readonly placeLabel: string;
   readonly onPlace: (place: string) => void;
   readonly listLabel: string;
+  /** Replaces the default text of an empty list. */
+  readonly emptyText?: string;
   readonly rows: readonly Row[];
   readonly columns: readonly ListColumn<Row>[];
   readonly onOpen: (id: string) => void;
@@ -78,6 +80,7 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
         second={
           <ListView
             label={props.listLabel}
+            {...(props.emptyText === undefined ? {} : { emptyText: props.emptyText })}
             rows={rows}
             columns={props.columns}
             icon={(row) => ({ name: row.icon })}

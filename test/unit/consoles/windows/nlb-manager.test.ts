@@ -4,6 +4,7 @@ import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { isSeparator } from '#ui';
 import { compareBrowserLocations } from '../../../../src/app/play/browser-access.ts';
+import { listWebSites } from '../../../../src/consoles/iis-manager/web-sites.ts';
 import {
   buildControlPortsCommand,
   buildHostRuleCommand,
@@ -17,6 +18,7 @@ import {
 } from '../../../../src/consoles/nlb-manager/nlb-form.ts';
 import { buildNlbLogRows } from '../../../../src/consoles/nlb-manager/nlb-log.tsx';
 import { buildClusterMenu } from '../../../../src/consoles/nlb-manager/nlb-menu.ts';
+import { getRouterArpEntry } from '../../../../src/consoles/switch-and-router/router-arp.ts';
 import { getBuiltInLevel } from '../../../levels/support.ts';
 
 const web = { ...defaultPortRule, from: 80, to: 80, protocol: 'tcp' } as const;
@@ -214,5 +216,39 @@ describe('Outlook Web Access in the client access panel', () => {
     ]);
     submitAccepted(session, { type: 'changeRouterArp', action: 'addStaticArp' });
     expect(compare()).toEqual([]);
+  });
+});
+
+describe('the Switch and Router console', () => {
+  test("compares the router's ARP entry with the cluster's MAC address (J-7, J-10)", () => {
+    const session = createNlbSession();
+    const entryAfter = (command: Command) => {
+      submitAccepted(session, command);
+      return getRouterArpEntry(webTwo(session).nlb);
+    };
+    expect(entryAfter({ type: 'setNlbMode', mode: 'multicast' })).toEqual({
+      type: 'dynamic',
+      macAddress: '02-bf-0a-01-00-32',
+      status: 'outdated',
+    });
+    expect(entryAfter({ type: 'changeRouterArp', action: 'clearArp' }).type).toBe('incomplete');
+    expect(entryAfter({ type: 'changeRouterArp', action: 'addStaticArp' })).toEqual({
+      type: 'static',
+      macAddress: '03-bf-0a-01-00-32',
+      status: 'current',
+    });
+    expect(entryAfter({ type: 'setNlbMode', mode: 'unicast' }).status).toBe('outdated');
+  });
+});
+
+describe('IIS Manager', () => {
+  test('lists a site only on its owner, with the host headers that are in effect (I-46)', () => {
+    const session = createNlbSession();
+    const sites = (node: string) => listWebSites(session.frame().world, node);
+    submitAccepted(session, { type: 'setIisHostHeaders', node: 'NODE1', hostHeaders: ['owa.corp.example'] });
+    expect(sites('NODE1')).toMatchObject([{ id: 'EVS1', hostHeaders: ['owa.corp.example'] }]);
+    expect(sites('NODE2')).toEqual([]);
+    session.advanceTo(ms(session.frame().world.now + minutes(16)));
+    expect(sites('NODE1')).toMatchObject([{ id: 'EVS1', hostHeaders: [] }]);
   });
 });

@@ -1,0 +1,110 @@
+import { type ReactNode, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Command } from '#domain';
+import { CommandSheet } from '../shared/command-sheet.tsx';
+import type { ConsoleProps } from '../shared/console-props.ts';
+import { HostHeadersButton } from '../shared/host-headers-button.tsx';
+import { PropertyGroup } from '../shared/property-list.tsx';
+import { TreeListConsole } from '../shared/tree-list-console.tsx';
+import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { listWebSites, type WebSite } from './web-sites.ts';
+import '../shared/windows-consoles.css';
+
+const formatHostHeaders = (site: WebSite): string => [site.id, ...site.hostHeaders].join(', ');
+
+/** IIS Manager, which shows the Exchange Web sites on this node and edits them in the metabase (I-46). */
+export function IisManager({ session, node, world }: ConsoleProps): ReactNode {
+  const { t } = useTranslation(['consoles-esm', 'consoles-windows']);
+  const commands = useCommands(session, node);
+  const [openId, setOpenId] = useState<string | null>(null);
+  const sites = listWebSites(world, node);
+  const openSite = sites.find(({ id }) => id === openId);
+  // Close the sheet if its site stops or moves, so that it does not reopen when the site returns.
+  if (openId !== null && openSite === undefined) setOpenId(null);
+  return (
+    <TreeListConsole
+      treeLabel={t('iis.tree')}
+      nodes={[{ id: 'sites', label: t('iis.sites'), icon: 'folder' }]}
+      openIds={[]}
+      place="sites"
+      placeLabel={t('iis.sites')}
+      onPlace={() => setOpenId(null)}
+      listLabel={t('iis.list', { node })}
+      emptyText={t('iis.none', { node })}
+      status={t('iis.computer', { node })}
+      rows={sites}
+      columns={[
+        { id: 'site', label: t('iis.description'), text: ({ id }) => id, width: 110 },
+        {
+          id: 'address',
+          label: t('protocolSheet.address'),
+          text: ({ address }) => address ?? t('binding.all'),
+          width: 120,
+        },
+        { id: 'headers', label: t('hostHeaders.list'), text: formatHostHeaders },
+      ]}
+      onOpen={setOpenId}
+      properties={(id) => ({
+        id: 'properties',
+        label: t('consoles-windows:common.properties'),
+        isDefault: true,
+        isDisabled: id === null,
+        reason: t('iis.selectSite'),
+        onAction: () => setOpenId(id),
+      })}
+      share={0.25}
+    >
+      {openSite === undefined ? null : (
+        <WebSiteSheet site={openSite} node={node} commands={commands} onClose={() => setOpenId(null)} />
+      )}
+    </TreeListConsole>
+  );
+}
+
+interface WebSiteSheetProps {
+  readonly site: WebSite;
+  readonly node: string;
+  readonly commands: CommandRunner;
+  readonly onClose: () => void;
+}
+
+function WebSiteSheet({ site, node, commands, onClose }: WebSiteSheetProps): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  const [edited, setEdited] = useState<readonly string[] | null>(null);
+  const hostHeaders = edited ?? site.hostHeaders;
+  const buildCommand = (names: readonly string[]): Command => ({
+    type: 'setIisHostHeaders',
+    node,
+    server: site.id,
+    hostHeaders: [...names],
+  });
+  const content = (
+    <div className="k-stack">
+      <PropertyGroup
+        label={t('iis.identification')}
+        className="k-pairs"
+        entries={[
+          [t('iis.description'), site.id],
+          [t('protocolSheet.address'), site.address ?? t('binding.all')],
+          [t('hostHeaders.list'), formatHostHeaders({ ...site, hostHeaders })],
+        ]}
+      />
+      <HostHeadersButton
+        networkName={site.id}
+        hostHeaders={hostHeaders}
+        validate={(names) => commands.query(buildCommand(names))}
+        onChange={setEdited}
+      />
+    </div>
+  );
+  return (
+    <CommandSheet
+      name={site.id}
+      icon={site.icon}
+      tabs={[{ id: 'site', label: t('iis.site'), content }]}
+      changes={hostHeaders.join() === site.hostHeaders.join() ? [] : [buildCommand(hostHeaders)]}
+      commands={commands}
+      onClose={onClose}
+    />
+  );
+}
