@@ -229,6 +229,20 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     height: 460,
     load: lazyView(async () => (await import('./cluster-recovery/cluster-recovery.tsx')).ClusterRecovery),
   },
+  'iis-manager': {
+    icon: 'server',
+    folder: 'administrativeTools',
+    width: 760,
+    height: 440,
+    load: lazyView(async () => (await import('./iis-manager/iis-manager.tsx')).IisManager),
+  },
+  'switch-and-router': {
+    icon: 'network',
+    folder: 'administrativeTools',
+    width: 560,
+    height: 460,
+    load: lazyView(async () => (await import('./switch-and-router/switch-and-router.tsx')).SwitchAndRouter),
+  },
   'windows-setup': {
     icon: 'computer',
     folder: 'windowsCd',

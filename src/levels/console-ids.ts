@@ -29,6 +29,8 @@ export const consoleIds = [
   'goexchange',
   'goexchange-setup',
   'cluster-recovery',
+  'iis-manager',
+  'switch-and-router',
 ] as const;
 
 export type ConsoleId = (typeof consoleIds)[number];

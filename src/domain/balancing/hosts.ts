@@ -189,3 +189,10 @@ export function findNlbHostByName(world: World, name: string): NlbHost | undefin
   const node = findNodeByName(world, name);
   return world.nlb?.hosts.find((host) => host.node === node?.id);
 }
+
+/** Returns the MAC address that NLB derives from the cluster's primary address (B-18). */
+export function nlbMacAddress({ address, mode }: Pick<NlbCluster, 'address' | 'mode'>): string {
+  const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
+  if (mode === 'igmp') return ['01-00-5e-7f', ...bytes.slice(2)].join('-');
+  return [mode === 'unicast' ? '02-bf' : '03-bf', ...bytes].join('-');
+}

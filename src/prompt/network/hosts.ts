@@ -11,7 +11,6 @@ import {
   listDomainControllers,
   listReachableArrayPortals,
   type Nic,
-  type NlbCluster,
   networkAddress,
   nicAddresses,
   nicReachesDomainController,
@@ -21,6 +20,7 @@ import {
   segmentHasUplink,
   type World,
 } from '#domain';
+import { nlbMacAddress } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { addressOnClientNetwork, clusterAddressesOn, isInSubnet } from './addresses.ts';
 
@@ -47,13 +47,6 @@ const vendorPrefixes = {
 
 function createMacAddress(vendor: keyof typeof vendorPrefixes, id: string): string {
   return [vendorPrefixes[vendor], ...(hashOf(id).slice(0, 6).match(/../g) ?? [])].join('-');
-}
-
-/** Returns the MAC address that NLB derives from the cluster's primary address (B-18). */
-export function nlbMacAddress({ address, mode }: Pick<NlbCluster, 'address' | 'mode'>): string {
-  const bytes = address.split('.').map((part) => Number(part).toString(16).padStart(2, '0'));
-  if (mode === 'igmp') return ['01-00-5e-7f', ...bytes.slice(2)].join('-');
-  return [mode === 'unicast' ? '02-bf' : '03-bf', ...bytes].join('-');
 }
 
 /** Returns an adapter's MAC address. NLB replaces it in unicast mode (B-18). */

@@ -15,8 +15,8 @@ import {
   validateCommand,
   type World,
 } from '#domain';
+import { nlbMacAddress } from '#domain/selectors';
 import { isDottedQuad } from '../network/addresses.ts';
-import { nlbMacAddress } from '../network/hosts.ts';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
   blankLine,
