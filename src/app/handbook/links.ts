@@ -27,6 +27,8 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'windows-setup': 'requirements',
   'iscsi-initiator': 'hardware',
   'nlb-manager': 'nlb-setup',
+  'iis-manager': 'front-end',
+  'switch-and-router': 'nlb-setup',
   backup: 'backup',
   goexchange: 'goexchange',
   'goexchange-setup': 'goexchange',
