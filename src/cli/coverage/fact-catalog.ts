@@ -19,6 +19,7 @@ import groups from './facts/groups.json' with { type: 'json' };
 import hardware from './facts/hardware.json' with { type: 'json' };
 import limits from './facts/limits.json' with { type: 'json' };
 import loadBalancing from './facts/load-balancing.json' with { type: 'json' };
+import networkFailures from './facts/network-failures.json' with { type: 'json' };
 import networks from './facts/networks.json' with { type: 'json' };
 import nlbNetworking from './facts/nlb-networking.json' with { type: 'json' };
 import nodes from './facts/nodes.json' with { type: 'json' };
@@ -32,6 +33,7 @@ import resourceSettings from './facts/resource-settings.json' with { type: 'json
 import resources from './facts/resources.json' with { type: 'json' };
 import servicePacks from './facts/service-packs.json' with { type: 'json' };
 import sharedDisks from './facts/shared-disks.json' with { type: 'json' };
+import softwareFailures from './facts/software-failures.json' with { type: 'json' };
 import terms from './facts/terms.json' with { type: 'json' };
 import transactionLogs from './facts/transaction-logs.json' with { type: 'json' };
 import upgrades from './facts/upgrades.json' with { type: 'json' };
@@ -93,6 +95,8 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...goexchange,
   ...nlbNetworking,
   ...otherSoftware,
+  ...networkFailures,
+  ...softwareFailures,
   ...sharedDisks,
   ...upgrades,
 };
@@ -128,7 +132,7 @@ export const FACT_SUBJECTS: Readonly<Record<string, string>> = {
   J: 'NLB networking',
   O: 'Active Directory',
   H: 'Shared disks',
-  I: 'IP addressing',
+  I: 'Names and IP addresses',
   M: 'Certification exams',
   D: 'Databases and backup',
   K: 'Drivers and other software',

@@ -1,6 +1,7 @@
 import apiReference from './sources/api-reference.json' with { type: 'json' };
 import databases from './sources/databases.json' with { type: 'json' };
 import knowledgeBase from './sources/knowledge-base.json' with { type: 'json' };
+import networkingAndSoftware from './sources/networking-and-software.json' with { type: 'json' };
 import other from './sources/other.json' with { type: 'json' };
 import technet from './sources/technet.json' with { type: 'json' };
 
@@ -17,6 +18,7 @@ export const publicSources: Readonly<Record<string, PublicSource>> = {
   ...apiReference,
   ...databases,
   ...knowledgeBase,
+  ...networkingAndSoftware,
   ...other,
   ...technet,
 };
