@@ -115,6 +115,10 @@ const factIds = {
   'job.failed.chkdskInterrupted': 'H-9',
   'job.failed.chkdskIncomplete': 'H-9',
   'exchange.drivePathMissing': 'H-36',
+  'node.haltedInconsistent': 'V-27',
+  'resource.dnsUpdateRefused': 'V-45',
+  'resource.winsConflict': 'V-28',
+  'exchange.serverNotInDirectory': 'R-12',
 } as const satisfies Readonly<
   Record<ClusterLogMessageKey, `${'N' | 'R' | 'G' | 'P' | 'Q' | 'W' | 'V' | 'F' | 'O' | 'Y' | 'H'}-${number}`>
 >;

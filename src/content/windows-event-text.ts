@@ -138,6 +138,14 @@ const translatedEventIds = {
   3101: 1,
   3102: 1,
   3110: 1,
+  1078: 1,
+  9149: 1,
+  9582: 1,
+  12800: 1,
+  11707: 1,
+  11724: 1,
+  4371: 1,
+  18: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */
@@ -180,6 +188,10 @@ const variants: readonly (WindowsEventSelector & { readonly to?: string; readonl
   { eventId: 9519, type: 'exchange.drivePathMissing', text: 'databasePathMissing' },
   { eventId: 1034, type: 'resource.signatureNotFound', text: 'signatureNotFound' },
   { eventId: 1035, type: 'resource.volumeUnreadable', text: 'volumeUnreadable' },
+  { eventId: 1073, type: 'node.haltedInconsistent', text: 'quorumLogNotOpened' },
+  { eventId: 1196, type: 'resource.dnsUpdateRefused', text: 'dnsUpdateRefused' },
+  { eventId: 7036, type: 'scanner.started', text: 'scannerStarted' },
+  { eventId: 7036, type: 'scanner.stopped', text: 'scannerStopped' },
   { eventId: 9523, type: 'exchange.remounted', text: 'storageGroupMounted' },
 ];
 

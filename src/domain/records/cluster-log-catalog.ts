@@ -131,6 +131,9 @@ const catalog = {
   'node.removed': [{ ...NM, ...warn, ...onMember, text: 'node.removed' }],
   'node.evicted': [{ ...NM, ...warn, ...onMembers, text: 'node.evicted' }],
   'node.poisoned': [{ component: 'MM', ...err, ...onNode, text: 'node.poisoned', status: 5892 }],
+  'node.haltedInconsistent': [
+    { component: 'DM', ...err, ...onNode, text: 'node.haltedInconsistent', status: 5028 },
+  ],
   'node.quorumLost': [{ ...FM, ...err, ...onNode, text: 'node.quorumLost', status: 5086 }],
   'regroup.stage': [
     {
@@ -262,6 +265,11 @@ const catalog = {
     { ...DLL, ...warn, ...onNode, text: 'resource.dnsNotRegistered', status: 9002, when: (d) => !d.required },
     { ...DLL, ...err, ...onNode, text: 'resource.dnsNotRegistered', status: 9002, when: (d) => d.required },
   ],
+  'resource.dnsUpdateRefused': [
+    { ...DLL, ...warn, ...onNode, text: 'resource.dnsUpdateRefused', status: 9005, when: (d) => !d.required },
+    { ...DLL, ...err, ...onNode, text: 'resource.dnsUpdateRefused', status: 9005, when: (d) => d.required },
+  ],
+  'resource.winsConflict': [{ ...DLL, ...err, ...onNode, text: 'resource.winsConflict', status: 52 }],
   'resource.noComputerObject': [
     { ...DLL, ...err, ...onNode, text: 'resource.noComputerObject', status: 1355 },
   ],
@@ -357,6 +365,9 @@ const catalog = {
   ],
   'directory.accessDenied': [
     { ...DLL, ...err, ...onNode, text: 'directory.accessDenied', status: 1314, when: (d) => d.isStarting },
+  ],
+  'exchange.serverNotInDirectory': [
+    { ...DLL, ...err, ...onNode, text: 'exchange.serverNotInDirectory', status: 8240 },
   ],
   'exchange.noDirectory': [{ ...DLL, ...err, ...onNode, text: 'exchange.noDirectory', status: 1355 }],
 } as const satisfies Catalog;

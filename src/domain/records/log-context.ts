@@ -63,7 +63,8 @@ export class LogContext {
     if (event.type === 'resource.created')
       this.resourceTypes.set(event.data.resource, event.data.resourceType);
     if (event.type === 'resource.stateChanged') return { ...data, ...this.trackService(event.data) };
-    if (event.type.startsWith('store.')) return { ...data, node: this.hostOf(String(data.server)) };
+    if (event.type.startsWith('store.') && 'server' in data)
+      return { ...data, node: this.hostOf(String(data.server)) };
     if (data.jobKind === 'checkVolume') return { ...this.trackVolumeCheck(String(data.job), index), ...data };
     const causeStatus = this.causeStatusOf(event, index);
     return causeStatus === undefined ? data : { ...data, causeStatus };

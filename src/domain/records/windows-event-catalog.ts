@@ -1,36 +1,12 @@
-import type { DomainEventType } from '../core/event-types.ts';
 import { savesDatabases } from '../exchange/databases/backup-history.ts';
 import type { StoreBackupType } from '../exchange/databases/world.ts';
 import { failureStatus } from './failure-status.ts';
-import { ACCESS_DENIED, type LogData, type LogStatus } from './log-context.ts';
+import { ACCESS_DENIED, type LogData } from './log-context.ts';
+import { nameAndSoftwareEvents } from './name-and-software-events.ts';
 import type { routineEventDefinitions } from './routine-events.ts';
+import type { WindowsEventCatalog, WindowsLogName } from './windows-event-definition.ts';
 
-/** The name of a log in Event Viewer. */
-export type WindowsLogName = 'System' | 'Application' | 'Security';
-
-/** The value of the Type column in Event Viewer. */
-export type WindowsEventLevel = 'information' | 'warning' | 'error' | 'successAudit';
-
-/**
- * The event data field that identifies which computer logs an entry. `members` is a list of computers.
- * `port` selects the owner of a network adapter's port, and `storagePort` the owner of a Fibre Channel port.
- * `cluster` is not a field: it selects every cluster node.
- */
-export type EventLogNodeSelector = 'node' | 'on' | 'to' | 'port' | 'storagePort' | 'members' | 'cluster';
-
-/** Describes a Windows event that is generated from a domain event. */
-export interface WindowsEventDefinition<T extends DomainEventType> {
-  readonly eventId: number;
-  readonly source: string;
-  readonly log: WindowsLogName;
-  readonly level: WindowsEventLevel;
-  readonly loggedOn: EventLogNodeSelector;
-  /** If present, the entry is logged only when this returns true for the event data. */
-  readonly when?: (data: LogData<T>) => boolean;
-  readonly status?: LogStatus<T>;
-}
-
-type Catalog = { readonly [T in DomainEventType]?: readonly WindowsEventDefinition<T>[] };
+export type { WindowsLogName };
 
 const cluster = { source: 'ClusSvc', log: 'System' } as const;
 const tcpip = { source: 'Tcpip', log: 'System' } as const;
@@ -376,10 +352,11 @@ const catalog = {
     { eventId: 24, ...wlbs, ...onNode, when: (data) => data.action !== 'enable' }, // J-22
   ],
   'nlb.converged': [{ eventId: 28, ...wlbs, loggedOn: 'members' }], // J-20, without event 29 [SIM]
-} as const satisfies Catalog;
+  ...nameAndSoftwareEvents,
+} as const satisfies WindowsEventCatalog;
 
 /** The Windows event definitions, indexed by domain event type. */
-export const windowsEventCatalog: Catalog = catalog;
+export const windowsEventCatalog: WindowsEventCatalog = catalog;
 
 type KeyOfEntry<E> = E extends { source: infer S extends string; eventId: infer N extends number }
   ? `${S} ${N}`

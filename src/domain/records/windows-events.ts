@@ -8,14 +8,13 @@ import { isWindowsResponsive } from '../windows/network.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { LogContext, type LogParams, resolveStatus } from './log-context.ts';
 import { generateRoutineEvents, type UptimeSpan } from './routine-events.ts';
-import {
-  type EventLogNodeSelector,
-  type WindowsEventDefinition,
-  type WindowsEventLevel,
-  type WindowsEventSourceAndId,
-  type WindowsLogName,
-  windowsEventCatalog,
-} from './windows-event-catalog.ts';
+import { type WindowsEventSourceAndId, windowsEventCatalog } from './windows-event-catalog.ts';
+import type {
+  EventLogNodeSelector,
+  WindowsEventDefinition,
+  WindowsEventLevel,
+  WindowsLogName,
+} from './windows-event-definition.ts';
 
 export type { WindowsEventLevel, WindowsEventSourceAndId, WindowsLogName };
 
@@ -78,12 +77,14 @@ function listAdapterNames(world: World, node: ComputerNode): AdapterNames {
 }
 
 function isLoggedOnNode(
+  { nlb }: World,
   data: LogParams,
   loggedOn: EventLogNodeSelector,
   node: ComputerNode,
   adapters: AdapterNames,
 ): boolean {
   if (loggedOn === 'cluster') return node.clusterMember;
+  if (loggedOn === 'nlb') return nlb?.hosts.some((host) => host.node === node.id) === true;
   if (loggedOn === 'members') return String(data.members).split(', ').includes(node.name);
   return loggedOn === 'port' || loggedOn === 'storagePort'
     ? adapters[loggedOn].has(String(data.port))
@@ -133,7 +134,7 @@ export function listWindowsEvents(world: World, nodeName: string): readonly Wind
     if (!canLog) continue;
     for (const entry of (windowsEventCatalog[event.type] ?? []) as readonly AnyEntry[]) {
       const matches = entry.when?.(data as never) ?? true;
-      if (matches && isLoggedOnNode(data, entry.loggedOn, node, adapters))
+      if (matches && isLoggedOnNode(world, data, entry.loggedOn, node, adapters))
         found.push(toWindowsEvent(event, data, entry, adapters));
     }
   }
