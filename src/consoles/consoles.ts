@@ -215,6 +215,22 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
       async () => (await import('./local-security-policy/local-security-policy.tsx')).LocalSecurityPolicy,
     ),
   },
+  dns: {
+    icon: 'domain',
+    folder: 'administrativeTools',
+    width: 860,
+    height: 440,
+    load: lazyView(async () => (await import('./dns/dns.tsx')).DnsConsole),
+  },
+  'add-remove-programs': {
+    icon: 'settings',
+    folder: 'controlPanel',
+    width: 660,
+    height: 340,
+    load: lazyView(
+      async () => (await import('./add-remove-programs/add-remove-programs.tsx')).AddRemovePrograms,
+    ),
+  },
   'group-policy': {
     icon: 'key',
     folder: 'administrativeTools',

@@ -21,7 +21,11 @@ export {
   listComputerObjects,
 } from './cluster/resources/computer-objects.ts';
 export * from './cluster/resources/mount-points.ts';
-export { listClusterDnsRecords } from './cluster/resources/name-registration.ts';
+export {
+  findNameResource,
+  listClusterDnsRecords,
+  listNameAddresses,
+} from './cluster/resources/name-registration.ts';
 export * from './cluster/resources/resource-types.ts';
 export * from './cluster/resources/resources.ts';
 export {
@@ -133,7 +137,7 @@ export {
 } from './windows/directory/exchange-groups.ts';
 export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/directory/group-policy.ts';
 export { policyScopes } from './windows/directory/world.ts';
-export { findDnsRecord } from './windows/dns-records.ts';
+export { DNS_TTL_MINUTES, findDnsRecord } from './windows/dns-records.ts';
 export * from './windows/editions.ts';
 export * from './windows/iscsi.ts';
 export * from './windows/local-disks.ts';

@@ -26,6 +26,8 @@ export const consoleIds = [
   'local-security-policy',
   'group-policy',
   'windows-setup',
+  'dns',
+  'add-remove-programs',
   'goexchange',
   'goexchange-setup',
   'cluster-recovery',

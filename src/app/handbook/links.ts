@@ -16,6 +16,8 @@ const pageByConsole: Readonly<Record<ConsoleId, PageId>> = {
   'computer-management': 'service-account',
   'local-security-policy': 'service-account',
   'group-policy': 'group-policy',
+  dns: 'dns-and-wins',
+  'add-remove-programs': 'node-software',
   'exchange-setup': 'before-exchange',
   'windows-components': 'before-exchange',
   'exchange-system-manager': 'evs-settings',

@@ -30,6 +30,10 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
   readonly onOpen: (id: string) => void;
   /** Builds the Properties menu item for a row. `id` is null if no row is selected. */
   readonly properties: (id: string | null) => MenuItem;
+  /** Builds the Delete menu item, which the Delete key also runs. */
+  readonly deleteItem?: (id: string | null) => MenuItem;
+  readonly emptyText?: string;
+  readonly fitsColumns?: boolean;
   /** The tree pane's share of the width, from 0 to 1. */
   readonly share: number;
   /** Text for a second status bar section. */
@@ -42,11 +46,19 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
 export function TreeListConsole<Row extends { readonly id: string; readonly icon: IconName }>(
   props: TreeListConsoleProps<Row>,
 ): ReactNode {
-  const { place, rows, properties, status } = props;
+  const { place, rows, properties, deleteItem, status } = props;
   const { t } = useTranslation('consoles-windows');
   const [expanded, setExpanded] = useState(props.openIds);
   const [selected, setSelected] = useState<string | null>(null);
   const chosen = rows.some(({ id }) => id === selected) ? selected : null;
+  const menuOf = (id: string | null) => [
+    ...(deleteItem === undefined ? [] : [deleteItem(id)]),
+    properties(id),
+  ];
+  const onDelete = (id: string) => {
+    const item = deleteItem?.(id);
+    if (item?.isDisabled !== true) item?.onAction?.();
+  };
   return (
     <ConsoleFrame
       menuBar={
@@ -54,7 +66,7 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
           id="action"
           label={t('common.action')}
           exitLabel={t('common.exit')}
-          entries={[properties(chosen)]}
+          entries={menuOf(chosen)}
         />
       }
       statusBar={
@@ -87,7 +99,10 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
             selectedId={chosen}
             onSelect={setSelected}
             onOpen={props.onOpen}
-            contextMenu={(id) => (id === null ? [] : [properties(id)])}
+            contextMenu={(id) => (id === null ? [] : menuOf(id))}
+            onDelete={onDelete}
+            fitsColumns={props.fitsColumns === true}
+            emptyText={props.emptyText}
           />
         }
       />

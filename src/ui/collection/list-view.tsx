@@ -46,7 +46,7 @@ export interface ListViewProps<Row extends { readonly id: string }> {
   /** Whether to size columns to their content. The list scrolls if they do not all fit. */
   readonly fitsColumns?: boolean;
   /** Shown when there are no rows. */
-  readonly emptyText?: string;
+  readonly emptyText?: string | undefined;
 }
 
 /** A list with sortable, resizable columns, as used in a console's details pane. */

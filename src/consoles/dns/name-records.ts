@@ -1,0 +1,57 @@
+import type { CommandOf, World } from '#domain';
+import {
+  findNameResource,
+  listClusterDnsRecords,
+  listNameAddresses,
+  rows,
+  sameName,
+} from '#domain/selectors';
+import { listDnsRecords } from '#prompt';
+
+/** A host record in the domain's zone, or a static WINS mapping. */
+export interface NameRecord {
+  readonly id: string;
+  readonly kind: 'host' | 'mapping';
+  /** The name without the zone. It is empty for the records of the domain itself. */
+  readonly name: string;
+  readonly address: string;
+  /** The account that registered a host record, or null if that account no longer exists (I-22). */
+  readonly owner: string | null;
+}
+
+/** Returns the account that can update a host record. Network names use the Cluster service account (I-21). */
+function getOwner(world: World, name: string): string | null {
+  const { netbiosName } = world.directory;
+  const record = listClusterDnsRecords(world).find((one) => sameName(one.name, name));
+  if (record?.isForeign === true) return null;
+  if (record !== undefined) return `${netbiosName}\\${world.cluster?.serviceAccount ?? ''}`;
+  const server = rows(world, 'node').find((node) => sameName(node.name, name));
+  return server === undefined ? 'SYSTEM' : `${netbiosName}\\${server.name}$`;
+}
+
+/** Lists the host records in the domain's forward lookup zone. */
+export function listHostRecords(world: World): readonly NameRecord[] {
+  const zone = world.directory.domain.toLowerCase();
+  return listDnsRecords(world)
+    .filter(({ name }) => name === zone || name.endsWith(`.${zone}`))
+    .map(({ name: qualified, address }): NameRecord => {
+      const name = qualified === zone ? '' : qualified.slice(0, -zone.length - 1);
+      return { id: `${qualified}/${address}`, kind: 'host', name, address, owner: getOwner(world, name) };
+    })
+    .filter(({ id }, index, all) => all.findIndex((other) => other.id === id) === index);
+}
+
+/** Lists the static WINS mappings. Each points to the address of its network name [SIM]. */
+export function listStaticMappings(world: World): readonly NameRecord[] {
+  return (world.surroundings.staticWinsNames ?? []).map((name) => {
+    const resource = findNameResource(world, name);
+    const [address = ''] = resource === undefined ? [] : listNameAddresses(world, resource);
+    return { id: `wins/${name}`, kind: 'mapping', name, address, owner: null };
+  });
+}
+
+export const buildDeleteCommand = (
+  { kind, name }: NameRecord,
+  node: string,
+): CommandOf<'deleteDnsRecord'> | CommandOf<'deleteWinsMapping'> =>
+  kind === 'host' ? { type: 'deleteDnsRecord', node, name } : { type: 'deleteWinsMapping', node, name };
