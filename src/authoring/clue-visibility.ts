@@ -1,5 +1,6 @@
 import type { LocatedClue, StateClue, World } from '#domain';
 import {
+  answersToOwaName,
   computerState,
   countDismountedMailboxes,
   findCableAtPort,
@@ -11,6 +12,7 @@ import {
   findResourceByName,
   isDeviceOn,
   isRunningAsClusterMember,
+  isSwitchFlooded,
   isWindowsRunning,
   listClusterNodes,
   listDevicePorts,
@@ -19,6 +21,7 @@ import {
   nodeState,
   portLinkState,
   protocolSettings,
+  resolvesClusterAddress,
   resourceState,
   rows,
   sameName,
@@ -46,6 +49,9 @@ const consoleByClueKind = {
   networkRole: 'cluster-administrator',
   store: 'exchange-system-manager',
   sslRequired: 'exchange-system-manager',
+  hostHeader: 'exchange-system-manager',
+  routerArp: 'switch-and-router',
+  switchFlooding: 'switch-and-router',
   nlbHost: 'nlb-manager',
   emptyPort: null,
   linkLight: null,
@@ -107,6 +113,8 @@ const canConnectToCluster = (world: World): boolean =>
 
 const findPort = (world: World, name: string) => rows(world, 'port').find(({ id }) => sameName(id, name));
 
+const findNlbCluster = ({ nlb }: World, name: string) => (sameName(nlb?.name ?? '', name) ? nlb : undefined);
+
 function hasSharedFeed(world: World, name: string): boolean {
   const device = findDeviceByName(world, name);
   const sources = (device === undefined ? [] : listDevicePorts(world, device)).flatMap(({ id, portKind }) => {
@@ -129,6 +137,10 @@ const objectChecks = {
     check(findEvsByName(world, name), (evs) => countDismountedMailboxes(world, evs) > 0),
   sslRequired: (world, name) =>
     check(findEvsByName(world, name), (evs) => protocolSettings(evs, 'http').requireSsl === true),
+  hostHeader: (world, name) => check(findEvsByName(world, name), (evs) => !answersToOwaName(world, evs)),
+  routerArp: (world, name) =>
+    check(findNlbCluster(world, name), (nlb) => !resolvesClusterAddress(nlb, 'outside')),
+  switchFlooding: (world, name) => findNlbCluster(world, name) !== undefined && isSwitchFlooded(world),
   nlbHost: (world, name) =>
     check(
       findNlbHostByName(world, name),

@@ -76,7 +76,7 @@ export { isDiskIoSlow } from './exchange/disk-stalls.ts';
 export * from './exchange/exchange-resources.ts';
 export * from './exchange/exchange-servers.ts';
 export * from './exchange/free-space.ts';
-export { listActiveHostHeaders } from './exchange/host-headers.ts';
+export { answersToOwaName, listActiveHostHeaders } from './exchange/host-headers.ts';
 export { areUsersPromptedForPassword } from './exchange/kerberos.ts';
 export * from './exchange/mail-state.ts';
 export { findProtocolLogNode } from './exchange/protocol-bindings.ts';

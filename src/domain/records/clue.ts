@@ -42,6 +42,12 @@ export type StateClue =
   | { readonly kind: 'store'; readonly name: string }
   /** The virtual server's HTTP virtual server requires SSL. */
   | { readonly kind: 'sslRequired'; readonly name: string }
+  /** The virtual server's HTTP virtual server has no host header for the name that browsers use. */
+  | { readonly kind: 'hostHeader'; readonly name: string }
+  /** The router's ARP table has no valid entry for the NLB cluster. */
+  | { readonly kind: 'routerArp'; readonly name: string }
+  /** The switch floods the NLB cluster's traffic to the other servers. */
+  | { readonly kind: 'switchFlooding'; readonly name: string }
   /** The NLB host is stopped. */
   | { readonly kind: 'nlbHost'; readonly name: string }
   /** The port has no cable. */
