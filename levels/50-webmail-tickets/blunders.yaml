@@ -9,7 +9,19 @@ blunders:
       - after: start
         steps:
           - { wait: 7m, do: { type: setIisHostHeaders, node: NODE1, hostHeaders: [mail.corp.example, webmail.corp.example] } }
-    expect: { outcome: lost, unmet: [cause, redundancy] }
+    expect: { outcome: lost, unmet: [cause] }
+
+  # The front-end servers still connect over HTTP, whether or not the nodes have a certificate (J-36).
+  - id: installs-certificates
+    for: back-end-ssl
+    tempting: true
+    leaveOut: [repair]
+    insert:
+      - after: start
+        steps:
+          - { wait: 7m, do: { type: installCertificate, node: NODE1 } }
+          - { wait: 1m, do: { type: installCertificate, node: NODE2 } }
+    expect: { outcome: lost, unmet: [cause] }
 
   # Changes the cluster's MAC address, which interrupts the users in the server subnet (J-10).
   - id: switches-to-unicast
@@ -46,10 +58,11 @@ blunders:
               name: MaskSourceMAC
               valueType: REG_DWORD
               data: "0"
-    expect: { outcome: lost, unmet: [users, cause, redundancy] }
+    expect: { outcome: lost, unmet: [users], loss: { kind: ownAction, userMinutes: 5000 } }
 
-  # Repairs only an unresponsive web service, and takes both hosts down to do so (F2-60).
+  # Repairs the web service, but takes both hosts down to do so (F2-60).
   - id: restarts-front-ends
+    for: web-hangs
     tempting: true
     leaveOut: [host]
     insert:
@@ -57,7 +70,7 @@ blunders:
         steps:
           - { wait: 7m, do: { type: restartComputer, node: WEB1 } }
           - { do: { type: restartComputer, node: WEB2 } }
-    expect: { outcome: won }
+    expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 500 } }
 
   # A failover fixes no variant, and it interrupts the Outlook users as well.
   - id: moves-group
@@ -66,8 +79,4 @@ blunders:
       - after: start
         steps:
           - { wait: 3m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
-    expect: { outcome: won }
-
-  - id: overlooks-cable
-    leaveOut: [cable]
-    expect: { outcome: lost, unmet: [redundancy] }
+    expect: { outcome: won, loss: { kind: ownAction, userMinutes: 300 } }

@@ -81,7 +81,7 @@ directory:
   administrativeGroups: [First Administrative Group]
   routingGroups: [First Routing Group]
 
-# Two load-balanced front-end servers have been running for weeks. Outlook Web Access began failing at 10:00.
+# Two load-balanced front-end servers in unicast mode publish Outlook Web Access as mail.corp.example.
 past:
   presets: [windows-prepared, two-node-cluster, msdtc, exchange-on-node1, exchange-on-node2, first-evs]
   steps:
@@ -144,21 +144,20 @@ twists:
         faults: [{ id: change, kind: multicastArp, target: { kind: cluster }, delay: [0s, 0s] }]
       - id: flooding # F2-58
         faults: [{ id: change, kind: switchFlooding, target: { kind: cluster }, delay: [0s, 0s] }]
-      - id: web1-hangs # F2-60
-        faults: [{ id: change, kind: webHang, target: { kind: node, node: WEB1 }, delay: [0s, 0s] }]
-      - id: web2-hangs # F2-60
+      - id: web-hangs # F2-60
         faults: [{ id: change, kind: webHang, target: { kind: node, node: WEB2 }, delay: [0s, 0s] }]
 
 objectives:
-  - id: users
-    need: { kind: noComplaints, evs: EVS1 }
   # A host header in IIS Manager or a stopped NLB host ends the complaints, but does not repair the fault.
   - id: cause
     need: { kind: faultMended, fault: change }
-    after: [users]
+  # Without the prerequisite, this condition would be met at the start, just before the fault occurs.
+  - id: users
+    need: { kind: noComplaints, evs: EVS1 }
+    after: [cause]
   - id: redundancy
     need: { kind: redundancyRestored }
-    after: [cause]
+    after: [users]
 
 causes:
   - id: new-name
@@ -202,19 +201,8 @@ causes:
     required: true
     clues:
       - { kind: switchFlooding, name: mail.corp.example }
-  - id: web1-hangs
-    for: web1-hangs
-    role: root
-    kind: processFailure
-    components: [WEB1]
-    fault: change
-    fixed: [{ kind: faultMended, fault: change }, { kind: noComplaints, evs: EVS1 }]
-    required: true
-    clues:
-      - { kind: command, computer: NODE1, line: telnet WEB1 80, input: GET / }
-      - { kind: event, id: 1010, computer: WEB1 }
-  - id: web2-hangs
-    for: web2-hangs
+  - id: web-hangs
+    for: web-hangs
     role: root
     kind: processFailure
     components: [WEB2]

@@ -17,10 +17,8 @@ steps:
   - { for: flooding, name: repair, wait: 7m, do: { type: plugNlbHosts, into: vlan } }
 
   # Stop the unresponsive host so that NLB converges without it, and then restart it (J-27).
-  - { for: web1-hangs, name: host, wait: 7m, do: { type: controlNlbHost, node: WEB1, action: stop } }
-  - { for: web1-hangs, name: host, wait: 30s, do: { type: restartComputer, node: WEB1 } }
-  - { for: web2-hangs, name: host, wait: 7m, do: { type: controlNlbHost, node: WEB2, action: stop } }
-  - { for: web2-hangs, name: host, wait: 30s, do: { type: restartComputer, node: WEB2 } }
+  - { for: web-hangs, name: host, wait: 7m, do: { type: controlNlbHost, node: WEB2, action: stop } }
+  - { for: web-hangs, name: host, wait: 30s, do: { type: restartComputer, node: WEB2 } }
 
   - { for: node1-path, name: cable, wait: 2m, do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: ARRAY1/b0 } }
   - { for: node2-path, name: cable, wait: 2m, do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: ARRAY1/a1 } }

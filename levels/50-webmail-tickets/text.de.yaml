@@ -8,25 +8,23 @@ briefing:
     Tickets zu Outlook Web Access gehen ein. Ihr Kollege Tom meint: „Alle Ressourcen sind online, und beide
     NLB-Hosts sind konvergiert. Starten wir doch die Webserver neu, vielleicht hilft das.“
   - >-
-    Im Änderungskalender stehen eine neue Webmail-Adresse, strengere SSL-Einstellungen, die Umstellung des
-    Netzwerklastenausgleichs (NLB) auf Multicast, Updates für die Webserver und Verkabelungsarbeiten im Rack.
-    Die Nachtschicht hat nicht dokumentiert, was davon umgesetzt wurde.
+    Mehrere Teams haben an den Servern, am Netzwerk und im Rack gearbeitet. Im Änderungsprotokoll ist noch
+    nichts eingetragen, und die Nachtschicht ist bereits gegangen.
   - >-
     Aufgabe: Ermitteln Sie die Ursache und beheben Sie sie dauerhaft. Alle 600 Benutzer müssen normal arbeiten
     können, und beide Cluster müssen vollständig redundant sein.
   - >-
     Vorgaben: Schließen Sie die Arbeiten bis 9:00 Uhr ab. Unterbrechen Sie keine Benutzer, die noch arbeiten
-    können. Sie dürfen die Einstellungen von Switch und Router ändern.
+    können. Sie dürfen alle Server- und Netzwerkeinstellungen ändern.
 plan:
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2" }
-  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, kein SSL-Zertifikat" }
+  - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31" }
   - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Hosts WEB1 und WEB2" }
-  - { label: Geplante Webmail-Adresse, value: "webmail.corp.example" }
   - { label: Outlook-Benutzer, value: "300" }
   - { label: Benutzer von Outlook Web Access, value: "200 im Serversubnetz, 100 in der Niederlassung hinter dem Router" }
 objectives:
-  users:
-    title: Normalbetrieb für alle Benutzer wiederherstellen
+  cause:
+    title: Ursache finden und dauerhaft beheben
     hints:
       - >-
         Lesen Sie die Tickets und öffnen Sie „Clientzugriff“, bevor Sie etwas ändern. Sind alle Benutzer von
@@ -38,24 +36,27 @@ objectives:
         beiden Standorten einen Teil der Benutzer, testen Sie jeden Host mit telnet auf Port 80. Ist alles nur
         langsam, auch Outlook, prüfen Sie den Switch auf Flooding.
       - - "{fixes:root}"
-  cause:
-    title: Ursache dauerhaft beheben
+  users:
+    title: Normalbetrieb für alle Benutzer wiederherstellen
     hints:
+      - Eine Reparatur kann Nebenwirkungen haben. Prüfen Sie unter „Clientzugriff“ erneut beide Standorte.
       - >-
-        Eine Übergangslösung kann die Beschwerden beenden, ohne die Ursache zu beheben. Übersteht Ihre
-        Änderung ein Failover? Funktionieren wieder alle Server?
-      - >-
-        Exchange überschreibt Hostheader, die Sie im IIS-Manager eintragen. Verwenden Sie dafür den
-        Exchange-System-Manager. Wenn Sie einen NLB-Host beendet haben, müssen Sie seinen Webdienst noch
-        reparieren.
-      - - "{fixes:root}"
+        Gehen Sie Ihre eigenen Änderungen durch. Mit dem NLB-Modus ändert sich die MAC-Adresse des Clusters,
+        die Clients und Router zwischenspeichern. Ein neu gestarteter Server braucht einige Minuten.
+      - - Prüfen Sie in der Clusterverwaltung, ob die Gruppe EVS1 online ist.
+        - >-
+          Wenn Sie den NLB-Modus geändert haben, warten Sie fünf Minuten, bis die ARP-Caches der Clients
+          ablaufen. Wählen Sie in der Konsole Switch und Router auf der Registerkarte „ARP-Tabelle“ den Befehl
+          „Statischen Eintrag hinzufügen“.
+        - >-
+          Wenn Sie den Registrierungswert MaskSourceMAC auf 0 gesetzt haben, setzen Sie ihn auf beiden Hosts
+          wieder auf 1.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
       - Die Nachtschicht hat auch im Rack gearbeitet. Prüfen Sie die Risikoanzeige in der oberen Leiste.
       - >-
-        Prüfen Sie, ob beide NLB-Hosts konvergiert sind, und starten Sie einen beendeten Host wieder.
-        Kontrollieren Sie dann die Rückseite des Racks. Beide Knoten und das Array brauchen je zwei
+        Kontrollieren Sie die Rückseite des Racks. Beide Knoten und das Array brauchen je zwei
         Stromzuführungen, jeder Knoten außerdem zwei Speicherpfade.
       - - "{fixes:contributing}"
 twists:
@@ -71,10 +72,7 @@ twists:
   flooding: >-
     Die NLB-Hosts waren aus ihrem eigenen VLAN in das Server-VLAN verlegt worden. Der Switch flutete alle
     Serverports mit ihrem Datenverkehr und bremste so alle Benutzer aus.
-  web1-hangs: >-
-    Der Webdienst auf WEB1 reagierte nicht mehr, doch NLB leitete weiterhin die Hälfte der Browser an diesen
-    Host.
-  web2-hangs: >-
+  web-hangs: >-
     Der Webdienst auf WEB2 reagierte nicht mehr, doch NLB leitete weiterhin die Hälfte der Browser an diesen
     Host.
   node1-path: HBA2 von NODE1 war nicht mit Port B0 von ARRAY1 verbunden.
@@ -123,17 +121,7 @@ causes:
       Im Unicastmodus verbirgt NLB die MAC-Adresse des Clusters vor dem Switch, damit jeder Host jede
       Anforderung erhält. Der Switch flutet deshalb alle Ports im VLAN. Geben Sie den Hosts ein eigenes VLAN.
     question: Welche Benutzer sind betroffen, und welche Komponente nutzen sie alle?
-  web1-hangs:
-    fix:
-      - >-
-        Klicken Sie im Netzwerklastenausgleich-Manager mit der rechten Maustaste auf WEB1 und wählen Sie „Host
-        steuern“ > „Beenden“. Der andere Host übernimmt die Clients.
-      - Starten Sie WEB1 neu. Der Host tritt dem NLB-Cluster automatisch wieder bei.
-    takeaway: >-
-      NLB erkennt den Ausfall eines Hosts, aber nicht den einer Anwendung. Testen Sie den Webdienst auf jedem
-      Host einzeln und beenden Sie nur den Host, der nicht antwortet.
-    question: Was unterscheidet die betroffenen Benutzer von den übrigen?
-  web2-hangs:
+  web-hangs:
     fix:
       - >-
         Klicken Sie im Netzwerklastenausgleich-Manager mit der rechten Maustaste auf WEB2 und wählen Sie „Host
@@ -163,8 +151,8 @@ tickets:
   new-name:
     from: Petra Lang, Buchhaltung
     says: >-
-      Ich habe den neuen Webmail-Link aus der Ankündigung von heute früh benutzt. Da steht, unter dieser
-      Adresse sei keine Website konfiguriert. Das geht dem ganzen Team so.
+      Laut der Ankündigung von heute früh sollen wir ab sofort webmail.corp.example verwenden. Dort steht aber,
+      unter dieser Adresse sei keine Website konfiguriert. Das geht dem ganzen Team so.
   back-end-ssl:
     from: Petra Lang, Buchhaltung
     says: >-
@@ -180,12 +168,7 @@ tickets:
     says: >-
       Webmail öffnet sich, aber jeder Klick dauert ewig. Outlook soll auch langsam sein, und unsere Telefonate
       haben ständig Aussetzer.
-  web1-hangs:
-    from: Jan Peters, Niederlassung
-    says: >-
-      Webmail lädt bei mir nicht, auch nicht nach einem Neustart des Browsers. Am Schreibtisch nebenan
-      funktioniert es.
-  web2-hangs:
+  web-hangs:
     from: Jan Peters, Niederlassung
     says: >-
       Webmail lädt bei mir nicht, auch nicht nach einem Neustart des Browsers. Am Schreibtisch nebenan
@@ -194,6 +177,9 @@ tempting:
   uses-iis-manager: >-
     Ein im IIS-Manager eingetragener Hostheader wirkt nur, bis Exchange seine Einstellungen wieder aus Active
     Directory übernimmt. Nach 15 Minuten oder dem nächsten Failover fällt Outlook Web Access erneut aus.
+  installs-certificates: >-
+    Zertifikate auf den Clusterknoten helfen nicht, denn Front-End-Server verbinden sich nie über SSL mit dem
+    Back-End-Server. Outlook Web Access bleibt gestört, solange EVS1 SSL verlangt.
   switches-to-unicast: >-
     Die Rückkehr zum Unicastmodus hilft der Niederlassung, ändert aber die MAC-Adresse des Clusters. Die 200
     Benutzer im Serversubnetz haben keinen Zugriff, bis ihre ARP-Caches ablaufen.
@@ -202,9 +188,8 @@ tempting:
     stellt der Switch alle Anforderungen einem einzigen Host zu, und die Clients des anderen Hosts erhalten
     keine Antwort.
   restarts-front-ends: >-
-    Wenn Sie beide Front-End-Server gleichzeitig neu starten, ist Outlook Web Access für niemanden erreichbar.
-    Ein Neustart korrigiert keine Einstellung, und bei einem hängenden Webdienst genügt der Neustart des
-    betroffenen Hosts.
+    Der gleichzeitige Neustart beider Front-End-Server repariert zwar den Webdienst, unterbricht aber auch die
+    150 Benutzer des intakten Hosts. Testen Sie jeden Host und starten Sie nur den neu, der nicht antwortet.
   moves-group: >-
     Das Verschieben von EVS1 unterbricht die Outlook-Benutzer und behebt nichts. Die HTTP-Einstellungen
     wechseln mit dem virtuellen Server den Knoten, und an Front-End-Servern und Netzwerk ändert sich nichts.

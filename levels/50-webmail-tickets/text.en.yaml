@@ -8,25 +8,23 @@ briefing:
     Web Access tickets are coming in. Your colleague Tom says: “Every resource is online, and both NLB hosts
     have converged. Let's restart the web servers and see whether that helps.”
   - >-
-    The change calendar lists a new webmail address, stricter SSL settings, a switch to multicast mode for
-    Network Load Balancing (NLB), web server updates, and recabling in the rack. The night shift has not
-    recorded which of these changes were made.
+    Several teams worked on the servers, on the network, and in the rack. None of them has updated the change
+    log yet, and the night shift has gone home.
   - >-
     Task: Find the cause, and fix it permanently. All 600 users must be able to work normally, and both
     clusters must be fully redundant.
   - >-
     Constraints: Finish by 9:00 AM. Do not interrupt any users who can still work. You are authorized to
-    change the switch and router settings.
+    change any server or network setting.
 plan:
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2" }
-  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, no SSL certificate" }
+  - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31" }
   - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, hosts WEB1 and WEB2" }
-  - { label: Planned webmail address, value: "webmail.corp.example" }
   - { label: Outlook users, value: "300" }
   - { label: Outlook Web Access users, value: "200 in the server subnet, 100 in the branch office behind the router" }
 objectives:
-  users:
-    title: Restore normal service for all users
+  cause:
+    title: Find the cause and fix it permanently
     hints:
       - >-
         Before you change anything, read the tickets and open “Client access”. Are all Outlook Web Access
@@ -37,23 +35,25 @@ objectives:
         locations, test each host with telnet on port 80. If everything works but is slow, even in Outlook,
         check the switch for flooding.
       - - "{fixes:root}"
-  cause:
-    title: Fix the cause permanently
+  users:
+    title: Restore normal service for all users
     hints:
+      - A repair can have side effects. Open “Client access” again, and check both locations.
       - >-
-        A workaround can end the complaints without fixing the cause. Would your change survive a failover? Is
-        every server working again?
-      - >-
-        Exchange overwrites host headers that you set in IIS Manager, so set them in Exchange System Manager.
-        If you stopped an NLB host, its web service still needs to be repaired.
-      - - "{fixes:root}"
+        Review your own changes. A different NLB mode changes the cluster's MAC address, which the clients and
+        the router have cached. A server that you restarted needs a few minutes.
+      - - In Cluster Administrator, verify that the EVS1 group is online.
+        - >-
+          If you changed the NLB mode, wait five minutes for the clients' ARP caches to expire. In Switch and
+          Router, open the “ARP table” tab and select “Add Static Entry”.
+        - If you set the MaskSourceMAC registry value to 0, set it back to 1 on both hosts.
   redundancy:
     title: Restore redundancy
     hints:
       - The night shift also worked in the rack. Check the “At risk” indicator.
       - >-
-        Verify that both NLB hosts have converged, and start any host that you stopped. Then inspect the rear
-        of the rack. Each node and the array need two power feeds, and each node needs two storage paths.
+        Inspect the rear of the rack. Each node and the array need two power feeds, and each node needs two
+        storage paths.
       - - "{fixes:contributing}"
 twists:
   new-name: >-
@@ -68,10 +68,7 @@ twists:
   flooding: >-
     The NLB hosts had been moved from their own VLAN to the server VLAN. The switch flooded every server port
     with their traffic, which slowed down all users.
-  web1-hangs: >-
-    The web service on WEB1 had stopped responding, but NLB continued to send half of the browsers to that
-    host.
-  web2-hangs: >-
+  web-hangs: >-
     The web service on WEB2 had stopped responding, but NLB continued to send half of the browsers to that
     host.
   node1-path: HBA2 on NODE1 was not connected to port B0 on ARRAY1.
@@ -115,17 +112,7 @@ causes:
       In unicast mode, NLB hides the cluster's MAC address from the switch so that every host receives every
       request. The switch therefore floods all ports in the VLAN. Give the hosts a VLAN of their own.
     question: Which users are affected, and which component do they all share?
-  web1-hangs:
-    fix:
-      - >-
-        In Network Load Balancing Manager, right-click WEB1 and select “Control Host” > “Stop”. The other host
-        takes over its clients.
-      - Restart WEB1. It rejoins the NLB cluster automatically.
-    takeaway: >-
-      NLB detects host failures, but not application failures. Test the web service on each host separately,
-      and stop only the host that does not respond.
-    question: What do the affected users have in common that the other users do not?
-  web2-hangs:
+  web-hangs:
     fix:
       - >-
         In Network Load Balancing Manager, right-click WEB2 and select “Control Host” > “Stop”. The other host
@@ -155,8 +142,8 @@ tickets:
   new-name:
     from: Petra Lang, Accounting
     says: >-
-      I used the new webmail link from this morning's announcement, and it says that no Web site is configured
-      at this address. My whole team gets the same page.
+      This morning's announcement told us to use webmail.corp.example from now on. The page says that no Web
+      site is configured at this address. My whole team gets the same message.
   back-end-ssl:
     from: Petra Lang, Accounting
     says: >-
@@ -170,12 +157,7 @@ tickets:
     says: >-
       Webmail opens, but every click takes ages. People with Outlook say that it's slow too, and our phone
       calls keep breaking up.
-  web1-hangs:
-    from: Jan Peters, branch office
-    says: >-
-      Webmail won't load for me, even after I restart the browser. It works for the colleague at the next
-      desk.
-  web2-hangs:
+  web-hangs:
     from: Jan Peters, branch office
     says: >-
       Webmail won't load for me, even after I restart the browser. It works for the colleague at the next
@@ -184,6 +166,9 @@ tempting:
   uses-iis-manager: >-
     A host header that you add in IIS Manager works only until Exchange copies its settings from Active
     Directory again. After 15 minutes or the next failover, Outlook Web Access fails again.
+  installs-certificates: >-
+    Certificates on the cluster nodes do not help, because the front-end servers never use SSL to connect to
+    the back-end server. Outlook Web Access stays unavailable for as long as EVS1 requires SSL.
   switches-to-unicast: >-
     Switching back to unicast mode restores access for the branch office, but it changes the cluster's MAC
     address. The 200 users in the server subnet lose access until their ARP caches expire.
@@ -191,9 +176,8 @@ tempting:
     Setting MaskSourceMAC to 0 is safe only if the hosts share a hub. Without one, the switch delivers all
     requests to a single host, and the other host's clients receive no response.
   restarts-front-ends: >-
-    Restarting both front-end servers at the same time makes Outlook Web Access unavailable to everyone. A
-    restart cannot correct a setting, and an unresponsive web service requires only its own host to be
-    restarted.
+    Restarting both front-end servers at the same time repairs the web service, but it also interrupts the 150
+    users whose host was working. Test each host, and restart only the one that does not respond.
   moves-group: >-
     Moving EVS1 interrupts the Outlook users and fixes nothing. The HTTP settings move with the virtual
     server, and the front-end servers and the network stay the same.
