@@ -56,7 +56,8 @@ objectives:
     hints:
       - Die Nachtschicht hat auch im Rack gearbeitet. Prüfen Sie die Risikoanzeige in der oberen Leiste.
       - >-
-        Kontrollieren Sie die Rückseite des Racks. Beide Knoten und das Array brauchen je zwei
+        Prüfen Sie, ob beide NLB-Hosts konvergiert sind, und starten Sie einen beendeten Host wieder.
+        Kontrollieren Sie dann die Rückseite des Racks. Beide Knoten und das Array brauchen je zwei
         Stromzuführungen, jeder Knoten außerdem zwei Speicherpfade.
       - - "{fixes:contributing}"
 twists:
@@ -151,8 +152,8 @@ tickets:
   new-name:
     from: Petra Lang, Buchhaltung
     says: >-
-      Laut der Ankündigung von heute früh sollen wir ab sofort webmail.corp.example verwenden. Dort steht aber,
-      unter dieser Adresse sei keine Website konfiguriert. Das geht dem ganzen Team so.
+      Laut der Ankündigung von heute früh sollen wir ab sofort webmail.corp.example verwenden. Dort steht
+      aber, unter dieser Adresse sei keine Website konfiguriert. Das geht dem ganzen Team so.
   back-end-ssl:
     from: Petra Lang, Buchhaltung
     says: >-

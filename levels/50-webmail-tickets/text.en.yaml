@@ -52,8 +52,8 @@ objectives:
     hints:
       - The night shift also worked in the rack. Check the “At risk” indicator.
       - >-
-        Inspect the rear of the rack. Each node and the array need two power feeds, and each node needs two
-        storage paths.
+        Verify that both NLB hosts have converged, and start any host that you stopped. Then inspect the rear
+        of the rack. Each node and the array need two power feeds, and each node needs two storage paths.
       - - "{fixes:contributing}"
 twists:
   new-name: >-
