@@ -133,6 +133,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   shutDownOldServer: ({ address }) => address,
   setIisHostHeaders: ({ node }) => node,
   controlVirusScanner: ({ node }) => node,
+  restartIis: ({ node }) => node,
   disableOffloading: ({ node }) => node,
   setNlbMode: () => '',
   plugNlbHosts: () => '',

@@ -1,4 +1,5 @@
 import { type Command, defaultPortRule, findNlbHostByName, nlbHostStatus, type World } from '#domain';
+import { isWindowsRunning } from '#domain/selectors';
 import type { LabBuilder } from './lab-builder.ts';
 import { getAdapterPortForNetwork, getPublicNetworkName, type LabInventory } from './lab-setup.ts';
 import {
@@ -57,6 +58,8 @@ export function buildNlb(builder: LabBuilder, nlb: GivenNlb): void {
         node: name,
         rules: portRules.map((rule) => toNlbPortRule(rule, nlb.affinity)),
       });
+  if (nlb.plug === 'hub')
+    for (const command of maskCommands(builder.world, false)) builder.submitWhenAllowed(command);
   if (nlb.staticArp === true) builder.submitWhenAllowed({ type: 'changeRouterArp', action: 'addStaticArp' });
   for (const host of hosts) setState(builder, host);
   if (matchingHosts.length === hosts.length) waitForConvergence(builder);
@@ -75,6 +78,20 @@ function hostPortCommands(
     const fields = omitUndefined({ load: weight === 'equal' ? null : weight, handlingPriority: priority });
     return [{ type: 'setNlbHostPort', node: name, port, ...fields }];
   });
+}
+
+/** In a scenario, `hub` stands for the whole remedy, which includes setting `MaskSourceMAC` to 0 (J-3). */
+function maskCommands(world: World, isMasked: boolean): readonly Command[] {
+  return (world.nlb?.hosts ?? [])
+    .filter(({ node }) => isWindowsRunning(world, node))
+    .map(({ node }) => ({
+      type: 'setRegistryValue',
+      node: world.entities.node[node]?.name ?? node,
+      key: 'HKLM\\SYSTEM\\CurrentControlSet\\Services\\WLBS\\Parameters',
+      name: 'MaskSourceMAC',
+      valueType: 'REG_DWORD',
+      data: isMasked ? '1' : '0',
+    }));
 }
 
 function setState(builder: LabBuilder, { name, state }: GivenHost): void {
@@ -104,7 +121,13 @@ export function nlbStepToCommands(step: NlbStep, plan: LabInventory, world: Worl
     return [{ type: 'setNlbPortRules', rules, ...omitUndefined({ node: step.host }) }];
   }
   if (step.do === 'setMode') return [{ type: 'setNlbMode', mode: step.mode }];
-  if (step.do === 'plug') return [{ type: 'plugNlbHosts', into: step.into }];
+  if (step.do === 'plug') {
+    const usesHub = [step.into, world.surroundings.nlbPlug].includes('hub');
+    return [
+      { type: 'plugNlbHosts', into: step.into },
+      ...(usesHub ? maskCommands(world, step.into !== 'hub') : []),
+    ];
+  }
   if (step.do === 'addHost') {
     const { host, network, priority = (world.nlb?.hosts.length ?? 0) + 1, ...rest } = step;
     const fields = hostFields(plan, { name: host, priority, ...rest });

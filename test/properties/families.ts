@@ -124,6 +124,7 @@ const building = [
   'setIisHostHeaders',
   'controlVirusScanner',
   'disableOffloading',
+  'restartIis',
   'setNlbMode',
   'plugNlbHosts',
   'changeRouterArp',

@@ -32,6 +32,7 @@ export const nameAndSoftwareCommandGenerators = {
       node,
       action: pickFrom(['start', 'stop', 'uninstall'] as const, pick),
     })),
+  restartIis: (world) => perNode(world, (node) => ({ type: 'restartIis', node })),
   disableOffloading: (world) => perNode(world, (node) => ({ type: 'disableOffloading', node })),
   setNlbMode: (_world, pick) => [
     { type: 'setNlbMode', mode: pickFrom(['unicast', 'multicast', 'igmp'] as const, pick) },

@@ -36,17 +36,17 @@ export function findLearnedHost(world: World, nlb: NlbCluster): NodeId | undefin
   return nlb.map.find((node) => revealsMacAddress(world, node));
 }
 
-/** Whether the switch floods the cluster's traffic to the other servers (J-2, J-6, J-9). */
-export function isSwitchFlooded(world: World): boolean {
+/** Whether the switch floods the traffic of the given hosts to the other servers (J-2, J-3, J-6, J-9). */
+export function floodsTrafficOf(world: World, hosts: readonly NodeId[]): boolean {
   const { nlb, surroundings } = world;
+  if (nlb === undefined || nlb.mode === 'igmp' || (surroundings.nlbPlug ?? 'vlan') === 'vlan') return false;
   return (
-    surroundings.nlbPlug === 'switch' &&
-    nlb !== undefined &&
-    nlb.mode !== 'igmp' &&
-    nlb.map.length > 0 &&
-    findLearnedHost(world, nlb) === undefined
+    hosts.length > 0 && !(nlb.mode === 'unicast' && hosts.some((node) => revealsMacAddress(world, node)))
   );
 }
+
+/** Whether the switch is flooding the cluster's traffic now. */
+export const isSwitchFlooded = (world: World): boolean => floodsTrafficOf(world, world.nlb?.map ?? []);
 
 /** Whether packets from a location are sent to the cluster's current MAC address (J-7, J-10). */
 export function resolvesClusterAddress(
@@ -68,7 +68,7 @@ export const getBrowserShare = (
 export function changeNlbMode(tx: Tx, nlb: NlbCluster, mode: NlbMode): void {
   const arpCaches = { ...nlb.arpCaches };
   for (const from of browserLocations) {
-    if (arpCaches[from] !== undefined || (from === 'outside' && nlb.mode !== 'unicast')) continue;
+    if (arpCaches[from] !== undefined) continue;
     arpCaches[from] = nlb.mode;
     tx.cancel('arp', from);
     tx.schedule('arp', { type: 'EXPIRE', from }, arpLifetimeMs[from], from);

@@ -13,7 +13,9 @@ export interface NameAndSoftwareEventDataByType {
   'wins.mappingDeleted': { name: string };
   'oldServer.shutDown': { address: string };
   'owa.nameChanged': { name: string };
-  'protocol.metabaseOverwritten': { server: string };
+  'protocol.metabaseOverwritten': { server: string; group: string };
+  'frontEnd.requestRefused': { evs: string; members: string };
+  'iis.restarted': { node: string };
   'scanner.installed': { node: string };
   'scanner.started': { node: string };
   'scanner.stopped': { node: string };

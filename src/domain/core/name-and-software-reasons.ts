@@ -11,5 +11,6 @@ export const nameAndSoftwareReasonCodes = [
   'protocol.hostHeaderInvalid',
   'protocol.noHostHeaders',
   'protocol.noSiteOnNode',
+  'protocol.iisClustered',
   'nlb.macAddressChanges',
 ] as const;

@@ -1,5 +1,6 @@
 import { changeRouterArp, plugNlbHosts, setNlbMode } from '../balancing/commands/nlb-lan.ts';
 import { deleteDnsRecord, deleteWinsMapping } from '../cluster/commands/name-records.ts';
+import { restartIis } from '../exchange/commands/restart-iis.ts';
 import { setIisHostHeaders } from '../exchange/commands/set-iis-host-headers.ts';
 import { controlVirusScanner, disableOffloading } from '../windows/commands/node-software.ts';
 import { shutDownOldServer } from '../windows/commands/shut-down-old-server.ts';
@@ -10,6 +11,7 @@ export const nameAndSoftwareCommands = {
   deleteWinsMapping,
   shutDownOldServer,
   setIisHostHeaders,
+  restartIis,
   controlVirusScanner,
   disableOffloading,
   setNlbMode,

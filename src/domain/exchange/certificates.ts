@@ -21,10 +21,12 @@ export function nodesWithoutCertificate(
 
 /**
  * Whether the SSL setting allows browser access. If SSL is required, the owner node needs a certificate and
- * there must be no front-end servers, because they forward plain HTTP (E-75).
+ * there must be no front-end servers, because they forward plain HTTP (E-75). Forms-based authentication
+ * also requires SSL (J-37).
  */
 export function meetsSslRequirement(world: World, evs: ExchangeVirtualServer): boolean {
-  if (protocolSettings(evs, 'http').requireSsl !== true) return true;
+  const { requireSsl, formsAuthentication } = protocolSettings(evs, 'http');
+  if (requireSsl !== true && formsAuthentication !== true) return true;
   const owner = world.entities.group[evs.group]?.owner;
   return world.frontEnds === undefined && owner !== undefined && hasCertificate(world, owner);
 }

@@ -3,6 +3,7 @@ import type { EvsId } from '../core/ids.ts';
 import { sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { meetsSslRequirement } from './certificates.ts';
 import { protocolSettings } from './exchange-servers.ts';
 import type { ExchangeVirtualServer, ProtocolSettings } from './world.ts';
 
@@ -24,8 +25,19 @@ export function checkHostHeaders(names: readonly string[]): CheckResult {
   return rejectIf(invalid !== undefined, 'protocol.hostHeaderInvalid', { name: invalid ?? '' });
 }
 
+/** Stores the HTTP settings. The front-end servers log it if they can no longer use the back end (J-37). */
 export function putHttpSettings(tx: Tx, evs: ExchangeVirtualServer, http: ProtocolSettings): void {
-  tx.patch('evs', evs.id, { protocols: { ...evs.protocols, http } });
+  const { world } = tx;
+  const protocols = { ...evs.protocols, http };
+  tx.patch('evs', evs.id, { protocols });
+  if (world.frontEnds === undefined || !meetsSslRequirement(world, evs)) return;
+  if (!meetsSslRequirement(world, { ...evs, protocols }))
+    tx.emit(
+      'frontEnd.requestRefused',
+      evs.id,
+      { evs: evs.name, members: world.frontEnds.join(', ') },
+      'warning',
+    );
 }
 
 /** Restores the host headers from Active Directory over any that were set in IIS (I-46). */
@@ -36,5 +48,10 @@ export function discardIisHostHeaders(tx: Tx, id: EvsId): void {
   if (iisHostHeaders === undefined) return;
   tx.cancel('iis', id);
   putHttpSettings(tx, evs, settings);
-  tx.emit('protocol.metabaseOverwritten', id, { server: evs.name }, 'debug');
+  tx.emit(
+    'protocol.metabaseOverwritten',
+    id,
+    { server: evs.name, group: tx.get('group', evs.group).name },
+    'debug',
+  );
 }

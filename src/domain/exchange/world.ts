@@ -78,6 +78,8 @@ export interface ProtocolSettings {
   readonly logDirectory?: string;
   /** Whether browsers must use SSL, which requires a certificate on each node (E-75). */
   readonly requireSsl?: boolean;
+  /** Whether browsers log on through a form (J-37). */
+  readonly formsAuthentication?: true;
   /** The names besides the EVS's own to which its Web site answers (I-45). */
   readonly hostHeaders?: readonly string[];
   /** Host headers that were set in IIS. They apply until Active Directory overwrites them (I-46). */

@@ -91,6 +91,12 @@ function firstKind(tx: Tx): DowntimeKind {
   return isPending ? 'detection' : 'diagnosis';
 }
 
+function firstAttribution(tx: Tx, evs: EvsId): Pick<OngoingOutage, 'cause' | 'kind'> {
+  const exposed = findExposedFault(tx, evs);
+  if (exposed === undefined) return { cause: tx.cause, kind: firstKind(tx) };
+  return { cause: exposed, kind: isClusterRecovering(tx.world, evs) ? 'failover' : 'diagnosis' };
+}
+
 /**
  * Returns the cause and kind that apply from now on. A further failure takes over an outage. When its effect
  * has passed, the remaining downtime is attributed to the cause that it interrupted.
@@ -145,8 +151,7 @@ function beginOutage(tx: Tx, evs: EvsId, impact: Impact): void {
   const loss: OngoingOutage = {
     from: world.now,
     began: world.now,
-    kind: moving ? 'ownAction' : firstKind(tx),
-    cause: tx.cause,
+    ...(moving ? { kind: 'ownAction', cause: tx.cause } : firstAttribution(tx, evs)),
     ...impact,
     ...(moving ? { moving } : {}),
   };

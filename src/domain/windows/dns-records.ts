@@ -42,6 +42,8 @@ function cacheAfterChange(
   changedAt: number,
 ): DnsRecord['cached'] {
   if (address === '' || address === next) return cached;
+  // Clients that still hold an even older address keep it until it expires.
+  if (cached !== undefined && cached.address !== next && next === '') return cached;
   // If the change is reversed, only the clients that have already fetched the other address must wait.
   return { address, changedAt, minutes: DNS_TTL_MINUTES - (cached?.address === next ? cached.minutes : 0) };
 }

@@ -6,7 +6,7 @@ import { rejectedVerdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
 import { nodesWithoutCertificate } from '../certificates.ts';
 import { mailProtocols, protocolResource, protocolSettings } from '../exchange-servers.ts';
-import { checkHostHeaders, discardIisHostHeaders } from '../host-headers.ts';
+import { checkHostHeaders, discardIisHostHeaders, putHttpSettings } from '../host-headers.ts';
 import { findProtocolLogNode } from '../protocol-bindings.ts';
 import { isOnSharedDisk } from '../stores.ts';
 import type { MailProtocol } from '../world.ts';
@@ -23,6 +23,8 @@ export interface SetProtocolProperties {
   readonly logDirectory?: string | null;
   /** Whether browsers must use SSL. Applies only to HTTP (E-75). */
   readonly requireSsl?: boolean;
+  /** Whether browsers log on through a form, which requires SSL. Applies only to HTTP (J-37). */
+  readonly formsAuthentication?: boolean;
   /** All names besides the EVS's own to which the Web site answers. Applies only to HTTP (I-46). */
   readonly hostHeaders?: string[];
 }
@@ -56,11 +58,11 @@ function sslWarnings(world: World, server: string): readonly Reason[] {
 
 function warningsOf(
   world: World,
-  { server, unassigned, logDirectory, requireSsl }: SetProtocolProperties,
+  { server, unassigned, logDirectory, requireSsl, formsAuthentication }: SetProtocolProperties,
 ): readonly Reason[] {
   const isLocal = typeof logDirectory === 'string' && !isOnSharedDisk(world, logDirectory);
   return [
-    ...(requireSsl === true ? sslWarnings(world, server) : []),
+    ...(requireSsl === true || formsAuthentication === true ? sslWarnings(world, server) : []),
     ...(unassigned === true ? [{ reason: 'protocol.unassigned', params: { server } } as const] : []), // E-74
     ...(isLocal ? [{ reason: 'protocol.logLocal', params: { path: logDirectory } } as const] : []), // E-73
   ];
@@ -80,6 +82,7 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
       unassigned: z.optional(z.boolean()),
       logDirectory: z.optional(z.nullable(z.string())),
       requireSsl: z.optional(z.boolean()),
+      formsAuthentication: z.optional(z.boolean()),
       hostHeaders: z.optional(z.array(z.string()).check(z.maxLength(32))),
     }),
   place: 'Exchange System Manager ▸ protocol virtual server ▸ Properties ▸ General',
@@ -97,7 +100,12 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
           },
         ),
       () => checkLogDirectory(world, command),
-      () => rejectIf(command.requireSsl !== undefined && protocol !== 'http', 'protocol.noSsl', { protocol }),
+      () =>
+        rejectIf(
+          (command.requireSsl ?? command.formsAuthentication) !== undefined && protocol !== 'http',
+          'protocol.noSsl',
+          { protocol },
+        ),
       () =>
         rejectIf(command.hostHeaders !== undefined && protocol !== 'http', 'protocol.noHostHeaders', {
           protocol,
@@ -106,13 +114,14 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
     ]);
     return verdict.ok ? { ...verdict, warnings: warningsOf(world, command) } : verdict;
   },
-  execute(tx, { server, protocol, unassigned, logDirectory, requireSsl, hostHeaders }) {
+  execute(tx, { server, protocol, unassigned, logDirectory, requireSsl, formsAuthentication, hostHeaders }) {
     if (protocol === 'http') discardIisHostHeaders(tx, getEvsByName(tx.world, server).id);
     const evs = getEvsByName(tx.world, server);
     const {
       unassigned: before = false,
       logDirectory: logBefore,
       requireSsl: sslBefore = false,
+      formsAuthentication: formsBefore = false,
       loggedOn,
       ...rest
     } = protocolSettings(evs, protocol);
@@ -124,10 +133,12 @@ export const setProtocolProperties: CommandSpec<SetProtocolProperties> = {
       ...(hostHeaders === undefined ? {} : { hostHeaders }),
       ...((unassigned ?? before) ? { unassigned: true } : {}),
       ...((requireSsl ?? sslBefore) ? { requireSsl: true } : {}),
+      ...((formsAuthentication ?? formsBefore) ? { formsAuthentication: true as const } : {}),
       ...(log === undefined ? {} : { logDirectory: log }),
       ...(log === undefined || owner === undefined ? {} : { loggedOn: owner }),
     };
-    tx.patch('evs', evs.id, { protocols: { ...evs.protocols, [protocol]: settings } });
+    if (protocol === 'http') putHttpSettings(tx, evs, settings);
+    else tx.patch('evs', evs.id, { protocols: { ...evs.protocols, [protocol]: settings } });
     tx.emit('protocol.changed', evs.id, { server: evs.name, protocol: protocol.toUpperCase() });
   },
 };

@@ -13,7 +13,10 @@ export interface FaultSpec {
   /** The targets that fault dialogs and random tests offer for this fault. */
   readonly targets: keyof typeof faultTargetSets;
   /** Additional fields for each offered target. */
-  readonly targetFields?: (world: World) => {
+  readonly targetFields?: (
+    world: World,
+    target: FaultTarget,
+  ) => {
     readonly between?: readonly (readonly string[])[];
     readonly takesMs?: number;
   };

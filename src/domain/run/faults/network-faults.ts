@@ -17,6 +17,12 @@ function subnetOf(world: World, network: string): string {
   );
 }
 
+/** Lists the NLB hosts if the target is the NLB cluster, and otherwise the cluster nodes. */
+const listMembers = (world: World, target: FaultTarget) =>
+  target.kind === 'network' && target.network === world.nlb?.name
+    ? world.nlb.hosts.flatMap(({ node }) => world.entities.node[node] ?? [])
+    : listClusterNodes(world);
+
 const toSides = (world: World, target: FaultTarget): readonly (readonly NodeId[])[] =>
   (('between' in target && target.between) || []).map((side) =>
     side.flatMap((name) => findNodeByName(world, name)?.id ?? []),
@@ -29,8 +35,8 @@ const toSides = (world: World, target: FaultTarget): readonly (readonly NodeId[]
 const cutFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['network'],
-  targets: 'networks',
-  targetFields: (world) => ({ between: listClusterNodes(world).map(({ name }) => [name]) }),
+  targets: 'networksAndNlb',
+  targetFields: (world, target) => ({ between: listMembers(world, target).map(({ name }) => [name]) }),
   needs: ['between'],
   inject(tx, hit, target) {
     const subnet = subnetOf(tx.world, hit);

@@ -34,7 +34,10 @@ export function listAllFaultTargetPairs(world: World): readonly FaultOnTarget[] 
   return Object.entries(faultTargetSets).flatMap(([set, listTargets]) => {
     const faults = kinds.filter((kind) => faultSpecs[kind].targets === set);
     return listTargets(world).flatMap((target) =>
-      faults.map((fault) => ({ fault, target: { ...target, ...faultSpecs[fault].targetFields?.(world) } })),
+      faults.map((fault) => ({
+        fault,
+        target: { ...target, ...faultSpecs[fault].targetFields?.(world, target) },
+      })),
     );
   });
 }

@@ -17,6 +17,11 @@ const connectedPorts: TargetSet = (world) =>
     .filter(({ id }) => rows(world, 'cable').some(({ from, to }) => from === id || to === id))
     .map(({ id }) => ({ kind: 'port', port: id }));
 
+const toNetworkTarget = ({ name }: { readonly name: string }): FaultTarget => ({
+  kind: 'network',
+  network: name,
+});
+
 /**
  * The target sets that a fault spec can name. Faults are listed in this order, which seeded tests depend on.
  */
@@ -34,7 +39,9 @@ export const faultTargetSets = {
       .flatMap(({ volume }) => volume?.letter ?? [])
       .map((letter) => ({ kind: 'disk', letter })),
   resources: (world) => rows(world, 'resource').map(({ name }) => ({ kind: 'resource', resource: name })),
-  networks: (world) => rows(world, 'network').map(({ name }) => ({ kind: 'network', network: name })),
+  networks: (world) => rows(world, 'network').map(toNetworkTarget),
+  networksAndNlb: (world) =>
+    [...rows(world, 'network'), ...(world.nlb ? [world.nlb] : [])].map(toNetworkTarget),
   virtualServers: (world) => rows(world, 'evs').map(({ name }) => ({ kind: 'evs', evs: name })),
   cluster: () => [{ kind: 'cluster' }],
   domainControllers: (world) =>

@@ -1,5 +1,5 @@
 import { startConvergence } from '../../balancing/convergence.ts';
-import { isSwitchFlooded, resolvesClusterAddress } from '../../balancing/lan.ts';
+import { floodsTrafficOf, resolvesClusterAddress } from '../../balancing/lan.ts';
 import { findEvsByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -22,6 +22,7 @@ const newOwaNameFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
   appliesTo: hasBrowsers,
+  latentFailure: 'protocol.metabaseOverwritten',
   inject(tx) {
     const { directory, surroundings } = tx.world;
     const owaName = `${surroundings.owaName?.startsWith('webmail.') === true ? 'owa' : 'webmail'}.${directory.domain}`;
@@ -41,7 +42,7 @@ const newOwaNameFault: FaultSpec = {
 function setSslRequired(tx: Tx, name: string, isRequired: boolean): void {
   const evs = findEvsByName(tx.world, name);
   if (evs === undefined) return;
-  const { requireSsl: _before, ...http } = protocolSettings(evs, 'http');
+  const { requireSsl: _before, formsAuthentication: _forms, ...http } = protocolSettings(evs, 'http');
   putHttpSettings(tx, evs, isRequired ? { ...http, requireSsl: true } : http);
   tx.emit('protocol.changed', evs.id, { server: evs.name, protocol: 'HTTP' });
 }
@@ -90,7 +91,14 @@ const switchFloodingFault: FaultSpec = {
   appliesTo: ({ nlb }) => nlb !== undefined && nlb.mode !== 'igmp',
   inject: (tx) => tx.setSurroundings({ nlbPlug: 'switch' }),
   heal: (tx) => tx.setSurroundings({ nlbPlug: 'vlan' }),
-  healed: (world) => !isSwitchFlooded(world),
+  // Stopping the hosts is not a repair, and neither is revealing the MAC address without a hub (J-4).
+  healed: (world) =>
+    world.surroundings.nlbPlug === 'switch'
+      ? (world.nlb?.mode ?? 'igmp') === 'igmp'
+      : !floodsTrafficOf(
+          world,
+          rows(world, 'node').map(({ id }) => id),
+        ),
 };
 
 declare module './fault-kinds.ts' {

@@ -59,6 +59,9 @@ export const causeKinds = [
   'hostHeader',
   'nlbNetwork',
   'falseAlarm',
+  'dnsRecord',
+  'dnsServer',
+  'serviceDisabled',
   'nlbStopped',
   'sslWithoutCertificate',
 ] as const;
