@@ -328,6 +328,7 @@ items:
           three: Von fünf Hosts bleiben nach einem Ausfall vier mit je 225 Anforderungen pro Sekunde.
           four: Sechs Hosts bewältigen die Last, für einen Ausfall genügen aber fünf.
   - id: 293-router-needs-static-arp-entry
+    point: 293-cluster-mac-address
     objective: 70-293.plan-balancing
     cites: [B-18]
     handbook: nlb-setup
