@@ -31,10 +31,10 @@ items:
 
           You need to move EVS1 to MBX2 now. The interruption must not exceed 15 minutes. What should you do?
         options:
-          before: Set the disk's SkipChkdsk property to 1, and then move the group.
-          after: Move the group, and set SkipChkdsk to 1 if a check starts.
-          timeout: Reduce the pending timeout of the disk to one minute, and then move the group.
-          restart: Turn off disk restarts, and then move the group.
+          before: Set the SkipChkdsk property to 1, and then move the group.
+          after: Move the group, and set SkipChkdsk to 1 if Chkdsk runs.
+          timeout: Set the disk resource's pending timeout to one minute, and then move the group.
+          restart: Turn off restarts for the disk resource, and then move the group.
         why:
           before: The disk mounts without a check. Run Chkdsk tonight, and then set the property back to 0.
           after: The property is read when the disk starts to come online. It does not stop a running check.
@@ -50,10 +50,10 @@ items:
           Sie müssen EVS1 jetzt auf MBX2 verschieben. Die Unterbrechung darf höchstens 15 Minuten dauern. Was
           tun Sie?
         options:
-          before: Für den Datenträger SkipChkdsk auf 1 setzen, dann die Gruppe verschieben.
+          before: Die private Eigenschaft SkipChkdsk auf 1 setzen, dann die Gruppe verschieben.
           after: Die Gruppe verschieben und SkipChkdsk auf 1 setzen, falls eine Prüfung beginnt.
-          timeout: Das Zeitlimit der Datenträgerressource auf eine Minute senken, dann die Gruppe verschieben.
-          restart: Ressourcenneustarts abschalten, dann die Gruppe verschieben.
+          timeout: Das Zeitlimit der Datenträgerressource auf eine Minute setzen, dann die Gruppe verschieben.
+          restart: Neustarts der Datenträgerressource abschalten, dann die Gruppe verschieben.
         why:
           before: Der Datenträger geht ungeprüft online. Führen Sie Chkdsk nachts aus, und setzen Sie den Wert wieder auf 0.
           after: Die Eigenschaft wird zu Beginn des Onlineschaltens gelesen. Eine laufende Prüfung beendet sie nicht.
@@ -94,7 +94,7 @@ items:
         exhibit: An entry in the System log on NODE2
         options:
           leave: Wait for the disk to finish coming online.
-          process: End chkdsk.exe on NODE2, and let the disk restart.
+          process: End chkdsk.exe on NODE2 with Task Manager.
           service: Stop the Cluster service on NODE2 to force a failover to NODE1.
           reboot: Restart Windows on NODE2 to release the disk reservation.
         why:
@@ -113,7 +113,7 @@ items:
           Dateisystem riskieren. Was tun Sie?
         exhibit: Ein Eintrag im Systemprotokoll von NODE2
         options:
-          leave: Abwarten, bis der Datenträger online geht.
+          leave: Abwarten, bis der Datenträger online gegangen ist.
           process: Auf NODE2 chkdsk.exe beenden und den Datenträger neu starten lassen.
           service: Den Clusterdienst auf NODE2 beenden, damit NODE1 übernimmt.
           reboot: NODE2 neu starten, um die Reservierung aufzuheben.
@@ -165,7 +165,7 @@ items:
         exhibit: An entry in the System log on EXCH2
         options:
           dumpcfg: Write the expected signature to the disk with Dumpcfg.
-          recreate: Delete the disk resource, and create a new one.
+          recreate: Delete the failed disk resource, and create a new one.
           format: Re-create the partition with the same drive letter.
           restart: Restart both nodes so that they detect the LUN.
         why:
@@ -185,7 +185,7 @@ items:
         exhibit: Ein Eintrag im Systemprotokoll von EXCH2
         options:
           dumpcfg: Die erwartete Signatur mit Dumpcfg auf den Datenträger zurückschreiben.
-          recreate: Die Datenträgerressource löschen und für dieselbe LUN neu erstellen.
+          recreate: Die Datenträgerressource löschen und für die gleiche LUN neu erstellen.
           format: Die Partition neu anlegen und denselben Laufwerkbuchstaben zuweisen.
           restart: Beide Knoten neu starten, damit sie die LUN wieder erkennen.
         why:

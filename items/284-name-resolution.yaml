@@ -104,7 +104,7 @@ items:
 
           You need to bring EVS1 online without losing NetBIOS name resolution. What should you do first?
         options:
-          delete: Remove the entry from both WINS servers.
+          delete: Remove the static mapping on each server.
           recreate: Re-create the mapping with the address of EVS1.
           dns: Clear "DNS Registration must succeed" for the name.
           restart: Restart both nodes to clear their NetBIOS name caches.
@@ -124,7 +124,7 @@ items:
           Sie müssen EVS1 online schalten, ohne auf die NetBIOS-Namensauflösung zu verzichten. Was tun Sie
           zuerst?
         options:
-          delete: Den Eintrag von beiden WINS-Servern entfernen.
+          delete: Die statische Zuordnung überall entfernen.
           recreate: Die Zuordnung mit der Adresse von EVS1 neu anlegen.
           dns: „DNS-Registrierung muss erfolgreich sein“ deaktivieren.
           restart: Beide Knoten neu starten, um ihren NetBIOS-Cache zu leeren.
@@ -147,26 +147,26 @@ items:
           - fault: { kind: oldServer, evs: EVS1 }
           - move: { group: EVS1, to: NODE2 }
           - wait: 30m
-        holds: [{ resource: IP (EVS1), state: Failed }]
+        holds: [{ expect: { resource: IP (EVS1), state: Failed } }]
       - id: wins
         do:
           - fault: { kind: staticWins, resource: Name (EVS1) }
           - move: { group: EVS1, to: NODE2 }
           - wait: 30m
-        holds: [{ resource: Name (EVS1), state: Failed }]
+        holds: [{ expect: { resource: Name (EVS1), state: Failed } }]
       - id: service
         do:
           - run: { line: sc config MSExchangeSA start= disabled, on: NODE1 }
           - run: { line: sc config MSExchangeSA start= disabled, on: NODE2 }
           - move: { group: EVS1, to: NODE2 }
           - wait: 30m
-        holds: [{ resource: SA (EVS1), state: Failed }]
+        holds: [{ expect: { resource: SA (EVS1), state: Failed } }]
       - id: record
         do:
           - fault: { kind: foreignRecord, resource: Name (EVS1) }
           - move: { group: EVS1, to: NODE2 }
           - wait: 30m
-        holds: [{ group: EVS1, state: Online }]
+        holds: [{ expect: { group: EVS1, state: Online } }]
     text:
       en:
         question: >-
@@ -259,10 +259,10 @@ items:
           You need to make the new name work for these users. Your solution must remain in effect after a
           failover. What should you do?
         options:
-          directory: Add a host header for EVS1 in Exchange System Manager.
-          metabase: Add a host header for EVS1 in IIS Manager on the active node.
+          directory: Add a host header to the website in Exchange System Manager.
+          metabase: Add a host header in IIS Manager on the active node.
           name: Add a Network Name resource called WEBMAIL to the group.
-          restart: Take the HTTP resource offline, and bring it online again.
+          restart: Restart the HTTP resource on the active node.
         why:
           directory: The setting is stored in Active Directory, and Exchange applies it on every owner node.
           metabase: This works at first, but Exchange overwrites the metabase with the Active Directory settings.
@@ -281,7 +281,7 @@ items:
           directory: Im Exchange-System-Manager einen Hostheader für EVS1 hinzufügen.
           metabase: Im IIS-Manager des aktiven Knotens einen Hostheader eintragen.
           name: Der Gruppe den Netzwerknamen WEBMAIL als Ressource hinzufügen.
-          restart: Die HTTP-Ressource von EVS1 offline und wieder online schalten.
+          restart: Die HTTP-Ressource des aktiven Knotens neu starten.
         why:
           directory: Die Einstellung wird in Active Directory gespeichert und gilt auf jedem Besitzerknoten.
           metabase: Das wirkt zunächst. Exchange überschreibt die Metabasis aber mit den Werten aus Active Directory.

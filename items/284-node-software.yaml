@@ -94,7 +94,7 @@ items:
     options:
       - { id: offloading, right: true, do: [{ heal: { kind: offloading, node: EXCH2 } }] }
       - { id: match, do: [{ fault: { kind: offloading, node: EXCH1 } }] }
-      - { id: exchange, do: [{ setup: { node: EXCH2, do: reinstall } }, { wait: 1h }] }
+      - { id: reinstall, do: [{ fault: { kind: offloading, node: EXCH2 } }] }
       - { id: poll, do: [{ set: { resource: IP (EVS1), isAlive: 5m } }] }
     text:
       en:
@@ -109,12 +109,12 @@ items:
         options:
           offloading: Turn off the Scalable Networking Pack features on EXCH2.
           match: Install the service pack on EXCH1 as well.
-          exchange: Reinstall Exchange Server 2003 on EXCH2.
+          reinstall: Reinstall the service pack on EXCH2.
           poll: Increase the IsAlive interval of the IP address.
         why:
           offloading: Service Pack 2 enables TCP Chimney and related features, which many older drivers mishandle.
           match: The version difference is not the cause. Both nodes would then drop connections.
-          exchange: The connections are dropped in the network stack, which Exchange Setup does not change.
+          reinstall: The installation is not damaged. The same features remain enabled afterward.
           poll: No resource has failed, so the health checks are not causing the disconnections.
       de:
         question: >-
@@ -128,12 +128,12 @@ items:
         options:
           offloading: Die Funktionen des Scalable Networking Pack auf EXCH2 abschalten.
           match: Das Service Pack auch auf EXCH1 installieren.
-          exchange: Exchange Server 2003 auf EXCH2 neu installieren.
+          reinstall: Das Service Pack auf EXCH2 erneut installieren.
           poll: Das IsAlive-Intervall der IP-Adressressource verlängern.
         why:
           offloading: Service Pack 2 aktiviert unter anderem TCP Chimney, womit viele ältere Treiber Probleme haben.
           match: Am Versionsunterschied liegt es nicht. Danach würden beide Knoten Verbindungen verlieren.
-          exchange: Die Verbindungen brechen im Netzwerkstapel ab, den das Exchange-Setup nicht ändert.
+          reinstall: Die Installation ist nicht beschädigt. Danach sind dieselben Funktionen weiterhin aktiv.
           poll: Keine Ressource ist ausgefallen. Die Zustandsprüfungen verursachen die Abbrüche also nicht.
 
   - id: 284-node-stays-down-behind-firewall
@@ -170,14 +170,14 @@ items:
           You need to return NODE2 to the cluster without interrupting EVS1. What should you do?
         options:
           rpc: Allow TCP port 135 and the dynamic RPC ports.
-          ping: Allow ICMP echo requests and replies between the nodes.
+          ping: Allow ICMP echo between the nodes.
           quorum: Start the Cluster service on NODE2 with the /fixquorum switch.
-          reboot: Restart NODE2 again so that it renegotiates the heartbeat port.
+          reboot: Restart NODE2 so that its Cluster service tries again.
         why:
           rpc: Heartbeats keep existing members in the cluster, but a node joins through RPC calls to a member.
           ping: The cluster uses ping to diagnose adapter failures. A node does not need it to join.
           quorum: This switch is for repairing the quorum resource. It does not let a node join a running cluster.
-          reboot: Heartbeats always use UDP port 3343, which is open. The join fails again after the restart.
+          reboot: The firewall still blocks the same traffic, so the join fails again.
       de:
         question: >-
           Eine neue Firewall zwischen zwei Rechenzentren trennt NODE1 und NODE2 in beiden Clusternetzwerken.
@@ -190,12 +190,12 @@ items:
           rpc: TCP-Port 135 und die dynamischen RPC-Ports freigeben.
           ping: ICMP-Echo zwischen den Knoten freigeben.
           quorum: Den Clusterdienst auf NODE2 mit dem Parameter /fixquorum starten.
-          reboot: NODE2 erneut starten, damit er den Port für Taktsignale neu aushandelt.
+          reboot: NODE2 neu starten, damit der Clusterdienst es erneut versucht.
         why:
           rpc: Taktsignale halten die Mitglieder im Cluster. Für den Beitritt ruft ein Knoten ein Mitglied per RPC auf.
           ping: Mit Ping grenzt der Cluster Adapterausfälle ein. Für den Beitritt ist es nicht erforderlich.
           quorum: Der Parameter dient zur Reparatur der Quorumressource und ermöglicht keinen Beitritt.
-          reboot: Taktsignale verwenden immer den bereits offenen UDP-Port 3343. Der Beitritt scheitert erneut.
+          reboot: Die Firewall sperrt weiterhin denselben Verkehr. Der Beitritt scheitert daher wieder.
 
   - id: 284-store-fails-on-hardened-node
     objective: 70-284.run-clusters
