@@ -116,8 +116,12 @@ outside:
       de: "Empfänger und Adresslisten"
   - exam: "70-284"
     text:
-      en: "Security, including message security"
-      de: "Sicherheit, einschließlich Nachrichtensicherheit"
+      en: "Security, including message security, mail virus scanning, and perimeter firewalls"
+      de: "Sicherheit, einschließlich Nachrichtensicherheit, Virenprüfung von E-Mails und Umkreisfirewalls"
+  - exam: "70-284"
+    text:
+      en: "Configuring forms-based authentication and access from mobile devices"
+      de: "Einrichten der formularbasierten Authentifizierung und des Zugriffs mit Mobilgeräten"
   - exam: "70-284"
     text:
       en: "Installing Exchange outside a cluster, and coexistence with Exchange 5.5"

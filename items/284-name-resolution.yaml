@@ -27,6 +27,8 @@ items:
           - offline: { resource: Name (EVS1) }
           - wait: 2m
           - run: cluster res "Name (EVS1)" /priv RequireDNS=1
+          - online: { group: EVS1 }
+          - wait: 30m
       - { id: register, do: [{ run: { line: ipconfig /registerdns, on: NODE1 } }] }
       - { id: move, do: [{ move: { group: EVS1, to: NODE2 } }, { wait: 5m }] }
     text:

@@ -16,15 +16,23 @@ items:
       - expect: { node: NODE2, state: Up }
     exhibit: { kind: events, node: NODE2, log: System, ids: [1073], last: 1 }
     goal:
-      - move: { group: Cluster Group, to: NODE1 }
-      - wait: 2m
       - move: { group: Cluster Group, to: NODE2 }
       - within: { time: 2m, expect: { group: Cluster Group, state: Online, owner: NODE2 } }
     options:
       - { id: stop, do: [{ run: { line: net stop VirusScanner, on: NODE1 } }] }
       - { id: uninstall, right: true, do: [{ uninstall: { node: NODE1, software: filterDriver } }] }
-      - { id: service, do: [{ stopService: NODE1 }, { wait: 3m }, { startService: NODE1 }, { wait: 5m }] }
-      - { id: source, right: true, do: [{ reboot: NODE1 }, { wait: 10m }] }
+      # Both restarts fail the group over, so it is moved back before the goal tests a move from NODE1.
+      - id: service
+        do:
+          - stopService: NODE1
+          - wait: 3m
+          - startService: NODE1
+          - wait: 5m
+          - move: { group: Cluster Group, to: NODE1 }
+          - wait: 2m
+      - id: source
+        right: true
+        do: [{ reboot: NODE1 }, { wait: 10m }, { move: { group: Cluster Group, to: NODE1 } }, { wait: 2m }]
       - { id: target, do: [{ reboot: NODE2 }, { wait: 10m }] }
     text:
       en:
@@ -208,7 +216,7 @@ items:
       - move: { group: EVS1, to: MBX2 }
       - wait: 20m
       - expect: { group: EVS1, state: Online, owner: MBX1 }
-    exhibit: { kind: clusterLog, node: MBX2, containing: ['1058'], last: 3 }
+    exhibit: { kind: clusterLog, node: MBX2, containing: ['1058'], last: 2 }
     goal:
       - move: { group: EVS1, to: MBX2 }
       - wait: 20m
@@ -223,8 +231,7 @@ items:
         question: >-
           A colleague hardened the passive node MBX2 while EVS1 was running on MBX1. During the next failover
           test, EVS1 does not come online on MBX2 and returns to MBX1. The cluster log contains the entries
-          shown in the exhibit. According to net helpmsg, error 1058 means that a service cannot be started
-          because it is disabled.
+          shown in the exhibit.
 
           You need to make MBX2 able to host EVS1 without undoing the rest of the hardening. Which command
           should you run on MBX2?
@@ -243,8 +250,7 @@ items:
         question: >-
           Ein Kollege hat den passiven Knoten MBX2 gehärtet, während EVS1 auf MBX1 lief. Beim nächsten
           Failovertest geht EVS1 auf MBX2 nicht online und kehrt zu MBX1 zurück. Sie prüfen das Clusterprotokoll
-          (siehe Abbildung). Laut net helpmsg bedeutet Fehler 1058, dass ein Dienst nicht gestartet werden
-          kann, weil er deaktiviert ist.
+          (siehe Abbildung).
 
           EVS1 muss auf MBX2 laufen können, ohne dass Sie die übrige Härtung zurücknehmen. Welchen Befehl
           führen Sie auf MBX2 aus?
