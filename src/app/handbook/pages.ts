@@ -134,7 +134,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about cluster heartbeats: G-27, W-5, W-6
     { id: 'heartbeat', room: 'split', see: ['regroup', 'networks'] },
     // Facts about regrouping: G-28, Q-21 to Q-30
-    { id: 'regroup', room: 'split', see: ['heartbeat', 'arbitration', 'failover'] },
+    { id: 'regroup', room: 'split', see: ['heartbeat', 'arbitration', 'failover', 'node-software'] },
     // Facts about cluster networks: W-1 to W-4, W-29, W-40 to W-42, W-18, W-38
     { id: 'networks', room: 'roles', see: ['heartbeat', 'requirements-networks'], drawn: ['wiring'] },
     // Facts about quorum recovery

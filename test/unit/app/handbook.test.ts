@@ -116,6 +116,8 @@ describe('links to the handbook', () => {
     ['ESE 474', 'database-repair'],
     ['ClusDisk 1034', 'disk-signatures'],
     ['ClusSvc 1196', 'dns-and-wins'],
+    ['MSExchangeIS 9582', 'memory-fragmentation'],
+    ['WLBS 18', 'nlb-switches'],
     ['VirusScanner 51', 'database-repair'],
   ])('lead from %s to %s', (id, page) => {
     expect(getPageForHelpTopic({ kind: 'event', id })).toBe(page);
