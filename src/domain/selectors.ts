@@ -1,6 +1,12 @@
 export { NLB_HEARTBEAT_TIMEOUT_MS } from './balancing/convergence.ts';
 export * from './balancing/hosts.ts';
-export { getBrowserShare, isSwitchFlooded, resolvesClusterAddress } from './balancing/lan.ts';
+export {
+  areHostsSeparated,
+  findLearnedHost,
+  getBrowserShare,
+  isSwitchFlooded,
+  resolvesClusterAddress,
+} from './balancing/lan.ts';
 export * from './cluster/analysis/analysis.ts';
 export * from './cluster/connectivity.ts';
 export { countRecentFailovers } from './cluster/groups/failover.ts';

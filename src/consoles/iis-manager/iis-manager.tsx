@@ -7,31 +7,32 @@ import { HostHeadersButton } from '../shared/host-headers-button.tsx';
 import { PropertyGroup } from '../shared/property-list.tsx';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
 import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
-import { listWebSites, type WebSite } from './web-sites.ts';
+import { FrontEndSite, useSiteListProps } from './front-end-site.tsx';
+import { hasFrontEndSite, listWebSites, type WebSite } from './web-sites.ts';
 import '../shared/windows-consoles.css';
 
 const formatHostHeaders = (site: WebSite): string => [site.id, ...site.hostHeaders].join(', ');
 
-/** IIS Manager, which shows the Exchange Web sites on this node and edits them in the metabase (I-46). */
-export function IisManager({ session, node, world }: ConsoleProps): ReactNode {
+/** IIS Manager, which shows the Exchange Web sites on this server. */
+export function IisManager(props: ConsoleProps): ReactNode {
+  return hasFrontEndSite(props.world, props.node) ? <FrontEndSite {...props} /> : <BackEndSites {...props} />;
+}
+
+/** Lists the Web sites of the EVSs on a node and edits them in the metabase (I-46). */
+function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-esm', 'consoles-windows']);
   const commands = useCommands(session, node);
   const [openId, setOpenId] = useState<string | null>(null);
+  const listProps = useSiteListProps(node);
   const sites = listWebSites(world, node);
   const openSite = sites.find(({ id }) => id === openId);
   // Close the sheet if its site stops or moves, so that it does not reopen when the site returns.
   if (openId !== null && openSite === undefined) setOpenId(null);
   return (
     <TreeListConsole
-      treeLabel={t('iis.tree')}
-      nodes={[{ id: 'sites', label: t('iis.sites'), icon: 'folder' }]}
-      openIds={[]}
-      place="sites"
-      placeLabel={t('iis.sites')}
+      {...listProps}
       onPlace={() => setOpenId(null)}
-      listLabel={t('iis.list', { node })}
       emptyText={t('iis.none', { node })}
-      status={t('iis.computer', { node })}
       rows={sites}
       columns={[
         { id: 'site', label: t('iis.description'), text: ({ id }) => id, width: 110 },
@@ -52,7 +53,6 @@ export function IisManager({ session, node, world }: ConsoleProps): ReactNode {
         reason: t('iis.selectSite'),
         onAction: () => setOpenId(id),
       })}
-      share={0.25}
     >
       {openSite === undefined ? null : (
         <WebSiteSheet site={openSite} node={node} commands={commands} onClose={() => setOpenId(null)} />

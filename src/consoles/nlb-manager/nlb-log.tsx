@@ -1,16 +1,16 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeDomainEvent } from '#content';
-import type { DomainEvent, NlbHostStatus, World } from '#domain';
+import type { DomainEvent, World } from '#domain';
 import { currentLanguage, formatClock, translate } from '#i18n';
 import { type ListColumn, ListView } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
+import type { HostStatusReport } from './host-status.ts';
 
 /** A host's response to the Query command. */
-export interface NlbQueryResult {
+export interface NlbQueryResult extends HostStatusReport {
   readonly at: number;
   readonly node: string;
-  readonly status: NlbHostStatus;
 }
 
 interface LogRow {
@@ -22,7 +22,10 @@ interface LogRow {
 /** Merges NLB events and Query results into one list, newest first. */
 export function buildNlbLogRows({ events }: World, answers: readonly NlbQueryResult[]): readonly LogRow[] {
   const eventRows = events.flatMap((event, index): readonly LogRow[] =>
-    event.type.startsWith('nlb.') ? [{ id: String(index + 1), at: event.at, about: event }] : [],
+    // The hosts know nothing about changes on the switch.
+    event.type.startsWith('nlb.') && event.type !== 'nlb.portsChanged'
+      ? [{ id: String(index + 1), at: event.at, about: event }]
+      : [],
   );
   const queryRows = answers.map(
     (answer, index): LogRow => ({ id: `q${index}`, at: answer.at, about: answer }),
@@ -54,7 +57,11 @@ export function NlbLogPane(props: {
       label: t('log.text'),
       text: ({ about }) =>
         'status' in about
-          ? t('log.answer', { node: about.node, state: t(`state.${about.status}`) })
+          ? t(about.members.length === 0 ? 'log.answer' : 'log.answerWithMembers', {
+              node: about.node,
+              state: t(`state.${about.status}`),
+              members: about.members.join(', '),
+            })
           : describeDomainEvent(about, translate),
     },
   ];

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, NlbCluster, NlbHost, World } from '#domain';
-import { findNlbHostByName, nlbHostStatus } from '#domain/selectors';
+import { findNlbHostByName } from '#domain/selectors';
 import {
   ConsoleFrame,
   type ListColumn,
@@ -21,6 +21,7 @@ import { NlbClusterSheet } from './cluster-sheet.tsx';
 import { NlbConnectDialog } from './connect-dialog.tsx';
 import { ControlPortsDialog } from './control-ports.tsx';
 import { HostSheet } from './host-sheet.tsx';
+import { getHostStatusReport, type HostStatusReport } from './host-status.ts';
 import { NlbLogPane, type NlbQueryResult } from './nlb-log.tsx';
 import { buildClusterMenu, buildHostMenu, hostNames, type NlbDialogRequest } from './nlb-menu.ts';
 import { NlbWizard } from './nlb-wizard.tsx';
@@ -29,7 +30,7 @@ import '../shared/windows-consoles.css';
 type Translate = ReturnType<typeof useTranslation<'consoles-nlb'>>['t'];
 
 /** Network Load Balancing Manager, which creates and controls the NLB cluster from any server (B-1, B-20). */
-export function NlbManager({ session, world }: ConsoleProps): ReactNode {
+export function NlbManager({ session, world, node: from }: ConsoleProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const commands = useCommands(session);
   const [dialog, setDialog] = useState<NlbDialogRequest | null>(null);
@@ -38,17 +39,18 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
   const [answers, setAnswers] = useState<readonly NlbQueryResult[]>([]);
   const refresh = useRefreshFlash();
   const nlb = isRemoved ? undefined : world.nlb;
-  const hosts = (nlb?.hosts ?? []).map((host) => hostRow(world, host));
+  const hosts = nlb?.hosts.map((host) => hostRow(world, nlb, host, from)) ?? [];
   const chosen = hosts.find(({ id }) => id === selected);
   const menus = {
     world,
+    from,
     commands,
     t,
     openDialog: setDialog,
     isShown: nlb !== undefined,
     removeFromView: () => setRemoved(true),
     queryHosts: (nodes: readonly string[]) =>
-      setAnswers((before) => [...before, ...nodes.flatMap((node) => queryHost(world, node))]),
+      setAnswers((before) => [...before, ...nodes.flatMap((node) => queryHost(world, node, from))]),
   };
   const cluster = buildClusterMenu(menus);
   const host = buildHostMenu(menus, chosen?.name ?? null);
@@ -69,7 +71,7 @@ export function NlbManager({ session, world }: ConsoleProps): ReactNode {
           others={[{ id: 'host', label: t('menu.host'), entries: host }]}
         />
       }
-      statusBar={<StatusBar parts={[nlb === undefined ? t('status.none') : t(`phase.${nlb.phase}`)]} />}
+      statusBar={<StatusBar parts={[describePhase(nlb, t)]} />}
     >
       <SplitPane
         direction="column"
@@ -131,7 +133,7 @@ function Hosts(props: {
         <ListView
           label={t('hosts')}
           rows={hosts}
-          columns={columnsOf(t)}
+          columns={columnsOf(t, nlb?.isSplit === true)}
           fitsColumns
           icon={() => ({ name: 'computer' })}
           selectedId={selected}
@@ -144,26 +146,29 @@ function Hosts(props: {
   );
 }
 
-interface HostRow {
+interface HostRow extends HostStatusReport {
   readonly id: string;
   readonly name: string;
   readonly host: NlbHost;
-  readonly status: ReturnType<typeof nlbHostStatus>;
   readonly address: string;
 }
 
-function hostRow(world: World, host: NlbHost): HostRow {
+function describePhase(nlb: NlbCluster | undefined, t: Translate): string {
+  if (nlb === undefined) return t('status.none');
+  return t(nlb.phase === 'converged' && nlb.isSplit === true ? 'status.partitioned' : `phase.${nlb.phase}`);
+}
+
+function hostRow(world: World, nlb: NlbCluster, host: NlbHost, from: string): HostRow {
   const name = world.entities.node[host.node]?.name ?? '';
   const address = world.entities.nic[host.nic]?.address ?? '';
-  const status = world.nlb === undefined ? 'stopped' : nlbHostStatus(world, world.nlb, host);
-  return { id: host.node, name, host, status, address };
+  return { id: host.node, name, host, address, ...getHostStatusReport(world, nlb, host, from) };
 }
 
 /** Returns a host's current status, or an empty list if the computer is no longer a host. */
-function queryHost(world: World, node: string): readonly NlbQueryResult[] {
+function queryHost(world: World, node: string, from: string): readonly NlbQueryResult[] {
   const host = findNlbHostByName(world, node);
   if (world.nlb === undefined || host === undefined) return [];
-  return [{ at: world.now, node, status: nlbHostStatus(world, world.nlb, host) }];
+  return [{ at: world.now, node, ...getHostStatusReport(world, world.nlb, host, from) }];
 }
 
 function treeOf(nlb: NlbCluster | undefined, hosts: readonly HostRow[], t: Translate): readonly TreeNode[] {
@@ -175,10 +180,18 @@ function treeOf(nlb: NlbCluster | undefined, hosts: readonly HostRow[], t: Trans
   return [{ id: 'root', label: t('root'), icon: 'network', children: clusters }];
 }
 
-function columnsOf(t: Translate): readonly ListColumn<HostRow>[] {
+/** While the hosts are partitioned, an additional column shows which of them have converged together. */
+function columnsOf(t: Translate, isPartitioned: boolean): readonly ListColumn<HostRow>[] {
+  const members: ListColumn<HostRow> = {
+    id: 'members',
+    label: t('column.members'),
+    text: (row) => row.members.join(', '),
+    width: 130,
+  };
   return [
     { id: 'name', label: t('column.host'), text: (row) => row.name, width: 110 },
     { id: 'status', label: t('column.status'), text: (row) => t(`state.${row.status}`), width: 130 },
+    ...(isPartitioned ? [members] : []),
     { id: 'address', label: t('column.dedicated'), text: (row) => row.address, width: 120 },
     { id: 'priority', label: t('column.priority'), text: (row) => String(row.host.priority), width: 80 },
     { id: 'initial', label: t('column.initial'), text: (row) => t(`state.${row.host.initialState}`) },

@@ -3,6 +3,7 @@ import { nlbHostActions } from '#domain/selectors';
 import type { MenuEntry } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
+import { isHostSeparatedFrom } from './host-status.ts';
 
 /** Identifies the open dialog and, where relevant, its host. */
 export type NlbDialogRequest =
@@ -12,6 +13,8 @@ export type NlbDialogRequest =
 /** The state and callbacks that the menus need. */
 export interface NlbMenuContext {
   readonly world: World;
+  /** The computer that runs NLB Manager. */
+  readonly from: string;
   readonly commands: CommandRunner;
   readonly t: (key: MenuKey) => string;
   readonly openDialog: (dialog: NlbDialogRequest) => void;
@@ -28,6 +31,7 @@ type MenuKey =
   | 'reason.noCluster'
   | 'reason.notInView'
   | 'reason.oneCluster'
+  | 'reason.separated'
   | 'reason.chooseHost';
 
 export function buildClusterMenu(menus: NlbMenuContext): readonly MenuEntry[] {
@@ -78,20 +82,21 @@ export function buildClusterMenu(menus: NlbMenuContext): readonly MenuEntry[] {
 export const hostNames = ({ nlb, entities }: World): readonly string[] =>
   (nlb?.hosts ?? []).map(({ node }) => entities.node[node]?.name ?? '');
 
-/** Builds the Control Host submenu. Each command is sent only to the hosts that would accept it. */
+/** Builds the Control Host submenu. Each command is sent only to the reachable hosts that accept it. */
 function controlEntries(
-  { commands, t, queryHosts }: NlbMenuContext,
+  { world, from, commands, t, queryHosts }: NlbMenuContext,
   nodes: readonly string[],
 ): readonly MenuEntry[] {
   const query = { id: 'query', label: t('control.query'), onAction: () => queryHosts(nodes) };
+  const reachable = nodes.filter((node) => !isHostSeparatedFrom(world, node, from));
   const orders = nlbHostActions.map((action): MenuEntry => {
-    const orders = nodes.map((node): Command => ({ type: 'controlNlbHost', node, action }));
+    const orders = reachable.map((node): Command => ({ type: 'controlNlbHost', node, action }));
     const verdicts = orders.map((command) => commands.query(command));
     return {
       id: action,
       label: t(`control.${action}`),
       isDisabled: !verdicts.some(({ ok }) => ok),
-      reason: verdicts.map(getRejectionMessage).find((reason) => reason !== '') ?? '',
+      reason: verdicts.map(getRejectionMessage).find((reason) => reason !== '') ?? t('reason.separated'),
       onAction: () => {
         for (const command of orders) if (commands.query(command).ok) commands.submit(command);
       },
@@ -102,12 +107,13 @@ function controlEntries(
 
 /** Builds the Host menu. Its items are disabled if no host is selected. */
 export function buildHostMenu(menus: NlbMenuContext, node: string | null): readonly MenuEntry[] {
-  const { t, openDialog } = menus;
+  const { world, from, t, openDialog } = menus;
+  const isSeparated = node !== null && isHostSeparatedFrom(world, node, from);
   const availability = { isDisabled: node === null, reason: t('reason.chooseHost') };
   const entry = (kind: 'controlPorts' | 'deleteHost' | 'hostProperties'): MenuEntry => ({
     id: kind,
     label: t(`menu.${kind}`),
-    ...availability,
+    ...(isSeparated ? { isDisabled: true, reason: t('reason.separated') } : availability),
     onAction: () => node !== null && openDialog({ kind, node }),
   });
   return [

@@ -12,6 +12,7 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
+const nlbTools = ['nlb-manager', 'switch-and-router', 'command-prompt'] as const;
 const diskTools = ['cluster-administrator', 'event-viewer', 'command-prompt', 'disk-management'] as const;
 
 /** The consoles that the trainee needs to repair a fault, which an instructor can inject in any level. */
@@ -25,6 +26,10 @@ const consolesByFault: Readonly<Record<string, readonly ConsoleId[]>> = {
   letterTaken: diskTools,
   raidFailure: [...diskTools, 'cluster-recovery', 'backup', 'exchange-system-manager'],
   cacheBattery: ['event-viewer'],
+  newOwaName: ['exchange-system-manager', 'iis-manager'],
+  backEndSsl: ['exchange-system-manager', 'iis-manager', 'event-viewer'],
+  multicastArp: nlbTools,
+  switchFlooding: nlbTools,
 } satisfies Partial<Record<FaultKind, readonly ConsoleId[]>>;
 
 /** The desktop asks on every frame, so the events are searched only when they have changed. */

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { NlbCluster, World } from '#domain';
-import { isSwitchFlooded, type NlbPlug, nlbMacAddress, nlbPlugs } from '#domain/selectors';
+import type { NlbCluster, NlbHost, World } from '#domain';
+import { findLearnedHost, isSwitchFlooded, type NlbPlug, nlbMacAddress, nlbPlugs } from '#domain/selectors';
 import { Button, Icon, RadioGroup, TabPages } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { PropertyGroup } from '../shared/property-list.tsx';
@@ -54,7 +54,13 @@ function PortsPage({ world, nlb, commands }: PageProps): ReactNode {
   const [edited, setEdited] = useState<NlbPlug | null>(null);
   const into = edited ?? saved;
   const isFlooded = isSwitchFlooded(world);
-  const hosts = nlb.hosts.map(({ node }) => world.entities.node[node]?.name ?? '').join(', ');
+  const getName = (node: NlbHost['node']): string => world.entities.node[node]?.name ?? '';
+  const hosts = nlb.hosts.map(({ node }) => getName(node)).join(', ');
+  const learned = nlb.map.length > 1 ? findLearnedHost(world, nlb) : undefined;
+  const status =
+    learned === undefined
+      ? t(isFlooded ? 'lan.flooding' : 'lan.notFlooding')
+      : t('lan.singlePort', { node: getName(learned) });
   return (
     <div className="k-stack">
       <p>{t('lan.hosts', { nlb: nlb.name, hosts })}</p>
@@ -78,7 +84,7 @@ function PortsPage({ world, nlb, commands }: PageProps): ReactNode {
           {t('ui:button.apply')}
         </Button>
       </div>
-      <StatusLine isHealthy={!isFlooded} text={t(isFlooded ? 'lan.flooding' : 'lan.notFlooding')} />
+      <StatusLine isHealthy={!isFlooded && learned === undefined} text={status} />
     </div>
   );
 }

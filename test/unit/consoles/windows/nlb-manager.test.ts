@@ -4,7 +4,7 @@ import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { isSeparator } from '#ui';
 import { compareBrowserLocations } from '../../../../src/app/play/browser-access.ts';
-import { listWebSites } from '../../../../src/consoles/iis-manager/web-sites.ts';
+import { browseFrontEnd, listWebSites } from '../../../../src/consoles/iis-manager/web-sites.ts';
 import {
   buildControlPortsCommand,
   buildHostRuleCommand,
@@ -12,12 +12,14 @@ import {
   listCommonPortRules,
   listHostPortRules,
 } from '../../../../src/consoles/nlb-manager/host-port-rules.ts';
+import { getHostStatusReport } from '../../../../src/consoles/nlb-manager/host-status.ts';
 import {
   buildAddNlbHostCommand,
   initialNlbWizardState,
 } from '../../../../src/consoles/nlb-manager/nlb-form.ts';
 import { buildNlbLogRows } from '../../../../src/consoles/nlb-manager/nlb-log.tsx';
-import { buildClusterMenu } from '../../../../src/consoles/nlb-manager/nlb-menu.ts';
+import { buildClusterMenu, buildHostMenu } from '../../../../src/consoles/nlb-manager/nlb-menu.ts';
+import { installedConsoles } from '../../../../src/consoles/shared/installed-consoles.ts';
 import { getRouterArpEntry } from '../../../../src/consoles/switch-and-router/router-arp.ts';
 import { getBuiltInLevel } from '../../../levels/support.ts';
 
@@ -142,6 +144,7 @@ describe('NLB cluster', () => {
     const control = (action: string): boolean => {
       const menu = buildClusterMenu({
         world: session.frame().world,
+        from: 'WEB1',
         commands: { query, submit, submitAndWarn: submit },
         t: (key) => key,
         openDialog: () => undefined,
@@ -192,12 +195,59 @@ describe('NLB cluster', () => {
     const { world } = session.frame();
     expect(world.nlb).toBeUndefined();
     expect(session.query({ type: 'deleteNlbCluster' })).toMatchObject({ reason: 'nlb.none' });
-    const answer = { at: world.now, node: 'WEB1', status: 'converged' } as const;
+    const answer = { at: world.now, node: 'WEB1', status: 'converged', members: [] } as const;
     const logEntries = buildNlbLogRows(world, [answer]).map(({ about }) =>
       'type' in about ? about.type : about,
     );
     expect(logEntries.slice(0, 3)).toEqual([answer, 'nlb.hostRemoved', 'nlb.hostRemoved']);
     expect(logEntries.at(-1)).toBe('nlb.created');
+  });
+});
+
+describe('partitioned NLB hosts (J-16)', () => {
+  function createPartitionedSession(): Session {
+    const session = createNlbSession();
+    const target = { kind: 'network' as const, network: 'mail.corp.example', between: [['WEB1'], ['WEB2']] };
+    expect(session.submit({ type: 'injectFault', fault: 'cut', target }, 'instructor').ok).toBe(true);
+    session.advanceTo(ms(session.frame().world.now + minutes(1)));
+    return session;
+  }
+
+  test('converge separately, and are unreachable from the other side', () => {
+    const reportFrom = (session: Session, from: string) => {
+      const { nlb, host: own } = webTwo(session);
+      return getHostStatusReport(session.frame().world, nlb, own, from);
+    };
+    const healthy = createNlbSession();
+    healthy.advanceTo(ms(minutes(2)));
+    expect(reportFrom(healthy, 'WEB1')).toEqual({ status: 'converged', members: ['WEB1', 'WEB2'] });
+    const session = createPartitionedSession();
+    expect(reportFrom(session, 'WEB1')).toEqual({ status: 'unreachable', members: [] });
+    for (const from of ['WEB2', 'NODE1'])
+      expect(reportFrom(session, from)).toEqual({ status: 'converged', members: ['WEB2'] });
+  });
+
+  test('can be controlled only from their own side', () => {
+    const session = createPartitionedSession();
+    const submit = (command: Command) => session.submit(command);
+    const findStop = (from: string) =>
+      buildHostMenu(
+        {
+          world: session.frame().world,
+          from,
+          commands: { query: (command) => session.query(command), submit, submitAndWarn: submit },
+          t: (key) => key,
+          openDialog: () => undefined,
+          isShown: true,
+          removeFromView: () => undefined,
+          queryHosts: () => undefined,
+        },
+        'WEB2',
+      )
+        .flatMap((entry) => (isSeparator(entry) ? [] : (entry.children ?? [])))
+        .find(({ id }) => id === 'stop');
+    expect(findStop('WEB1')).toMatchObject({ isDisabled: true, reason: 'reason.separated' });
+    expect(findStop('WEB2')).toMatchObject({ isDisabled: false });
   });
 });
 
@@ -220,6 +270,17 @@ describe('Outlook Web Access in the client access panel', () => {
 });
 
 describe('the Switch and Router console', () => {
+  test('becomes available in any level after a fault that requires it', () => {
+    const session = createNlbSession();
+    const installed = () => installedConsoles([], session.frame().world, 'WEB1');
+    expect(installed()).toEqual([]);
+    session.submit(
+      { type: 'injectFault', fault: 'switchFlooding', target: { kind: 'cluster' } },
+      'instructor',
+    );
+    expect(installed()).toContain('switch-and-router');
+  });
+
   test("compares the router's ARP entry with the cluster's MAC address (J-7, J-10)", () => {
     const session = createNlbSession();
     const entryAfter = (command: Command) => {
@@ -242,6 +303,21 @@ describe('the Switch and Router console', () => {
 });
 
 describe('IIS Manager', () => {
+  test.each([
+    ['newOwaName', { kind: 'cluster' }, 'noWebSite', 'noWebSite'],
+    ['backEndSsl', { kind: 'evs', evs: 'EVS1' }, 'sslRequired', 'sslRequired'],
+    ['webHang', { kind: 'node', node: 'WEB2' }, 'opens', 'timeout'],
+    ['multicastArp', { kind: 'cluster' }, 'opens', 'opens'],
+  ] as const)(
+    'browses each front-end server after the fault %s (I-45, J-27, J-36)',
+    (fault, target, ...expected) => {
+      const session = createNlbSession();
+      expect(session.submit({ type: 'injectFault', fault, target }, 'instructor').ok).toBe(true);
+      const results = ['WEB1', 'WEB2'].map((node) => browseFrontEnd(session.frame().world, node)[0]?.result);
+      expect(results).toEqual(expected);
+    },
+  );
+
   test('lists a site only on its owner, with the host headers that are in effect (I-46)', () => {
     const session = createNlbSession();
     const sites = (node: string) => listWebSites(session.frame().world, node);
