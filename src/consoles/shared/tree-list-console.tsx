@@ -32,7 +32,6 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
   readonly properties: (id: string | null) => MenuItem;
   /** Builds the Delete menu item, which the Delete key also runs. */
   readonly deleteItem?: (id: string | null) => MenuItem;
-  readonly emptyText?: string;
   readonly fitsColumns?: boolean;
   /** The tree pane's share of the width, from 0 to 1. */
   readonly share: number;
@@ -92,7 +91,6 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
         second={
           <ListView
             label={props.listLabel}
-            {...(props.emptyText === undefined ? {} : { emptyText: props.emptyText })}
             rows={rows}
             columns={props.columns}
             icon={(row) => ({ name: row.icon })}
