@@ -4,10 +4,26 @@ title: { en: "Operating Exchange clusters", de: "Exchange-Cluster im Betrieb" }
 rule: best
 activities:
   # Morning: Databases and backups
-  - { lab: 42-set-up-backups, start: "09:00", minutes: 35 }
+  - lab: 42-set-up-backups
+    start: "09:00"
+    minutes: 35
+    lesson:
+      - { minute: 2, fault: serviceCrash, target: { kind: node, node: NODE2 } }
+      - minute: 3
+        say:
+          en: "The Cluster service on NODE2 has failed. Would your scheduled backup still run if this had been the active node?"
+          de: "Der Clusterdienst auf NODE2 ist ausgefallen. Liefe Ihre geplante Sicherung auch, wenn es den aktiven Knoten getroffen hätte?"
   - { lab: 43-log-drive-filling-up, start: "09:45", minutes: 30 }
   - { lab: 45-corrupt-database, start: "10:30", minutes: 30 }
-  - { lab: 44-dial-tone-recovery, start: "11:10", minutes: 35 }
+  - lab: 44-dial-tone-recovery
+    start: "11:10"
+    minutes: 35
+    lesson:
+      - { minute: 2, fault: crash, target: { kind: resource, resource: Cluster Name } }
+      - minute: 3
+        say:
+          en: "The Cluster Name resource has failed. Check whether this affects the recovery before you change your plan."
+          de: "Die Ressource Cluster Name ist ausgefallen. Prüfen Sie, ob das die Wiederherstellung betrifft, bevor Sie Ihr Vorgehen ändern."
   - quiz: { en: "Storage and backups", de: "Speicher und Sicherung" }
     start: "11:50"
     minutes: 15

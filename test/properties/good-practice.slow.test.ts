@@ -30,6 +30,7 @@ const excludedLevels = [
   '46-roll-out-service-pack',
   '47-failover-test',
   '48-shared-disk',
+  '49-on-call-shift',
 ];
 /**
  * Levels whose objectives or later solution steps depend on group placement. Drills must move groups back.
