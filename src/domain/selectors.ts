@@ -6,6 +6,7 @@ export {
   getBrowserShare,
   isSwitchFlooded,
   resolvesClusterAddress,
+  revealsMacAddress,
 } from './balancing/lan.ts';
 export * from './cluster/analysis/analysis.ts';
 export * from './cluster/connectivity.ts';
@@ -29,6 +30,7 @@ export {
 export * from './cluster/resources/mount-points.ts';
 export {
   findNameResource,
+  findRegistrationProblem,
   listClusterDnsRecords,
   listNameAddresses,
 } from './cluster/resources/name-registration.ts';
@@ -130,6 +132,7 @@ export * from './run/progress.ts';
 export * from './run/risk.ts';
 export * from './run/run-events.ts';
 export * from './windows/accounts.ts';
+export { findAddressOwner } from './windows/address-conflicts.ts';
 export * from './windows/backups.ts';
 export * from './windows/clock.ts';
 export * from './windows/components.ts';
@@ -143,7 +146,7 @@ export {
 } from './windows/directory/exchange-groups.ts';
 export { isRightDefinedByPolicy, listPolicyRightHolders } from './windows/directory/group-policy.ts';
 export { policyScopes } from './windows/directory/world.ts';
-export { DNS_TTL_MINUTES, findDnsRecord } from './windows/dns-records.ts';
+export { acceptsDnsUpdates, DNS_TTL_MINUTES, findDnsRecord } from './windows/dns-records.ts';
 export * from './windows/editions.ts';
 export * from './windows/iscsi.ts';
 export * from './windows/local-disks.ts';

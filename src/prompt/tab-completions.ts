@@ -10,6 +10,7 @@ import { type ClusterObjectType, parseClusterCommandLine } from './cluster/clust
 import { clusterSubcommands } from './cluster/cluster-program.ts';
 import { lastStageText } from './command-line.ts';
 import { completePath } from './files/file-access.ts';
+import { withDefaultValues } from './programs/reg.ts';
 import { findProgramEntry, listProgramNames } from './programs/registry.ts';
 import type { ShellState } from './prompt-types.ts';
 import { initialShellState, untranslatedFormatter } from './shell.ts';
@@ -102,7 +103,9 @@ function valuesFor(world: World, option: string): readonly string[] {
 
 /** Returns the registry keys that contain a value on any server. */
 function registryKeys(world: World): readonly string[] {
-  return rows(world, 'node').flatMap((node) => listAllRegistryValues(node).map(({ key }) => key));
+  return rows(world, 'node').flatMap((node) =>
+    listAllRegistryValues(withDefaultValues(world, node)).map(({ key }) => key),
+  );
 }
 
 function namesOf(world: World, object: ClusterObjectType): readonly string[] {

@@ -92,7 +92,8 @@ function ConnectionResult(props: {
     if (symptom === null) return t('connected', { alias: props.mailbox.alias });
     // Cached Exchange Mode hides the error and keeps working on the local copy (F-52).
     if (client === 'outlookCached') return t('workingOffline');
-    return symptom === 'sslRequired' ? t('sslRequired') : t(`symptom.${familyByClient[client]}.${symptom}`);
+    if (symptom === 'sslRequired' || symptom === 'noWebSite') return t(symptom);
+    return t(`symptom.${familyByClient[client]}.${symptom}`);
   };
   return (
     <>

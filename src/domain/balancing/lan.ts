@@ -22,7 +22,7 @@ export const areHostsSeparated = (
   );
 
 /** Whether a host sends with the cluster's real MAC address, because `MaskSourceMAC` is 0 (J-3, J-4). */
-const revealsMacAddress = (world: World, node: NodeId): boolean =>
+export const revealsMacAddress = (world: World, node: NodeId): boolean =>
   world.entities.node[node]?.registry?.some(
     ({ key, name, data }) =>
       /\\Services\\WLBS\\Parameters(\\|$)/i.test(key) &&

@@ -3,11 +3,13 @@ import {
   clusterNameResource,
   findNodeByName,
   getActiveNetworkName,
+  isBlockedByFirewall,
   isClusterAuthenticationBroken,
   isLocalAdministrator,
   isNodeOperational,
   listOperationalMemberIds,
   loggedOnUser,
+  type NodeId,
   nicsOf,
   resourceState,
   rows,
@@ -83,13 +85,19 @@ function isClusterReachable(world: World, local: string, typed: string | null): 
   const node = rows(world, 'node').find(
     (row) => isHost(row.name) || nicsOf(world, row).some(({ address }) => address === host),
   );
+  const from = findNodeByName(world, local);
+  const allowsRpc = (to?: NodeId): boolean =>
+    from === undefined || to === undefined || !isBlockedByFirewall(world.surroundings, 'rpc', from.id, to); // K-19
   if (node !== undefined)
-    return world.cluster !== null && node.clusterMember && isNodeOperational(world, node.id);
+    return (
+      world.cluster !== null && node.clusterMember && isNodeOperational(world, node.id) && allowsRpc(node.id)
+    );
   if (listOperationalMemberIds(world).length === 0) return false;
   if (clusterNameResource(world) === undefined && isHost(activeClusterName(world))) return true;
   return rows(world, 'resource').some(
     (row) =>
       (isHost(getActiveNetworkName(row)) || row.parameters.address === host) &&
-      resourceState(world, row.id) === 'Online',
+      resourceState(world, row.id) === 'Online' &&
+      allowsRpc(world.entities.group[row.group]?.owner),
   );
 }

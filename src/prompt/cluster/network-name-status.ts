@@ -1,9 +1,11 @@
 import {
+  acceptsDnsUpdates,
   failureStatus,
   findComputerObjectProblem,
+  findDnsRecord,
+  findRegistrationProblem,
   isKerberosBroken,
   type Resource,
-  sameName,
   type World,
 } from '#domain';
 import { hasFailedRegistration } from '../network/names.ts';
@@ -12,13 +14,15 @@ import type { FieldProperty } from './properties.ts';
 /** The logon failure that results when the object's password has been reset (O-11). */
 const WRONG_PASSWORD = 1326;
 
-function netbiosStatus({ surroundings }: World, { parameters }: Resource): number {
-  const isTaken = surroundings.foreignNames.some((name) => sameName(name, parameters.networkName ?? ''));
-  return isTaken ? failureStatus('duplicateName') : 0;
+function netbiosStatus(world: World, resource: Resource): number {
+  const problem = findRegistrationProblem(world, resource);
+  return problem === 'duplicateName' || problem === 'winsConflict' ? failureStatus(problem) : 0;
 }
 
 function dnsStatus(world: World, resource: Resource): number {
-  const isRequired = world.surroundings.dnsDown && resource.parameters.requireDns === true;
+  const { networkName = '', requireDns = false } = resource.parameters;
+  if (findDnsRecord(world, networkName)?.isForeign === true) return failureStatus('dnsRecordForeign'); // I-22
+  const isRequired = requireDns && !acceptsDnsUpdates(world);
   return isRequired || hasFailedRegistration(world, resource) ? failureStatus('dnsFailed') : 0;
 }
 

@@ -61,7 +61,7 @@ export function openFolder(context: ProgramContext, typed: string): Folder | Fil
   const isArchive = controller?.device === world.directory.controller;
   if (controller !== undefined && !isArchive) return 'noShare';
   const node =
-    server === undefined || isArchive ? findNodeByName(world, at.node) : findServer(context, server);
+    server === undefined || isArchive ? findNodeByName(world, at.node) : findServer(context, server, 'names');
   if (node === undefined) return server === undefined ? 'noFolder' : 'noServer';
   if (server === undefined) return openLocalFolder(context, node, path);
   const archive = getArchiveShare(world);

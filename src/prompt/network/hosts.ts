@@ -3,6 +3,7 @@ import {
   type ComputerNode,
   type DomainController,
   domainControllerSegments,
+  findAddressOwner,
   getControllerName,
   isNicOperational,
   isNicReachableByUsers,
@@ -16,6 +17,7 @@ import {
   nicReachesDomainController,
   nicsOf,
   nicsReachEachOther,
+  resolvesClusterAddress,
   rows,
   segmentHasUplink,
   type World,
@@ -33,6 +35,8 @@ export interface NetworkHost {
   /** The server that has the address. For an NLB address, this is one of the hosts. */
   readonly node?: ComputerNode;
   readonly nic?: Nic;
+  /** Whether this foreign host is a retired mail server (I-39). */
+  readonly isOldServer?: true;
   readonly isReachableFrom: (nic: Nic) => boolean;
   readonly isReachableByUsers: () => boolean;
 }
@@ -102,8 +106,16 @@ function serverHosts(world: World, node: ComputerNode): readonly NetworkHost[] {
       (one) => one.nic === nic.id && (one.state === 'started' || one.state === 'draining'),
     );
     if (nlb === undefined || isBalancing !== true) return own;
+    // Workstations keep the previous MAC address for a few minutes after a change of mode (J-10).
+    const isReachableByUsers = () => host.isReachableByUsers() && resolvesClusterAddress(nlb, 'subnet');
     const balanced = [nlb, ...(nlb.moreAddresses ?? [])].map(
-      ({ address }): NetworkHost => ({ ...host, kind: 'nlb', address, mac: nlbMacAddress(nlb) }),
+      ({ address }): NetworkHost => ({
+        ...host,
+        kind: 'nlb',
+        address,
+        mac: nlbMacAddress(nlb),
+        isReachableByUsers,
+      }),
     );
     return [...own, ...balanced];
   });
@@ -121,10 +133,19 @@ function externalHost(world: World, kind: 'gateway' | 'foreign', name: string, a
   };
 }
 
-/** Returns the computers that have taken a resource's address or name (F-21, F-22). */
+/**
+ * Returns the computers that have taken a resource's address or name (F-21, F-22). A retired server responds
+ * only while nothing else uses its address (I-39, I-41).
+ */
 function foreignHosts(world: World): readonly NetworkHost[] {
-  const { foreignAddresses, foreignNames } = world.surroundings;
+  const { foreignAddresses, foreignNames, oldServers = [] } = world.surroundings;
   return [
+    ...oldServers
+      .filter(({ address }) => findAddressOwner(world, address, 'nic:') === null)
+      .map(({ name, address }) => ({
+        ...externalHost(world, 'foreign', name.toUpperCase(), address),
+        isOldServer: true as const,
+      })),
     ...foreignAddresses.map((address) =>
       externalHost(world, 'foreign', `TESTPC${address.split('.').at(-1)}`, address),
     ),

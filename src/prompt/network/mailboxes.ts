@@ -1,26 +1,32 @@
 import {
+  answersToOwaName,
   type ClientKind,
   canServeOwa,
   clientKinds,
   countUsersUnableToLogOn,
   type ExchangeVirtualServer,
+  findDnsRecord,
   findMailboxMoveFromStore,
+  findNameResource,
   getDismountReason,
   getEvsIpAddress,
   isDiskIoStalled,
   isInboundMailDelayed,
   isMailAwaitingDirectoryLookup,
   isProtocolAvailable,
+  listNameAddresses,
   type MailProtocol,
   mailServiceState,
   meetsSslRequirement,
   OWA_PORT,
+  resolvesClusterAddress,
   resourceTypeByProtocol,
   rows,
   type StoreWithStorageGroup,
   storesOf,
   type World,
 } from '#domain';
+import { findCachedAddress } from './names.ts';
 import { type Connection, chooseNlbHost, connectTcp, portByProtocol, STORE_RPC_PORT } from './ports.ts';
 import { workstationName } from './reachability.ts';
 
@@ -74,7 +80,8 @@ export type MailSymptom =
   | 'noResponse'
   | 'mailboxUnavailable'
   | 'logonFailed'
-  | 'sslRequired';
+  | 'sslRequired'
+  | 'noWebSite';
 
 /** Connects from the user's workstation, by default to the mailbox's server. */
 function connect(world: World, { evs, user }: Mailbox, port: number, address = getEvsIpAddress(world, evs)) {
@@ -116,20 +123,36 @@ export function findBackEndSymptom(world: World, mailbox: Mailbox): MailSymptom 
   return meetsSslRequirement(world, mailbox.evs) ? symptom : 'sslRequired';
 }
 
+/** Returns the symptom of a Web site that does not answer to the name that browsers use (I-45, I-48). */
+const findHostHeaderSymptom = (world: World, { evs }: Mailbox): MailSymptom | null =>
+  answersToOwaName(world, evs) ? null : 'noWebSite';
+
+/** Whether the user's workstation resolves the server's name to a wrong address or to none (I-15, I-23). */
+function isMisdirected(world: World, { evs, user }: Mailbox): boolean {
+  const address = findCachedAddress(world, user, evs.name) ?? findDnsRecord(world, evs.name)?.address;
+  const resource = findNameResource(world, evs.name);
+  return (
+    address !== undefined && resource !== undefined && !listNameAddresses(world, resource).includes(address)
+  );
+}
+
 function findOwaSymptom(world: World, mailbox: Mailbox): MailSymptom | null {
   if (world.frontEnds === undefined)
     // Without a certificate, the browser cannot open the HTTPS connection that the server requires (E-75).
     return meetsSslRequirement(world, mailbox.evs)
-      ? findProtocolSymptom(world, mailbox, 'http')
+      ? (findProtocolSymptom(world, mailbox, 'http') ?? findHostHeaderSymptom(world, mailbox))
       : 'noConnection';
+  if (world.nlb !== undefined && !resolvesClusterAddress(world.nlb, 'subnet')) return 'noConnection';
   const chosen = chooseNlbHost(world, OWA_PORT, mailbox.user);
   const host = world.nlb?.hosts.find(({ node }) => node === chosen);
-  if (host !== undefined && canServeOwa(world, host)) return findBackEndSymptom(world, mailbox);
+  if (host !== undefined && canServeOwa(world, host))
+    return findBackEndSymptom(world, mailbox) ?? findHostHeaderSymptom(world, mailbox);
   return symptomOf(connect(world, mailbox, OWA_PORT, world.nlb?.address ?? ''));
 }
 
 /** Opens a mailbox with a client. Returns the symptom that the user sees, or null if it opens. */
 export function findMailSymptom(world: World, mailbox: Mailbox, client: ClientKind): MailSymptom | null {
+  if (isMisdirected(world, mailbox)) return 'noConnection';
   if (client === 'owa') return findOwaSymptom(world, mailbox);
   if (client === 'pop3' || client === 'imap4') return findProtocolSymptom(world, mailbox, client);
   return findStoreSymptom(world, mailbox);

@@ -1,7 +1,10 @@
 import {
+  DNS_TTL_MINUTES,
+  findDnsRecord,
   getActiveNetworkName,
   getControllerName,
   listDomainControllers,
+  listNameAddresses,
   nicsInBindingOrder,
   nicsOf,
   type Resource,
@@ -15,7 +18,9 @@ import { listNetworkHosts, type NetworkHost } from './hosts.ts';
 import {
   canReachHost,
   findRespondingHost,
+  getClientPosition,
   listWorkingNics,
+  passesFirewall,
   primaryAddress,
   type Sender,
 } from './reachability.ts';
@@ -39,6 +44,23 @@ export function hasFailedRegistration(world: World, { name }: Resource): boolean
   );
 }
 
+/** Lists the addresses that DNS has for a network name, which can be wrong or missing (I-23, I-25). */
+function listRegisteredAddresses(world: World, resource: Resource, name: string): readonly string[] {
+  const addresses = listNameAddresses(world, resource);
+  const stored = findDnsRecord(world, name)?.address;
+  if (stored === undefined) return hasFailedRegistration(world, resource) ? [] : addresses;
+  if (stored === '') return [];
+  return addresses.includes(stored) ? addresses : [stored];
+}
+
+/** Returns the previous address of a name if a user's workstation still has it in its DNS cache (I-15). */
+export function findCachedAddress(world: World, user: number, name: string): string | undefined {
+  const evs = rows(world, 'evs').find((one) => qualifyName(world, one.name) === qualifyName(world, name));
+  const cached = evs && findDnsRecord(world, evs.name)?.cached;
+  if (cached === undefined || cached.changedAt < (evs?.inServiceSince ?? world.now + 1)) return undefined;
+  return getClientPosition(user) < cached.minutes / DNS_TTL_MINUTES ? cached.address : undefined;
+}
+
 /** Lists the host records on the domain controllers. A record remains while its owner is offline. */
 export function listDnsRecords(world: World): readonly DnsRecord[] {
   const { directory, nlb } = world;
@@ -53,10 +75,9 @@ export function listDnsRecords(world: World): readonly DnsRecord[] {
   });
   const networkNames = rows(world, 'resource').flatMap((resource) => {
     const name = getActiveNetworkName(resource);
-    if (name === undefined || hasFailedRegistration(world, resource)) return [];
-    return resource.dependsOn
-      .flatMap((id) => world.entities.resource[id]?.parameters.address ?? [])
-      .map((address) => ({ name, address }));
+    return name === undefined
+      ? []
+      : listRegisteredAddresses(world, resource, name).map((address) => ({ name, address }));
   });
   return [
     ...listDomainControllers(world).flatMap((controller) =>
@@ -78,13 +99,13 @@ export function listDnsServers(world: World, from: Sender): readonly string[] {
   return [...new Set(nics.flatMap(({ dns }) => dns))];
 }
 
-/** `refused` means that the host is up but does not run DNS. Only domain controllers do (L-46). */
+/** `refused` means that the host is up but does not run DNS. Only domain controllers do (L-46, I-27). */
 export type DnsServerStatus = 'answers' | 'refused' | 'timedOut';
 
 export function queryDnsServer(world: World, from: Sender, server: string): DnsServerStatus {
   const host = findRespondingHost(world, from, server);
   if (host === undefined) return 'timedOut';
-  return host.kind === 'controller' ? 'answers' : 'refused';
+  return host.kind === 'controller' && world.surroundings.dnsServerDown !== true ? 'answers' : 'refused';
 }
 
 /** Whether any of the sender's DNS servers answers queries. */
@@ -110,19 +131,22 @@ export function findHostByNetbiosName(world: World, from: Sender, name: string):
   return listNetworkHosts(world).find(
     (host) =>
       listNetbiosNames(world, host).some((own) => sameName(own, name)) &&
+      passesFirewall(world, from, host, 'names') &&
       (nics === null ? canReachHost(world, from, host) : nics.some(host.isReachableFrom)),
   );
 }
 
 /**
- * Resolves a host name as Windows does: the computer's own name, then DNS, then a NetBIOS broadcast. Returns
- * null if resolution fails.
+ * Resolves a host name as Windows does: the computer's own name, then its cache, then DNS, then a NetBIOS
+ * broadcast. Returns null if resolution fails.
  */
 export function resolveHostName(world: World, from: Sender, typed: string): string | null {
   if (isDottedQuad(typed)) return typed;
   if (sameName(typed, 'localhost')) return LOOPBACK_ADDRESS;
   const name = qualifyName(world, typed);
   if (name === qualifyName(world, from.name)) return primaryAddress(world, from);
+  const cached = from.kind === 'workstation' ? findCachedAddress(world, from.user, name) : undefined;
+  if (cached !== undefined) return cached;
   const records = hasWorkingDns(world, from) ? listDnsRecords(world).filter((one) => one.name === name) : [];
   return records[0]?.address ?? findHostByNetbiosName(world, from, typed)?.address ?? null;
 }

@@ -2,6 +2,7 @@ import {
   type ComputerNode,
   type ExchangeVirtualServer,
   findEvsResource,
+  findLearnedHost,
   findNicOnNetwork,
   getEvsIpAddress,
   isNodeOperational,
@@ -19,8 +20,15 @@ import {
   type World,
 } from '#domain';
 import { ANY_ADDRESS, clusterAddressesOn } from './addresses.ts';
+import { findTrafficOnPort } from './firewall.ts';
 import { listNetworkHosts, type NetworkHost } from './hosts.ts';
-import { canReachHost, findRespondingHost, listWorkingNics, type Sender } from './reachability.ts';
+import {
+  canReachHost,
+  findRespondingHost,
+  getClientPosition,
+  listWorkingNics,
+  type Sender,
+} from './reachability.ts';
 
 /** A socket that waits for connections or datagrams. */
 export interface Listener {
@@ -43,6 +51,7 @@ export const portByProtocol: Readonly<Record<MailProtocol, number>> = {
   imap4: 143,
 };
 const HTTPS_PORT = 443;
+const DNS_PORT = 53;
 /** The UDP port for cluster heartbeats (W-5). */
 const HEARTBEAT_PORT = 3343;
 /** The RPC port that the Information Store obtains when it starts [SIM]. */
@@ -68,7 +77,7 @@ const binaryServices: readonly (readonly [ResourceTypeName, number, string])[] =
 
 /** The open TCP ports of the hosts that are not simulated in detail. */
 const fixedPorts: Readonly<Partial<Record<NetworkHost['kind'], readonly number[]>>> = {
-  controller: [53, 88, 135, 139, 389, 445, 464, 3268],
+  controller: [DNS_PORT, 88, 135, 139, 389, 445, 464, 3268],
   foreign: [135, 139, 445],
   storage: [3260],
 };
@@ -146,25 +155,25 @@ export function listListeners(world: World, node: ComputerNode): readonly Listen
   ];
 }
 
-/** Consecutive multiples of this number, modulo 1, are spread evenly between 0 and 1. */
-const GOLDEN_RATIO = 0.618_033_988_75;
-
 /**
  * Returns the NLB host that receives a client's connections to a port. Clients are spread by load weight,
- * and each client keeps its host until the cluster converges again (B-14).
+ * and each client keeps its host until the cluster converges again (B-14). If the switch has learned one
+ * host's port, the clients of the other hosts reach none (J-4).
  */
 export function chooseNlbHost(world: World, port: number, client: number): NodeId | undefined {
-  const shares = world.nlb === undefined ? [] : trafficSharesForPort(world.nlb, port);
-  let position = (((client - 1) * GOLDEN_RATIO) % 1) * shares.reduce((sum, { weight }) => sum + weight, 0);
-  return shares.find(({ weight }) => {
+  if (world.nlb === undefined) return undefined;
+  const shares = trafficSharesForPort(world.nlb, port);
+  let position = getClientPosition(client) * shares.reduce((sum, { weight }) => sum + weight, 0);
+  const chosen = shares.find(({ weight }) => {
     position -= weight;
     return position < 0;
   })?.node;
+  return chosen === (findLearnedHost(world, world.nlb) ?? chosen) ? chosen : undefined;
 }
 
 /** Returns the host that handles a connection. NLB passes traffic from outside the cluster to one host. */
 function findHostForPort(world: World, from: Sender, address: string, port: number): NetworkHost | undefined {
-  const first = findRespondingHost(world, from, address);
+  const first = findRespondingHost(world, from, address, findTrafficOnPort(port));
   if (first?.kind !== 'nlb' || (from.kind === 'server' && first.node?.id === from.node.id)) return first;
   const client = from.kind === 'workstation' ? from.user : rows(world, 'node').indexOf(from.node) + 1;
   const chosen = chooseNlbHost(world, port, client);
@@ -183,6 +192,7 @@ export interface Connection {
 export function connectTcp(world: World, from: Sender, address: string, port: number): Connection | null {
   const host = findHostForPort(world, from, address, port);
   if (host === undefined) return null;
+  if (port === DNS_PORT && world.surroundings.dnsServerDown === true) return null; // I-27
   const listeners =
     host.node === undefined
       ? (fixedPorts[host.kind] ?? []).map((open) => tcp(ANY_ADDRESS, open, 'System'))

@@ -1,4 +1,11 @@
-import { type MailProtocol, protocolSettings, type World } from '#domain';
+import {
+  type ExchangeVirtualServer,
+  listActiveHostHeaders,
+  type MailProtocol,
+  protocolSettings,
+  sameName,
+  type World,
+} from '#domain';
 import { hashOf } from '#kernel';
 import {
   findBackEndSymptom,
@@ -151,11 +158,19 @@ const handleImap4: LineHandler = (context, text) => {
   return findReply(replies, verb.toLowerCase())?.() ?? reply(`${tag || '*'} BAD Protocol error.`);
 };
 
+const INVALID_HOST = '400 Bad Request (Invalid Hostname)';
 const SSL_REQUIRED = '403 Forbidden';
 const UNAUTHORIZED = '401 Unauthorized';
 
 /** Returns the status of an anonymous request. A working `/exchange` directory asks for credentials. */
-function findHttpStatus({ world, host, listener: { evs } }: ProtocolContext, path: string): string {
+function findHttpStatus(
+  { world, host, listener: { evs } }: ProtocolContext,
+  path: string,
+  hostHeader?: string,
+): string {
+  const rejectsHost = (server: ExchangeVirtualServer): boolean =>
+    hostHeader !== undefined && !listActiveHostHeaders(server).some((name) => sameName(name, hostHeader));
+  if (evs !== undefined && rejectsHost(evs)) return INVALID_HOST; // I-45
   if (evs !== undefined && protocolSettings(evs, 'http').requireSsl === true) return SSL_REQUIRED; // E-75
   if (path === '/') return '200 OK';
   const [, directory = '', alias = ''] = path.toLowerCase().split('/');
@@ -166,6 +181,7 @@ function findHttpStatus({ world, host, listener: { evs } }: ProtocolContext, pat
   if (mailbox === undefined) return evs === undefined ? '503 Service Unavailable' : UNAUTHORIZED;
   const symptom = evs === undefined ? findBackEndSymptom(world, mailbox) : findStoreSymptom(world, mailbox);
   if (symptom === 'sslRequired') return SSL_REQUIRED;
+  if (symptom === null && rejectsHost(mailbox.evs)) return INVALID_HOST; // I-48
   return symptom === null || symptom === 'logonFailed' ? UNAUTHORIZED : '503 Service Unavailable';
 }
 
@@ -188,11 +204,13 @@ const handleHttp: LineHandler = (context, text) => {
   const [method = '', path = '', version] = text.trim().split(/\s+/);
   if (method === '') return { lines: [], next: handleHttp };
   if (!/^(get|head)$/i.test(method) || !path.startsWith('/')) return httpResponse('400 Bad Request', true);
-  const readHeader: LineHandler = (current, header) =>
-    header.trim() === ''
-      ? httpResponse(findHttpStatus(current, path), /^get$/i.test(method))
-      : { lines: [], next: readHeader };
-  return version === undefined ? readHeader(context, '') : { lines: [], next: readHeader };
+  const readHeader =
+    (hostHeader?: string): LineHandler =>
+    (current, header) =>
+      header.trim() === ''
+        ? httpResponse(findHttpStatus(current, path, hostHeader), /^get$/i.test(method))
+        : { lines: [], next: readHeader(/^host:\s*([^\s:]+)/i.exec(header)?.[1] ?? hostHeader) };
+  return version === undefined ? readHeader()(context, '') : { lines: [], next: readHeader() };
 };
 
 /** What each kind of server sends when a client connects. */

@@ -1,5 +1,6 @@
 import {
   type ComputerNode,
+  type FirewallTraffic,
   findNodeByName,
   isNicOperational,
   type Nic,
@@ -9,6 +10,7 @@ import {
 } from '#domain';
 import type { ShellState } from '../prompt-types.ts';
 import { addressOnClientNetwork, isInSubnet, LOOPBACK_ADDRESS } from './addresses.ts';
+import { isFiltered } from './firewall.ts';
 import { listNetworkHosts, type NetworkHost } from './hosts.ts';
 
 /** The computer that sends a packet: a server, or a user's workstation on the client network. */
@@ -27,6 +29,12 @@ export function findSender(world: World, { node: name }: ShellState): Sender | u
 }
 
 export const workstationName = (user: number): string => `PC-USER${user}`;
+
+/** Consecutive multiples of this number, modulo 1, are spread evenly between 0 and 1. */
+const GOLDEN_RATIO = 0.618_033_988_75;
+
+/** Returns a client's fixed position from 0 to 1, which decides whether it is in a share of the clients. */
+export const getClientPosition = (client: number): number => ((client - 1) * GOLDEN_RATIO) % 1;
 
 /** Returns the IP address of the workstation of a user, counting users from 1. */
 export const workstationAddress = (world: World, user: number): string =>
@@ -48,12 +56,28 @@ export function canReachHost(world: World, from: Sender, host: NetworkHost): boo
   return host.node?.id === from.node.id || listWorkingNics(world, from.node).some(host.isReachableFrom);
 }
 
+/** Whether traffic of a kind passes the firewall. Traffic of no particular kind always does. */
+export const passesFirewall = (
+  world: World,
+  from: Sender,
+  host: NetworkHost,
+  traffic?: FirewallTraffic,
+): boolean =>
+  traffic === undefined || from.kind === 'workstation' || !isFiltered(world, from.node, host, traffic);
+
 /** Returns the host that answers when the sender contacts an address, or undefined if none does. */
-export function findRespondingHost(world: World, from: Sender, address: string): NetworkHost | undefined {
+export function findRespondingHost(
+  world: World,
+  from: Sender,
+  address: string,
+  traffic?: FirewallTraffic,
+): NetworkHost | undefined {
   const wanted = address === LOOPBACK_ADDRESS ? primaryAddress(world, from) : address;
   const hosts = listNetworkHosts(world).filter((host) => host.address === wanted);
   const own = from.kind === 'server' ? hosts.find(({ node }) => node?.id === from.node.id) : undefined;
-  return own ?? hosts.find((host) => canReachHost(world, from, host));
+  return (
+    own ?? hosts.find((host) => canReachHost(world, from, host) && passesFirewall(world, from, host, traffic))
+  );
 }
 
 /** The first hop to an address: the address itself, the default gateway, or null if there is no route. */
@@ -80,6 +104,6 @@ export type IcmpEchoResult = 'replies' | 'timedOut' | 'unreachable';
 /** Simulates an ICMP echo request. `unreachable` means that the sender has no route to the address. */
 export function sendEchoRequest(world: World, from: Sender, address: string): IcmpEchoResult {
   const isLocal = address === LOOPBACK_ADDRESS || address === primaryAddress(world, from);
-  if (isLocal || findRespondingHost(world, from, address) !== undefined) return 'replies';
+  if (isLocal || findRespondingHost(world, from, address, 'ping') !== undefined) return 'replies';
   return findNextHop(world, from, address) === null ? 'unreachable' : 'timedOut';
 }

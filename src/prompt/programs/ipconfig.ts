@@ -17,7 +17,7 @@ import type { PromptMessageKey } from '../text-keys.ts';
 export const ipconfig: Program = ({ world, at, words }) => {
   const [option = ''] = words.map((word) => word.toLowerCase().replace('-', '/'));
   const node = findNodeByName(world, at.node);
-  // Name resolution is never cached in the simulation, so there is nothing to flush.
+  // Servers do not cache names in the simulation, so there is nothing to flush.
   if (option === '/flushdns') return outputResponse([line('ipconfig.flushed')]);
   // Windows registers in the background, so the command succeeds even if DNS rejects the update.
   if (option === '/registerdns') return outputResponse([line('ipconfig.registering')]);
@@ -40,11 +40,12 @@ function field(key: PromptMessageKey, value: string | PromptOutputText): PromptO
 
 function hostLines(world: World, node: ComputerNode): readonly PromptOutputItem[] {
   const domain = node.domain ?? '';
+  const usesWins = nicsInBindingOrder(world, node).some(({ wins = [] }) => wins.length > 0);
   return [
     blankLine,
     field('ipconfig.hostName', node.name.toLowerCase()),
     field('ipconfig.dnsSuffix', domain),
-    field('ipconfig.nodeType', messageLine('ipconfig.unknown')),
+    field('ipconfig.nodeType', usesWins ? line('ipconfig.hybrid') : messageLine('ipconfig.unknown')),
     field('ipconfig.routing', messageLine('ipconfig.no')),
     field('ipconfig.suffixList', domain === '' ? '' : world.directory.domain),
   ];

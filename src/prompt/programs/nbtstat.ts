@@ -55,7 +55,7 @@ function nameTable(world: World, host: NetworkHost): PromptOutputItem {
     [`${name.toUpperCase().padEnd(15)}<00>`, 'UNIQUE', 'Registered'],
     [`${name.toUpperCase().padEnd(15)}<20>`, 'UNIQUE', 'Registered'],
   ]);
-  const isInWorkgroup = host.kind === 'foreign' || host.node?.domain === null;
+  const isInWorkgroup = (host.kind === 'foreign' && host.isOldServer !== true) || host.node?.domain === null;
   const domain = isInWorkgroup ? 'WORKGROUP' : world.directory.netbiosName;
   return tableOutput(columns, [...unique, [`${domain.padEnd(15)}<00>`, 'GROUP', 'Registered']]);
 }
@@ -64,7 +64,7 @@ function nameTable(world: World, host: NetworkHost): PromptOutputItem {
 function remoteTable(world: World, from: Sender, target: string): ProgramResponse {
   const host =
     (isDottedQuad(target) ? undefined : findHostByNetbiosName(world, from, target)) ??
-    findRespondingHost(world, from, resolveHostName(world, from, target) ?? '');
+    findRespondingHost(world, from, resolveHostName(world, from, target) ?? '', 'names');
   if (host === undefined || namesOf(world, host).length === 0)
     return outputResponse([blankLine, messageLine('nbtstat.notFound')], 1);
   return outputResponse([

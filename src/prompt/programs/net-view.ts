@@ -16,7 +16,7 @@ export function listShareNames(call: ProgramCall, host: string): readonly string
     const archive = hasArchive ? [baseNameOf(getArchiveShare(call.world))] : [];
     return ['ADMIN$', ...archive, 'C$', 'IPC$', 'NETLOGON', 'SYSVOL'];
   }
-  const server = findServer(call, host);
+  const server = findServer(call, host, 'names');
   return server && listShares(call.world, server).map(({ name }) => name);
 }
 

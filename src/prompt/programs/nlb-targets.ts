@@ -56,7 +56,7 @@ export function namesNlbCluster(nlb: NlbCluster, word: string): boolean {
 }
 
 /** Returns the converged host with the highest priority, which handles traffic that no rule covers (B-11). */
-export function findDefaultHost({ hosts, map }: NlbCluster): NlbHost | undefined {
+function findDefaultHost({ hosts, map }: NlbCluster): NlbHost | undefined {
   return hosts.filter(({ node }) => map.includes(node)).toSorted((a, b) => a.priority - b.priority)[0];
 }
 

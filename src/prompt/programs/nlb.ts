@@ -1,4 +1,5 @@
 import {
+  areHostsSeparated,
   type Command,
   type ComputerNode,
   findNodeByName,
@@ -8,10 +9,12 @@ import {
   type NlbCluster,
   type NlbHost,
   type NlbMode,
+  type NodeId,
   nicsOf,
   nlbHostActions,
   nlbHostStatus,
   nlbPortActions,
+  revealsMacAddress,
   validateCommand,
   type World,
 } from '#domain';
@@ -28,7 +31,6 @@ import {
 } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 import {
-  findDefaultHost,
   type NlbArguments,
   type NlbPortArgument,
   namesNlbCluster,
@@ -61,13 +63,26 @@ function hostReport(
   return args.isLocal ? [line] : [label, line];
 }
 
+/** Reports each cluster that this computer can reach. Each side of a partition converges alone (J-16). */
+function convergenceLines({ world, nlb, local }: NlbCall): readonly PromptOutputItem[] {
+  const listMembersSeenFrom = (from: NodeId) =>
+    nlb.hosts
+      .filter(({ node }) => nlb.map.includes(node) && !areHostsSeparated(world, nlb, from, node))
+      .toSorted((a, b) => a.priority - b.priority);
+  return listMembersSeenFrom(local.id).flatMap((host) => {
+    const members = listMembersSeenFrom(host.node);
+    const hosts = members.map(({ priority }) => priority).join(', ');
+    return members[0] === host ? [messageLine('nlb.converged', { hosts, first: host.priority })] : [];
+  });
+}
+
 /** Lists the state of the named host or of all hosts, and the result of the last convergence (B-22, B-28a). */
 function queryOutput(call: NlbCall): readonly PromptOutputItem[] {
-  const { world, nlb, args } = call;
+  const { world, nlb, args, local } = call;
   const listed = args.host === null ? nlb.hosts : call.hosts;
-  const members = nlb.hosts.filter(({ node }) => nlb.map.includes(node)).map(({ priority }) => priority);
-  const first = findDefaultHost(nlb)?.priority;
-  const hosts = members.toSorted((a, b) => a - b).join(', ');
+  const statusOf = (host: NlbHost) =>
+    areHostsSeparated(world, nlb, local.id, host.node) ? 'unreachable' : nlbHostStatus(world, nlb, host);
+  const results = nlb.phase === 'converging' ? [] : convergenceLines(call);
   return [
     heading(call),
     blankLine,
@@ -77,11 +92,9 @@ function queryOutput(call: NlbCall): readonly PromptOutputItem[] {
         { header: 'nlb.columnHost', width: 15 },
         { header: 'nlb.columnState', width: 12 },
       ],
-      listed.map((host) => [String(host.priority), hostName(world, host), nlbHostStatus(world, nlb, host)]),
+      listed.map((host) => [String(host.priority), hostName(world, host), statusOf(host)]),
     ),
-    ...(first === undefined || nlb.phase === 'converging'
-      ? []
-      : [blankLine, messageLine('nlb.converged', { hosts, first })]),
+    ...(results.length === 0 ? [] : [blankLine, ...results]),
   ];
 }
 
@@ -94,17 +107,19 @@ function parametersOutput(call: NlbCall, host: NlbHost): readonly PromptOutputIt
     ClusterName: nlb.name,
     ClusterIPAddress: nlb.address,
     ClusterNetworkMask: nlb.mask,
+    ClusterNetworkAddress: nlbMacAddress(nlb),
     DedicatedIPAddress: nic?.address ?? '',
     DedicatedNetworkMask: nic?.mask ?? '',
     HostPriority: host.priority,
     ClusterModeOnStart: host.initialState,
     OperationMode: nlb.mode,
+    MaskSourceMAC: revealsMacAddress(world, host.node) ? 0 : 1,
     NumberOfRules: rules.length,
   };
   return [
     heading(call),
     blankLine,
-    ...Object.entries(parameters).map(([name, value]) => rawLine(`${name.padEnd(21)}= ${value}`)),
+    ...Object.entries(parameters).map(([name, value]) => rawLine(`${name.padEnd(22)}= ${value}`)),
     blankLine,
     ...rules.map(({ from, to, protocol, filtering, affinity }) =>
       rawLine(`${from}-${to}  ${protocol}  ${filtering}${filtering === 'multiple' ? `  ${affinity}` : ''}`),
@@ -207,12 +222,18 @@ const verbs = new Map<string, NlbVerb>([
 ]);
 
 /** A remote host responds if its cluster adapter works and the sender is connected to a network (B-28). */
-function responds(world: World, local: ComputerNode, host: NlbHost): boolean {
+function responds(world: World, cluster: NlbCluster, local: ComputerNode, host: NlbHost): boolean {
   if (host.node === local.id) return true;
+  if (areHostsSeparated(world, cluster, local.id, host.node)) return false; // J-16
   const nic = world.entities.nic[host.nic];
   const isConnected = nicsOf(world, local).some((own) => isNicOperational(world, own));
   return isConnected && nic !== undefined && isNicOperational(world, nic);
 }
+
+export const completeNlb = (world: World, words: readonly string[]): readonly string[] =>
+  words.length === 0
+    ? [...verbs.keys(), 'ip2mac']
+    : ['all', 'local', 'global', ...(world.nlb === undefined ? [] : [world.nlb.address])];
 
 /** Simulates `nlb` (formerly `wlbs`), which queries and controls NLB hosts (B-22 to B-28). */
 export const nlb: Program = ({ world, at, words }) => {
@@ -238,7 +259,9 @@ export const nlb: Program = ({ world, at, words }) => {
   if (cluster === undefined || local === undefined || (!isHost && (args.isLocal || args.cluster === null)))
     return outputResponse([messageLine('nlb.notInstalled')], 1060);
   const unknown = [args.cluster, args.vip].find((word) => word !== null && !namesNlbCluster(cluster, word));
-  const hosts = selectNlbHosts(world, cluster, local, args).filter((host) => responds(world, local, host));
+  const hosts = selectNlbHosts(world, cluster, local, args).filter((host) =>
+    responds(world, cluster, local, host),
+  );
   if (unknown !== undefined || hosts.length === 0)
     return outputResponse(
       [messageLine('nlb.noResponse', { target: unknown ?? args.host ?? cluster.name })],

@@ -7,6 +7,7 @@ import {
   type RegistryValueType,
   sameName,
   subkeysOf,
+  type World,
 } from '#domain';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, rawLine } from '../responses.ts';
@@ -32,21 +33,38 @@ const invalidArgument = (word: string): ProgramResponse =>
   outputResponse([messageLine('reg.badWord', { word }), messageLine('help.reg')], 1);
 const fullName = (key: string): string => (key === '' ? rootName : `${rootName}\\${key}`);
 
-const parts: Readonly<Record<string, (node: ComputerNode, options: RegOptions) => ProgramResponse>> = {
-  query,
-  add,
+const parts = new Map<string, (world: World, node: ComputerNode, options: RegOptions) => ProgramResponse>([
+  ['query', (world, node, options) => query(withDefaultValues(world, node), options)],
+  ['add', (_, node, options) => add(node, options)],
+]);
+
+/** By default, an NLB host hides the cluster's MAC address from the switch (J-2). */
+const maskSourceMac: RegistryValue = {
+  key: 'SYSTEM\\CurrentControlSet\\Services\\WLBS\\Parameters',
+  name: 'MaskSourceMAC',
+  valueType: 'REG_DWORD',
+  data: '0x1',
 };
 
-/** Simulates `reg query` and `reg add`. The registry contains only values that were set in the simulation. */
+/** Adds the values that a computer has until someone changes them, and that the simulation does not store. */
+export function withDefaultValues(world: World, node: ComputerNode): ComputerNode {
+  const isHost = world.nlb?.hosts.some((host) => host.node === node.id) === true;
+  const isStored = listRegistryKeyValues(node, maskSourceMac.key).some(({ name }) =>
+    sameName(name, maskSourceMac.name),
+  );
+  return isHost && !isStored ? { ...node, registry: [...(node.registry ?? []), maskSourceMac] } : node;
+}
+
+/** Simulates `reg query` and `reg add`. The registry contains only the values that the simulation uses. */
 export const regProgram: Program = ({ world, at, words }) => {
   const [part = '', ...rest] = words.map(stripQuotes);
   if (part === '' || [part, ...rest].includes('/?'))
     return outputResponse([messageLine('help.reg')], part === '' ? 1 : 0);
-  const handler = parts[part.toLowerCase()];
+  const handler = parts.get(part.toLowerCase());
   const node = findNodeByName(world, at.node);
   if (handler === undefined || node === undefined) return invalidArgument(part);
   const options = parseOptions(rest, part.toLowerCase() === 'add' ? 'vtdf' : 'vs');
-  return 'output' in options ? options : handler(node, options as RegOptions);
+  return 'output' in options ? options : handler(world, node, options as RegOptions);
 };
 
 function parseOptions(words: readonly string[], letters: string): RegOptions | ProgramResponse {

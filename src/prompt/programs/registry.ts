@@ -14,12 +14,13 @@ import { consolePrograms, offersConsole } from './consoles.ts';
 import { convertProgram } from './convert.ts';
 import { changeDirectory, createChangeDriveProgram, dir } from './directories.ts';
 import { findstr } from './findstr.ts';
+import { fltmc } from './fltmc.ts';
 import { gpresult } from './gpresult.ts';
 import { ipconfig } from './ipconfig.ts';
 import { iscsicli } from './iscsicli.ts';
 import { nbtstat } from './nbtstat.ts';
 import { completeNet, netProgram } from './net.ts';
-import { nlb } from './nlb.ts';
+import { completeNlb, nlb } from './nlb.ts';
 import { ntbackup } from './ntbackup.ts';
 import { ping } from './ping.ts';
 import { regProgram } from './reg.ts';
@@ -61,6 +62,7 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     takesPaths: 'files',
     readsInput: true,
   },
+  fltmc: { run: fltmc, summary: 'prompt-network:summary.fltmc', complete: () => ['filters', 'unload'] },
   help: { run: listPrograms, summary: 'prompt-system:summary.help' },
   hostname: { run: shellBuiltins.hostname, summary: 'prompt-system:summary.hostname' },
   ipconfig: { run: ipconfig, summary: 'prompt-system:summary.ipconfig' },
@@ -72,7 +74,11 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     takesPaths: 'files',
     readsInput: true,
   },
-  nbtstat: { run: nbtstat, summary: 'prompt-system:summary.nbtstat' },
+  nbtstat: {
+    run: nbtstat,
+    summary: 'prompt-system:summary.nbtstat',
+    complete: (world, words) => (words.length === 0 ? ['-a', '-A', '-n'] : listHostNames(world)),
+  },
   net: {
     run: netProgram,
     summary: 'prompt-system:summary.net',
@@ -80,14 +86,19 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     complete: completeNet,
     aliases: ['net1'],
   },
-  nlb: { run: nlb, summary: 'prompt-system:summary.nlb', aliases: ['wlbs'] },
+  nlb: { run: nlb, summary: 'prompt-system:summary.nlb', aliases: ['wlbs'], complete: completeNlb },
   ntbackup: { run: ntbackup, summary: 'prompt-system:summary.ntbackup' },
   ping: { run: ping, summary: 'prompt-system:summary.ping', complete: listHostNames },
   reg: { run: regProgram, summary: 'prompt-system:summary.reg', stderrFromExitCode: 1 },
   rem: { run: shellBuiltins.rem, summary: 'prompt-system:summary.rem' },
   sc: { run: scProgram, summary: 'prompt-system:summary.sc', complete: completeSc },
   setup: { run: exchangeSetupProgram, summary: 'prompt-system:summary.setup' },
-  shutdown: { run: shutdown, summary: 'prompt-system:summary.shutdown', stderrFromExitCode: 1 },
+  shutdown: {
+    run: shutdown,
+    summary: 'prompt-system:summary.shutdown',
+    stderrFromExitCode: 1,
+    complete: (world) => [...listServerNames(world), '/s', '/r', '/m', '/f', '/t', '/c'],
+  },
   systeminfo: { run: systeminfo, summary: 'prompt-system:summary.systeminfo' },
   time: { run: timeProgram, summary: 'prompt-system:summary.time' },
   type: {

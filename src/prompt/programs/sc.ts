@@ -1,6 +1,7 @@
 import {
   type Command,
   type ComputerNode,
+  findNodeByName,
   getServiceEntry,
   normalizePrincipalName,
   type ServiceRow,
@@ -235,6 +236,8 @@ function control(call: ScCall, row: ServiceRow, action: 'start' | 'stop'): Progr
   return commandResponse({
     commands: [row.id === 'virusScanner' ? { type: 'controlVirusScanner', node, action } : clusterCommand],
     formatError,
-    getOutput: (world) => query({ ...call, world, args: [row.name] }, false).output ?? [],
+    getOutput: (world) =>
+      query({ ...call, world, node: findNodeByName(world, node) ?? call.node, args: [row.name] }, false)
+        .output ?? [],
   });
 }

@@ -1,8 +1,11 @@
-import { findNodeByName } from '#domain';
+import { type ComputerNode, findNodeByName, isBlockedByFirewall, type World } from '#domain';
 import { canReachServer } from '../network/hosts.ts';
-import type { Program, PromptOutputItem } from '../prompt-types.ts';
+import { resolveHostName } from '../network/names.ts';
+import { findRespondingHost, serverSender } from '../network/reachability.ts';
+import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse, systemErrorLines } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
+import { findServer } from './remote-server.ts';
 
 type ShutdownOptions = Record<'s' | 'r' | 'a' | 'f' | 'help', boolean> & {
   machine: string;
@@ -15,9 +18,10 @@ const MAX_DELAY_SECONDS = 600;
 
 /**
  * Simulates `shutdown -s|-r [-m \\computer] [-t seconds] [-f] [-c "comment"]`, which shuts down or restarts
- * any reachable server.
+ * any reachable server. As in Windows, a cluster name or address leads to the node that owns it.
  */
-export const shutdown: Program = ({ world, at, words }) => {
+export const shutdown: Program = (call) => {
+  const { world, at, words } = call;
   const options = parseOptions(words, at.node);
   if (options.help) return outputResponse([messageLine('help.shutdown')]);
   if (options.bad !== '')
@@ -28,9 +32,14 @@ export const shutdown: Program = ({ world, at, words }) => {
   if (options.a) return outputResponse([...errorLines(1116)], 1116);
   if (options.s === options.r) return outputResponse([messageLine('help.shutdown')], 87);
   const from = findNodeByName(world, at.node);
-  const target = findNodeByName(world, options.machine);
-  if (from === undefined || target === undefined || !canReachServer(world, from, target))
-    return outputResponse([messageLine('shutdown.target', { name: options.machine }), ...errorLines(53)], 53);
+  if (from === undefined) return targetError(options.machine, 53);
+  const target = findNodeByName(world, options.machine) ?? findServer(call, options.machine);
+  if (target === undefined) return shutDownOtherHost(world, from, options);
+  if (
+    !canReachServer(world, from, target) ||
+    isBlockedByFirewall(world.surroundings, 'rpc', from.id, target.id)
+  )
+    return targetError(options.machine, 53);
   return commandResponse({
     commands: [{ type: options.r ? 'restartComputer' : 'shutDownComputer', node: target.name }],
     opening: [
@@ -42,6 +51,28 @@ export const shutdown: Program = ({ world, at, words }) => {
 
 const errorLines = (code: Parameters<typeof systemErrorLines>[0]): readonly PromptOutputItem[] =>
   systemErrorLines(code).slice(1);
+
+const targetError = (name: string, code: 5 | 53): ProgramResponse =>
+  outputResponse([messageLine('shutdown.target', { name }), ...errorLines(code)], code);
+
+/** Handles a computer outside the rack room. Only a retired mail server accepts the request (I-41). */
+function shutDownOtherHost(
+  world: World,
+  from: ComputerNode,
+  { machine, r }: ShutdownOptions,
+): ProgramResponse {
+  const address = resolveHostName(world, serverSender(from), machine);
+  const host = findRespondingHost(world, serverSender(from), address ?? '', 'rpc');
+  if (host === undefined) return targetError(machine, 53);
+  if (host.isOldServer !== true) return targetError(machine, 5);
+  const name = `${host.name} (${host.address})`;
+  // After a restart, the server still has the address, so nothing changes.
+  if (r) return outputResponse([messageLine('shutdown.restarting', { name })]);
+  return commandResponse({
+    commands: [{ type: 'shutDownOldServer', node: from.name, address: host.address }],
+    getOutput: () => [messageLine('shutdown.shuttingDown', { name })],
+  });
+}
 
 function parseOptions(words: readonly string[], local: string): ShutdownOptions {
   const options: ShutdownOptions = {

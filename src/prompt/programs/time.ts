@@ -76,7 +76,7 @@ export function netTime(call: ProgramCall, words: readonly string[]): ProgramRes
     host !== undefined &&
     (findControllerByName(world, host) ?? findControllerByAddress(world, host)) === undefined
   ) {
-    const server = findServer(call, host);
+    const server = findServer(call, host, 'names');
     if (server === undefined) return netErrorResponse(53);
     return sets
       ? outputResponse(

@@ -134,6 +134,18 @@ const systemSymptoms: readonly (readonly [string, readonly Command[], RegExp, Re
   ['net user /domain', [unplugged], new RegExp(account), /1355/],
   ['tasklist /svc /fi "imagename eq store*"', [offline], /store\.exe +\d+ MSExchangeIS/, /No running task/],
   ['tasklist /s NODE2', [stopNode2], /clussvc\.exe/, /^(?!.*clussvc).*lsass/s],
+  [
+    'dnscmd /enumrecords corp.example evs1',
+    [{ type: 'injectFault', fault: 'staleRecord', target: { kind: 'resource', resource: 'Name (EVS1)' } }],
+    /10\.1\.0\.21/,
+    /10\.1\.0\.249/,
+  ],
+  [
+    'fltmc',
+    [{ type: 'injectFault', fault: 'filterDriver', target: { kind: 'node', node: 'NODE1' } }],
+    /No filters/,
+    /VScanFlt/,
+  ],
   ['adrestore', [createObject, deleteObject], /search: 0/, /cn: EVS2/],
   [
     'dsquery user -disabled',

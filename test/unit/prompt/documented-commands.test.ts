@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { Command } from '#domain';
 import { initI18n, loadTranslations, setLanguage } from '#i18n';
 import { initialShellState } from '#prompt';
 import { handbookPages } from '../../../src/app/handbook/pages.ts';
@@ -36,7 +37,7 @@ const placeholders: readonly (readonly [RegExp, string])[] = [
   [/(?<=^net user )name/i, createServiceAccount.name],
   [/(?<=^cluster res )name/i, '"IP (EVS1)"'],
   [/(?<=^cluster network )name/i, 'Public'],
-  [/(?<= )name\b/i, 'EVS1'],
+  [/(?<!^netsh wins .*)(?<= )name\b/i, 'EVS1'],
   [/(?<=^telnet )(address|Adresse)/, '10.1.0.21'],
   [/(?<=:)(domain|Domäne)$/, 'corp.example'],
   [/(?<=:)server$/i, 'DC1'],
@@ -54,6 +55,10 @@ const sampleArguments: Readonly<Record<string, string>> = {
   move: 'E0000001.log C:\\',
   ren: 'priv1.* old.*',
   dcdiag: '/s:DC1',
+  dnscmd: '/enumzones',
+  netsh: 'firewall show state',
+  'nbtstat -A': '10.1.0.21',
+  shutdown: '/?',
   find: `"INFO" ${LOG}`,
   findstr: `INFO ${LOG}`,
   more: LOG,
@@ -80,6 +85,7 @@ const prerequisites: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^net start clussvc/, ['net stop clussvc']],
   [/^findstr (ERR|Status)/, ['cluster res "IP (EVS1)" /fail']],
   [/^adrestore -r/, [`dsadd computer ${EVS_OBJECT}`, `dsrm ${EVS_OBJECT} -noprompt`]],
+  [/^shutdown \/s/, ['cluster group EVS1 /offline /wait']],
   [/^list /, ['diskpart']],
   [/^GET /, ['telnet EVS1 80']],
   [/usedefault/, ['cluster group EVS1 /priv Contacts=Amy']],
@@ -101,12 +107,23 @@ const databaseSituations: readonly (readonly [RegExp, typeof createSwapPrompt])[
   [/^(eseutil|isinteg|copy|del|md|move|ren) /, createSwapPrompt],
 ];
 
+/** The faults that commands are meant for. */
+const faults: readonly (readonly [RegExp, Command])[] = [
+  [/VirusScanner/, { type: 'injectFault', fault: 'filterDriver', target: { kind: 'node', node: 'NODE1' } }],
+  [
+    /^netsh wins server delete/,
+    { type: 'injectFault', fault: 'staticWins', target: { kind: 'resource', resource: 'Name (EVS1)' } },
+  ],
+  [/^shutdown \/s/, { type: 'injectFault', fault: 'oldServer', target: { kind: 'evs', evs: 'EVS1' } }],
+];
+
 function expectToSucceed(documented: string): void {
   const [placeholder = /$/, value = ''] = placeholders.find(([pattern]) => pattern.test(documented)) ?? [];
   const line = `${documented.replace(placeholder, value)} ${sampleArguments[documented] ?? ''}`.trim();
   const isNlb = /^(nlb|wlbs)\b/.test(line);
   const database = databaseSituations.find(([pattern]) => pattern.test(line))?.[1]();
   const run = database?.run ?? (isNlb ? twoHosts() : clusterRun());
+  for (const [pattern, fault] of faults) if (pattern.test(line)) run.do(fault);
   const formatter = createPipedTextFormatter(run.world.startsAtMs);
   let place = initialShellState(isNlb ? 'H1' : 'NODE1');
   if (database !== undefined) place = { ...place, cwd: DATA };

@@ -1,6 +1,7 @@
 import { describe, expect, it, test } from 'vitest';
 import type { Command } from '#domain';
 import { commandSpecs, parseCommand } from '#domain';
+import { minutes } from '#kernel';
 import { type CommandLineCases, evsIp, promptOnlyCases } from './prompt-only-lines.ts';
 import { clusterRun, commandsForLine } from './support.ts';
 
@@ -251,8 +252,30 @@ const lines: CommandLineCases = [
   // Windows
   ['net start clussvc', { type: 'startClusterService', node: 'NODE1' }],
   ['net stop "Cluster Service"', { type: 'stopClusterService', node: 'NODE1' }],
+  [
+    'dnscmd DC1 /recorddelete corp.example EVS1 A /f',
+    { type: 'deleteDnsRecord', node: 'NODE1', name: 'evs1' },
+  ],
+  ['netsh wins server delete name Name=EVS1', { type: 'deleteWinsMapping', node: 'NODE1', name: 'EVS1' }],
+  ['netsh int ip set chimney disabled', { type: 'disableOffloading', node: 'NODE1' }],
   ['shutdown -s -m \\\\node2 -t 0', { type: 'shutDownComputer', node: 'NODE2' }],
   ['shutdown /r /f /c "new driver"', { type: 'restartComputer', node: 'NODE1' }],
+];
+
+const evsOffline: Command = { type: 'offlineGroup', group: 'EVS1' };
+
+/** Command lines that need a fault, the commands that cause it, and the command that the line must produce. */
+const linesAfterFault: readonly (readonly [string, readonly Command[], Command])[] = [
+  [
+    'net stop VirusScanner',
+    [{ type: 'injectFault', fault: 'filterDriver', target: { kind: 'node', node: 'NODE1' } }],
+    { type: 'controlVirusScanner', node: 'NODE1', action: 'stop' },
+  ],
+  [
+    'shutdown /s /m \\\\10.1.0.21',
+    [{ type: 'injectFault', fault: 'oldServer', target: { kind: 'evs', evs: 'EVS1' } }, evsOffline],
+    { type: 'shutDownOldServer', node: 'NODE1', address: '10.1.0.21' },
+  ],
 ];
 
 /** Commands that have no command-line equivalent or no menu equivalent. */
@@ -277,12 +300,22 @@ describe('command lines produce the same commands as menus', () => {
     expect(commandsForLine(world, line)).toEqual([command as unknown as Command]);
   });
 
+  it.each(linesAfterFault)('%s', (line, before, command) => {
+    const run = clusterRun();
+    for (const earlier of before) run.do(earlier);
+    run.wait(minutes(5));
+    expect(commandsForLine(run.world, line)).toEqual([command]);
+  });
+
   test('every command with a documented command-line syntax is covered', () => {
-    const reached = new Set([...lines, ...promptOnlyCases].map(([, { type }]) => type));
+    const reached = new Set([
+      ...[...lines, ...promptOnlyCases].map(([, { type }]) => type),
+      ...linesAfterFault.map(([, , { type }]) => type),
+    ]);
     const spelled = Object.values(commandSpecs).filter(
       ({ type, prompt }) =>
         prompt !== undefined &&
-        /^(cluster|net|shutdown|reg|setup|sc) /.test(prompt) &&
+        /^(cluster|dnscmd|net|netsh (wins|int ip set chimney)|shutdown|reg|setup|sc) /.test(prompt) &&
         !withoutPrompt.includes(type),
     );
     expect(spelled.length).toBeGreaterThan(20);

@@ -1,14 +1,14 @@
 import type { CommandOf } from '#domain';
+import type { NetshValues } from './netsh-arguments.ts';
 
 export type ConnectionSettings = CommandOf<'configureConnection'>;
-type Values = Readonly<Partial<Record<string, string>>>;
 
 /** A `netsh interface ip` command that changes a connection. */
 interface Change {
   /** The parameters that follow the connection name, in the order in which they can be given without tags. */
   readonly tags: readonly string[];
   /** Returns the settings to change, or null if the values are invalid. */
-  readonly apply: (current: ConnectionSettings, values: Values) => Partial<ConnectionSettings> | null;
+  readonly apply: (current: ConnectionSettings, values: NetshValues) => Partial<ConnectionSettings> | null;
 }
 
 const orEmpty = (address: string): string => (address === 'none' ? '' : address);

@@ -1,5 +1,4 @@
 import {
-  type Command,
   type ComputerNode,
   type Nic,
   nicHasLink,
@@ -8,10 +7,15 @@ import {
   sameName,
   type World,
 } from '#domain';
+import { findRespondingController } from '../../programs/remote-server.ts';
 import type { ProgramResponse, PromptOutputItem } from '../../prompt-types.ts';
-import { blankLine, columnar, commandResponse, outputResponse } from '../../responses.ts';
+import { blankLine, columnar, outputResponse } from '../../responses.ts';
 import { failWith, line, rejectArgument, serverProgram } from '../output.ts';
+import { type NetshCommand, type NetshValues, parseValues, submit } from './netsh-arguments.ts';
 import { type ConnectionSettings, connectionChanges } from './netsh-changes.ts';
+import { firewallCommands } from './netsh-firewall.ts';
+import { offloadingCommands } from './netsh-offloading.ts';
+import { winsCommands } from './netsh-wins.ts';
 
 const addressLines = (nic: Nic): readonly PromptOutputItem[] => [
   line(nic.address === '' ? 'netsh.dhcpOn' : 'netsh.dhcpOff'),
@@ -37,11 +41,18 @@ const listings = new Map([
   ['show wins', [winsLines]],
 ]);
 
+const serverCommands: Readonly<Partial<Record<string, NetshCommand>>> = {
+  ...offloadingCommands,
+  ...firewallCommands,
+  ...winsCommands,
+};
+
 /** Every command, as the words that select it. */
 const commandPaths: readonly (readonly string[])[] = [
   ...[...listings.keys(), ...connectionChanges.keys()].map((command) => `interface ip ${command}`),
   'interface show interface',
   'interface set interface',
+  ...Object.keys(serverCommands),
 ].map((path) => path.split(' '));
 
 /** Lists the commands that the typed words can start. Each word can be abbreviated. */
@@ -50,25 +61,22 @@ const matchingPaths = (words: readonly string[]) =>
     path.every((word, index) => index >= words.length || word.startsWith(words[index]?.toLowerCase() ?? '')),
   );
 
-/** Completes the next word of a command, and then the connection name. */
-export function completeNetsh(world: World, words: readonly string[]): readonly string[] {
-  return matchingPaths(words).flatMap((path) =>
-    words.length === path.length ? rows(world, 'nic').map(({ name }) => name) : (path[words.length] ?? []),
-  );
+/** Separates the server from the other words, as in `wins server \\DC1 show name`. */
+function extractWinsServer(words: readonly string[]) {
+  const isNamed = /^w\w* s\w* (\\\\|\d)/i.test(words.join(' '));
+  return isNamed ? { server: words[2]?.replace(/^\\\\/, ''), args: words.toSpliced(2, 1) } : { args: words };
 }
 
-/** Assigns `tag=value` and untagged arguments to parameters. Returns the first invalid argument, if any. */
-function parseValues(args: readonly string[], tags: readonly string[]): Record<string, string> | string {
-  const values: Record<string, string> = {};
-  for (const arg of args) {
-    const [, typed, value = arg] = /^([a-z]+)=(.*)$/i.exec(arg) ?? [];
-    const tag = tags.find((one) =>
-      typed === undefined ? values[one] === undefined : one.startsWith(typed.toLowerCase()),
-    );
-    if (tag === undefined) return arg;
-    values[tag] = tag.endsWith('name') ? value : value.toLowerCase();
-  }
-  return values;
+/** Completes the next word of a command, and then its first argument. */
+export function completeNetsh(world: World, typed: readonly string[]): readonly string[] {
+  const { args } = extractWinsServer(typed);
+  return matchingPaths(args).flatMap((path) => {
+    if (args.length !== path.length) return path[args.length] ?? [];
+    const command = serverCommands[path.join(' ')];
+    return command === undefined
+      ? rows(world, 'nic').map(({ name }) => name)
+      : (command.complete?.(world) ?? []);
+  });
 }
 
 function currentSettings(node: ComputerNode, nic: Nic): ConnectionSettings {
@@ -89,14 +97,6 @@ function currentSettings(node: ComputerNode, nic: Nic): ConnectionSettings {
   };
 }
 
-const submit = (...commands: readonly Command[]): ProgramResponse =>
-  commandResponse({
-    commands,
-    getOutput: () => [line('netsh.ok')],
-    formatError: () => [],
-    mapErrorCode: () => 1,
-  });
-
 function showInterfaces(world: World, nics: readonly Nic[]): ProgramResponse {
   const stateOf = (nic: Nic) => (nicHasLink(world, nic) ? 'connected' : 'disconnected');
   return outputResponse([
@@ -111,27 +111,27 @@ function showInterfaces(world: World, nics: readonly Nic[]): ProgramResponse {
 }
 
 /** Handles `set interface`, which enables, disables or renames a connection. */
-function setInterface(current: ConnectionSettings, { admin, newname }: Record<string, string>) {
+function setInterface(current: ConnectionSettings, { admin, newname }: NetshValues) {
   const { node, adapter } = current;
   const isValid = admin === undefined ? newname !== undefined : /^(en|dis)abled?$/.test(admin);
   if (!isValid) return failWith('help.netsh');
   const enabled = admin?.startsWith('en');
-  return submit(
+  return submit([
     ...(newname === undefined ? [] : [{ ...current, name: newname }]),
     ...(enabled === undefined ? [] : [{ type: 'setConnectionEnabled', node, adapter, enabled } as const]),
-  );
+  ]);
 }
 
-/** Simulates the `interface` and `interface ip` contexts of `netsh`. */
-export const netsh = serverProgram('help.netsh', ({ world, args }, node) => {
-  const [path, ambiguous] = matchingPaths(args).filter(({ length }) => length <= args.length);
-  if (args.length === 0) return failWith('help.netsh');
-  if (path === undefined || ambiguous !== undefined)
-    return outputResponse([line('netsh.unknownCommand', { command: args.join(' ') }), line('help.netsh')], 1);
-  const command = path.slice(-2).join(' ');
+/** Runs a command that displays or changes connections. `command` is its verb and noun. */
+function runConnectionCommand(
+  world: World,
+  node: ComputerNode,
+  command: string,
+  args: readonly string[],
+): ProgramResponse {
   const change = connectionChanges.get(command);
   const tags = command === 'set interface' ? ['admin', 'newname'] : (change?.tags ?? []);
-  const values = parseValues(args.slice(path.length), ['name', ...tags]);
+  const values = parseValues(args, ['name', ...tags]);
   if (typeof values === 'string') return rejectArgument(values, 'help.netsh');
   const { name } = values;
   const nics = nicsInBindingOrder(world, node).filter(
@@ -157,5 +157,24 @@ export const netsh = serverProgram('help.netsh', ({ world, args }, node) => {
   const changed = change.apply(current, values);
   return changed === null
     ? outputResponse([line('netsh.badValues'), line('help.netsh')], 1)
-    : submit({ ...current, ...changed });
+    : submit([{ ...current, ...changed }]);
+}
+
+/** Simulates the `interface`, `firewall` and `wins` contexts of `netsh`. */
+export const netsh = serverProgram('help.netsh', (call, node) => {
+  const { server, args } = extractWinsServer(call.args);
+  if (args.length === 0) return failWith('help.netsh');
+  if (/^f\w* (set?|add?|del\w*|reset)\b/i.test(args.join(' '))) return failWith('firewall.readOnly');
+  const [path, ambiguous] = matchingPaths(args).filter(({ length }) => length <= args.length);
+  if (path === undefined || ambiguous !== undefined)
+    return outputResponse([line('netsh.unknownCommand', { command: args.join(' ') }), line('help.netsh')], 1);
+  if (server !== undefined && findRespondingController(call, server) === undefined)
+    return failWith('wins.noServer');
+  const rest = args.slice(path.length);
+  const command = serverCommands[path.join(' ')];
+  if (command === undefined) return runConnectionCommand(call.world, node, path.slice(-2).join(' '), rest);
+  const values = parseValues(rest, command.tags);
+  return typeof values === 'string'
+    ? rejectArgument(values, 'help.netsh')
+    : command.run(call.world, node, values);
 });
