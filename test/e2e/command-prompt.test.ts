@@ -139,6 +139,20 @@ describe('the command prompt', () => {
     await page.context().close();
   });
 
+  it('deletes a DNS record and inspects WINS, the firewall and the filter drivers', async () => {
+    const desk = await openNodeScreen('NODE1');
+    const { page } = desk;
+    await openPrompt(desk);
+    await type(page, 'dnscmd /recorddelete corp.example mailclus A', /will be deleted/);
+    await type(page, 'y', /was deleted/);
+    await type(page, 'nslookup mailclus', /Non-existent domain/);
+    await type(page, 'netsh wins server show database', /MAILCLUS +\[20h\].*Dynamic/);
+    await type(page, 'netsh firewall show state & fltmc', /mode = Disable.*No filters/s);
+    expect(await findScreenProblems(page, 'command prompt names', '.kvm-panel')).toEqual([]);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
   it('has no layout or accessibility problems at any size or in any language', async () => {
     const desk = await openNodeScreen('NODE1');
     const { page } = desk;

@@ -1,7 +1,13 @@
 import { assert, describe, expect, it, test } from 'vitest';
 import { type ClientKind, type Command, type FirewallTraffic, isSwitchFlooded } from '#domain';
 import { minutes } from '#kernel';
-import { findMailSymptom, getTabCompletions, initialShellState, listMailboxes } from '#prompt';
+import {
+  findMailSymptom,
+  getTabCompletions,
+  initialShellState,
+  listMailboxes,
+  planCommandLine,
+} from '#prompt';
 import type { EngineHarness } from '../../support/engine-harness.ts';
 import { clusterRun, twoHosts, typeLine } from './support.ts';
 
@@ -174,7 +180,9 @@ describe('a firewall (K-18 to K-21)', () => {
 });
 
 test('a Web site answers only to its host headers (I-45)', () => {
-  const run = runWith('newOwaName', { kind: 'cluster' });
+  const run = clusterRun();
+  run.world = { ...run.world, clients: { outlook: 1, owa: 1 } };
+  run.do({ type: 'injectFault', fault: 'newOwaName', target: { kind: 'cluster' } });
   const request = (host: string): string => {
     let result = typeLine(run, 'telnet EVS1 80');
     for (const line of ['GET /exchange HTTP/1.1', `Host: ${host}`, ''])
@@ -231,4 +239,14 @@ it.each([
   ['wlbs disp', 'display'],
 ])('Tab completes %s', (line, choice) => {
   expect(getTabCompletions(clusterRun().world, line).choices).toEqual([choice]);
+});
+
+it.each([
+  ['dnsmgmt.msc', 'dns'],
+  ['inetmgr', 'iis-manager'],
+  ['appwiz.cpl', 'add-remove-programs'],
+  ['appwiz.cpl', 'windows-components'],
+])('%s opens %s if the level offers it', (line, id) => {
+  const at = { ...initialShellState('NODE1'), consoles: [id] };
+  expect(planCommandLine(clusterRun().world, at, line).opensConsole).toBe(id);
 });
