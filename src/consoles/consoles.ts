@@ -143,7 +143,7 @@ export const consoleRegistry: Readonly<Record<ConsoleId, ConsoleEntry>> = {
     icon: 'load',
     folder: 'accessories',
     width: 520,
-    height: 570,
+    height: 640,
     load: lazyView(async () => (await import('./task-manager/task-manager.tsx')).TaskManager),
   },
   'windows-components': {

@@ -108,6 +108,7 @@ export * from './records/pinned-entries.ts';
 export * from './records/processes.ts';
 export * from './records/service-catalog.ts';
 export * from './records/service-rows.ts';
+export * from './records/store-memory.ts';
 export * from './records/system-load.ts';
 export { missingRightsStatus } from './records/windows-event-catalog.ts';
 export * from './records/windows-events.ts';

@@ -50,6 +50,14 @@ const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {
     'Restore directory access for Exchange': 3,
     'Create a user with a mailbox': 2,
   },
+  'names-and-software': {
+    'Replace a DNS record that another account owns': 3,
+    'Delete a static WINS mapping': 2,
+    'Correct the subnet mask of an IP Address resource': 3,
+    'Remove a virus scanner': 3,
+    'Turn off TCP offloading': 2,
+    'Clear virtual memory fragmentation': 2,
+  },
   recovery: {
     'Back up a node for Automated System Recovery': 10,
     'Restore a node with Automated System Recovery': 20,

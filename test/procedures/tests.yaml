@@ -68,3 +68,5 @@ directory-procedures: test/unit/procedures/active-directory.slow.test.ts
 directory-browser: test/e2e/active-directory-consoles.test.ts
 disk-procedures: test/unit/procedures/disks.slow.test.ts
 disk-browser: test/e2e/disk-recovery.test.ts
+name-procedures: test/unit/procedures/names-and-software.slow.test.ts
+name-browser: test/e2e/name-and-software-consoles.test.ts

@@ -1,7 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { ComputerNode } from '#domain';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
 import type { CommandRunner } from '../shared/use-commands.tsx';
+import { AdapterProperties } from './adapter-properties.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 import {
   buildConfigureConnectionCommand,
@@ -12,7 +14,7 @@ import {
 import { TcpipProperties } from './tcpip-properties.tsx';
 
 export interface ConnectionPropertiesProps {
-  readonly node: string;
+  readonly computer: ComputerNode;
   readonly row: ConnectionRow;
   readonly commands: CommandRunner;
   readonly onClose: () => void;
@@ -22,12 +24,13 @@ const items = ['client', 'sharing', 'tcpip'] as const;
 
 /** A connection's property sheet. OK submits all settings in a single command. */
 export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNode {
-  const { node, row, commands, onClose } = props;
+  const { computer, row, commands, onClose } = props;
   const { t } = useTranslation('consoles-windows');
   const [form, setForm] = useState<TcpipForm>(() => createTcpipForm(row.nic));
   const [selected, setSelected] = useState<readonly string[]>(['tcpip']);
   const [isTcpip, setTcpip] = useState(false);
-  const commandFor = (settings: TcpipForm) => buildConfigureConnectionCommand(settings, node, row.adapter);
+  const commandFor = (settings: TcpipForm) =>
+    buildConfigureConnectionCommand(settings, computer.name, row.adapter);
   const ok = () => {
     if (!differsFromAdapter(form, row.nic)) return onClose();
     if (commands.submit(commandFor(form)).ok) onClose();
@@ -45,11 +48,7 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
             label: t('network.properties.tab'),
             content: (
               <div className="k-stack">
-                <TextField
-                  label={t('network.properties.connectUsing')}
-                  value={t(row.isTeam ? 'network.teamDevice' : 'network.device', { port: row.portLabel })}
-                  isReadOnly
-                />
+                <AdapterField {...props} />
                 <ListBox
                   label={t('network.properties.items')}
                   options={items.map((id) => ({ id, label: t(`network.properties.item.${id}`) }))}
@@ -86,5 +85,26 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
         />
       ) : null}
     </>
+  );
+}
+
+/** Names the connection's adapter and opens its properties. */
+function AdapterField({ computer, row, commands }: ConnectionPropertiesProps): ReactNode {
+  const { t } = useTranslation('consoles-windows');
+  const [isOpen, setOpen] = useState(false);
+  const device = t(row.isTeam ? 'network.teamDevice' : 'network.device', { port: row.portLabel });
+  return (
+    <div className="k-pair">
+      <TextField label={t('network.properties.connectUsing')} value={device} isReadOnly />
+      <Button onPress={() => setOpen(true)}>{t('network.adapter.configure')}</Button>
+      {isOpen ? (
+        <AdapterProperties
+          computer={computer}
+          device={device}
+          commands={commands}
+          onClose={() => setOpen(false)}
+        />
+      ) : null}
+    </div>
   );
 }

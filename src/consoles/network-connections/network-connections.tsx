@@ -193,8 +193,10 @@ function Dialogs(props: DialogsProps): ReactNode {
       </MessageBox>
     );
   }
-  const DialogComponent = dialog.kind === 'properties' ? ConnectionProperties : RenameConnectionDialog;
-  return <DialogComponent node={node} row={row} commands={commands} onClose={onClose} />;
+  const computer = findNodeByName(world, node);
+  if (dialog.kind === 'properties' && computer !== undefined)
+    return <ConnectionProperties computer={computer} row={row} commands={commands} onClose={onClose} />;
+  return <RenameConnectionDialog node={node} row={row} commands={commands} onClose={onClose} />;
 }
 
 function columnsOf(t: Translate): readonly ListColumn<Row>[] {

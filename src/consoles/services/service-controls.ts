@@ -11,8 +11,8 @@ export type ServiceActionAvailability =
   | { readonly isOpen: false; readonly key: `untouchable.${ServiceReadOnlyReason}` };
 
 /**
- * Checks whether a service can be started or stopped. Only the Cluster service can, if the engine accepts the
- * command. `parameters` holds the start parameters.
+ * Checks whether a service can be started or stopped. Only the Cluster service and the virus scanner can, if
+ * the engine accepts the command. `parameters` holds the start parameters.
  */
 export function checkServiceAction(
   row: ServiceRow,
@@ -21,16 +21,18 @@ export function checkServiceAction(
   parameters: string,
   query: (command: Command) => Verdict,
 ): ServiceActionAvailability {
+  const check = (command: Command): ServiceActionAvailability => {
+    const verdict = query(command);
+    return verdict.ok ? { isOpen: true, command } : { isOpen: false, verdict };
+  };
   const command =
     action === 'start'
       ? buildStartIfClusterService(row.id, node, parameters)
       : buildStopIfClusterService(row.id, node);
-  if (command !== null) {
-    const verdict = query(command);
-    return verdict.ok ? { isOpen: true, command } : { isOpen: false, verdict };
-  }
+  if (command !== null) return check(command);
   if (action === 'start' && row.status === 'started') return { isOpen: false, key: 'reason.alreadyStarted' };
   if (action === 'stop' && row.status === 'stopped') return { isOpen: false, key: 'reason.notStarted' };
+  if (row.id === 'virusScanner') return check({ type: 'controlVirusScanner', node, action });
   return { isOpen: false, key: `untouchable.${row.untouchable ?? 'notSimulated'}` };
 }
 

@@ -72,7 +72,7 @@ const failures = ['first', 'second', 'later'] as const;
  */
 export function RecoveryPage({ row, restartMs }: { row: ServiceRow; restartMs: number }): ReactNode {
   const { t } = useTranslation('consoles-services');
-  const restarts = row.untouchable === null && row.startType !== 'disabled';
+  const restarts = row.id === 'cluster' && row.startType !== 'disabled';
   const note = restarts
     ? 'recoveryHelp'
     : row.untouchable === 'clustered'

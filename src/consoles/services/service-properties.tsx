@@ -104,7 +104,7 @@ function GeneralPage({ row, node, commands, startType, onStartType }: GeneralPag
     );
   };
   const start = checkServiceAction(row, 'start', node, '', commands.query);
-  const canType = start.isOpen;
+  const canType = row.id === 'cluster' && start.isOpen;
   return (
     <div className="k-stack">
       <TextField label={t('properties.serviceName')} value={row.name} isReadOnly labelPlacement="side" />

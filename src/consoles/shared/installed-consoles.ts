@@ -12,20 +12,33 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
+const clusterTools = ['cluster-administrator', 'event-viewer', 'command-prompt'] as const;
+const diskTools = [...clusterTools, 'disk-management'] as const;
+const nameTools = [...clusterTools, 'dns'] as const;
 const nlbTools = ['nlb-manager', 'switch-and-router', 'command-prompt'] as const;
-const diskTools = ['cluster-administrator', 'event-viewer', 'command-prompt', 'disk-management'] as const;
 
 /** The consoles that the trainee needs to repair a fault, which an instructor can inject in any level. */
 const consolesByFault: Readonly<Record<string, readonly ConsoleId[]>> = {
   partialUpdate: ['exchange-service-pack'],
-  objectDeleted: ['cluster-administrator', 'event-viewer', 'command-prompt', 'users-and-computers'],
-  auditRightRemoved: ['cluster-administrator', 'event-viewer', 'command-prompt', 'group-policy'],
+  objectDeleted: [...clusterTools, 'users-and-computers'],
+  auditRightRemoved: [...clusterTools, 'group-policy'],
   passwordChanged: ['event-viewer', 'services', 'command-prompt', 'users-and-computers'],
   dirty: [...diskTools, 'task-manager'],
   signature: [...diskTools, 'cluster-recovery'],
   letterTaken: diskTools,
   raidFailure: [...diskTools, 'cluster-recovery', 'backup', 'exchange-system-manager'],
   cacheBattery: ['event-viewer'],
+  dnsServer: nameTools,
+  foreignRecord: nameTools,
+  staleRecord: nameTools,
+  staticWins: nameTools,
+  oldServer: clusterTools,
+  firewall: clusterTools,
+  maskChanged: [...clusterTools, 'network-connections'],
+  filterDriver: [...clusterTools, 'services', 'add-remove-programs'],
+  offloading: [...clusterTools, 'network-connections', 'add-remove-programs'],
+  memoryFragmented: [...clusterTools, 'task-manager'],
+  mtaAlert: ['cluster-administrator', 'services'],
   newOwaName: ['exchange-system-manager', 'iis-manager'],
   backEndSsl: ['exchange-system-manager', 'iis-manager', 'event-viewer'],
   multicastArp: nlbTools,

@@ -1,5 +1,5 @@
-import type { CommandOf } from '#domain';
-import type { Process, ProcessCategory } from '#domain/selectors';
+import type { CommandOf, ComputerNode, World } from '#domain';
+import { findCheckedDisk, type Process, type ProcessCategory, runningJobs } from '#domain/selectors';
 
 /** The reason that a process cannot be ended, as a translation key. */
 export type EndProcessDisabledReason = Exclude<ProcessCategory, 'self' | 'exchangeUpdate'>;
@@ -11,6 +11,13 @@ function findDatabaseTool({ image, owner }: Process) {
 
 const isChkdsk = ({ image, owner }: Process): boolean => owner === 'windows' && image === 'chkdsk.exe';
 
+/** Returns the disk of a `chkdsk` process. A check that the cluster started runs as its service account. */
+export function findDiskCheckedBy(world: World, node: ComputerNode, process: Process): number | undefined {
+  const kind = process.user === 'cluster' ? 'checkVolume' : 'repairVolume';
+  const job = runningJobs(world, node).findLast(({ jobKind }) => jobKind === kind);
+  return job !== undefined && isChkdsk(process) ? findCheckedDisk(world, job) : undefined;
+}
+
 /** Returns the translation key of the warning that is shown before a process is ended. */
 export function getEndProcessWarning(process: Process): 'endUpdate' | 'endChkdsk' | 'endTool' {
   if (process.owner === 'exchangeUpdate') return 'endUpdate';
@@ -21,13 +28,14 @@ export function getEndProcessWarning(process: Process): 'endUpdate' | 'endChkdsk
 export function buildEndProcessCommand(
   process: Process,
   node: string,
+  disk?: number,
 ):
   | CommandOf<'stopDatabaseTool'>
   | CommandOf<'stopVolumeCheck'>
   | CommandOf<'cancelExchangeServicePack'>
   | null {
   if (process.owner === 'exchangeUpdate') return { type: 'cancelExchangeServicePack', node };
-  if (isChkdsk(process)) return { type: 'stopVolumeCheck', node };
+  if (isChkdsk(process)) return { type: 'stopVolumeCheck', node, ...(disk === undefined ? {} : { disk }) };
   const program = findDatabaseTool(process);
   return program === undefined ? null : { type: 'stopDatabaseTool', node, program };
 }

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComputerLoad, EvsUserCounts, MemoryLoad } from '#domain/selectors';
+import type { ComputerLoad, EvsUserCounts, MemoryLoad, StoreMemoryCounters } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { GroupBox } from '#ui';
 import { PropertyGroup } from '../shared/property-list.tsx';
@@ -17,13 +17,15 @@ import { HISTORY_SPAN_MS, type LoadSample, toGraphPoints } from './load-history.
 export interface PerformancePageProps {
   readonly load: ComputerLoad;
   readonly users: readonly EvsUserCounts[];
+  /** Null if the Information Store is not running on this computer. */
+  readonly store: StoreMemoryCounters | null;
   readonly history: readonly LoadSample[];
   /** The simulated time at the right edge of the graphs. */
   readonly now: number;
 }
 
 /** The Performance tab, which shows current and recent CPU and memory usage, and the connected users. */
-export function PerformancePage({ load, users, history, now }: PerformancePageProps): ReactNode {
+export function PerformancePage({ load, users, store, history, now }: PerformancePageProps): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const { memory } = load;
   const frame = { now, spanMs: HISTORY_SPAN_MS };
@@ -66,6 +68,7 @@ export function PerformancePage({ load, users, history, now }: PerformancePagePr
         <Users users={users} />
       </GroupBox>
       <Totals memory={memory} t={t} />
+      {store === null ? null : <StoreCounters store={store} t={t} />}
     </div>
   );
 }
@@ -107,5 +110,18 @@ function Totals({ memory, t }: { memory: MemoryLoad; t: TaskManagerTranslator })
         ]}
       />
     </div>
+  );
+}
+
+function StoreCounters({ store, t }: { store: StoreMemoryCounters; t: TaskManagerTranslator }): ReactNode {
+  return (
+    <PropertyGroup
+      className="tm-facts"
+      label={t('store.counters')}
+      entries={[
+        [t('store.largestBlock'), formatAsMegabytes(t, store.largestBlockKb)],
+        [t('store.largeFreeBlocks'), formatNumber(store.largeFreeBlocks)],
+      ]}
+    />
   );
 }

@@ -10,20 +10,28 @@ import { formatKilobytes, type TaskManagerTranslator } from './formatters.ts';
 export interface ProcessesPageProps {
   readonly node: string;
   readonly processes: readonly Process[];
+  /** Returns the disk that a `chkdsk` process is checking. */
+  readonly findDisk: (process: Process) => number | undefined;
   /** The Cluster service account. */
   readonly account: string;
   readonly commands: CommandRunner;
 }
 
 /** The Processes tab, which lists running processes with their CPU and memory usage. */
-export function ProcessesPage({ node, processes, account, commands }: ProcessesPageProps): ReactNode {
+export function ProcessesPage({
+  node,
+  processes,
+  findDisk,
+  account,
+  commands,
+}: ProcessesPageProps): ReactNode {
   const { t } = useTranslation('consoles-task-manager');
   const [selected, setSelected] = useState<string | null>(null);
   const [ending, setEnding] = useState<Process | undefined>();
   const close = useCloseWindow();
   const chosen = processes.find(({ id }) => id === selected);
   const item = endItem(t, chosen, () => setEnding(chosen));
-  const command = ending === undefined ? null : buildEndProcessCommand(ending, node);
+  const command = ending === undefined ? null : buildEndProcessCommand(ending, node, findDisk(ending));
   return (
     <div className="tm-page">
       <ListView<Process>

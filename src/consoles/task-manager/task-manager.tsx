@@ -1,7 +1,13 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
-import { computerLoad, findNodeByName, listEvsUserCountsOnNode, listNicLoads } from '#domain/selectors';
+import {
+  computerLoad,
+  findNodeByName,
+  listEvsUserCountsOnNode,
+  listNicLoads,
+  readStoreMemoryCounters,
+} from '#domain/selectors';
 import {
   ConsoleFrame,
   isMotionReduced,
@@ -14,6 +20,7 @@ import {
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
+import { findDiskCheckedBy } from './end-process.ts';
 import { formatAsMegabytes, formatUsagePercent, type TaskManagerTranslator } from './formatters.ts';
 import { getLoadHistory } from './load-history.ts';
 import { NetworkingPage } from './networking-page.tsx';
@@ -57,6 +64,7 @@ function TaskManagerContent({
         commands={commands}
         node={node}
         processes={processes}
+        findDisk={(process) => findDiskCheckedBy(world, computer, process)}
         account={world.cluster?.serviceAccount ?? ''}
       />
     ),
@@ -64,6 +72,7 @@ function TaskManagerContent({
       <PerformancePage
         load={load}
         users={listEvsUserCountsOnNode(world, computer.id)}
+        store={readStoreMemoryCounters(world, computer)}
         history={history}
         now={now}
       />

@@ -10,6 +10,7 @@ import { listDiskRows } from '../../../src/consoles/disk-management/disk-rows.ts
 import { installedConsoles } from '../../../src/consoles/shared/installed-consoles.ts';
 import {
   buildEndProcessCommand,
+  findDiskCheckedBy,
   getEndProcessWarning,
 } from '../../../src/consoles/task-manager/end-process.ts';
 import { createClusterRun } from '../../support/build-cluster.ts';
@@ -44,8 +45,11 @@ describe('disk faults in the consoles', () => {
     const processes = runningProcesses(run.world, nodeOf(run.world, 'NODE2'));
     const chkdsk = defined(processes.find(({ image }) => image === 'chkdsk.exe'));
     expect(getEndProcessWarning(chkdsk)).toBe('endChkdsk');
-    const command = buildEndProcessCommand(chkdsk, 'NODE2');
-    expect(command).toEqual({ type: 'stopVolumeCheck', node: 'NODE2' });
+    const checkedDisk = (user: typeof chkdsk.user) =>
+      findDiskCheckedBy(run.world, nodeOf(run.world, 'NODE2'), { ...chkdsk, user });
+    expect(checkedDisk('administrator')).toBeUndefined();
+    const command = buildEndProcessCommand(chkdsk, 'NODE2', checkedDisk(chkdsk.user));
+    expect(command).toEqual({ type: 'stopVolumeCheck', node: 'NODE2', disk: 2 });
     expect(run.try(defined(command ?? undefined)).ok).toBe(true);
   });
 
