@@ -74,7 +74,7 @@ const software = desktopTour(
     await restartNotice.waitFor();
     await driver.press('OK');
     await driver.press('Cancel');
-    await driver.start('All Programs', 'Accessories', 'Task Manager');
+    await driver.start('All Programs', 'Accessories', 'Windows Task Manager');
     await driver.tab('Performance');
     await page.getByText('21 MB', { exact: true }).waitFor();
     await check('store memory');

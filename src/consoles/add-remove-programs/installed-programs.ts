@@ -1,7 +1,7 @@
 import type { TFunction } from 'i18next';
 import type { ComputerNode } from '#domain';
-import { getExchangeBuild } from '#domain/selectors';
 import type { IconName } from '#ui';
+import { describeExchangeVersion } from '../shared/exchange-version.ts';
 
 export interface InstalledProgram {
   readonly id: 'exchange' | 'virusScanner' | 'servicePack';
@@ -17,18 +17,13 @@ export function listInstalledPrograms(
   { exchange, virusScanner, servicePack, servicePackAfterRestart }: ComputerNode,
 ): readonly InstalledProgram[] {
   const programs: InstalledProgram[] = [];
-  if (exchange !== null) {
-    const product = t(exchange.version === '2000' ? 'programs.exchange2000' : 'programs.exchange2003');
-    const pack = exchange.servicePack;
+  if (exchange !== null)
     programs.push({
       id: 'exchange',
-      name: pack === undefined ? product : `${product} ${t('servicePack.name', { pack })}`,
+      name: t(exchange.version === '2000' ? 'programs.exchange2000' : 'programs.exchange2003'),
       icon: 'exchange',
-      details: exchange.partlyUpdated
-        ? t('programs.incomplete')
-        : t('programs.version', { version: getExchangeBuild(exchange) }),
+      details: exchange.partlyUpdated ? t('programs.incomplete') : describeExchangeVersion(exchange),
     });
-  }
   if (virusScanner !== undefined)
     programs.push({
       id: 'virusScanner',

@@ -70,7 +70,7 @@ export function EventViewer({ session, node, world }: ConsoleProps): ReactNode {
     >
       <SplitPane
         firstLabel={t('viewer.tree')}
-        initialShare={0.23}
+        initialShare={0.2}
         secondLabel={log.place === 'root' ? t('viewer.title') : t(`viewer.log.${log.place}`)}
         first={<LogTree node={node} log={log} />}
         second={<LogPane node={node} log={log} columns={columns} actions={actions} onOpen={openEvent} />}

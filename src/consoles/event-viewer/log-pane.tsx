@@ -1,4 +1,4 @@
-import { type ReactNode, useCallback } from 'react';
+import { type ReactNode, useCallback, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
 import { type ListColumn, ListView } from '#ui';
@@ -26,6 +26,11 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
     [t, open],
   );
   const { place } = log;
+  // Only Security events name a user. The other logs need the space for their longer source names.
+  const shownColumns = useMemo(
+    () => columns.filter(({ id }) => id !== 'user' || place === 'Security'),
+    [columns, place],
+  );
   if (place === 'root') return <LogOverview log={log} />;
   const isFiltered = isFilterActive(log.filter);
   return (
@@ -39,7 +44,7 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
       ) : null}
       <EventList
         label={t('viewer.list', { log: t(`viewer.log.${place}`), node })}
-        columns={columns}
+        columns={shownColumns}
         rows={log.drawn}
         sort={log.sort}
         onSort={log.setSort}

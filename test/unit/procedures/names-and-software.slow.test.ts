@@ -61,9 +61,10 @@ function bringOnline(run: EngineHarness, group = 'EVS1'): void {
   run.wait(minutes(5));
 }
 
-function restartName(run: EngineHarness): void {
+function restartName(run: EngineHarness, changes: ResourceParameterFields = {}): void {
   run.do({ type: 'offlineResource', resource: NAME });
   run.wait(minutes(5));
+  editParameters(run, NAME, changes);
   bringOnline(run);
 }
 
@@ -83,8 +84,7 @@ describe('name resolution procedures', () => {
     expect(installedConsoles([], run.world, 'NODE1')).toContain('dns');
     expect(recordOf(run.world)).toMatchObject({ address: '10.1.0.21', owner: null });
     expect(recordOf(run.world, 'node1')?.owner).toMatch(/\\NODE1\$$/);
-    editParameters(run, NAME, { requireDns: true });
-    restartName(run);
+    restartName(run, { requireDns: true });
     run.wait(minutes(30));
     expect(stateOf(run.world, NAME)).toBe('Failed');
     run.do(buildDeleteCommand(defined(recordOf(run.world)), 'NODE1'));
@@ -129,10 +129,7 @@ describe('name resolution procedures', () => {
 
   it('renames a network name, which keeps the System Attendant from starting', () => {
     const run = createClusterRun();
-    run.do({ type: 'offlineGroup', group: 'EVS1' });
-    run.wait(minutes(5));
-    editParameters(run, NAME, { networkName: 'MAIL' });
-    bringOnline(run);
+    restartName(run, { networkName: 'MAIL' });
     run.wait(minutes(60));
     expect(recordOf(run.world, 'mail')?.address).toBe('10.1.0.21');
     expect(stateOf(run.world, 'SA (EVS1)')).toBe('Failed');
