@@ -28,7 +28,7 @@ plan:
   - label: Failovertest
     value: 8:45 Uhr
   - label: Hilfe vor Ort
-    value: Schaltfläche „Techniker rufen“ unter dem Pager
+    value: Schaltfläche „Techniker rufen“ im Pager
 objectives:
   ticket:
     title: Zugriff für alle Benutzer wiederherstellen
@@ -98,7 +98,7 @@ causes:
     question: In welche Adresse wird der Name EVS1 aufgelöst, und welche Adresse verwendet die Gruppe?
   foreign-record:
     fix:
-      - Löschen Sie in der Konsole DNS und WINS den Hosteintrag für EVS1.
+      - Löschen Sie in der Konsole „DNS und WINS“ den Hosteintrag für EVS1.
       - >-
         Schalten Sie in der Clusterverwaltung die Ressource EVS1 Network Name offline. Schalten Sie dann die
         Gruppe EVS1 online, damit der Name seine Adresse registriert.
@@ -155,7 +155,7 @@ causes:
       auf keinem Knoten mehr online gehen.
     fix:
       - >-
-        Wählen Sie in der Konsole DNS und WINS den Ordner „Statische Zuordnungen“ und löschen Sie die
+        Wählen Sie in der Konsole „DNS und WINS“ den Ordner „Statische Zuordnungen“ und löschen Sie die
         Zuordnung für EVS1.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
@@ -200,7 +200,7 @@ causes:
         Suchen Sie auf beiden Knoten mit fltmc nach dem Filtertreiber. Hostet der betroffene Knoten EVS1,
         verschieben Sie die Gruppe auf den anderen Knoten.
       - >-
-        Entfernen Sie den Virenscanner unter Programme ändern oder entfernen. Starten Sie den Knoten danach
+        Entfernen Sie den Virenscanner unter „Programme ändern oder entfernen“. Starten Sie den Knoten danach
         neu.
     takeaway: >-
       Ein Filtertreiber bleibt geladen, bis Sie ihn deinstallieren und Windows neu starten. Verwenden Sie nur

@@ -26,7 +26,7 @@ plan:
   - label: Failover test
     value: 8:45 AM
   - label: On-site support
-    value: Select “Call a technician” below the pager
+    value: Select “Call a technician” in the pager
 objectives:
   ticket:
     title: Restore access for all users
@@ -177,7 +177,7 @@ causes:
       - >-
         Run fltmc on both nodes to find the filter driver. If that node hosts EVS1, move EVS1 to the other
         node.
-      - In Change or Remove Programs, remove the virus scanner. Then restart the node.
+      - In “Change or Remove Programs”, remove the virus scanner. Then restart the node.
     takeaway: >-
       A filter driver stays loaded until you uninstall it and restart Windows. Install only cluster-aware
       virus scanners, and exclude the quorum and Exchange folders.
