@@ -5,7 +5,7 @@ import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
-import { button, openConsole } from '../support/play/ui-steps.ts';
+import { answerMessageBox, button, openConsole } from '../support/play/ui-steps.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
@@ -59,6 +59,10 @@ async function editInSystemManager(driver: UiDriver): Promise<void> {
   await driver.selectRow(tree, 'HTTP');
   await driver.page.keyboard.press('ArrowRight');
   await driver.command(manager, tree, 'Exchange Virtual Server', ['Properties']);
+  await driver.press(manager.getByRole('tab', { name: 'Settings' }));
+  await driver.press(manager.getByRole('checkbox', { name: 'Enable Forms Based Authentication' }));
+  await manager.getByText('connect to the back-end server without SSL').filter({ visible: true }).waitFor();
+  await driver.press(manager.getByRole('tab', { name: 'General' }));
   await addHostHeader(driver, manager);
 }
 
@@ -91,6 +95,45 @@ async function changeOperationMode(driver: UiDriver): Promise<void> {
   await driver.press(button(window, 'OK'));
 }
 
+it('finds, stops and repairs a hung front-end server (F2-60)', async () => {
+  const session = createDesignSession('nlb');
+  session.submit(
+    { type: 'injectFault', fault: 'webHang', target: { kind: 'node', node: 'WEB2' } },
+    'instructor',
+  );
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, session);
+  const driver = createPointerDriver(page);
+  await driver.openScreen('WEB2');
+  const nlb = await openConsole(driver, 'WEB2', ['Administrative Tools', 'Network Load Balancing Manager']);
+  const hosts = nlb.getByRole('grid', { name: 'Hosts' });
+  // The context menu must apply to the clicked host, even if a different one is selected.
+  await driver.selectRow(hosts, 'WEB1');
+  await driver.command(nlb, hosts, 'WEB2', ['Control Host', 'Stop']);
+  await driver.menu(button(page, 'Start'), [
+    'Administrative Tools',
+    'Internet Information Services (IIS) Manager',
+  ]);
+  const iis = page.locator('.kvm-panel');
+  const sites = iis.getByRole('grid', { name: 'Web sites on WEB2' });
+  await driver.openRow(sites, 'Default Web Site');
+  await iis.getByText('The request timed out').waitFor();
+  await answerMessageBox(driver, iis, 'OK');
+  await driver.command(iis, sites, 'Default Web Site', ['Restart IIS...']);
+  await driver.press(button(iis, 'Yes'));
+  await answerMessageBox(driver, iis, 'OK');
+  await driver.openRow(sites, 'Default Web Site');
+  await iis.getByText('The Inbox opens').waitFor();
+  await answerMessageBox(driver, iis, 'OK');
+  const { log } = await exportRun(page);
+  expect(log.slice(session.log().length).map(({ command }) => command)).toEqual([
+    { type: 'controlNlbHost', node: 'WEB2', action: 'stop' },
+    { type: 'restartIis', node: 'WEB2' },
+  ]);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
 it('repairs host headers, switch flooding and the ARP entry in the consoles (F2-41, F2-57, F2-58)', async () => {
   const session = createDesignSession('nlb');
   for (const fault of ['newOwaName', 'multicastArp', 'switchFlooding'] as const)
@@ -108,7 +151,7 @@ it('repairs host headers, switch flooding and the ARP entry in the consoles (F2-
   const { log } = await exportRun(page);
   expect(log.slice(session.log().length).map(({ command }) => command)).toMatchObject([
     { type: 'setIisHostHeaders', hostHeaders: [OWA_NAME] },
-    { type: 'setProtocolProperties', hostHeaders: [OWA_NAME] },
+    { type: 'setProtocolProperties', hostHeaders: [OWA_NAME], formsAuthentication: true },
     { type: 'plugNlbHosts', into: 'vlan' },
     { type: 'changeRouterArp', action: 'addStaticArp' },
     { type: 'setNlbMode', mode: 'unicast' },

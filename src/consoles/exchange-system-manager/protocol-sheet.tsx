@@ -29,7 +29,8 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
   const texts = useManagerFormatters();
   const form = useProtocolForm(props);
   const { command, isAddressChanged, isSslChanged, isLogChanged } = form;
-  const isChanged = isAddressChanged || isLogChanged || isSslChanged || form.areHostHeadersChanged;
+  const isChanged =
+    isAddressChanged || isLogChanged || isSslChanged || form.areHostHeadersChanged || form.isFormsChanged;
   const verdict = commands.query(command);
   const apply = () => !isChanged || commands.submit(command).ok;
   const accessTab = {
@@ -68,7 +69,20 @@ export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
             </GeneralPage>
           ),
         },
-        ...(protocol === 'http' ? [accessTab] : []),
+        ...(protocol === 'http'
+          ? [
+              accessTab,
+              {
+                id: 'settings',
+                label: t('protocolSheet.settings'),
+                content: (
+                  <SettingsPage {...props} form={form}>
+                    <RejectionOrWarnings verdict={verdict} isShown={form.isFormsChanged} />
+                  </SettingsPage>
+                ),
+              },
+            ]
+          : []),
       ]}
     />
   );
@@ -79,6 +93,8 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
   const saved = protocolSettings(evs, protocol);
   const [unassigned, setUnassigned] = useState(saved.unassigned === true);
   const [requiresSsl, setRequiresSsl] = useState(saved.requireSsl === true);
+  const [usesForms, setUsesForms] = useState(saved.formsAuthentication === true);
+  const isFormsChanged = usesForms !== (saved.formsAuthentication === true);
   // The log folder is null if logging is disabled.
   const [log, setLog] = useState<string | null>(saved.logDirectory ?? null);
   const [hostHeaders, setHostHeaders] = useState(saved.hostHeaders ?? []);
@@ -94,6 +110,7 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
     ...(isAddressChanged ? { unassigned } : {}),
     ...(areHostHeadersChanged ? { hostHeaders: [...hostHeaders] } : {}),
     ...(isSslChanged ? { requireSsl: requiresSsl } : {}),
+    ...(isFormsChanged ? { formsAuthentication: usesForms } : {}),
     ...(isLogChanged ? { logDirectory: log?.trim() ?? null } : {}),
   };
   return {
@@ -101,6 +118,9 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
     setUnassigned,
     requiresSsl,
     setRequiresSsl,
+    usesForms,
+    setUsesForms,
+    isFormsChanged,
     log,
     setLog,
     hostHeaders,
@@ -113,12 +133,28 @@ function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
   };
 }
 
-interface GeneralPageProps extends ProtocolSheetProps {
+interface PageProps extends ProtocolSheetProps {
   readonly form: ReturnType<typeof useProtocolForm>;
   readonly children: ReactNode;
 }
 
-function GeneralPage(props: GeneralPageProps): ReactNode {
+/** The HTTP virtual server's Settings tab (J-37). */
+function SettingsPage({ form, children }: PageProps): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  return (
+    <div className="k-stack">
+      <GroupBox label={t('protocolSheet.owa')}>
+        <CheckBox isChecked={form.usesForms} onChange={form.setUsesForms}>
+          {t('protocolSheet.forms')}
+        </CheckBox>
+      </GroupBox>
+      <p className="k-note">{t('protocolSheet.formsNote')}</p>
+      {children}
+    </div>
+  );
+}
+
+function GeneralPage(props: PageProps): ReactNode {
   const { evs, protocol, world, commands, form, children } = props;
   const { unassigned, setUnassigned, log, setLog } = form;
   const { t } = useTranslation('consoles-esm');

@@ -23,7 +23,7 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
   const { t } = useTranslation(['consoles-esm', 'consoles-windows']);
   const commands = useCommands(session, node);
   const [openId, setOpenId] = useState<string | null>(null);
-  const listProps = useSiteListProps(node);
+  const listProps = useSiteListProps(node, commands, () => commands.submit({ type: 'restartIis', node }));
   const sites = listWebSites(world, node);
   const openSite = sites.find(({ id }) => id === openId);
   // Close the sheet if its site stops or moves, so that it does not reopen when the site returns.

@@ -40,7 +40,6 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
   const refresh = useRefreshFlash();
   const nlb = isRemoved ? undefined : world.nlb;
   const hosts = nlb?.hosts.map((host) => hostRow(world, nlb, host, from)) ?? [];
-  const chosen = hosts.find(({ id }) => id === selected);
   const menus = {
     world,
     from,
@@ -53,13 +52,14 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
       setAnswers((before) => [...before, ...nodes.flatMap((node) => queryHost(world, node, from))]),
   };
   const cluster = buildClusterMenu(menus);
-  const host = buildHostMenu(menus, chosen?.name ?? null);
+  // A context menu opens before the selection changes, so it is built for the clicked row.
+  const menuForHost = (id: string | null) =>
+    buildHostMenu(menus, hosts.find((row) => row.id === id)?.name ?? null);
   const clusterContextMenu: readonly MenuEntry[] = [
     ...cluster,
     { id: 'line-refresh', kind: 'separator' },
     { id: 'refresh', label: t('menu.refresh'), onAction: refresh },
   ];
-  const hasNoCluster = world.nlb === undefined;
   return (
     <ConsoleFrame
       menuBar={
@@ -68,7 +68,7 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
           label={t('menu.cluster')}
           exitLabel={t('menu.exit')}
           entries={cluster}
-          others={[{ id: 'host', label: t('menu.host'), entries: host }]}
+          others={[{ id: 'host', label: t('menu.host'), entries: menuForHost(selected) }]}
         />
       }
       statusBar={<StatusBar parts={[describePhase(nlb, t)]} />}
@@ -83,10 +83,12 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
           <Hosts
             nlb={nlb}
             hosts={hosts}
-            selected={chosen?.id ?? null}
+            selected={hosts.find(({ id }) => id === selected)?.id ?? null}
             onSelect={setSelected}
-            menus={{ cluster: clusterContextMenu, host }}
-            emptyText={t(hasNoCluster ? 'empty' : nlb === undefined ? 'reason.notInView' : 'noHosts')}
+            contextMenu={(id) => (hosts.some((row) => row.id === id) ? menuForHost(id) : clusterContextMenu)}
+            emptyText={t(
+              world.nlb === undefined ? 'empty' : nlb === undefined ? 'reason.notInView' : 'noHosts',
+            )}
           />
         }
       />
@@ -107,12 +109,12 @@ function Hosts(props: {
   readonly hosts: readonly HostRow[];
   readonly selected: string | null;
   readonly onSelect: (id: string | null) => void;
-  readonly menus: Readonly<Record<'cluster' | 'host', readonly MenuEntry[]>>;
+  readonly contextMenu: (id: string | null) => readonly MenuEntry[];
   readonly emptyText: string;
 }): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const [expanded, setExpanded] = useState<readonly string[]>(['root', 'cluster']);
-  const { nlb, hosts, selected, onSelect, menus, emptyText } = props;
+  const { nlb, hosts, selected, onSelect, contextMenu, emptyText } = props;
   return (
     <SplitPane
       firstLabel={t('tree')}
@@ -126,7 +128,7 @@ function Hosts(props: {
           onExpandedChange={setExpanded}
           selectedId={selected ?? (nlb === undefined ? 'root' : 'cluster')}
           onSelect={onSelect}
-          contextMenu={(id) => (hosts.some((row) => row.id === id) ? menus.host : menus.cluster)}
+          contextMenu={contextMenu}
         />
       }
       second={
@@ -138,7 +140,7 @@ function Hosts(props: {
           icon={() => ({ name: 'computer' })}
           selectedId={selected}
           onSelect={onSelect}
-          contextMenu={(id) => (id === null ? menus.cluster : menus.host)}
+          contextMenu={contextMenu}
           emptyText={emptyText}
         />
       }

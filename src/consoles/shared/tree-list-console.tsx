@@ -32,6 +32,8 @@ export interface TreeListConsoleProps<Row extends { readonly id: string; readonl
   readonly properties: (id: string | null) => MenuItem;
   /** Builds the Delete menu item, which the Delete key also runs. */
   readonly deleteItem?: (id: string | null) => MenuItem;
+  /** Menu items that apply to the whole console. */
+  readonly actions?: readonly MenuItem[];
   readonly fitsColumns?: boolean;
   /** The tree pane's share of the width, from 0 to 1. */
   readonly share: number;
@@ -51,6 +53,7 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
   const [selected, setSelected] = useState<string | null>(null);
   const chosen = rows.some(({ id }) => id === selected) ? selected : null;
   const menuOf = (id: string | null) => [
+    ...(props.actions ?? []),
     ...(deleteItem === undefined ? [] : [deleteItem(id)]),
     properties(id),
   ];
