@@ -37,9 +37,9 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
   const [selected, setSelected] = useState<string | null>(null);
   const [isRemoved, setRemoved] = useState(false);
   const [answers, setAnswers] = useState<readonly NlbQueryResult[]>([]);
-  const refresh = useRefreshFlash();
   const nlb = isRemoved ? undefined : world.nlb;
   const hosts = nlb?.hosts.map((host) => hostRow(world, nlb, host, from)) ?? [];
+  const findRow = (id: string | null) => hosts.find((row) => row.id === id);
   const menus = {
     world,
     from,
@@ -52,13 +52,11 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
       setAnswers((before) => [...before, ...nodes.flatMap((node) => queryHost(world, node, from))]),
   };
   const cluster = buildClusterMenu(menus);
-  // A context menu opens before the selection changes, so it is built for the clicked row.
-  const menuForHost = (id: string | null) =>
-    buildHostMenu(menus, hosts.find((row) => row.id === id)?.name ?? null);
+  const menuForHost = (id: string | null) => buildHostMenu(menus, findRow(id)?.name ?? null);
   const clusterContextMenu: readonly MenuEntry[] = [
     ...cluster,
     { id: 'line-refresh', kind: 'separator' },
-    { id: 'refresh', label: t('menu.refresh'), onAction: refresh },
+    { id: 'refresh', label: t('menu.refresh'), onAction: useRefreshFlash() },
   ];
   return (
     <ConsoleFrame
@@ -83,9 +81,9 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
           <Hosts
             nlb={nlb}
             hosts={hosts}
-            selected={hosts.find(({ id }) => id === selected)?.id ?? null}
+            selected={findRow(selected)?.id ?? null}
             onSelect={setSelected}
-            contextMenu={(id) => (hosts.some((row) => row.id === id) ? menuForHost(id) : clusterContextMenu)}
+            contextMenu={(id) => (findRow(id) === undefined ? clusterContextMenu : menuForHost(id))}
             emptyText={t(
               world.nlb === undefined ? 'empty' : nlb === undefined ? 'reason.notInView' : 'noHosts',
             )}
@@ -109,6 +107,7 @@ function Hosts(props: {
   readonly hosts: readonly HostRow[];
   readonly selected: string | null;
   readonly onSelect: (id: string | null) => void;
+  /** Builds the menu for the clicked row, which is not selected yet when the menu opens. */
   readonly contextMenu: (id: string | null) => readonly MenuEntry[];
   readonly emptyText: string;
 }): ReactNode {

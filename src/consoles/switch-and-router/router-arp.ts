@@ -12,7 +12,9 @@ export interface RouterArpEntry {
 export function getRouterArpEntry(nlb: NlbCluster): RouterArpEntry {
   const isCurrent = resolvesClusterAddress(nlb, 'outside');
   const mode = nlb.staticArp ?? nlb.arpCaches?.outside ?? (isCurrent ? nlb.mode : undefined);
-  if (mode === undefined) return { type: 'incomplete', macAddress: null, status: 'unresolved' };
+  // A router that rejects a multicast MAC address has no usable entry, whatever it was last offered.
+  if (mode === undefined || (mode === nlb.mode && !isCurrent))
+    return { type: 'incomplete', macAddress: null, status: 'unresolved' };
   return {
     type: nlb.staticArp === undefined ? 'dynamic' : 'static',
     macAddress: nlbMacAddress({ address: nlb.address, mode }),

@@ -281,6 +281,12 @@ describe('the Switch and Router console', () => {
     expect(installed()).toContain('switch-and-router');
   });
 
+  test('never reports a mismatch between two identical MAC addresses (J-7)', () => {
+    const { nlb } = webTwo(createNlbSession());
+    const entry = getRouterArpEntry({ ...nlb, mode: 'multicast', arpCaches: { outside: 'multicast' } });
+    expect(entry).toEqual({ type: 'incomplete', macAddress: null, status: 'unresolved' });
+  });
+
   test("compares the router's ARP entry with the cluster's MAC address (J-7, J-10)", () => {
     const session = createNlbSession();
     const entryAfter = (command: Command) => {
