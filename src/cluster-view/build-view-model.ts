@@ -71,6 +71,7 @@ function projectUsers(world: World, { internals }: Disclosure): UsersView {
     total: countScoredUsers(world),
     affected: countAllAffectedUsers(world),
     withEmptyMailboxes: countAllEmptyMailboxes(world),
+    hasComplaints: rows(world, 'evs').some(({ users, complaints }) => users > 0 && complaints !== undefined),
     waitingFor: internals && areAllDown ? affected.map(({ name }) => name) : [],
   };
 }

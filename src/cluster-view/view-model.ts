@@ -43,6 +43,8 @@ export interface UsersView {
   readonly affected: number;
   /** The users who can send and receive mail but whose mailboxes are empty (D-63). */
   readonly withEmptyMailboxes: number;
+  /** Whether users report a problem, such as slow responses. The kind of problem is left to the pager. */
+  readonly hasComplaints: boolean;
   /** The Exchange Virtual Servers that the affected users are waiting for. Empty if any of them is up. */
   readonly waitingFor: readonly string[];
 }

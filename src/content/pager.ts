@@ -25,6 +25,7 @@ const tones = {
   'array.cacheDisabled': 'warning',
   'array.cacheEnabled': 'good',
   'array.raidFailed': 'alarm',
+  'monitoring.mtaStopped': 'alarm',
   'node.removed': 'alarm',
   'node.joined': 'good',
   'node.couldNotJoinOrForm': 'alarm',

@@ -20,7 +20,7 @@ export {
 } from './counterfactual/recovery-attempts.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export * from './deprecated.ts';
-export { listScopedFaults } from './fault-scopes.ts';
+export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { closeOpenIncident, isRealTime, withoutRealTime } from './incident.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';

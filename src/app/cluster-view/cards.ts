@@ -46,6 +46,8 @@ export function describeUsers(users: UsersView): Pick<Card, 'title' | 'tone'> {
       tone: 'warning',
     };
   if (total === 0 && affected === 0) return { title: t('cluster-view:users.none'), tone: 'idle' };
+  if (affected === 0 && users.hasComplaints)
+    return { title: t('cluster-view:users.complaints'), tone: 'warning' };
   if (affected === 0)
     return {
       title: t('cluster-view:users.connected', { count: total, users: formatNumber(total) }),

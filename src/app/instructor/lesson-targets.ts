@@ -43,7 +43,7 @@ export class FaultTargetChecker {
       const name = resolved[field];
       if (typeof name === 'string') resolved[field] = this.#resolve(field, name, [...path, field]);
     }
-    if (target.kind === 'network' && target.between !== undefined)
+    if ('between' in target && target.between !== undefined)
       resolved['between'] = target.between.map((names, side) =>
         names.map((name, index) => this.#resolve('node', name, [...path, 'between', side, index])),
       );
@@ -102,9 +102,12 @@ function* worldsOf(level: CompiledLevel): Generator<World> {
   }
 }
 
-function namesIn({ entities }: World, field: NameField): readonly string[] {
+function namesIn({ entities, nlb }: World, field: NameField): readonly string[] {
   if (field === 'port') return Object.keys(entities.port);
   if (field === 'letter') return Object.values(entities.disk).flatMap(({ volume }) => volume?.letter || []);
+  // A partition of the NLB hosts names the NLB cluster as its network.
+  if (field === 'network')
+    return [...Object.values(entities.network), ...(nlb ? [nlb] : [])].map(({ name }) => name);
   // A renamed computer can still be targeted by its original name, which is part of its id.
   if (field === 'node')
     return Object.values(entities.node).flatMap(({ id, name }) => [id.slice('node:'.length), name]);

@@ -14,8 +14,9 @@ const FILE = 'level.yaml';
 
 /** Converts a fault target to level file format, in which a duration has a unit (`takes`, not `takesMs`). */
 function levelTarget(target: FaultTarget) {
-  if (target.kind !== 'evs' || target.takesMs === undefined) return target;
-  return { kind: target.kind, evs: target.evs, takes: `${target.takesMs}ms` };
+  if (!('takesMs' in target)) return target;
+  const { takesMs, ...fields } = target;
+  return takesMs === undefined ? fields : { ...fields, takes: `${takesMs}ms` };
 }
 
 /**

@@ -89,8 +89,8 @@ function readStep(
 
 /** Converts a target's `takes: 5m`, as in level files, to the engine's `takesMs`. A lesson can use either. */
 function withTakesMs(target: unknown, path: LevelValuePath, errors: LevelErrorCollector): unknown {
-  if (!isRecord(target) || target['kind'] !== 'evs' || !('takes' in target) || 'takesMs' in target)
-    return target;
+  if (!isRecord(target) || !('takes' in target) || 'takesMs' in target) return target;
+  if (target['kind'] !== 'evs' && target['kind'] !== 'resource') return target;
   const { takes, ...rest } = target;
   const duration = parseWithSchema(durationSchema, takes, [...path, 'takes'], errors);
   return duration === null ? rest : { ...rest, takesMs: durationToMs(duration) };

@@ -4,8 +4,8 @@ import { eventsSinceRunStart } from '#domain/selectors';
 import type { Translate } from '#i18n';
 import type { SimTime } from '#kernel';
 import { callerOf, listOutageCalls, type OutageCallTextKey } from './calls.ts';
+import { type ComplaintTextKey, listComplaintReports } from './complaints.ts';
 import { listNetworkStatusChanges, type NetworkStatusChange } from './network-status-changes.ts';
-import { listSlowReports, type MailStorageTables } from './slow-reports.ts';
 import { createTicketCard, listFaultsDueForTicket, type TicketsByFault, ticketIdOf } from './tickets.ts';
 
 /** A pager message. It reports a symptom or a user complaint, never the cause. */
@@ -30,9 +30,9 @@ export interface PagerOptions {
   readonly monitoring?: RiskReportingMode | undefined;
 }
 
-/** The part of the world that the pager reads: events, the current time, jobs, disks and status updates. */
+/** The part of the world that the pager reads: events, the current time, jobs and status updates. */
 export type PagerWorldState = Pick<World, 'events' | 'now'> & {
-  readonly entities: Pick<World['entities'], 'job'> & MailStorageTables;
+  readonly entities: Pick<World['entities'], 'job'>;
   readonly goal?: Pick<World['goal'], 'incident'>;
 };
 
@@ -101,7 +101,7 @@ const isDuplicate = (one: PagerMessage, other: PagerMessage | undefined): boolea
 interface Alert {
   readonly event: DomainEvent;
   readonly at: SimTime;
-  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket' | 'slow';
+  readonly turn: '' | NetworkStatusChange['turn'] | OutageCallTextKey | 'ticket' | 'complaint';
   /** Placeholder values for the message text. */
   readonly params?: Readonly<Record<string, string | number>>;
 }
@@ -129,7 +129,7 @@ function listAlerts(
   return [
     ...listOutageCalls(events, now, hasManager, world.goal?.incident?.updates),
     ...listFaultsDueForTicket(events, now).map((alert): Alert => ({ ...alert, turn: 'ticket' })),
-    ...listSlowReports(events, now, world.entities).map((alert): Alert => ({ ...alert, turn: 'slow' })),
+    ...listComplaintReports(world.events, now).map((alert): Alert => ({ ...alert, turn: 'complaint' })),
     ...networkAlerts,
     ...others.map((event): Alert => ({ event, at: event.at, turn: '' })),
   ];
@@ -146,7 +146,7 @@ const isRestoredEmpty = ({ type, at, subject }: DomainEvent, events: readonly Do
 
 function recipientOf({ event, turn }: Alert): Pick<PagerMessage, 'replyTo'> {
   if (turn === '') return event.type === 'users.lost' ? { replyTo: 'reception' } : {};
-  if (turn === 'silent' || turn === 'heard' || turn === 'slow') return {};
+  if (turn === 'silent' || turn === 'heard' || turn === 'complaint') return {};
   return { replyTo: turn === 'ticket' ? ticketIdOf(event) : callerOf(turn) };
 }
 
@@ -165,12 +165,14 @@ function createCard(
       return card;
     return { ...card, body: translate('room:pager.restarting', { node: event.data.node }) };
   }
-  if (turn === 'slow')
+  if (turn === 'complaint') {
+    const text = params['text'] as ComplaintTextKey;
     return {
-      tone: 'warning',
-      title: translate('room:pager.outlookSlow.title', {}),
-      body: translate('room:pager.outlookSlow.body', {}),
+      tone: text === 'slowEnded' ? 'good' : 'warning',
+      title: translate(`room:pager.complaint.${text}.title`, params),
+      body: translate(`room:pager.complaint.${text}.body`, params),
     };
+  }
   const isRecovery = turn === 'heard';
   const key = isRecovery ? ('room:pager.networkHeard' as const) : (`room:pager.call.${turn}` as const);
   return {

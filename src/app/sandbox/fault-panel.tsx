@@ -18,7 +18,13 @@ import { listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
 
 /** The notices for repairs that leave further work to the user. */
-const repairNotices: Partial<Record<FaultKind, 'diskReplaced' | 'lunReplaced'>> = {
+const repairNotices: Partial<
+  Record<FaultKind, 'diskReplaced' | 'lunReplaced' | 'restartNode' | 'recordDeleted'>
+> = {
+  filterDriver: 'restartNode',
+  offloading: 'restartNode',
+  foreignRecord: 'recordDeleted',
+  staleRecord: 'recordDeleted',
   systemDisk: 'diskReplaced',
   raidFailure: 'lunReplaced',
 };

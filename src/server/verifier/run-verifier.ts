@@ -9,7 +9,7 @@ import { listInjectableFaults, type ScoreReport } from '#domain';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { fullLog, listScopedFaults, type RecordedRun } from '#session';
+import { fullLog, listNlbHostFaults, listScopedFaults, type RecordedRun } from '#session';
 import {
   continueVerification,
   type ExpectedRunParameters,
@@ -59,10 +59,12 @@ export class RunVerifier {
       const world = this.replayers.get(seat)?.session.frame().world;
       if (world === undefined) continue;
       const faults = listInjectableFaults(world).flatMap((one) => [one, ...listScopedFaults(world, one)]);
-      for (const possible of faults) {
-        const key = serializeCanonical(possible);
+      // Without a server cluster, both lists contain the NLB hosts.
+      const byKey = new Map(
+        [...faults, ...listNlbHostFaults(world)].map((one) => [serializeCanonical(one), one]),
+      );
+      for (const [key, possible] of byKey)
         found.set(key, { ...possible, seats: (found.get(key)?.seats ?? 0) + 1 });
-      }
     }
     return [...found.values()];
   }

@@ -105,7 +105,7 @@ describe('storage array faults', () => {
     expect(listPagerTitles(run.world).at(-1)).toBe('Monitoring: Storage array warning');
     run.wait(minutes(5));
     const titles = listPagerTitles(run.world, { monitoring: 'none' });
-    expect(titles.at(-1)).toContain('outlookSlow');
+    expect(titles.at(-1)).toContain('complaint.slow');
     expect(titles.join()).not.toContain('Storage array');
     for (const node of ['NODE1', 'NODE2']) expect(listEvents(run.world, 3101, node)).toHaveLength(1);
     expect(modelOf(run.world).arrays).toMatchObject([{ isWriteCacheOff: true }]);
@@ -129,7 +129,9 @@ it.each(['dirty', 'signature', 'letterTaken', 'cacheBattery'] as const)(
   'a restricted cluster view does not reveal a latent %s fault',
   (fault) => {
     const { world } = startWith(fault, fault === 'cacheBattery' ? undefined : onResource('Disk S:'));
-    expect(modelOf(world, false)).toEqual(modelOf(createClusterRun().world, false));
+    const healthy = modelOf(createClusterRun().world, false);
+    const users = { ...healthy.users, hasComplaints: fault === 'cacheBattery' };
+    expect(modelOf(world, false)).toEqual({ ...healthy, users });
   },
 );
 

@@ -51,6 +51,24 @@ describe('lesson steps', () => {
     });
     expect(addLessonFaults('id: x\n', [{ minute: 1, fault: 'replay', target }])).toContain('takes: 90000ms');
   });
+
+  it("convert the duration of a resource fault, and keep the target's other fields", async () => {
+    const target = { kind: 'resource', resource: 'Disk S:', takesMs: 90_000 } as const;
+    expect(await read(step('dirty', 'resource, resource: "Disk S:", takes: 90s'))).toMatchObject({
+      ...clean,
+      orders: [{ do: { target } }],
+    });
+    const level = addLessonFaults('id: x\n', [
+      { minute: 1, fault: 'dirty', target },
+      {
+        minute: 2,
+        fault: 'replay',
+        target: { kind: 'evs', evs: 'EVS1', storageGroup: 'SG2', takesMs: 5000 },
+      },
+    ]);
+    expect(level).toMatch(/takes: 90000ms.*storageGroup: SG2.*takes: 5000ms/s);
+    expect(level).not.toContain('takesMs');
+  });
 });
 
 describe('lesson errors', () => {

@@ -5,6 +5,7 @@ import {
   faultSpecs,
   listInjectableFaults,
   listInvariantViolations,
+  listWindowsEvents,
   type World,
 } from '#domain';
 import {
@@ -20,6 +21,7 @@ import type { Session } from '#session';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import {
+  type ActiveFault,
   findManualRepair,
   isAwaitingWindows,
   listActiveFaults,
@@ -48,8 +50,24 @@ function repairAll(session: Session): void {
     if (findManualRepair(worldOf(session), fault) === 'finishUpdate') finishUpdate(session);
     else if (findManualRepair(worldOf(session), fault) === 'recoverDatabase')
       repairDatabase(session, fault.target.kind === 'evs' ? fault.target.evs : '');
-    else expect(repairFault(session, fault), fault.id).toMatchObject({ ok: true });
+    else if (!needsRestart(worldOf(session), fault))
+      expect(repairFault(session, fault), fault.id).toMatchObject({ ok: true });
+  restartAffectedNodes(session);
 }
+
+/** Follows the panel's advice for the faults that only a restart removes. */
+function restartAffectedNodes(session: Session): void {
+  const world = worldOf(session);
+  for (const fault of listActiveFaults(world).filter((one) => needsRestart(world, one)))
+    for (const { name: node } of listClusterNodes(world).toReversed()) {
+      if (fault.target.kind === 'node' && fault.target.node !== node) continue;
+      expect(session.submit({ type: 'restartComputer', node }), node).toMatchObject({ ok: true });
+      wait(session, 900);
+    }
+}
+
+const needsRestart = (world: World, fault: ActiveFault): boolean =>
+  findManualRepair(world, fault)?.startsWith('restart') === true;
 
 /** Follows the panel's advice for a partial update. The servers stay offline until every node is updated. */
 function finishUpdate(session: Session): void {
@@ -82,9 +100,9 @@ function inject(session: Session, selection: Selection | null, kind: FaultKind):
   return offer;
 }
 
-/** Whether the failed process is already being restarted, so that there is nothing left to repair. */
+/** Whether there is nothing to repair, because the process is already restarting or the alarm is false. */
 function recoversAutomatically(world: World, [{ fault, target }]: FaultOffer): boolean {
-  if (target.kind !== 'resource') return fault === 'monitorCrash' || fault === 'serviceCrash';
+  if (target.kind !== 'resource') return ['monitorCrash', 'serviceCrash', 'mtaAlert'].includes(fault);
   return rows(world, 'resource').some(
     ({ id, name }) => name === target.resource && resourceState(world, id) !== 'Online',
   );
@@ -174,7 +192,25 @@ describe('sandbox faults', () => {
       ([{ fault }]) => fault,
     );
     expect(kinds).toEqual(expect.arrayContaining(['power', 'hang', 'webHang']));
-    expect(kinds).not.toContain('serviceCrash');
+    for (const kind of ['serviceCrash', 'filterDriver', 'offloading']) expect(kinds).not.toContain(kind);
+  });
+
+  it('offers network faults on the NLB cluster, whose hosts log the end of a partition', () => {
+    const session = start('nlb');
+    const nlb: Selection = { kind: 'nlb', id: 'nlb' };
+    expect(listFaultOffers(worldOf(session), nlb).map(([{ fault }]) => fault)).toEqual(
+      expect.arrayContaining(['multicastArp', 'switchFlooding', 'newOwaName']),
+    );
+    expect(inject(session, nlb, 'cut')).toMatchObject([
+      { target: { between: [['WEB1'], ['WEB2', 'WEB3']] } },
+    ]);
+    wait(session, 60);
+    repairAll(session);
+    const hasEvent = (node: string) =>
+      listWindowsEvents(worldOf(session), node).some(
+        ({ source, eventId }) => source === 'WLBS' && eventId === 18,
+      );
+    expect(['WEB1', 'WEB3', 'NODE1'].map(hasEvent)).toEqual([true, true, false]);
   });
 
   it('does not offer an active fault again', () => {

@@ -99,14 +99,24 @@ export function isAwaitingWindows(world: World, { fault, target }: FaultOnTarget
   return fault === 'systemDisk' && node?.systemDisk === 'blank';
 }
 
-type ManualRepair = 'recoverDatabase' | 'finishUpdate' | 'diskReplaced';
+/** Whether a driver has been removed or reconfigured, which takes effect only when the node restarts. */
+function isAwaitingRestart(world: World, { fault, target }: FaultOnTarget): boolean {
+  const node = target.kind === 'node' ? findNodeByName(world, target.node) : undefined;
+  if (fault === 'filterDriver') return node?.virusScanner === 'uninstalled';
+  return fault === 'offloading' && node?.offloading === 'offAfterRestart';
+}
+
+type ManualRepair = 'recoverDatabase' | 'finishUpdate' | 'diskReplaced' | 'restartNode' | 'restartNodes';
 
 const manualRepairs: Partial<Record<FaultKind, ManualRepair>> = {
   badPage: 'recoverDatabase',
   storeDamaged: 'recoverDatabase',
   partialUpdate: 'finishUpdate',
+  memoryFragmented: 'restartNodes',
 };
 
 /** Returns the work that the user must carry out to remove the fault, or undefined if the panel can repair it. */
-export const findManualRepair = (world: World, fault: FaultOnTarget): ManualRepair | undefined =>
-  isAwaitingWindows(world, fault) ? 'diskReplaced' : manualRepairs[fault.fault];
+export function findManualRepair(world: World, fault: FaultOnTarget): ManualRepair | undefined {
+  if (isAwaitingWindows(world, fault)) return 'diskReplaced';
+  return isAwaitingRestart(world, fault) ? 'restartNode' : manualRepairs[fault.fault];
+}

@@ -20,6 +20,7 @@ import {
   resourceState,
   rows,
 } from '#domain/selectors';
+import { listNlbHostFaults } from '#session';
 import { isFaultPresent } from './active-faults.ts';
 
 /** One choice in the fault panel. A partition of all networks consists of one fault per network. */
@@ -32,13 +33,19 @@ const clusterServiceFaults: readonly FaultKind[] = ['serviceCrash', 'serviceHang
 /** Faults that have an effect only on a resource that is online. */
 const processFaults: readonly FaultKind[] = ['sick', 'crash', 'hangs'];
 
+/** Faults that affect only the quorum disk or Exchange, and therefore only cluster nodes. */
+const clusterNodeFaults: readonly FaultKind[] = ['filterDriver', 'offloading'];
+/** Faults on the whole environment that are also offered on the NLB cluster. */
+const nlbFaults: readonly FaultKind[] = ['multicastArp', 'switchFlooding', 'newOwaName'];
+
 /** Lists the faults that can be injected on the selection. Null selects the cluster and its environment. */
 export function listFaultOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
   const isRelated = createTargetFilter(world, selection);
   const faults = listAllFaults(world);
-  const single = faults
-    .filter((one) => isRelated(one) && canTakeEffect(world, one))
-    .flatMap((one) => expandVariants(world, one))
+  const nlbPartitions =
+    selection?.kind === 'nlb' ? listNlbHostFaults(world).filter(({ fault }) => fault === 'cut') : [];
+  const single = [...nlbPartitions, ...faults.filter(isRelated).flatMap((one) => expandVariants(world, one))]
+    .filter((one) => canTakeEffect(world, one))
     .map((one): FaultOffer => [one]);
   const affectsQuorum = selection === null || selection.kind === 'quorum';
   return affectsQuorum ? [...listFullPartitions(world, faults), ...single] : single;
@@ -51,7 +58,7 @@ export function listFaultOffers(world: World, selection: Selection | null): read
 function listAllFaults(world: World): readonly FaultOnTarget[] {
   const members = listClusterNodes(world);
   const computerFaults = (Object.keys(faultSpecs) as FaultKind[]).filter(
-    (fault) => faultSpecs[fault].targets === 'computers',
+    (fault) => faultSpecs[fault].targets === 'computers' && !clusterNodeFaults.includes(fault),
   );
   const standalone = rows(world, 'node').filter((node) => members.length > 0 && !members.includes(node));
   const onStandalone = standalone.flatMap(({ name }) =>
@@ -88,6 +95,7 @@ function createTargetFilter(world: World, selection: Selection | null): (one: Fa
   const keys = new Set(listRelatedTargets(world, selection).map(keyOf));
   const diskResource = findSelectedDiskResource(world, selection);
   return ({ fault, target }) => {
+    if (target.kind === 'cluster' && selection.kind === 'nlb') return nlbFaults.includes(fault);
     if (target.kind === 'cluster') return selection.kind === 'quorum' && fault.startsWith('quorum');
     const isVolumeFault = target.kind === 'resource' && faultSpecs[fault].resourceType === 'Physical Disk';
     return keys.has(keyOf(target)) || (isVolumeFault && target.resource === diskResource?.name);
