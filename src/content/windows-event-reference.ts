@@ -81,6 +81,8 @@ const referenceIds = {
   'MsiInstaller 11707': null,
   'MsiInstaller 11724': null,
   'NtServicePack 4371': null,
+  'MSExchangeOMA 1507': null,
+  'MSExchangeOMA 1805': null,
   'WLBS 18': null,
   'Kerberos 4': 'V-60',
   'ClusSvc 1193': 'V-44',

@@ -146,6 +146,8 @@ const translatedEventIds = {
   11724: 1,
   4371: 1,
   18: 1,
+  1507: 1,
+  1805: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */

@@ -25,15 +25,8 @@ export function listScopedFaults(world: World, { fault, target }: FaultOnTarget)
     : parts.map((part) => ({ fault, target: { kind: 'evs', evs: evs.name, ...part } }));
 }
 
-/**
- * Lists the faults on NLB hosts, which the engine's list omits because the hosts are not cluster nodes: an
- * unresponsive web service on each host, and a partition between the first host and the others.
- */
-export function listNlbHostFaults({ nlb, entities }: World): readonly FaultOnTarget[] {
-  if (nlb === undefined) return [];
-  const hosts = nlb.hosts.flatMap(({ node }) => entities.node[node]?.name ?? []);
-  const hangs = hosts.map((node): FaultOnTarget => ({ fault: 'webHang', target: { kind: 'node', node } }));
-  if (hosts.length < 2) return hangs;
-  const between = [hosts.slice(0, 1), hosts.slice(1)];
-  return [...hangs, { fault: 'cut', target: { kind: 'network', network: nlb.name, between } }];
-}
+/** Lists an unresponsive web service on each NLB host. The engine's list has it only for cluster nodes (F2-60). */
+export const listNlbHostFaults = ({ nlb, entities }: World): readonly FaultOnTarget[] =>
+  (nlb?.hosts ?? [])
+    .flatMap(({ node }) => entities.node[node] ?? [])
+    .map(({ name }) => ({ fault: 'webHang', target: { kind: 'node', node: name } }));

@@ -160,6 +160,19 @@ describe('the sandbox', () => {
   });
 });
 
+it('reports slow responses on the pager when NLB floods the switch', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/nlb');
+  await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NLB cluster' });
+  await page.getByLabel('Fault', { exact: true }).selectOption('NLB floods the server switch');
+  await button(page, 'Inject fault').click();
+  await button(page, '1 hour').click();
+  await page.getByText('Help desk: Outlook is slow').first().waitFor();
+  await button(page, 'Repair: NLB floods the server switch').click();
+  await waitForNoFaults(page);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
 it('explains that the empty racks have no server screens yet', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/empty-racks');
   await page.setViewportSize(VIEWPORTS.phone);

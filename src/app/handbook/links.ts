@@ -141,7 +141,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   filtering: ['WLBS 23', 'WLBS 24'],
   convergence: ['WLBS 28'],
   'nlb-switches': ['WLBS 18'],
-  'front-end': ['WLBS 44', 'W3SVC 1010'],
+  'front-end': ['WLBS 44', 'W3SVC 1010', 'MSExchangeOMA 1507', 'MSExchangeOMA 1805'],
   'transaction-logs': ['ESE 300', 'ESE 301', 'ESE 302'],
   'store-backup': [
     'NTBackup 8000',

@@ -3,6 +3,12 @@ import type { WindowsEventCatalog } from './windows-event-definition.ts';
 const onNode = { loggedOn: 'node' } as const;
 const cluster = { source: 'ClusSvc', log: 'System', ...onNode } as const;
 const store = { source: 'MSExchangeIS', log: 'Application', ...onNode } as const;
+const mobileAccess = {
+  source: 'MSExchangeOMA',
+  log: 'Application',
+  level: 'error',
+  loggedOn: 'members',
+} as const;
 const installer = { source: 'MsiInstaller', log: 'Application', level: 'information', ...onNode } as const;
 const serviceStateChange = {
   eventId: 7036,
@@ -33,5 +39,9 @@ export const nameAndSoftwareEvents = {
   ],
   'store.memoryFragmented': [{ eventId: 9582, ...store, level: 'warning' }], // F2-31
   'store.outOfMemory': [{ eventId: 12800, ...store, level: 'error' }], // F2-31
+  'frontEnd.requestRefused': [
+    { eventId: 1805, ...mobileAccess }, // F2-42
+    { eventId: 1507, ...mobileAccess }, // F2-42
+  ],
   'nlb.partitionEnded': [{ eventId: 18, source: 'WLBS', log: 'System', level: 'warning', loggedOn: 'nlb' }], // J-21
 } as const satisfies WindowsEventCatalog;

@@ -8,6 +8,8 @@ import { listComplaintReports } from '../../../src/app/pager/complaints.ts';
 import { listPagerMessages } from '../../../src/app/pager/pager-messages.ts';
 import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 
+type Steps = readonly (Command | number)[];
+
 const start = createDesignSession('nlb');
 const cluster: FaultTarget = { kind: 'cluster' };
 const evs: FaultTarget = { kind: 'evs', evs: 'EVS1' };
@@ -17,7 +19,7 @@ const inject = (fault: FaultKind, target: FaultTarget): Command => ({ type: 'inj
 const move = (group: string): Command => ({ type: 'moveGroup', group, to: 'NODE2' });
 
 /** Runs commands in the NLB design. A number waits for that many minutes. */
-function play(...steps: readonly (Command | number)[]) {
+function play(...steps: Steps) {
   const session = start.fork(ms(0));
   for (const step of steps)
     if (typeof step === 'number') session.advanceTo(ms(session.frame().world.now + minutes(step)));
@@ -25,6 +27,8 @@ function play(...steps: readonly (Command | number)[]) {
   return session.frame().world;
 }
 
+const offline: Command = { type: 'offlineGroup', group: 'EVS1' };
+const online: Command = { type: 'onlineGroup', group: 'EVS1' };
 const rename: Command = {
   type: 'setResourceProperties',
   resource: 'EVS1 Network Name',
@@ -43,7 +47,7 @@ describe('the logs on the destination node', () => {
     [1196, 9005, 'resource.dnsUpdateRefused', [inject('foreignRecord', name), move('EVS1')]],
     [1078, 52, 'resource.winsConflict', [inject('staticWins', name), move('EVS1')]],
     [1049, 5057, 'resource.duplicateAddress', [inject('oldServer', evs), move('EVS1')]],
-    [9149, 8240, 'exchange.serverNotInDirectory', [rename, move('EVS1')]],
+    [9149, 8240, 'exchange.serverNotInDirectory', [offline, 5, rename, move('EVS1'), 5, online]],
     [1003, 1058, 'resource.failed', [disable, move('EVS1')]],
   ])('contain event %i with status %i and the line %s', (id, status, line, commands) => {
     const world = play(...commands, 10);
@@ -64,8 +68,17 @@ describe('the logs on the destination node', () => {
   });
 });
 
+it('only the front-end servers log that the back end requires SSL (F2-42)', () => {
+  const world = play(inject('backEndSsl', evs));
+  const idsOn = (node: string) =>
+    listWindowsEvents(world, node).flatMap(({ source, eventId }) =>
+      source === 'MSExchangeOMA' ? eventId : [],
+    );
+  expect(['WEB2', 'NODE1'].map(idsOn)).toEqual([[1805, 1507], []]);
+});
+
 describe('the help desk', () => {
-  const reportsAfter = (...steps: Parameters<typeof play>) => {
+  const reportsAfter = (...steps: Steps) => {
     const { events, now } = play(...steps);
     return listComplaintReports(events, now).map(({ params }) => `${params.text} ${params.servers}`);
   };
@@ -88,7 +101,7 @@ describe('the help desk', () => {
   });
 
   it('does not mistake an outage for an improvement', () => {
-    expect(reportsAfter(flood, 5, { type: 'offlineGroup', group: 'EVS1' }, 20)).toEqual(['slow EVS1']);
+    expect(reportsAfter(flood, 5, offline, 20)).toEqual(['slow EVS1']);
   });
 
   it('combines the reports from several servers', () => {
@@ -108,8 +121,7 @@ it('monitoring reports the stopped MTA like a real failure (F2-64)', () => {
 
 describe('the cluster view', () => {
   const restricted = getLevelDisclosure({ tools: ['cluster-administrator', 'nlb-manager'] }, false);
-  const modelAfter = (...steps: Parameters<typeof play>) =>
-    getClusterSnapshot(play(...steps, 5), restricted).model;
+  const modelAfter = (...steps: Steps) => getClusterSnapshot(play(...steps, 5), restricted).model;
 
   it.each([
     ['filterDriver', node1],

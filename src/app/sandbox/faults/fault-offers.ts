@@ -20,7 +20,6 @@ import {
   resourceState,
   rows,
 } from '#domain/selectors';
-import { listNlbHostFaults } from '#session';
 import { isFaultPresent } from './active-faults.ts';
 
 /** One choice in the fault panel. A partition of all networks consists of one fault per network. */
@@ -42,10 +41,9 @@ const nlbFaults: readonly FaultKind[] = ['multicastArp', 'switchFlooding', 'newO
 export function listFaultOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
   const isRelated = createTargetFilter(world, selection);
   const faults = listAllFaults(world);
-  const nlbPartitions =
-    selection?.kind === 'nlb' ? listNlbHostFaults(world).filter(({ fault }) => fault === 'cut') : [];
-  const single = [...nlbPartitions, ...faults.filter(isRelated).flatMap((one) => expandVariants(world, one))]
-    .filter((one) => canTakeEffect(world, one))
+  const single = faults
+    .filter((one) => isRelated(one) && canTakeEffect(world, one))
+    .flatMap((one) => expandVariants(world, one))
     .map((one): FaultOffer => [one]);
   const affectsQuorum = selection === null || selection.kind === 'quorum';
   return affectsQuorum ? [...listFullPartitions(world, faults), ...single] : single;
@@ -115,6 +113,12 @@ function keyOf(target: FaultTarget): string {
   return `${kind}:${Object.values(fields)[0]}`;
 }
 
+const listNlbHosts = ({ nlb, entities }: World) =>
+  (nlb?.hosts ?? []).flatMap(({ node }) => entities.node[node] ?? []);
+
+const isNlbCluster = ({ nlb }: World, target: FaultTarget): boolean =>
+  target.kind === 'network' && target.network === nlb?.name;
+
 function listRelatedTargets(world: World, selection: Selection): readonly FaultTarget[] {
   const { entities } = world;
   const related = (next: Selection) => listRelatedTargets(world, next);
@@ -152,33 +156,39 @@ function listRelatedTargets(world: World, selection: Selection): readonly FaultT
       return id ? related({ kind: 'resource', id }).filter(({ kind }) => kind === 'disk') : [];
     }
     case 'nlb':
-      return (world.nlb?.hosts ?? []).map(({ node }) => ({
-        kind: 'node',
-        node: entities.node[node]?.name ?? '',
-      }));
+      return [
+        { kind: 'network', network: world.nlb?.name ?? '' },
+        ...listNlbHosts(world).map(({ name }): FaultTarget => ({ kind: 'node', node: name })),
+      ];
   }
 }
 
 /** Offers each way to partition a network, and each health check that can detect a failure. */
 function expandVariants(world: World, { fault, target }: FaultOnTarget): readonly FaultOnTarget[] {
   if (fault === 'cut' && target.kind === 'network')
-    return listPartitions(world).map((between) => ({ fault, target: { ...target, between } }));
+    return listPartitions(world, isNlbCluster(world, target) ? listNlbHosts(world) : undefined).map(
+      (between) => ({ fault, target: { ...target, between } }),
+    );
   if (fault === 'sick' && target.kind === 'resource')
     return (['looksAlive', 'isAlive'] as const).map((seenBy) => ({ fault, target: { ...target, seenBy } }));
   return [{ fault, target }];
 }
 
 function listFullPartitions(world: World, faults: readonly FaultOnTarget[]): readonly FaultOffer[] {
-  const cuts = faults.filter((one) => one.fault === 'cut' && canTakeEffect(world, one));
+  const cuts = faults.filter(
+    (one) => one.fault === 'cut' && !isNlbCluster(world, one.target) && canTakeEffect(world, one),
+  );
   return listPartitions(world).flatMap((between): readonly FaultOffer[] => {
     const [first, ...others] = cuts.map(({ fault, target }) => ({ fault, target: { ...target, between } }));
     return first === undefined || others.length === 0 ? [] : [[first, ...others]];
   });
 }
 
-/** Lists the distinct splits of the cluster: by rack, each node from the rest, and all nodes from each other. */
-function listPartitions(world: World): readonly (readonly (readonly string[])[])[] {
-  const nodes = listClusterNodes(world);
+/** Lists the distinct splits of the nodes: by rack, each node from the rest, and all nodes from each other. */
+function listPartitions(
+  world: World,
+  nodes = listClusterNodes(world),
+): readonly (readonly (readonly string[])[])[] {
   const names = nodes.map(({ name }) => name);
   const racks = nodes.map(({ device }) => world.entities.device[device]?.rack);
   const splits = [
