@@ -6,8 +6,11 @@ import { faultTargetSchema } from './fault-schema.ts';
 /** A form field in the level editor. */
 export interface FormField {
   readonly name: string;
-  /** The kind of value that the field accepts. `texts` is a list of strings. */
-  readonly type: 'number' | 'text' | 'texts' | 'choice';
+  /**
+   * The kind of value that the field accepts. `texts` is a list of strings, `choices` is a list of enum values,
+   * and `sides` is a list of node lists.
+   */
+  readonly type: 'number' | 'text' | 'texts' | 'choice' | 'choices' | 'sides';
   readonly choices: readonly string[];
   readonly optional: boolean;
 }
@@ -34,18 +37,22 @@ function formsOf(union: z.ZodType): FormFieldsByKind {
       Object.entries(properties).flatMap(([name, field]) => {
         const type = typeOf(field);
         if (name === 'kind' || type === null) return [];
-        return [{ name, type, choices: field.enum ?? [], optional: !required.includes(name) }];
+        return [
+          { name, type, choices: field.enum ?? field.items?.enum ?? [], optional: !required.includes(name) },
+        ];
       }),
     ]),
   );
 }
 
-/** Returns a field's form type, or null if it can be edited only in YAML, such as a partition's sides. */
+/** Returns a field's form type, or null if it can be edited only in YAML, such as a Boolean option. */
 function typeOf({ type, enum: choices, items }: JsonSchema): FormField['type'] | null {
   if (choices !== undefined) return 'choice';
   if (type === 'integer' || type === 'number') return 'number';
   if (type === 'string') return 'text';
-  return type === 'array' && items?.type === 'string' && items.enum === undefined ? 'texts' : null;
+  if (items?.type === 'array') return 'sides';
+  if (items?.enum !== undefined) return 'choices';
+  return items?.type === 'string' ? 'texts' : null;
 }
 
 /** Returns the form fields for each objective condition. */

@@ -130,3 +130,32 @@ test('the Active Directory faults start with a target that they can affect', asy
   await expect.poll(() => readField('Device')).toBe('DC1');
   await page.context().close();
 });
+
+test('client access and firewall settings are edited in a copy of level 50', async () => {
+  const page = await newPage(browser, { reducedMotion: true });
+  await page.goto(`${baseUrl}#/course`);
+  await page.locator('select', { has: page.getByText('Blank level') }).selectOption('50-webmail-tickets');
+  await press(page, 'Create level');
+  const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+  const enter = async (name: string, text: string) => {
+    await field(name).fill(text);
+    await field(name).blur();
+  };
+  expect(await field('Outlook Web Access host name').inputValue()).toBe('mail.corp.example');
+  await enter('Server subnet', '');
+  await enter('Behind the router', '');
+  await enter('Behind the router', '3');
+  await press(page, 'Add fault');
+  await page.getByRole('combobox', { name: 'Fault type' }).selectOption('firewall');
+  await enter('Separated nodes', 'NODE1');
+  await page.getByRole('link', { name: 'Enter at least two lines' }).waitFor();
+  await enter('Separated nodes', 'NODE1, WEB1\nNODE2');
+  await page.getByRole('checkbox', { name: 'Heartbeats' }).press('Space');
+  await page.getByRole('link', { name: 'Preview' }).waitFor();
+  await page.reload();
+  expect(await field('Separated nodes').inputValue()).toBe('NODE1, WEB1\nNODE2');
+  expect(await field('Behind the router').inputValue()).toBe('3');
+  expect(await page.getByRole('checkbox', { name: 'Heartbeats' }).isChecked()).toBe(true);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});

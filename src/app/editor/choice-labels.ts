@@ -3,9 +3,14 @@ import type { LevelFileInput } from '#levels';
 type StepCondition = NonNullable<LevelFileInput['objectives'][number]['steps']>[number]['need'];
 type Target = NonNullable<LevelFileInput['faults']>[number]['target'];
 
-/** The union of the values of all enum fields in `T`, except `kind`. */
+type ItemOf<T> = T extends readonly (infer Item)[] ? Item : T;
+
+/** The union of the values of all enum fields and enum lists in `T`, except `kind`. */
 type EnumValues<T> = T extends unknown
-  ? { [K in keyof T]-?: string extends T[K] ? never : Extract<T[K], string> }[Exclude<keyof T, 'kind'>]
+  ? { [K in keyof T]-?: string extends ItemOf<T[K]> ? never : Extract<ItemOf<T[K]>, string> }[Exclude<
+      keyof T,
+      'kind'
+    >]
   : never;
 
 /** A value in a drop-down list for a condition or fault target. */
@@ -24,4 +29,8 @@ export const choiceLabelKeys = {
   storage: 'editor:choice.storage',
   looksAlive: 'editor:choice.looksAlive',
   isAlive: 'editor:choice.isAlive',
+  heartbeat: 'editor:choice.heartbeat',
+  rpc: 'editor:choice.rpc',
+  names: 'editor:choice.names',
+  ping: 'editor:choice.ping',
 } as const satisfies Record<FieldChoiceValue, string>;

@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import type { FormField, FormFieldsByKind } from '#levels';
 import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { toLevelKey } from './draft-errors.ts';
-import { DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
+import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
 /** A condition or fault target from `level.yaml`: a `kind` and the fields for that kind. */
@@ -97,6 +97,16 @@ function ValueField(props: {
           text: t('faults.item', { number: index + 1 }),
         }))
       : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoiceValue]) }));
+  if (type === 'choices')
+    return (
+      <CheckboxGroupField
+        label={label}
+        valueKeys={[toLevelKey(props.path)]}
+        values={Array.isArray(props.value) ? props.value : []}
+        options={options}
+        onChange={(ids) => set(ids.length === 0 ? undefined : ids)}
+      />
+    );
   const isSelected = options.some(({ id }) => id === props.value);
   if (name === 'fault' || options.length > 0)
     return (
@@ -112,24 +122,34 @@ function ValueField(props: {
         onChange={(id) => set(id === '' ? undefined : id)}
       />
     );
-  const read = (typed: string): unknown => {
-    if (typed.trim() === '') return undefined;
-    if (type === 'number') return parseWholeNumber(typed);
-    return type === 'texts'
-      ? typed
-          .split(',')
-          .map((part) => part.trim())
-          .filter(Boolean)
-      : typed.trim();
-  };
   return (
     <DebouncedTextField
       label={label}
       valueKeys={[toLevelKey(props.path)]}
       inputMode={type === 'number' ? 'numeric' : 'text'}
-      value={Array.isArray(props.value) ? props.value.join(', ') : String(props.value ?? '')}
-      onChange={(typed) => set(read(typed))}
+      value={formatValue(props.value)}
+      onChange={(typed) => set(parseValue(type, typed))}
       {...(type === 'texts' ? { hint: t('several') } : {})}
+      {...(type === 'sides' ? { hint: t('sides'), lines: 2 } : {})}
     />
   );
+}
+
+/** Formats a list with commas, and a list of lists with one list per line. */
+function formatValue(value: unknown): string {
+  if (!Array.isArray(value)) return String(value ?? '');
+  return value.map(formatValue).join(value.some(Array.isArray) ? '\n' : ', ');
+}
+
+const split = (text: string, separator: string): readonly string[] =>
+  text
+    .split(separator)
+    .map((part) => part.trim())
+    .filter(Boolean);
+
+function parseValue(type: FormField['type'], typed: string): unknown {
+  if (typed.trim() === '') return undefined;
+  if (type === 'number') return parseWholeNumber(typed);
+  if (type === 'sides') return split(typed, '\n').map((line) => split(line, ','));
+  return type === 'texts' ? split(typed, ',') : typed.trim();
 }

@@ -53,6 +53,8 @@ function findFormMessage({ file, code, path, params }: LevelError): string | und
   if (path.startsWith('plan[') && cause === 'emptyText') return t('editor:error.plan');
   if (path === 'course.skills' || (path === 'course' && params['key'] === 'skills'))
     return t('editor:error.skills');
+  if (params['key'] === 'between' || /\.between(\[\d+\])?$/.test(path)) return t('editor:error.sides');
+  if (path === 'webAccess.owaName') return t('editor:error.hostName');
   if (params['key'] === 'fault' || (path.endsWith('.fault') && code.startsWith('name.unknown')))
     return t('editor:error.fault');
   if (cause === 'emptyText' || ['key.missing', 'text.missing', 'text.step'].includes(code))

@@ -8,6 +8,7 @@ import { announce } from '../shell/announcements.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { ClientAccessSection } from './client-access-section.tsx';
 import { isPlayable, type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
 import { ErrorSummary } from './field-errors.tsx';
@@ -57,6 +58,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
         <ErrorSummary />
         <LevelTextsSection />
         <LevelSettingsSection />
+        <ClientAccessSection />
         <HardwareSection />
         <StartingStateSection />
         <ObjectivesSection />

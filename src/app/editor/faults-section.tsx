@@ -1,12 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { faultSpecs } from '#domain';
-import {
-  faultKinds,
-  getFaultTargetFormFields,
-  getFaultTargetKinds,
-  getObjectiveFormFields,
-  type LevelFileInput,
-} from '#levels';
+import { faultKinds, getFaultTargetKinds, getObjectiveFormFields, type LevelFileInput } from '#levels';
 import {
   type ConditionOrFaultTarget,
   ConditionOrFaultTargetField,
@@ -15,6 +8,7 @@ import {
 } from './condition-or-target-field.tsx';
 import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
+import { adaptTarget, getTargetForms } from './fault-targets.ts';
 import { DebouncedTextField, SelectField } from './fields.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
 import { EditorItem, EditorSection, RemoveButton } from './section.tsx';
@@ -22,23 +16,7 @@ import { useDraft } from './use-draft.ts';
 
 type Fault = NonNullable<LevelFileInput['faults']>[number];
 
-const targets = getFaultTargetFormFields();
 const conditions = getObjectiveFormFields();
-
-/** Returns the target for a fault that affects only one type of resource or device. */
-function findSpecificTarget(kind: Fault['kind'], { directory }: LevelFileInput): Fault['target'] | undefined {
-  if (faultSpecs[kind].resourceType === 'Network Name')
-    return { kind: 'resource', resource: 'EVS1 Network Name' };
-  return kind === 'controllerRestart' ? { kind: 'device', device: directory.controller } : undefined;
-}
-
-/** Returns a default target if the fault kind does not support the current one. */
-function findReplacementTarget(kind: Fault['kind'], { target }: Fault): ConditionOrFaultTarget | undefined {
-  const [first = 'cluster', ...others] = getFaultTargetKinds(kind);
-  return [first, ...others].includes(target.kind)
-    ? undefined
-    : createConditionOrFaultTarget(targets, first, []);
-}
 
 /** Edits the level's faults, including their targets and timing. */
 export function FaultsSection() {
@@ -90,6 +68,7 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
       Object.entries(edits).map(([key, value]) => ({ file: 'level.yaml', path: [...path, key], value })),
     );
   const { delay, when } = fault;
+  const target = fault.target as unknown as ConditionOrFaultTarget;
   return (
     <EditorItem name={name}>
       <SelectField
@@ -97,16 +76,13 @@ function FaultCard({ fault, index }: { readonly fault: Fault; readonly index: nu
         valueKeys={[toLevelKey([...path, 'kind'])]}
         value={fault.kind}
         options={faultKinds.map((id) => ({ id, text: t(`values:faultKind.${id}`) }))}
-        onChange={(kind) => {
-          const target = findSpecificTarget(kind, state.level) ?? findReplacementTarget(kind, fault);
-          set({ kind, ...(target === undefined ? {} : { target }) });
-        }}
+        onChange={(kind) => set({ kind, target: adaptTarget(kind, target, state.level) })}
       />
       <ConditionOrFaultTargetField
         label={t('editor:faults.target')}
         path={[...path, 'target']}
-        value={fault.target as unknown as ConditionOrFaultTarget}
-        forms={targets}
+        value={target}
+        forms={getTargetForms(fault.kind, target)}
         labelKeyPrefix="target"
         kinds={getFaultTargetKinds(fault.kind)}
       />

@@ -1,7 +1,14 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { initI18n, loadTranslations } from '#i18n';
-import type { LevelError } from '#levels';
+import { initI18n, loadTranslations, translate } from '#i18n';
+import {
+  faultKinds,
+  getChecklistStepFormFields,
+  getFaultTargetFormFields,
+  type LevelError,
+  type LevelFileInput,
+} from '#levels';
 import { describeDraftError, findErrorTarget, toLevelKey } from '../../../src/app/editor/draft-errors.ts';
+import { adaptTarget, getTargetForms } from '../../../src/app/editor/fault-targets.ts';
 
 const error = (path: string, code: LevelError['code'], params: LevelError['params'] = {}): LevelError => ({
   file: 'level.yaml',
@@ -50,9 +57,49 @@ describe.each([
     await loadTranslations('game', 'editor');
   });
 
+  it('explains the lines of a partition instead of asking for a number', () => {
+    const tooFew = describeDraftError(error('faults[0].target.between', 'value.range', { min: 2 }));
+    expect(tooFew).toMatch(/two lines|zwei Zeilen/);
+    expect(describeDraftError(error('faults[0].target', 'key.missing', { key: 'between' }))).toBe(tooFew);
+  });
+
+  it('has a label for every condition, target field and fault kind', () => {
+    const conditions = getChecklistStepFormFields();
+    const fields = [conditions, getFaultTargetFormFields()].flatMap((forms) => Object.values(forms).flat());
+    const keys = [
+      ...Object.keys(conditions).map((kind) => `editor:need.${kind}`),
+      ...fields.map(({ name }) => `editor:field.${name}`),
+      ...faultKinds.map((kind) => `values:faultKind.${kind}`),
+    ];
+    expect(keys.filter((key) => key.endsWith(translate(key, {})))).toEqual([]);
+  });
+
   it('names the allowed range or the likely value', () => {
     expect(describeDraftError(error('mailUsers', 'value.range', { min: 1, max: 100_000 }))).toContain(range);
     const params = { format: 'duration', found: '4 h', meant: '4h' };
     expect(describeDraftError(error('deadline', 'value.formatMeant', params))).toContain(suggestion);
+  });
+});
+
+describe('fault targets', () => {
+  const level = { computers: [{ name: 'A' }, { name: 'B' }, { name: 'C' }] } as LevelFileInput;
+  const firewall = { kind: 'cluster', between: [['A'], ['C']], blocks: ['ping'] };
+  const names = (...args: Parameters<typeof getTargetForms>) =>
+    getTargetForms(...args)['cluster']?.map(({ name }) => name);
+
+  it('offers only the fields that the fault uses or the file already has', () => {
+    expect(names('firewall')).toEqual(['between', 'blocks']);
+    expect(names('newOwaName')).toEqual([]);
+    expect(names('newOwaName', { blocks: ['ping'] })).toEqual(['blocks']);
+  });
+
+  it('drops unused fields and adds required ones when the fault kind changes', () => {
+    expect(adaptTarget('firewall', firewall, level)).toEqual(firewall);
+    expect(adaptTarget('multicastArp', firewall, level)).toEqual({ kind: 'cluster' });
+    expect(adaptTarget('cut', firewall, level)).toEqual({
+      kind: 'network',
+      network: 'Public',
+      between: [['A'], ['B']],
+    });
   });
 });

@@ -50,6 +50,20 @@ describe('clue validation', () => {
     expect(validate(LEVEL, 'resolver', clues)).toEqual(['clueNormal', 'clueNormal']);
   });
 
+  it('accepts each web access clue only for its own cause, and only with its console', () => {
+    const level = '50-webmail-tickets';
+    const clues: Clue[] = [
+      { kind: 'hostHeader', name: 'EVS1' },
+      { kind: 'routerArp', name: 'mail.corp.example' },
+      { kind: 'switchFlooding', name: 'mail.corp.example' },
+    ];
+    expect(validate(level, 'back-end-ssl', clues)).toEqual(Array(3).fill('clueHidden'));
+    expect(validate(level, 'multicast', clues.slice(1, 2))).toEqual([]);
+    expect(validate(level, 'multicast', clues.slice(1, 2), { tools: ['nlb-manager'] })).toEqual([
+      'clueHidden',
+    ]);
+  });
+
   it("rejects evidence that the level's tools or monitoring do not show", () => {
     expect(validate(LEVEL, 'clock', [{ kind: 'event', id: 36 }], { tools: ['services'] })).toEqual([
       'clueHidden',

@@ -1,0 +1,68 @@
+import { type FaultKind, faultSpecs } from '#domain';
+import {
+  type FormFieldsByKind,
+  getFaultTargetFormFields,
+  getFaultTargetKinds,
+  type LevelFileInput,
+} from '#levels';
+import { type ConditionOrFaultTarget, createConditionOrFaultTarget } from './condition-or-target-field.tsx';
+
+const forms = getFaultTargetFormFields();
+
+const databaseFaults: readonly FaultKind[] = [
+  'logDriveFull',
+  'dataDriveFull',
+  'mailLoop',
+  'badPage',
+  'storeDamaged',
+  'logMissing',
+  'storeLeftDismounted',
+];
+
+/** The fault kinds that use each optional target field. */
+const faultsByOptionalField: Readonly<Record<string, readonly FaultKind[]>> = {
+  between: ['cut', 'firewall'],
+  blocks: ['firewall'],
+  seenBy: ['sick'],
+  takes: ['replay', 'dirty'],
+  node: ['letterTaken'],
+  storageGroup: databaseFaults,
+  store: databaseFaults,
+  writesMb: ['mailLoop'],
+};
+
+/** Returns the target fields that a fault kind uses, and any others that `current` already has. */
+export function getTargetForms(kind: FaultKind, current: object = {}): FormFieldsByKind {
+  return Object.fromEntries(
+    Object.entries(forms).map(([targetKind, fields]) => [
+      targetKind,
+      fields.filter(
+        ({ name, optional }) =>
+          !optional || name in current || (faultsByOptionalField[name]?.includes(kind) ?? true),
+      ),
+    ]),
+  );
+}
+
+/** Returns the target for a fault whose kind changes. The current target is kept as far as it still applies. */
+export function adaptTarget(
+  kind: FaultKind,
+  current: ConditionOrFaultTarget,
+  { directory, computers }: Pick<LevelFileInput, 'directory' | 'computers'>,
+): ConditionOrFaultTarget {
+  if (faultSpecs[kind].resourceType === 'Network Name')
+    return { kind: 'resource', resource: 'EVS1 Network Name' };
+  if (kind === 'controllerRestart') return { kind: 'device', device: directory.controller };
+  const kinds = getFaultTargetKinds(kind);
+  const target = kinds.includes(current.kind)
+    ? current
+    : createConditionOrFaultTarget(forms, kinds[0] ?? 'cluster', []);
+  const used = (getTargetForms(kind)[target.kind] ?? []).filter(({ name }) => name in target);
+  return {
+    kind: target.kind,
+    ...(faultSpecs[kind].needs?.includes('between') && {
+      between: computers.slice(0, 2).map(({ name }) => [name]),
+    }),
+    ...Object.fromEntries(used.map(({ name }) => [name, target[name]])),
+  };
+}
