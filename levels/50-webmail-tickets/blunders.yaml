@@ -11,19 +11,19 @@ blunders:
           - { wait: 7m, do: { type: setIisHostHeaders, node: NODE1, hostHeaders: [mail.corp.example, webmail.corp.example] } }
     expect: { outcome: lost, unmet: [cause] }
 
-  # The front-end servers still connect over HTTP, whether or not the nodes have a certificate (J-36).
-  - id: installs-certificates
+  # Forms-based authentication requires SSL as well, so the front-end servers are still refused (J-37).
+  - id: enables-forms-logon
     for: back-end-ssl
     tempting: true
     leaveOut: [repair]
     insert:
       - after: start
         steps:
-          - { wait: 7m, do: { type: installCertificate, node: NODE1 } }
-          - { wait: 1m, do: { type: installCertificate, node: NODE2 } }
+          - wait: 7m
+            do: { type: setProtocolProperties, node: NODE1, server: EVS1, protocol: http, formsAuthentication: true }
     expect: { outcome: lost, unmet: [cause] }
 
-  # Changes the cluster's MAC address, which interrupts the users in the server subnet (J-10).
+  # Changes the cluster's MAC address, which the clients and the router have cached (J-10).
   - id: switches-to-unicast
     for: multicast
     tempting: true
@@ -32,6 +32,7 @@ blunders:
       - after: start
         steps:
           - { wait: 7m, do: { type: setNlbMode, mode: unicast } }
+          - { wait: 5m, do: { type: changeRouterArp, action: clearArp } }
     expect: { outcome: won, loss: { kind: ownAction, userMinutes: 500 } }
 
   # Without a hub, the switch then delivers all requests to one host (J-4).
@@ -58,7 +59,7 @@ blunders:
               name: MaskSourceMAC
               valueType: REG_DWORD
               data: "0"
-    expect: { outcome: lost, unmet: [users], loss: { kind: ownAction, userMinutes: 5000 } }
+    expect: { outcome: lost, unmet: [cause], loss: { kind: ownAction, userMinutes: 5000 } }
 
   # Repairs the web service, but takes both hosts down to do so (F2-60).
   - id: restarts-front-ends

@@ -49,8 +49,8 @@ objectives:
           ablaufen. Wählen Sie in der Konsole Switch und Router auf der Registerkarte „ARP-Tabelle“ den Befehl
           „Statischen Eintrag hinzufügen“.
         - >-
-          Wenn Sie den Registrierungswert MaskSourceMAC auf 0 gesetzt haben, setzen Sie ihn auf beiden Hosts
-          wieder auf 1.
+          Wenn Sie den Registrierungswert MaskSourceMAC auf 0 gesetzt haben, ohne einen Hub zu verwenden,
+          setzen Sie ihn wieder auf 1.
   redundancy:
     title: Redundanz wiederherstellen
     hints:
@@ -97,6 +97,7 @@ causes:
       - >-
         Öffnen Sie im Exchange-System-Manager die Eigenschaften des virtuellen HTTP-Servers von EVS1 und
         deaktivieren Sie „Sicheren Kanal (SSL) verlangen“.
+      - Lassen Sie die formularbasierte Authentifizierung auf EVS1 deaktiviert, denn auch sie erfordert SSL.
     takeaway: >-
       Front-End-Server verbinden sich immer über HTTP auf Port 80 mit dem Back-End-Server. Verlangen Sie SSL
       nur auf den Front-End-Servern und verschlüsseln Sie den Datenverkehr dahinter bei Bedarf mit IPsec.
@@ -115,9 +116,7 @@ causes:
   flooding:
     fix:
       - Öffnen Sie in der Konsole Switch und Router die Registerkarte „NLB-Ports“.
-      - >-
-        Wählen Sie „Eigenes VLAN“ und übernehmen Sie die Änderung. Auch ein Hub für die NLB-Hosts beendet das
-        Flooding.
+      - Wählen Sie „Eigenes VLAN“ und dann „Übernehmen“.
     takeaway: >-
       Im Unicastmodus verbirgt NLB die MAC-Adresse des Clusters vor dem Switch, damit jeder Host jede
       Anforderung erhält. Der Switch flutet deshalb alle Ports im VLAN. Geben Sie den Hosts ein eigenes VLAN.
@@ -178,12 +177,12 @@ tempting:
   uses-iis-manager: >-
     Ein im IIS-Manager eingetragener Hostheader wirkt nur, bis Exchange seine Einstellungen wieder aus Active
     Directory übernimmt. Nach 15 Minuten oder dem nächsten Failover fällt Outlook Web Access erneut aus.
-  installs-certificates: >-
-    Zertifikate auf den Clusterknoten helfen nicht, denn Front-End-Server verbinden sich nie über SSL mit dem
-    Back-End-Server. Outlook Web Access bleibt gestört, solange EVS1 SSL verlangt.
+  enables-forms-logon: >-
+    Die formularbasierte Authentifizierung gehört auf die Front-End-Server. Auf dem Back-End-Server setzt sie
+    ebenfalls SSL voraus, sodass Outlook Web Access gestört bleibt.
   switches-to-unicast: >-
-    Die Rückkehr zum Unicastmodus hilft der Niederlassung, ändert aber die MAC-Adresse des Clusters. Die 200
-    Benutzer im Serversubnetz haben keinen Zugriff, bis ihre ARP-Caches ablaufen.
+    Die Rückkehr zum Unicastmodus ändert die MAC-Adresse des Clusters. Die 200 Benutzer im Serversubnetz haben
+    fünf Minuten lang keinen Zugriff, die Niederlassung sogar, bis der ARP-Cache des Routers geleert wird.
   unmasks-mac-address: >-
     MaskSourceMAC darf nur auf 0 stehen, wenn die Hosts an einem gemeinsamen Hub angeschlossen sind. Sonst
     stellt der Switch alle Anforderungen einem einzigen Host zu, und die Clients des anderen Hosts erhalten

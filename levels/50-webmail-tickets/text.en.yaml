@@ -46,7 +46,7 @@ objectives:
         - >-
           If you changed the NLB mode, wait five minutes for the clients' ARP caches to expire. In Switch and
           Router, open the “ARP table” tab and select “Add Static Entry”.
-        - If you set the MaskSourceMAC registry value to 0, set it back to 1 on both hosts.
+        - If you set the MaskSourceMAC registry value to 0 without using a hub, set it back to 1.
   redundancy:
     title: Restore redundancy
     hints:
@@ -92,6 +92,7 @@ causes:
       - >-
         In Exchange System Manager, open the properties of the HTTP virtual server on EVS1 and clear “Require
         secure channel (SSL)”.
+      - Leave forms-based authentication turned off on EVS1, because it also requires SSL.
     takeaway: >-
       Front-end servers always connect to the back-end server over HTTP on port 80. Require SSL only on the
       front-end servers, and use IPsec if the traffic behind them must be encrypted.
@@ -107,7 +108,7 @@ causes:
   flooding:
     fix:
       - In Switch and Router, open the “NLB ports” tab.
-      - Select “Dedicated VLAN” and apply the change. A hub for the NLB hosts also stops the flooding.
+      - Select “Dedicated VLAN” and then “Apply”.
     takeaway: >-
       In unicast mode, NLB hides the cluster's MAC address from the switch so that every host receives every
       request. The switch therefore floods all ports in the VLAN. Give the hosts a VLAN of their own.
@@ -166,12 +167,12 @@ tempting:
   uses-iis-manager: >-
     A host header that you add in IIS Manager works only until Exchange copies its settings from Active
     Directory again. After 15 minutes or the next failover, Outlook Web Access fails again.
-  installs-certificates: >-
-    Certificates on the cluster nodes do not help, because the front-end servers never use SSL to connect to
-    the back-end server. Outlook Web Access stays unavailable for as long as EVS1 requires SSL.
+  enables-forms-logon: >-
+    Forms-based authentication belongs on the front-end servers. On the back-end server, it is one more
+    setting that requires SSL, so Outlook Web Access stays unavailable.
   switches-to-unicast: >-
-    Switching back to unicast mode restores access for the branch office, but it changes the cluster's MAC
-    address. The 200 users in the server subnet lose access until their ARP caches expire.
+    Switching back to unicast mode changes the cluster's MAC address. The 200 users in the server subnet lose
+    access for five minutes, and the branch office stays offline until the router's ARP cache is cleared.
   unmasks-mac-address: >-
     Setting MaskSourceMAC to 0 is safe only if the hosts share a hub. Without one, the switch delivers all
     requests to a single host, and the other host's clients receive no response.

@@ -20,13 +20,22 @@ function play(variant: string, commands: readonly Command[]): Session {
   return session;
 }
 
+const revealMacAddress = (node: string): Command => ({
+  type: 'setRegistryValue',
+  node,
+  key: 'SYSTEM\\CurrentControlSet\\Services\\WLBS\\Parameters',
+  name: 'MaskSourceMAC',
+  valueType: 'REG_DWORD',
+  data: '0',
+});
+
 const listMetObjectives = (session: Session) =>
   session.report().objectives.flatMap(({ id, metAtMs }) => (metAtMs === null ? [] : id));
 
 describe('level 50', () => {
   it.each([
     ['new-name', 'uses-iis-manager'],
-    ['back-end-ssl', 'installs-certificates'],
+    ['back-end-ssl', 'enables-forms-logon'],
     ['multicast', 'switches-to-unicast'],
     ['flooding', 'unmasks-mac-address'],
     ['web-hangs', 'restarts-front-ends'],
@@ -42,8 +51,10 @@ describe('level 50', () => {
     expect(session.report().medal).not.toBe('gold');
   });
 
-  it('awards gold for a hub instead of a VLAN (J-3)', () => {
-    const session = play('flooding', [{ type: 'plugNlbHosts', into: 'hub' }]);
+  it('awards gold for a hub instead of a VLAN, if the hosts reveal their MAC address (J-3)', () => {
+    const hub: Command = { type: 'plugNlbHosts', into: 'hub' };
+    expect(play('flooding', [hub]).report().outcome).toBe('lost');
+    const session = play('flooding', [hub, ...['WEB1', 'WEB2'].map(revealMacAddress)]);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   });
 
@@ -53,6 +64,11 @@ describe('level 50', () => {
       { type: 'changeRouterArp', action: 'addStaticArp' },
     ]);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'bronze', unfixedCauses: [] });
+  });
+
+  it('awards gold for restarting IIS on the unresponsive host (J-27)', () => {
+    const session = play('web-hangs', [{ type: 'restartIis', node: 'WEB2' }]);
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
   });
 
   it('does not accept stopping the unresponsive host as a repair (J-27)', () => {
