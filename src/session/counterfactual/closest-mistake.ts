@@ -14,6 +14,9 @@ interface RunOutline {
 /** Identifies an action by its type and destination, ignoring settings in which equivalent runs can differ. */
 function actionKey(command: Command): string {
   if (command.type === 'connectCable' || command.type === 'backUpStores') return command.type;
+  // The same property sheet repairs and breaks Outlook Web Access, so this setting tells the runs apart.
+  if (command.type === 'setProtocolProperties' && command.formsAuthentication === true)
+    return 'enableFormsAuthentication';
   const target = 'node' in command ? command.node : 'resource' in command ? command.resource : '';
   return `${command.type} ${String(target).toLowerCase()}`;
 }
