@@ -142,6 +142,7 @@ test('client access and firewall settings are edited in a copy of level 50', asy
     await field(name).blur();
   };
   expect(await field('Outlook Web Access host name').inputValue()).toBe('mail.corp.example');
+  expect(await page.getByRole('combobox', { name: 'Fault', exact: true }).inputValue()).toBe('change');
   await enter('Server subnet', '');
   await enter('Behind the router', '');
   await enter('Behind the router', '3');

@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { FormField, FormFieldsByKind } from '#levels';
+import type { FormField, FormFieldsByKind, LevelFileInput } from '#levels';
 import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
@@ -80,6 +80,11 @@ export function ConditionOrFaultTargetInputs({
   ));
 }
 
+/** Lists the faults that variants add. Variants in the same pool can share a fault ID. */
+const listVariantFaultIds = ({ twists = [] }: LevelFileInput): readonly string[] => [
+  ...new Set(twists.flatMap(({ from }) => from).flatMap(({ faults = [] }) => faults.map(({ id }) => id))),
+];
+
 function ValueField(props: {
   readonly field: FormField;
   readonly path: readonly (string | number)[];
@@ -92,10 +97,13 @@ function ValueField(props: {
   const set = (value: unknown) => draft.edit([{ file: 'level.yaml', path: props.path, value }]);
   const options =
     name === 'fault'
-      ? (state.level.faults ?? []).map(({ id }, index) => ({
-          id,
-          text: t('faults.item', { number: index + 1 }),
-        }))
+      ? [
+          ...(state.level.faults ?? []).map(({ id }, index) => ({
+            id,
+            text: t('faults.item', { number: index + 1 }),
+          })),
+          ...listVariantFaultIds(state.level).map((id) => ({ id, text: t('faults.ofVariant', { id }) })),
+        ]
       : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoiceValue]) }));
   if (type === 'choices')
     return (
