@@ -16,9 +16,10 @@ steps:
   - { for: multicast, name: repair, wait: 7m, do: { type: changeRouterArp, action: addStaticArp } }
   - { for: flooding, name: repair, wait: 7m, do: { type: plugNlbHosts, into: vlan } }
 
-  # Stop the unresponsive host so that NLB converges without it, and then restart it (J-27).
+  # Stop the unresponsive host so that NLB converges without it, repair it, and start it again (J-27).
   - { for: web-hangs, name: host, wait: 7m, do: { type: controlNlbHost, node: WEB2, action: stop } }
-  - { for: web-hangs, name: host, wait: 30s, do: { type: restartComputer, node: WEB2 } }
+  - { for: web-hangs, name: host, wait: 30s, do: { type: restartIis, node: WEB2 } }
+  - { for: web-hangs, name: host, wait: 30s, do: { type: controlNlbHost, node: WEB2, action: start } }
 
   - { for: node1-path, name: cable, wait: 2m, do: { type: connectCable, cableKind: fc, from: NODE1/hba2, to: ARRAY1/b0 } }
   - { for: node2-path, name: cable, wait: 2m, do: { type: connectCable, cableKind: fc, from: NODE2/hba1, to: ARRAY1/a1 } }

@@ -126,7 +126,8 @@ causes:
       - >-
         Klicken Sie im Netzwerklastenausgleich-Manager mit der rechten Maustaste auf WEB2 und wählen Sie „Host
         steuern“ > „Beenden“. Der andere Host übernimmt die Clients.
-      - Starten Sie WEB2 neu. Der Host tritt dem NLB-Cluster automatisch wieder bei.
+      - Starten Sie IIS auf WEB2 im Internetinformationsdienste-Manager neu.
+      - Wählen Sie im Netzwerklastenausgleich-Manager für WEB2 „Host steuern“ > „Starten“.
     takeaway: >-
       NLB erkennt den Ausfall eines Hosts, aber nicht den einer Anwendung. Testen Sie den Webdienst auf jedem
       Host einzeln und beenden Sie nur den Host, der nicht antwortet.
@@ -189,7 +190,7 @@ tempting:
     keine Antwort.
   restarts-front-ends: >-
     Der gleichzeitige Neustart beider Front-End-Server repariert zwar den Webdienst, unterbricht aber auch die
-    150 Benutzer des intakten Hosts. Testen Sie jeden Host und starten Sie nur den neu, der nicht antwortet.
+    150 Benutzer des intakten Hosts. Testen Sie jeden Host und starten Sie IIS nur dort neu, wo es nötig ist.
   moves-group: >-
     Das Verschieben von EVS1 unterbricht die Outlook-Benutzer und behebt nichts. Die HTTP-Einstellungen
     wechseln mit dem virtuellen Server den Knoten, und an Front-End-Servern und Netzwerk ändert sich nichts.

@@ -118,7 +118,8 @@ causes:
       - >-
         In Network Load Balancing Manager, right-click WEB2 and select “Control Host” > “Stop”. The other host
         takes over its clients.
-      - Restart WEB2. It rejoins the NLB cluster automatically.
+      - On WEB2, restart IIS in IIS Manager.
+      - In Network Load Balancing Manager, right-click WEB2 and select “Control Host” > “Start”.
     takeaway: >-
       NLB detects host failures, but not application failures. Test the web service on each host separately,
       and stop only the host that does not respond.
@@ -178,7 +179,7 @@ tempting:
     requests to a single host, and the other host's clients receive no response.
   restarts-front-ends: >-
     Restarting both front-end servers at the same time repairs the web service, but it also interrupts the 150
-    users whose host was working. Test each host, and restart only the one that does not respond.
+    users whose host was working. Test each host, and restart IIS only on the one that does not respond.
   moves-group: >-
     Moving EVS1 interrupts the Outlook users and fixes nothing. The HTTP settings move with the virtual
     server, and the front-end servers and the network stay the same.
