@@ -179,7 +179,8 @@ tempting:
     requests to a single host, and the other host's clients receive no response.
   restarts-front-ends: >-
     Restarting both front-end servers at the same time repairs the web service, but it also interrupts the 150
-    users whose host was working. Test each host, and restart IIS only on the one that does not respond.
+    users whose host was working. Test each host, and restart IIS only on the one that does not
+    respond.
   moves-group: >-
     Moving EVS1 interrupts the Outlook users and fixes nothing. The HTTP settings move with the virtual
     server, and the front-end servers and the network stay the same.
