@@ -1,0 +1,132 @@
+# yaml-language-server: $schema=../../public/scenario.schema.json
+# Correct and incorrect responses to software failures. Each scenario measures 3 hours for 100 users per server.
+cases:
+  - id: F2-25-uninstalling-the-scanner-and-restarting-lets-the-quorum-move
+    cites: [F2-25, K-2]
+    given: &scanner
+      nodes: [{ name: A, software: [filterDriver] }, B]
+      quorum: { kind: disk, owner: A }
+      evs: [{ name: EVS1, owner: B, users: 100 }]
+    steps:
+      - &moveQuorum { move: { group: Cluster Group, to: B } }
+      - &isHalted { within: { time: 2m, expect: { node: B, service: Stopped } } }
+      - at: 20m
+      - &moveToB { move: { group: EVS1, to: B } }
+      - wait: 5m
+      - uninstall: { node: A, software: filterDriver }
+      - reboot: A
+      - at: 1h
+      - move: { group: Cluster Group, to: A }
+      - wait: 5m
+      - *moveQuorum
+      - at: 3h
+      - expect: { group: Cluster Group, state: Online, owner: B }
+      - expect: { event: 1073, since: start, count: 1 }
+      - &allHaveMail { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+
+  - id: F2-25-stopping-the-scanner-service-leaves-the-driver-loaded
+    cites: [F2-25, K-2]
+    given: *scanner
+    steps:
+      - *moveQuorum
+      - *isHalted
+      - at: 20m
+      - *moveToB
+      - wait: 5m
+      - run: { line: net stop VirusScanner, on: A }
+      - at: 65m
+      - *moveQuorum
+      - *isHalted
+      - at: 3h
+      - expect: { group: Cluster Group, state: Online, owner: A }
+      - expect: { event: 1073, since: start, count: 2 }
+      - *allHaveMail
+
+  - id: F2-26-disabling-offloading-and-restarting-ends-the-disconnections
+    cites: [F2-26, K-47]
+    given: &twoNodes { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100 }] }
+    steps:
+      - fault: { kind: offloading, node: A }
+      - at: 20m
+      - expect: { complaint: disconnects, about: EVS1 }
+      - *moveToB
+      - wait: 5m
+      - heal: { kind: offloading, node: A }
+      - reboot: A
+      - at: 1h
+      - move: { group: EVS1, to: A }
+      - at: 3h
+      - expect: { complaint: disconnects, is: false }
+      - *allHaveMail
+
+  - id: F2-26-updating-the-other-node-leaves-no-healthy-node
+    cites: [F2-26, K-48]
+    given: *twoNodes
+    steps:
+      - fault: { kind: offloading, node: A }
+      - at: 20m
+      - fault: { kind: offloading, node: B }
+      - reboot: B
+      - at: 1h
+      - *moveToB
+      - at: 3h
+      - expect: { group: EVS1, state: Online, owner: B }
+      - expect: { complaint: disconnects, about: EVS1 }
+
+  - id: F2-31-restarting-the-passive-node-first-provides-a-fresh-store-process
+    cites: [F2-31]
+    given: &twoStorageGroups { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 100, storageGroups: 2 }] }
+    steps:
+      - fault: { kind: memoryFragmented }
+      - at: 20m
+      - expect: { event: 9582, on: A }
+      - expect: { complaint: slow, about: EVS1 }
+      - reboot: B
+      - at: 35m
+      - *moveToB
+      - at: 3h
+      - expect: { complaint: slow, is: false }
+      - *allHaveMail
+
+  - id: F2-31-moving-to-a-fragmented-node-leaves-stores-dismounted
+    cites: [F2-31]
+    given: *twoStorageGroups
+    steps:
+      - fault: { kind: memoryFragmented }
+      - at: 20m
+      - *moveToB
+      - at: 3h
+      - expect: { resource: IS (EVS1), state: Online, owner: B }
+      - expect: { usersWithMail: { evs: EVS1 }, atMost: 50 }
+
+  - id: F2-64-ignoring-the-mta-alert-costs-nothing
+    cites: [F2-64, L-19]
+    given: &twoServers
+      nodes: [A, B]
+      evs: [{ name: EVS1, owner: A, users: 100 }, { name: EVS2, owner: B, users: 100 }]
+    steps:
+      - fault: { kind: mtaAlert }
+      - expect: { exists: { resource: MTA (EVS2) }, is: false }
+      # The global catalog happens to be unavailable for 10 minutes.
+      - at: 20m
+      - fault: { kind: domainController }
+      - at: 30m
+      - heal: { kind: domainController }
+      - at: 3h
+      - *allHaveMail
+      - expect: { event: 1069, since: start, count: 0 }
+
+  - id: F2-64-restarting-every-node-without-a-global-catalog-stops-exchange
+    cites: [F2-64, O-59]
+    given: *twoServers
+    steps:
+      - fault: { kind: mtaAlert }
+      - at: 20m
+      - fault: { kind: domainController }
+      - reboot: A
+      - reboot: B
+      - at: 30m
+      - expect: { usersWithMail: {}, atMost: 0 }
+      - heal: { kind: domainController }
+      - at: 3h
+      - *allHaveMail
