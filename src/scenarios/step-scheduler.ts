@@ -45,32 +45,26 @@ export class StepScheduler {
     );
   }
 
-  /** Removes and returns the steps that are due, and schedules the next phase of any intermittent fault. */
-  takeDue(nowMs: number, isMet: (expected: Expectation) => boolean): readonly ScenarioStep[] {
+  /**
+   * Removes and yields the steps that are due. The recurrence of an intermittent fault is scheduled only after
+   * the caller has run its `heal` step, because that step would otherwise cancel it.
+   */
+  *takeDue(nowMs: number, isMet: (expected: Expectation) => boolean): Generator<ScenarioStep> {
     const ready = this.#waiting.filter(({ atMs, when }) =>
       when === null ? (atMs ?? 0) <= nowMs : isMet(when),
     );
-    if (ready.length === 0) return [];
     this.#waiting = this.#waiting.filter((entry) => !ready.includes(entry));
-    for (const entry of ready)
-      if (entry.flapping !== null) this.#add(nextPhase(entry, entry.flapping, nowMs));
-    return ready.map(({ step }) => step);
+    for (const { step, flapping } of ready) {
+      yield step;
+      if (flapping === null || step.heal === undefined) continue;
+      const atMs = nowMs + timeSpanToMs(flapping.good);
+      this.#add({ step: { fault: { ...step.heal, flapping } }, atMs, when: null, flapping });
+    }
   }
 
   #add(entry: ScheduledStep): void {
     this.#waiting = [...this.#waiting, entry];
   }
-}
-
-function nextPhase({ step }: ScheduledStep, flapping: Flapping, nowMs: number): ScheduledStep {
-  const { heal, fault } = step;
-  const isCleared = heal !== undefined;
-  return {
-    step: isCleared ? { fault: heal } : { heal: fault },
-    atMs: nowMs + timeSpanToMs(isCleared ? flapping.good : flapping.bad),
-    when: null,
-    flapping,
-  };
 }
 
 const faultKey = (fault: ScenarioFault | undefined): string =>

@@ -128,5 +128,10 @@ cases:
       - at: 30m
       - expect: { usersWithMail: {}, atMost: 0 }
       - heal: { kind: domainController }
+      # The groups exceeded their failover threshold, so they stay down until someone brings them online.
+      - at: 45m
+      - expect: { usersWithMail: {}, atMost: 0 }
+      - online: { group: EVS1 }
+      - online: { group: EVS2 }
       - at: 3h
       - *allHaveMail
