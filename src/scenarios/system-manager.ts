@@ -47,6 +47,7 @@ const fields = z.strictObject({
   unassigned: z.boolean().optional(),
   logDirectory: name.nullable().optional(),
   requireSsl: z.boolean().optional(),
+  formsAuthentication: z.boolean().optional(),
   hostHeaders: z.array(name).optional(),
   watchMta: z.boolean().optional(),
   role: z.enum(assignableRoles).optional(),

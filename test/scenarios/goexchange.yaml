@@ -336,3 +336,15 @@ cases:
       - wait: 7h
       - expect: { goexchange: { node: A }, result: Running }
       - expect: { goexchange: { node: B }, result: NoRoom }
+
+  - id: GX-6-a-weekly-job-runs-every-seven-days
+    cites: [GX-6, GX-17]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }] }
+    steps:
+      - install: { node: A, software: goexchange }
+      - goexchange: { do: createJob, node: A, job: Weekly, script: preventive }
+      - goexchange: { do: plan, node: A, job: Weekly, clock: "22:00", every: week }
+      - wait: 1d
+      - expect: { goexchange: { node: A, run: 1 }, result: Completed }
+      - never: { for: 6d, expect: { goexchange: { node: A, run: 2 } } }
+      - within: { time: 1d, expect: { goexchange: { node: A, run: 2 }, result: Completed } }

@@ -148,15 +148,15 @@ cases:
       - at: 3h
       - *allHaveMail
 
-  - id: F2-42-certificates-on-the-back-end-nodes-do-not-help
-    cites: [F2-42, J-36]
+  - id: F2-42-forms-based-authentication-on-the-back-end-server-does-not-help
+    cites: [F2-42, J-36, J-38]
     given: *frontEnds
     steps:
       - fault: { kind: backEndSsl, evs: EVS1 }
       - at: 20m
       - certificate: A
       - certificate: B
-      - *moveToB
+      - systemManager: { do: setProtocolProperties, server: EVS1, protocol: http, formsAuthentication: true }
       - at: 3h
       - expect: { resource: HTTP (EVS1), state: Online }
       - *nobodyHasMail

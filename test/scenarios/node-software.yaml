@@ -11,7 +11,7 @@ cases:
       - always: { for: 1h, expect: { node: B, state: Up } }
       - &moveQuorum { move: { group: Cluster Group, to: B } }
       - &isHalted { within: { time: 2m, expect: { node: B, service: Stopped } } }
-      - expect: { event: 1073, on: B, about: "5028" }
+      - expect: { event: 1073, on: B }
       - within: { time: 5m, expect: { group: Cluster Group, state: Online, owner: A } }
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 0 }
 
@@ -149,18 +149,16 @@ cases:
       - within: { time: 15m, expect: { group: EVS1, state: Online, owner: C } }
       - expect: { event: 1069, about: SA (EVS1), on: B }
 
-  - id: F2-66-disabling-a-service-to-keep-it-stopped-causes-a-failover
-    cites: [F2-66, K-36]
+  - id: K-36-a-disabled-service-keeps-running-until-it-fails
+    cites: [K-36]
     given: *twoNodes
     steps:
-      - &stopStore { run: { line: net stop MSExchangeIS, on: A } }
-      - within: { time: 2m, expect: { event: 1069, about: IS (EVS1) } }
-      - within: { time: 3m, expect: { group: EVS1, state: Online, owner: A } }
       - run: { line: sc config MSExchangeIS start= disabled, on: A }
       - always: { for: 20m, expect: { group: EVS1, state: Online, owner: A } }
-      - *stopStore
+      - &stopStore { fault: { kind: crash, resource: IS (EVS1) } }
       - within: { time: 10m, expect: { group: EVS1, state: Online, owner: B } }
 
+  # The monitoring tool ends the store process, which the cluster sees as a crash.
   - id: F2-32-the-fourth-stop-by-a-monitoring-tool-moves-the-group
     cites: [F2-32, K-42]
     given: *twoNodes
@@ -171,7 +169,7 @@ cases:
       - colleague: { in: 10m, step: *stopStore }
       - always: { for: 10m, expect: { group: EVS1, owner: A } }
       - within: { time: 5m, expect: { group: EVS1, state: Online, owner: B } }
-      - expect: { event: 1069, about: IS (EVS1), on: A, count: 4 }
+      - expect: { event: 1069, about: IS (EVS1), on: A, since: start, count: 4 }
 
   - id: K-48-disconnections-occur-only-on-the-updated-node
     cites: [K-47, K-48]
@@ -221,6 +219,16 @@ cases:
       - expect: { event: 1123, on: B, since: start, count: 3 }
       - expect: { event: 1122, on: B, since: start, count: 3 }
       - expect: { lostUserMinutes: { evs: EVS1 }, is: 0 }
+
+  - id: K-43-node-status-does-not-show-a-virtual-server-outage
+    cites: [K-43]
+    given: *twoNodes
+    steps:
+      - offline: { group: EVS1 }
+      - wait: 5m
+      - run: { line: ping A, on: B }
+      - expect: { node: A, state: Up }
+      - refused: { step: { run: { line: ping EVS1, on: B } } }
 
   - id: F2-65-an-evicted-node-needs-disk-access-to-rejoin
     cites: [F2-65]

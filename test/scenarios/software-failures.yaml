@@ -128,10 +128,11 @@ cases:
       - at: 30m
       - expect: { usersWithMail: {}, atMost: 0 }
       - heal: { kind: domainController }
-      # The groups exceeded their failover threshold, so they stay down until someone brings them online.
+      # The Cluster service could not log on at startup, so someone must start it manually.
       - at: 45m
       - expect: { usersWithMail: {}, atMost: 0 }
-      - online: { group: EVS1 }
-      - online: { group: EVS2 }
+      - startService: A
+      - wait: 1m
+      - startService: B
       - at: 3h
       - *allHaveMail

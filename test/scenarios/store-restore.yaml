@@ -220,3 +220,30 @@ cases:
       - wait: 2h
       - *mount
       - *allMail
+
+  - id: D-60-a-dial-tone-database-and-a-restore-affect-only-the-selected-store
+    cites: [D-60, D-35]
+    given:
+      nodes: [A, B]
+      profile: exchange2003
+      seed: 7
+      evs: [{ name: EVS1, owner: A, storageGroups: 2, storeSize: 2GB }]
+    steps:
+      - backUp: { evs: EVS1, kind: normal }
+      - wait: 1h
+      - fault: { kind: storeDamaged, evs: EVS1, storageGroup: Second Storage Group }
+      - wait: 500ms
+      - files:
+          { evs: EVS1, do: move, which: database, storageGroup: Second Storage Group, store: Mailbox Store 2 (EVS1) }
+      - &mountSecond { systemManager: { do: mountStore, server: EVS1, store: Mailbox Store 2 (EVS1) } }
+      - within:
+          { time: 5m, expect: { store: { evs: EVS1, store: Mailbox Store 2 (EVS1) }, mounted: true, mail: none } }
+      - expect: { event: 9523, since: lastFault, count: 1 }
+      - systemManager: { do: dismountStore, server: EVS1, store: Mailbox Store 2 (EVS1) }
+      - systemManager:
+          { do: setStoreProperties, server: EVS1, store: Mailbox Store 2 (EVS1), canBeOverwritten: true }
+      - restore: { evs: EVS1, store: Mailbox Store 2 (EVS1) }
+      - always: { for: 30m, expect: { store: { evs: EVS1 }, mounted: true, mail: all } }
+      - *mountSecond
+      - within: { time: 5m, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+      - expect: { complaint: mailGone, is: false }

@@ -237,6 +237,17 @@ cases:
       - heal: { kind: backEndSsl, evs: EVS1 }
       - *owaReturns
 
+  - id: J-38-forms-based-authentication-on-the-back-end-server-breaks-web-access
+    cites: [J-38, J-37]
+    given: *twoFrontEnds
+    steps:
+      - certificate: A
+      - systemManager: { do: setProtocolProperties, server: EVS1, protocol: http, formsAuthentication: true }
+      - wait: 5m
+      - *nobodyHasOwa
+      - systemManager: { do: setProtocolProperties, server: EVS1, protocol: http, formsAuthentication: false }
+      - *owaReturns
+
   - id: F2-61-stopping-every-host-does-not-admit-a-mismatched-host
     cites: [F2-61, J-25]
     given:

@@ -78,6 +78,12 @@ export const factsRequiringTests: Readonly<Record<string, Fact>> = {
   ...directoryFailures,
   ...volumes,
   ...diskFailures,
+  ...addresses,
+  ...goexchange,
+  ...nlbNetworking,
+  ...otherSoftware,
+  ...networkFailures,
+  ...softwareFailures,
 };
 
 /** The core facts and the background facts, for which tests are optional. */
@@ -91,12 +97,6 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...clusterExe,
   ...clusterAdministrator,
   ...exams,
-  ...addresses,
-  ...goexchange,
-  ...nlbNetworking,
-  ...otherSoftware,
-  ...networkFailures,
-  ...softwareFailures,
   ...sharedDisks,
   ...upgrades,
 };
