@@ -87,7 +87,7 @@ function maskCommands(world: World, isMasked: boolean): readonly Command[] {
     .map(({ node }) => ({
       type: 'setRegistryValue',
       node: world.entities.node[node]?.name ?? node,
-      key: 'HKLM\\SYSTEM\\CurrentControlSet\\Services\\WLBS\\Parameters',
+      key: 'SYSTEM\\CurrentControlSet\\Services\\WLBS\\Parameters',
       name: 'MaskSourceMAC',
       valueType: 'REG_DWORD',
       data: isMasked ? '1' : '0',

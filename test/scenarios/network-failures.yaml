@@ -16,6 +16,7 @@ cases:
       - at: 3h
       - expect: { group: Cluster Group, state: Online }
       - &allHaveMail { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1900, atMost: 2300 }
 
   - id: F2-36-restarting-and-evicting-nodes-only-delay-the-fix
     cites: [F2-36, I-3]
@@ -38,6 +39,7 @@ cases:
       - at: 3h
       - expect: { risk: node }
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 5600, atMost: 6600 }
 
   - id: F2-38-deleting-the-record-restores-access-within-the-ttl
     cites: [F2-38, I-23, I-24]
@@ -61,6 +63,7 @@ cases:
       - at: 45m
       - *allHaveMail
       - at: 3h
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 2800, atMost: 3300 }
 
   - id: F2-38-requiring-dns-registration-fails-the-name
     cites: [F2-38, I-24]
@@ -78,6 +81,7 @@ cases:
       - at: 3h
       - expect: { resource: Name (EVS1), state: Failed }
       - *nobodyHasMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 16700, atMost: 19300 }
 
   - id: F2-40-turning-off-the-old-server-ends-the-outage
     cites: [F2-40, I-39]
@@ -90,6 +94,7 @@ cases:
       - *online
       - at: 3h
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1900, atMost: 2300 }
 
   - id: F2-40-a-new-address-prolongs-the-outage
     cites: [F2-40, I-40, I-15]
@@ -111,6 +116,7 @@ cases:
       - expect: { usersWithMail: { evs: EVS1 }, atMost: 50 }
       - at: 3h
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 4700, atMost: 5500 }
 
   - id: F2-41-a-host-header-in-system-manager-survives-a-failover
     cites: [F2-41, I-46]
@@ -123,6 +129,7 @@ cases:
       - *moveToB
       - at: 3h
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 2000, atMost: 2400 }
 
   - id: F2-41-a-host-header-in-iis-manager-does-not-last
     cites: [F2-41, I-46]
@@ -136,6 +143,7 @@ cases:
       - at: 3h
       - expect: { complaint: noWebSite, about: EVS1 }
       - *nobodyHasMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 15300, atMost: 17700 }
 
   - id: F2-42-clearing-the-ssl-requirement-restores-web-access
     cites: [F2-42, J-36]
@@ -147,6 +155,7 @@ cases:
       - systemManager: { do: setProtocolProperties, server: EVS1, protocol: http, requireSsl: false }
       - at: 3h
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1800, atMost: 2200 }
 
   - id: F2-42-forms-based-authentication-on-the-back-end-server-does-not-help
     cites: [F2-42, J-36, J-38]
@@ -160,6 +169,7 @@ cases:
       - at: 3h
       - expect: { resource: HTTP (EVS1), state: Online }
       - *nobodyHasMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 16700, atMost: 19300 }
 
   - id: F2-57-a-static-arp-entry-restores-outside-access
     cites: [F2-57, J-7]
@@ -174,6 +184,7 @@ cases:
       - router: addStaticArp
       - at: 3h
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1300, atMost: 1700 }
 
   - id: F2-57-switching-to-unicast-invalidates-every-arp-cache
     cites: [F2-57, J-10]
@@ -185,6 +196,7 @@ cases:
       - expect: { usersWithMail: { evs: EVS1, from: subnet }, atMost: 99 }
       - at: 3h
       - expect: { usersWithMail: { evs: EVS1, from: outside }, atMost: 0 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 12600, atMost: 14600 }
 
   - id: F2-58-a-dedicated-vlan-ends-the-flooding
     cites: [F2-58, J-3]
@@ -201,6 +213,22 @@ cases:
       - at: 3h
       - expect: { complaint: slow, is: false }
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, is: 0 }
+
+  - id: F2-58-unmasking-the-mac-address-without-a-hub-cuts-off-a-host
+    cites: [F2-58, J-4]
+    given: *unicast
+    steps:
+      - at: 20m
+      - run:
+          line: &unmask 'reg add HKLM\SYSTEM\CurrentControlSet\Services\WLBS\Parameters /v MaskSourceMAC /t REG_DWORD /d 0 /f'
+          on: H1
+      - run: { line: *unmask, on: H2 }
+      - at: 3h
+      - expect: { nlbHost: H1, state: Converged }
+      - expect: { nlbHost: H2, state: Converged }
+      - expect: { usersWithMail: { evs: EVS1 }, atLeast: 50, atMost: 50 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 7400, atMost: 8600 }
 
   - id: F2-58-multicast-without-igmp-still-floods-and-cuts-off-outside-users
     cites: [F2-58, J-6, J-7]
@@ -212,6 +240,7 @@ cases:
       - expect: { network: public, flooded: true }
       - expect: { complaint: slow }
       - expect: { usersWithMail: { evs: EVS1, from: outside }, atMost: 0 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 11200, atMost: 13000 }
 
   - id: F2-60-stopping-the-affected-host-restores-its-users
     cites: [F2-60, J-27]
@@ -228,6 +257,7 @@ cases:
       - at: 3h
       - expect: { nlbHost: H1, state: Converged }
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 630, atMost: 730 }
 
   - id: F2-60-restarting-every-front-end-server-affects-all-users
     cites: [F2-60, J-27]
@@ -241,3 +271,4 @@ cases:
       - within: { time: 2m, expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }
       - at: 3h
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 890, atMost: 1030 }

@@ -23,6 +23,7 @@ cases:
       - expect: { group: Cluster Group, state: Online, owner: B }
       - expect: { event: 1073, since: start, count: 1 }
       - &allHaveMail { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 300, atMost: 360 }
 
   - id: F2-25-stopping-the-scanner-service-leaves-the-driver-loaded
     cites: [F2-25, K-2]
@@ -41,6 +42,7 @@ cases:
       - expect: { group: Cluster Group, state: Online, owner: A }
       - expect: { event: 1073, since: start, count: 2 }
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 490, atMost: 570 }
 
   - id: F2-26-disabling-offloading-and-restarting-ends-the-disconnections
     cites: [F2-26, K-47]
@@ -58,6 +60,7 @@ cases:
       - at: 3h
       - expect: { complaint: disconnects, is: false }
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 310, atMost: 370 }
 
   - id: F2-26-updating-the-other-node-leaves-no-healthy-node
     cites: [F2-26, K-48]
@@ -72,6 +75,7 @@ cases:
       - at: 3h
       - expect: { group: EVS1, state: Online, owner: B }
       - expect: { complaint: disconnects, about: EVS1 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 480, atMost: 560 }
 
   - id: F2-31-restarting-the-passive-node-first-provides-a-fresh-store-process
     cites: [F2-31]
@@ -87,6 +91,7 @@ cases:
       - at: 3h
       - expect: { complaint: slow, is: false }
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 150, atMost: 180 }
 
   - id: F2-31-moving-to-a-fragmented-node-leaves-stores-dismounted
     cites: [F2-31]
@@ -98,6 +103,7 @@ cases:
       - at: 3h
       - expect: { resource: IS (EVS1), state: Online, owner: B }
       - expect: { usersWithMail: { evs: EVS1 }, atMost: 50 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 7500, atMost: 8700 }
 
   - id: F2-64-ignoring-the-mta-alert-costs-nothing
     cites: [F2-64, L-19]
@@ -115,6 +121,7 @@ cases:
       - at: 3h
       - *allHaveMail
       - expect: { event: 1069, since: start, count: 0 }
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 10, atMost: 30 }
 
   - id: F2-64-restarting-every-node-without-a-global-catalog-stops-exchange
     cites: [F2-64, O-59]
@@ -136,3 +143,4 @@ cases:
       - startService: B
       - at: 3h
       - *allHaveMail
+      - expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 2400, atMost: 2800 }

@@ -238,7 +238,7 @@ cases:
       - *owaReturns
 
   - id: J-38-forms-based-authentication-on-the-back-end-server-breaks-web-access
-    cites: [J-38, J-37]
+    cites: [J-38]
     given: *twoFrontEnds
     steps:
       - certificate: A

@@ -21,6 +21,7 @@ import limits from './facts/limits.json' with { type: 'json' };
 import loadBalancing from './facts/load-balancing.json' with { type: 'json' };
 import networkFailures from './facts/network-failures.json' with { type: 'json' };
 import networks from './facts/networks.json' with { type: 'json' };
+import nlbAdministration from './facts/nlb-administration.json' with { type: 'json' };
 import nlbNetworking from './facts/nlb-networking.json' with { type: 'json' };
 import nodes from './facts/nodes.json' with { type: 'json' };
 import otherEvents from './facts/other-events.json' with { type: 'json' };
@@ -97,6 +98,7 @@ export const allFacts: Readonly<Record<string, Fact>> = {
   ...clusterExe,
   ...clusterAdministrator,
   ...exams,
+  ...nlbAdministration,
   ...sharedDisks,
   ...upgrades,
 };
