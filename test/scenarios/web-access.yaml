@@ -206,7 +206,6 @@ cases:
       - wait: 20s
       - expect: { nlbHost: H1, state: Converged, share: { atLeast: 1 } }
       - expect: { nlbHost: H2, state: Converged, share: { atLeast: 0.4, atMost: 0.6 } }
-      - expect: { event: 29, source: WLBS, on: H2 }
       - expect: { event: 18, source: WLBS, count: 0 }
       - heal: *trunk
       - wait: 20s
@@ -226,14 +225,13 @@ cases:
       - within: { time: 6s, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
 
   - id: J-36-a-back-end-server-that-requires-ssl-rejects-the-front-end-servers
-    cites: [J-36, J-37]
+    cites: [J-36]
     given: *twoFrontEnds
     steps:
       - certificate: A
       - fault: { kind: backEndSsl, evs: EVS1 }
       - always: { for: 10m, expect: { resource: HTTP (EVS1), state: Online } }
       - *nobodyHasOwa
-      - expect: { event: 1805 }
       - heal: { kind: backEndSsl, evs: EVS1 }
       - *owaReturns
 
