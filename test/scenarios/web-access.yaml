@@ -225,13 +225,14 @@ cases:
       - within: { time: 6s, expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
 
   - id: J-36-a-back-end-server-that-requires-ssl-rejects-the-front-end-servers
-    cites: [J-36]
+    cites: [J-36, J-37]
     given: *twoFrontEnds
     steps:
       - certificate: A
       - fault: { kind: backEndSsl, evs: EVS1 }
       - always: { for: 10m, expect: { resource: HTTP (EVS1), state: Online } }
       - *nobodyHasOwa
+      - expect: { event: 1805 }
       - heal: { kind: backEndSsl, evs: EVS1 }
       - *owaReturns
 
