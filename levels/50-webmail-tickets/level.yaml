@@ -180,6 +180,7 @@ causes:
     required: true
     clues:
       - { kind: sslRequired, name: EVS1 }
+      - { kind: event, id: 1805, computer: WEB1 }
       - { kind: command, computer: WEB1, line: telnet EVS1 80, input: GET /exchange, shows: "403" }
   - id: multicast
     for: multicast
