@@ -117,6 +117,7 @@ const referenceIds = {
   'WLBS 23': null,
   'WLBS 24': null,
   'WLBS 28': null,
+  'WLBS 29': null,
   'WLBS 44': null,
   'Exchange Server Setup 1000': null,
   'MSExchangeSetup 1000': null,

@@ -35,10 +35,11 @@ cases:
       - run: { line: nlb drainstop, on: H1 }
       - expect: { event: 44, source: WLBS, on: H1, since: start }
       - within: { time: 2m, expect: { event: 6, source: WLBS, on: H1, since: start, count: 1 } }
-      - expect: { event: 28, source: WLBS, on: H2, about: H2, since: start }
+      - expect: { event: 29, source: WLBS, on: H2, about: H2, since: start }
       - run: { line: nlb start, on: H1 }
       - expect: { event: 5, source: WLBS, on: H1, since: start, count: 1 }
-      - within: { time: 10s, expect: { event: 28, on: H1, about: "H1, H2", since: start } }
+      - within: { time: 10s, expect: { event: 29, on: H1, about: "H1, H2", since: start } }
+      - expect: { event: 28, on: H2, about: "H1, H2", since: start }
       - run: { line: nlb disable 80, on: H2 }
       - expect: { event: 24, source: WLBS, on: H2, since: start, count: 1 }
       - run: { line: nlb enable 80, on: H2 }

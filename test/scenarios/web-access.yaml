@@ -206,6 +206,7 @@ cases:
       - wait: 20s
       - expect: { nlbHost: H1, state: Converged, share: { atLeast: 1 } }
       - expect: { nlbHost: H2, state: Converged, share: { atLeast: 0.4, atMost: 0.6 } }
+      - expect: { event: 29, source: WLBS, on: H2 }
       - expect: { event: 18, source: WLBS, count: 0 }
       - heal: *trunk
       - wait: 20s

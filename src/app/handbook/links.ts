@@ -139,7 +139,7 @@ const eventsByPage: { readonly [Page in PageId]?: readonly WindowsEventSourceAnd
   ],
   balancing: ['WLBS 5', 'WLBS 6'],
   filtering: ['WLBS 23', 'WLBS 24'],
-  convergence: ['WLBS 28'],
+  convergence: ['WLBS 28', 'WLBS 29'],
   'nlb-switches': ['WLBS 18'],
   'front-end': ['WLBS 44', 'W3SVC 1010', 'MSExchangeOMA 1507', 'MSExchangeOMA 1805'],
   'transaction-logs': ['ESE 300', 'ESE 301', 'ESE 302'],

@@ -126,7 +126,11 @@ export function handleNlbTimer(tx: Tx, event: QueuedEvent): void {
     const sides = map.map((a) => map.filter((b) => !areHostsSeparated(tx.world, nlb, a, b)));
     for (const side of map.length === 0 ? [map] : sides.filter(([first], index) => first === map[index])) {
       const members = side.map((node) => tx.get('node', node).name).join(', ');
-      tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: side.length, members });
+      const [first] = nlb.hosts
+        .filter(({ node }) => side.includes(node))
+        .sort((a, b) => a.priority - b.priority);
+      const defaultHost = first === undefined ? '' : tx.get('node', first.node).name;
+      tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: side.length, members, defaultHost });
     }
   }
 }

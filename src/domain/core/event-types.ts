@@ -303,7 +303,7 @@ export interface DomainEventDataByType
   'nlb.portControlled': { node: string; action: string; port: number | 'all' };
   'nlb.converging': { nlb: string };
   /** `members` lists the converged hosts, separated by commas. Older saves do not have it. */
-  'nlb.converged': { nlb: string; hosts: number; members?: string };
+  'nlb.converged': { nlb: string; hosts: number; members?: string; defaultHost?: string };
   /** The host's last connection closed after a drainstop, and the host stopped (B-24). */
   'nlb.drained': { node: string };
   /** GOexchange on the node was licensed for this EVS (GX-43). */

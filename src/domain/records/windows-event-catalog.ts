@@ -351,7 +351,10 @@ const catalog = {
     { eventId: 23, ...wlbs, ...onNode, when: (data) => data.action === 'enable' }, // J-22
     { eventId: 24, ...wlbs, ...onNode, when: (data) => data.action !== 'enable' }, // J-22
   ],
-  'nlb.converged': [{ eventId: 28, ...wlbs, loggedOn: 'members' }], // J-20, without event 29 [SIM]
+  'nlb.converged': [
+    { eventId: 28, ...wlbs, loggedOn: 'members' }, // J-20
+    { eventId: 29, ...wlbs, loggedOn: 'defaultHost' }, // J-20
+  ],
   ...nameAndSoftwareEvents,
 } as const satisfies WindowsEventCatalog;
 

@@ -19,6 +19,7 @@ export type EventLogNodeSelector =
   | 'port'
   | 'storagePort'
   | 'members'
+  | 'defaultHost'
   | 'cluster'
   | 'nlb';
 

@@ -85,7 +85,9 @@ function isLoggedOnNode(
 ): boolean {
   if (loggedOn === 'cluster') return node.clusterMember;
   if (loggedOn === 'nlb') return nlb?.hosts.some((host) => host.node === node.id) === true;
-  if (loggedOn === 'members') return String(data.members).split(', ').includes(node.name);
+  // The default host logs an event of its own (J-20).
+  if (loggedOn === 'members')
+    return data.defaultHost !== node.name && String(data.members).split(', ').includes(node.name);
   return loggedOn === 'port' || loggedOn === 'storagePort'
     ? adapters[loggedOn].has(String(data.port))
     : data[loggedOn] === node.name;

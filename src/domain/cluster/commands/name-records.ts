@@ -31,7 +31,7 @@ const findRecord = (world: World, name: string) =>
 export const deleteDnsRecord: CommandSpec<NameRecordCommand<'deleteDnsRecord'>> = {
   type: 'deleteDnsRecord',
   schema,
-  place: 'DNS ▸ record ▸ Delete',
+  place: 'DNS and WINS ▸ record ▸ Delete',
   prompt: 'dnscmd <server> /recorddelete <zone> <name> A /f',
   query: (world, { node, name }) =>
     runChecks([
@@ -50,7 +50,7 @@ export const deleteDnsRecord: CommandSpec<NameRecordCommand<'deleteDnsRecord'>> 
 export const deleteWinsMapping: CommandSpec<NameRecordCommand<'deleteWinsMapping'>> = {
   type: 'deleteWinsMapping',
   schema,
-  place: 'Command Prompt',
+  place: 'DNS and WINS ▸ static mapping ▸ Delete',
   prompt: 'netsh wins server delete name Name=<name>',
   query: (world, { node, name }) =>
     runChecks([

@@ -15,7 +15,7 @@ export interface ControlVirusScanner {
 export const controlVirusScanner: CommandSpec<ControlVirusScanner> = {
   type: 'controlVirusScanner',
   schema: () => z.strictObject({ node: z.string(), action: z.enum(['start', 'stop', 'uninstall']) }),
-  place: 'Services ▸ Virus Scanner; Add or Remove Programs ▸ Virus Scanner ▸ Remove',
+  place: 'Services ▸ Virus Scanner; Change or Remove Programs ▸ Virus Scanner ▸ Remove',
   prompt: 'net stop VirusScanner',
   query(world, { node, action }) {
     const verdict = runChecks([
@@ -55,7 +55,7 @@ export interface DisableOffloading {
 export const disableOffloading: CommandSpec<DisableOffloading> = {
   type: 'disableOffloading',
   schema: () => z.strictObject({ node: z.string() }),
-  place: 'Command Prompt',
+  place: 'Network Connections ▸ connection ▸ Properties ▸ Configure',
   prompt: 'netsh int ip set chimney disabled',
   query(world, { node }) {
     const verdict = runChecks([() => checkNodeRunning(world, node)]);
