@@ -254,3 +254,14 @@ cases:
       - always: { for: 10m, expect: { group: EVS1, state: Online, owner: A } }
       - fault: { kind: power, node: B }
       - within: { time: 5m, expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }
+
+  - id: K-20-blocked-shares-keep-a-node-out-of-a-majority-node-set
+    cites: [K-20]
+    given: { nodes: [A, B, C], evs: [{ name: EVS1, owner: A }], quorum: mns }
+    steps:
+      - fault: &sharesBlocked { kind: firewall, between: [[A, B], [C]], blocks: [names] }
+      - reboot: C
+      - wait: 20m
+      - expect: { node: C, stateNot: Up }
+      - heal: *sharesBlocked
+      - within: { time: 20m, expect: { node: C, state: Up } }

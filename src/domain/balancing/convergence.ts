@@ -54,10 +54,14 @@ function settleHosts(tx: Tx, nlb: NlbCluster): void {
 function settlePartition(tx: Tx): void {
   const { world } = tx;
   const { nlb } = world;
-  if (nlb === undefined || !tx.changedAround()) return;
-  const isSplit = nlb.map.some((a) => nlb.map.some((b) => areHostsSeparated(world, nlb, a, b)));
+  if (nlb === undefined) return;
+  const areSplit = (hosts: readonly NodeId[]): boolean =>
+    hosts.some((a) => hosts.some((b) => areHostsSeparated(world, nlb, a, b)));
+  const isSplit = world.surroundings.cuts.length > 0 && areSplit(nlb.map);
   if (isSplit === (nlb.isSplit ?? false)) return;
   patchNlb(tx, { isSplit });
+  // A host that joined or left one side has already caused convergence.
+  if (!tx.changedAround()) return;
   if (!isSplit) tx.emit('nlb.partitionEnded', nlb.name, { nlb: nlb.name }, 'warning');
   startConvergence(tx);
 }

@@ -35,6 +35,10 @@ export function scheduleDnsTimer(
   tx.schedule('dns', { type, name }, delayMs, timer);
 }
 
+/** Schedules a name's next attempt to register its record. */
+export const scheduleDnsRenewal = (tx: Tx, { name, address }: DnsRecord): void =>
+  scheduleDnsTimer(tx, 'RENEW', name, address === '' ? MISSING_RECORD_RETRY_MS : DNS_RENEWAL_MS);
+
 /** Returns what clients have cached after a record changes. They do not cache a missing record [SIM]. */
 function cacheAfterChange(
   { address, cached }: DnsRecord,
@@ -55,7 +59,7 @@ export function changeDnsRecord(tx: Tx, record: DnsRecord, address: string): voi
   const isCached = cached !== undefined && cached.minutes > 0;
   storeDnsRecord(tx, { name, address, ...(isCached ? { cached } : {}) });
   if (isCached && cached !== record.cached) scheduleDnsTimer(tx, 'EXPIRE', name, minutes(1));
-  if (address === '') scheduleDnsTimer(tx, 'RENEW', name, MISSING_RECORD_RETRY_MS);
+  if (address === '') scheduleDnsRenewal(tx, { name, address });
 }
 
 /** Expires another minute's share of the cached copies of a record. */

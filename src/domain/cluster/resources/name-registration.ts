@@ -6,10 +6,9 @@ import type { World } from '../../core/world.ts';
 import {
   acceptsDnsUpdates,
   changeDnsRecord,
-  DNS_RENEWAL_MS,
   expireCachedRecords,
   findDnsRecord,
-  scheduleDnsTimer,
+  scheduleDnsRenewal,
   storeDnsRecord,
 } from '../../windows/dns-records.ts';
 import { getActiveNetworkName } from '../network-names.ts';
@@ -83,7 +82,7 @@ export function registerName(tx: Tx, resource: Resource): void {
       changeDnsRecord(tx, record, addresses[0] ?? '');
     return;
   }
-  if (record !== undefined) scheduleDnsTimer(tx, 'RENEW', record.name, DNS_RENEWAL_MS);
+  if (record !== undefined) scheduleDnsRenewal(tx, record);
 }
 
 /** Handles the expiry of cached records, the renewal of a record, and its scavenging (I-15, I-21, I-25). */

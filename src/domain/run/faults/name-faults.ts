@@ -59,8 +59,9 @@ const foreignRecordFault: FaultSpec = {
   latentFailure: 'dnsRecordForeign',
   inject(tx, hit) {
     const [resource, record] = [findResourceByName(tx.world, hit), findRecord(tx.world, hit)];
-    if (resource === undefined || record === undefined || record.address === '') return;
-    storeDnsRecord(tx, { ...record, isForeign: true });
+    if (resource === undefined || record === undefined) return;
+    const address = record.address || (listNameAddresses(tx.world, resource)[0] ?? '');
+    storeDnsRecord(tx, { ...record, address, isForeign: true });
     scheduleDnsTimer(tx, 'SCAVENGE', record.name, SCAVENGING_MS);
     if (resourceState(tx.world, resource.id) === 'Online') registerName(tx, resource);
   },
