@@ -77,6 +77,8 @@ past:
     - { wait: 10m, do: { type: offlineGroup, group: EVS1 } }
     - { wait: 3m, do: { type: setResourceProperties, resource: EVS1 Network Name, parameters: { requireDns: false } } }
     - { do: { type: onlineGroup, group: EVS1 } }
+    - { wait: 22h55m, do: { type: offlineGroup, group: EVS1 } }
+    - { wait: 3m, do: { type: setResourceProperties, resource: EVS1 IP Address, parameters: { address: 10.1.0.41 } } }
   lasts: 24h
 
 objectives:
@@ -90,26 +92,19 @@ colleagues:
   - { id: test, do: { type: moveGroup, group: EVS1, to: "" }, delay: [105m, 105m] }
 
 twists:
-  # The night shift changes the IP address of EVS1 shortly before the level starts.
+  # The night shift has changed the IP address of EVS1, and brings the group online before the level starts.
   - draw: 1
     from:
       - id: cached-address # I-15
-        past:
-          - { wait: 23h21m, do: { type: offlineGroup, group: EVS1 } }
-          - { wait: 3m, do: { type: setResourceProperties, resource: EVS1 IP Address, parameters: { address: 10.1.0.41 } } }
-          - { do: { type: onlineGroup, group: EVS1 } }
+        past: [{ wait: 26m, do: { type: onlineGroup, group: EVS1 } }]
       - id: wrong-record # I-21
         past:
-          - { wait: 22h55m, do: { type: offlineGroup, group: EVS1 } }
-          - { wait: 3m, do: { type: setResourceProperties, resource: EVS1 IP Address, parameters: { address: 10.1.0.41 } } }
           - { do: { type: onlineGroup, group: EVS1 } }
           - { wait: 3m, do: { type: injectFault, fault: staleRecord, target: { kind: resource, resource: EVS1 Network Name } } }
       - id: foreign-record # F2-38
         past:
           - { do: { type: injectFault, fault: foreignRecord, target: { kind: resource, resource: EVS1 Network Name } } }
-          - { wait: 23h21m, do: { type: offlineGroup, group: EVS1 } }
-          - { wait: 3m, do: { type: setResourceProperties, resource: EVS1 IP Address, parameters: { address: 10.1.0.41 } } }
-          - { do: { type: onlineGroup, group: EVS1 } }
+          - { wait: 26m, do: { type: onlineGroup, group: EVS1 } }
 
   # Each variant has two incidents: a warning at about 07:40, and an outage around the failover test.
   - draw: 1
