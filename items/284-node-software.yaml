@@ -216,7 +216,7 @@ items:
       - move: { group: EVS1, to: MBX2 }
       - wait: 20m
       - expect: { group: EVS1, state: Online, owner: MBX1 }
-    exhibit: { kind: clusterLog, node: MBX2, containing: ['1058'], last: 2 }
+    exhibit: { kind: clusterLog, node: MBX2, containing: ["1058"], last: 2 }
     goal:
       - move: { group: EVS1, to: MBX2 }
       - wait: 20m

@@ -124,7 +124,8 @@ cases:
     steps:
       - at: 20m
       - expect: { complaint: noWebSite, about: EVS1 }
-      - systemManager: { do: setProtocolProperties, server: EVS1, protocol: http, hostHeaders: [mail.corp.example] }
+      - systemManager:
+          { do: setProtocolProperties, server: EVS1, protocol: http, hostHeaders: [mail.corp.example] }
       - at: 1h
       - *moveToB
       - at: 3h
@@ -147,7 +148,8 @@ cases:
 
   - id: F2-42-clearing-the-ssl-requirement-restores-web-access
     cites: [F2-42, J-36]
-    given: &frontEnds { nodes: [A, B], evs: *evs, clients: { owa: 1 }, nlb: { hosts: [H1, H2, H3], plug: vlan } }
+    given:
+      &frontEnds { nodes: [A, B], evs: *evs, clients: { owa: 1 }, nlb: { hosts: [H1, H2, H3], plug: vlan } }
     steps:
       - fault: { kind: backEndSsl, evs: EVS1 }
       - at: 20m

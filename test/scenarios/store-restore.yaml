@@ -234,10 +234,19 @@ cases:
       - fault: { kind: storeDamaged, evs: EVS1, storageGroup: Second Storage Group }
       - wait: 500ms
       - files:
-          { evs: EVS1, do: move, which: database, storageGroup: Second Storage Group, store: Mailbox Store 2 (EVS1) }
+          {
+            evs: EVS1,
+            do: move,
+            which: database,
+            storageGroup: Second Storage Group,
+            store: Mailbox Store 2 (EVS1),
+          }
       - &mountSecond { systemManager: { do: mountStore, server: EVS1, store: Mailbox Store 2 (EVS1) } }
       - within:
-          { time: 5m, expect: { store: { evs: EVS1, store: Mailbox Store 2 (EVS1) }, mounted: true, mail: none } }
+          {
+            time: 5m,
+            expect: { store: { evs: EVS1, store: Mailbox Store 2 (EVS1) }, mounted: true, mail: none },
+          }
       - expect: { event: 9523, since: lastFault, count: 1 }
       - systemManager: { do: dismountStore, server: EVS1, store: Mailbox Store 2 (EVS1) }
       - systemManager:

@@ -14,11 +14,17 @@ cases:
       - expect: { usersWithMail: { evs: EVS1, by: outlook }, atLeast: 100 }
       - expect: { resource: HTTP (EVS1), state: Online }
       - expect: { complaint: noWebSite, about: EVS1 }
-      - systemManager: { do: setProtocolProperties, server: EVS1, protocol: http, hostHeaders: [mail.corp.example] }
+      - systemManager:
+          { do: setProtocolProperties, server: EVS1, protocol: http, hostHeaders: [mail.corp.example] }
       - wait: 15m
       - *nobodyHasOwa
       - systemManager:
-          { do: setProtocolProperties, server: EVS1, protocol: http, hostHeaders: [mail.corp.example, EVS1.Corp.Example] }
+          {
+            do: setProtocolProperties,
+            server: EVS1,
+            protocol: http,
+            hostHeaders: [mail.corp.example, EVS1.Corp.Example],
+          }
       - &owaReturns { within: { time: 15m, expect: { usersWithMail: { evs: EVS1, by: owa }, atLeast: 100 } } }
       - expect: { complaint: noWebSite, is: false }
       - fault: { kind: power, node: A }
@@ -47,7 +53,8 @@ cases:
     given: *externalName
     steps:
       - &addHeader
-        systemManager: { do: setProtocolProperties, server: EVS1, protocol: http, hostHeaders: [mail.corp.example] }
+        systemManager:
+          { do: setProtocolProperties, server: EVS1, protocol: http, hostHeaders: [mail.corp.example] }
       - *owaReturns
       - iis: { node: A, hostHeaders: [other.corp.example] }
       - *nobodyHasOwa
