@@ -5,6 +5,7 @@ import {
   listIncidentComponents,
   listInvariantViolations,
   type Medal,
+  rows,
   type World,
 } from '#domain';
 import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns } from '#levels';
@@ -96,6 +97,7 @@ export function* validateLevelIncrementally(
     const addFinding = createReporter(state.faults, seed);
     const { session } = playOnce(level, seed, [], addFinding);
     if (session.report().outcome !== 'lost') addFinding('nothingWins');
+    explainMissingTargets(session, seed, null, state);
     yield { done: ++done, of: total };
   }
   for (const faultyRun of level.blunders)
@@ -192,6 +194,28 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   const { length } = session.level.reference;
   if (run.given < length) addFinding('stepSpare', { given: run.given, length });
   for (const text of listInvariantViolations(world)) addFinding('invariant', { text });
+  explainMissingTargets(session, seed, null, state);
+}
+
+/**
+ * If a run has errors, reports each fault that did not find its target. The finding is listed first, because it
+ * is the likely cause of the others. A missing target alone is not an error, since a run can delete the target.
+ */
+function explainMissingTargets(
+  session: Session,
+  seed: number,
+  faultyRun: string | null,
+  { faults }: ValidationState,
+): void {
+  if (!faults.some((finding) => finding.seed === seed && finding.blunder === faultyRun)) return;
+  for (const { id: faultId, faultKind, target, state, hit } of rows(session.frame().world, 'fault')) {
+    if (state !== 'healed' || hit !== null) continue;
+    const id = faultId.replace(/^fault:/, '');
+    if (faults.some(({ code, params }) => code === 'faultTarget' && params.id === id)) continue;
+    const fields = Object.entries(target).filter(([, value]) => typeof value === 'string');
+    const params = { id, kind: faultKind, target: fields.map((field) => field.join(': ')).join(', ') };
+    faults.unshift({ code: 'faultTarget', params, seed, blunder: faultyRun });
+  }
 }
 
 function validateFaultyRun(
@@ -223,6 +247,7 @@ function validateFaultyRun(
     if (report.objectives.some((objective) => objective.id === id && objective.metAtMs !== null))
       addFinding('met', { objective: id });
   }
+  explainMissingTargets(session, seed, faultyRun.id, state);
 }
 
 /**

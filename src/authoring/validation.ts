@@ -7,6 +7,7 @@ export const validationCodes = [
   'pastRefused',
   'pastTooShort',
   'pastBusy',
+  'faultTarget',
   'notWon',
   'notGold',
   'stepRefused',
