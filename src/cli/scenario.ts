@@ -1,6 +1,8 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { describeReason } from '#content';
 import { isYamlName } from '#files';
+import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import {
@@ -140,11 +142,12 @@ function traceLines({ trace, commandLines }: ScenarioResult): readonly string[] 
     .flatMap(({ lines }) => lines);
 }
 
-function failureLines({ step, wanted, was, atMs, events }: StepFailure): readonly string[] {
+function failureLines({ step, wanted, was, because, atMs, events }: StepFailure): readonly string[] {
   const where = step === 0 ? 'given' : `step ${step}`;
   return [
     `${where} at ${formatTimeSpan(atMs)}: ${JSON.stringify(wanted)}`,
     `actual: ${was}`,
+    ...(because === undefined ? [] : [`reason: ${describeReason(because, translateEnglish)}`]),
     ...(events.length === 0 ? [] : ['recent events:', ...events.map((event) => `  ${eventText(event)}`)]),
   ];
 }

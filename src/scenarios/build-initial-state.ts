@@ -2,6 +2,7 @@ import {
   beginRun,
   createBaseWorld,
   findNetworkByName,
+  type Reason,
   type World,
   withNamedServicesInstalled,
 } from '#domain';
@@ -41,7 +42,7 @@ const HISTORY_DAYS = [0, 1, 2, 4, 8, 16, 32];
  */
 export function buildInitialLab(
   scenario: Pick<TestScenario, 'given' | 'steps'>,
-): Result<ScenarioLab, string> {
+): Result<ScenarioLab, string> & { readonly because?: Reason | undefined } {
   try {
     // Logs accumulate during the history, so it begins only as early as the `longAgo` steps require.
     for (const days of scenario.given.longAgo === undefined ? [0] : HISTORY_DAYS) {
@@ -52,7 +53,7 @@ export function buildInitialLab(
     }
     return err('building the initial cluster took too long');
   } catch (problem) {
-    if (problem instanceof LabBuildError) return err(problem.message);
+    if (problem instanceof LabBuildError) return { ...err(problem.message), because: problem.because };
     throw problem;
   }
 }

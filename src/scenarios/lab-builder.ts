@@ -9,6 +9,7 @@ import {
   listClusterNodes,
   listGroupResources,
   nodeState,
+  type Reason,
   type ResourceTypeName,
   resourceState,
   rows,
@@ -43,7 +44,15 @@ export const servicePassword = account.password;
  * Thrown if the requested cluster cannot be built. The message identifies the rejected command or the
  * timeout.
  */
-export class LabBuildError extends Error {}
+export class LabBuildError extends Error {
+  /** The reason that the engine gave, if it rejected a command. */
+  readonly because: Reason | undefined;
+
+  constructor(message: string, because?: Reason) {
+    super(message);
+    this.because = because;
+  }
+}
 
 /** Builds a lab by submitting commands, advancing time until each one is allowed and has finished. */
 export class LabBuilder {
@@ -223,7 +232,8 @@ export class LabBuilder {
   submitWhenAllowed(command: Command): void {
     simulateUntil(this.stage, this.world.now + hourMs / 2, () => this.stage.query(command).ok);
     const verdict = this.stage.submit(command);
-    if (!verdict.ok) throw new LabBuildError(`${command.type} was rejected: ${formatRejection(verdict)}`);
+    if (!verdict.ok)
+      throw new LabBuildError(`${command.type} was rejected: ${formatRejection(verdict)}`, verdict);
   }
 
   /**

@@ -1,8 +1,9 @@
-import { type DomainEvent, deviceId, deviceOperatingStatus, type ReasonCode, type Verdict } from '#domain';
+import { type DomainEvent, deviceId, deviceOperatingStatus, type Reason, type ReasonCode } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
 import { isFailureExitCode, toWindowsErrorCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';
+import { isAlreadyDone } from './already-done.ts';
 import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildInitialLab } from './build-initial-state.ts';
 import {
@@ -31,6 +32,8 @@ export interface StepFailure {
   readonly wanted: unknown;
   /** A description of the actual result. */
   readonly was: string;
+  /** The reason that the engine gave, if it rejected a command. */
+  readonly because?: Reason;
   /** The time since the start of the scenario. */
   readonly atMs: number;
   /** The last ten events. */
@@ -65,7 +68,14 @@ export function runScenario(
 ): ScenarioResult {
   const { id, cites = [] } = scenario;
   if (!built.ok) {
-    const failure = { step: 0, wanted: scenario.given, was: built.error, atMs: 0, events: [] };
+    const failure = {
+      step: 0,
+      wanted: scenario.given,
+      was: built.error,
+      ...toBecauseField(built.because),
+      atMs: 0,
+      events: [],
+    };
     return { id, cites, failure, trace: [], commandLines: [] };
   }
   const shell = new ScenarioShell(createFormatter);
@@ -82,12 +92,23 @@ export function runScenario(
     return {
       id,
       cites,
-      failure: { step: index + 1, wanted: step, was: actual, atMs: runner.atMs, events },
+      failure: {
+        step: index + 1,
+        wanted: step,
+        was: actual,
+        ...toBecauseField(runner.rejection),
+        atMs: runner.atMs,
+        events,
+      },
       trace,
       commandLines,
     };
   }
   return { id, cites, failure: null, trace: runner.trace(), commandLines };
+}
+
+function toBecauseField(rejection: Reason | undefined): Pick<StepFailure, 'because'> {
+  return rejection === undefined ? {} : { because: { reason: rejection.reason, params: rejection.params } };
 }
 
 /** Returns a function that runs one step in the lab and returns a failure description, or null on success. */
@@ -118,23 +139,9 @@ function matchesCode(reason: ReasonCode, code: string | number | undefined): boo
   return code === undefined || code === reason || Number(code) === toWindowsErrorCode(reason);
 }
 
-/**
- * Whether a rejection only means that there is nothing to do. For example, the fault has already cleared, the
- * new group is already on its owner, or the cable is already unplugged.
- */
-function isAlreadyDone(step: ScenarioStep, verdict: Verdict): boolean {
-  if (verdict.ok) return false;
-  const { reason } = verdict;
-  return (
-    step.heal !== undefined ||
-    reason === 'goexchange.idle' ||
-    (step.uninstall !== undefined && reason === 'goexchange.notInstalled') ||
-    (step.create !== undefined && reason === 'group.sameOwner') ||
-    (step.fault !== undefined && reason === 'port.empty')
-  );
-}
-
 class StepRunner {
+  /** The reason for the latest rejected step, excluding scheduled steps. */
+  rejection: Reason | undefined;
   readonly #lab: ScenarioLab;
   readonly #lostAtStart: ExpectationBaseline['lostAtStart'];
   #lastFault: number;
@@ -259,9 +266,14 @@ class StepRunner {
     for (const command of stepToCommands(step, this.#world, plan)) {
       if (isAlreadyDone(step, stage.query(command))) continue;
       const verdict = stage.submit(command);
-      if (!verdict.ok) return `the step was rejected: ${formatRejection(verdict)}`;
+      if (!verdict.ok) return this.#reject(formatRejection(verdict), verdict);
     }
     return null;
+  }
+
+  #reject(description: string, because: Reason | undefined): string {
+    this.rejection = because;
+    return `the step was rejected: ${description}`;
   }
 
   #runCommandLine(given: NonNullable<ScenarioStep['run']>, isTyped = false) {
@@ -276,7 +288,7 @@ class StepRunner {
       configureLogs(builder, evs);
       return null;
     } catch (problem) {
-      if (problem instanceof LabBuildError) return `the step was rejected: ${problem.message}`;
+      if (problem instanceof LabBuildError) return this.#reject(problem.message, problem.because);
       throw problem;
     }
   }
@@ -298,9 +310,7 @@ class StepRunner {
       if (isAlreadyDone(step, trial.stage.query(command))) continue;
       const verdict = trial.stage.submit(command);
       if (!verdict.ok)
-        return matchesCode(verdict.reason, code)
-          ? null
-          : `the step was rejected: ${formatRejection(verdict)}`;
+        return matchesCode(verdict.reason, code) ? null : this.#reject(formatRejection(verdict), verdict);
     }
     return 'the step was accepted';
   }
@@ -323,6 +333,7 @@ class StepRunner {
   #runDueSteps(): void {
     const isMet = (expected: Expectation) => findMismatch(this.#world, expected, this.#since) === null;
     for (const step of this.#scheduler.takeDue(this.atMs, isMet)) this.#runAction(step);
+    this.rejection = undefined;
   }
 
   #advanceTo(atMs: number): ExpectationCheckResult {

@@ -198,6 +198,30 @@ describe('levels', { timeout: 180_000 }, () => {
       'Step 3 of the reference solution (disconnectCable) was rejected. No cable is connected to power supply 1 of NODE2. (port.empty)',
     );
   });
+
+  it('names a fault whose target was not found, once and before the other errors', async () => {
+    const level = brokenLevel('level.yaml', (text) =>
+      text.replace('target: { kind: ownerOfEvs }', 'target: { kind: ownerOfGroup, group: EVS 1 }'),
+    );
+    const { code, errors } = await sim('levels', level, '--seeds', '1');
+    expect(code, errors).toBe(1);
+    expect(errors.split('\n')[1]).toContain(
+      'The fault power-loss (power) had no effect because its target was not found (kind: ownerOfGroup, group: EVS 1).',
+    );
+    expect(errors.match(/The fault power-loss/g)).toHaveLength(1);
+  });
+});
+
+describe('scenario', () => {
+  it.each([
+    ['step', '{ nodes: [A] }', '{ resume: A }'],
+    ['setup command', '{ nodes: [A], nlb: { hosts: [A] } }', '{ wait: 1s }'],
+  ])('explains why a %s was rejected', async (_, given, step) => {
+    const path = file('rejected.yaml', `cases:\n  - { id: one, given: ${given}, steps: [${step}] }\n`);
+    expect((await sim('scenario', path)).out).toMatch(/was rejected: \w+\.\w+.*\n {2}reason: [A-Z].* .*\./);
+    const [{ failure }] = JSON.parse((await sim('scenario', path, '--json')).out);
+    expect(failure.was).toContain(`was rejected: ${failure.because.reason}`);
+  });
 });
 
 describe('replay', () => {
