@@ -68,6 +68,7 @@ const ClassScreen = lazyWithTexts(
 const InstructorScreen = lazyWithTexts(
   async () => (await import('./instructor/instructor-screen.tsx')).InstructorScreen,
   'class',
+  'sandbox',
 );
 const CertificateScreen = lazyWithTexts(
   async () => (await import('./class/certificate-screen.tsx')).VerifyCertificateScreen,

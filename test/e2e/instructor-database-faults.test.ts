@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import sandboxTexts from '../../src/i18n/locales/en/sandbox.json' with { type: 'json' };
 import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import {
@@ -41,6 +42,10 @@ it('lets the instructor choose a store for a fault, and repair a full log drive'
   await submit('Repair', /users connected.*The disk has enough space/);
 
   await choose('Damaged database');
+  expect(await dialog.locator('optgroup[label="Groups"] option:checked').textContent()).toBe(
+    'Damaged database',
+  );
+  expect(await dialog.locator('select + p').textContent()).toBe(sandboxTexts.effect.storeDamaged);
   expect(await dialog.getByRole('button', { name: 'Repair' }).count()).toBe(0);
   await dialog.getByLabel('Target').selectOption('EVS1 · First Storage Group · Public Folder Store (EVS1)');
   await submit('Inject', /users connected.*Public Folder Store \(EVS1\)\. Dismounted: database damaged/);

@@ -1,6 +1,8 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { openSave } from '#session';
+import germanValues from '../../src/i18n/locales/de/values.json' with { type: 'json' };
+import englishValues from '../../src/i18n/locales/en/values.json' with { type: 'json' };
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
 import {
@@ -41,6 +43,16 @@ describe('the sandbox', () => {
     await injectPowerLoss(page);
   });
   afterEach(() => page.context().close());
+
+  it('translates the fault list and keeps the selection when the language changes', async () => {
+    await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
+    await page
+      .getByLabel('Fault', { exact: true })
+      .selectOption(englishValues.faultKind.hang, { timeout: 10_000 });
+    await switchPageLanguage(page, 'de');
+    const fault = page.getByLabel('Störung', { exact: true });
+    await expect.poll(() => fault.inputValue()).toBe(germanValues.faultKind.hang);
+  });
 
   it('repairs, undoes and rewinds faults', async () => {
     expect(await button(page, /^Repair:/).count()).toBe(1);

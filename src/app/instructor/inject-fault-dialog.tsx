@@ -7,12 +7,30 @@ import { t as anyText } from '#i18n';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
 import { type ResponseSchema, useApiQuery } from '../api/use-api-query.ts';
+import { describeEffect } from '../sandbox/fault-labels.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { faultTargetLabel } from './command-labels.ts';
 import { useInstructorApi } from './instructor-api.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
 const MS_PER_MINUTE = 60_000;
+
+/** The sandbox's target group for each kind of target. A fault is listed under its first kind of target. */
+const groupByTargetKind = {
+  node: 'node',
+  ownerOfEvs: 'node',
+  ownerOfGroup: 'node',
+  port: 'node',
+  network: 'network',
+  device: 'device',
+  disk: 'disk',
+  resource: 'resource',
+  evs: 'group',
+  cluster: 'environment',
+} as const satisfies Record<FaultTarget['kind'], string>;
+
+const formatFaultGroup = (kind: FaultKind): string =>
+  anyText(`sandbox:target.${groupByTargetKind[faultSpecs[kind].hits[0]]}`);
 
 /** Lets the instructor choose a fault, its target and its time, and shows how many desks it applies to. */
 export function InjectFaultDialog(props: {
@@ -59,6 +77,8 @@ export function InjectFaultDialog(props: {
               label={t('inject.kind')}
               value={kinds.indexOf(chosen.fault)}
               options={kinds.map((one) => anyText(`values:faultKind.${one}`))}
+              groups={kinds.map(formatFaultGroup)}
+              description={describeEffect([chosen])}
               onChange={(index) => {
                 setKind(kinds[index] ?? null);
                 setTargetIndex(0);
@@ -107,29 +127,46 @@ function Choice(props: {
   readonly isFirst?: boolean;
   readonly value: number;
   readonly options: readonly string[];
+  /** The heading under which each option is listed. */
+  readonly groups?: readonly string[];
+  /** Explains the selected option. */
+  readonly description?: string;
   readonly onChange: (index: number) => void;
 }) {
   const id = useId();
   const field = useRef<HTMLSelectElement>(null);
-  const { isFirst = false } = props;
+  const { isFirst = false, groups, description } = props;
   useEffect(() => {
     if (isFirst) field.current?.focus();
   }, [isFirst]);
+  const options = props.options.map((text, index) => (
+    <option key={text} value={index}>
+      {text}
+    </option>
+  ));
   return (
     <>
       <label htmlFor={id}>{props.label}</label>
       <select
         id={id}
         ref={field}
+        aria-describedby={description === undefined ? undefined : `${id}-description`}
         value={props.value}
         onChange={(event) => props.onChange(Number(event.target.value))}
       >
-        {props.options.map((text, index) => (
-          <option key={text} value={index}>
-            {text}
-          </option>
-        ))}
+        {groups === undefined
+          ? options
+          : [...new Set(groups)].map((group) => (
+              <optgroup key={group} label={group}>
+                {options.filter((_, index) => groups[index] === group)}
+              </optgroup>
+            ))}
       </select>
+      {description !== undefined && (
+        <p className="class-quiet" id={`${id}-description`}>
+          {description}
+        </p>
+      )}
     </>
   );
 }

@@ -14,7 +14,7 @@ import { describeEffect, formatFault, formatOffer } from './fault-labels.ts';
 import { useFaultScope } from './fault-scope.tsx';
 import { type ActiveFault, findManualRepair, listActiveFaults } from './faults/active-faults.ts';
 import { injectFaults, repairFault } from './faults/fault-commands.ts';
-import { listFaultOffers } from './faults/fault-offers.ts';
+import { type FaultOffer, listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
 
 /** The notices for repairs that leave further work to the user. */
@@ -105,6 +105,12 @@ const listLabeledOffers = (world: World, target: SelectableTarget | undefined) =
     label: formatOffer(world, offer, target?.name ?? ''),
   }));
 
+/** The fault that the user chose. Its label is not stored, because the language can change. */
+interface Choice {
+  readonly target: SelectableTarget | undefined;
+  readonly offer: FaultOffer | undefined;
+}
+
 function InjectForm(props: { readonly session: Session; readonly world: World; readonly isPaused: boolean }) {
   const { t } = useTranslation('sandbox');
   const { session, world } = props;
@@ -113,14 +119,17 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
   const selection = useStore(store);
   const targets = useMemo(() => listSelectableTargets(world), [world]);
   const selected = targets.find((target) => isSameSelection(target.selection, selection));
-  const offers = useMemo(() => listLabeledOffers(world, selected), [world, selected]);
-  const [choice, setChoice] = useState<{ readonly target: string; readonly label: string } | null>(null);
-  const choose = (label: string) => setChoice({ target: keyOf(selected), label });
+  // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes with the language of the labels
+  const offers = useMemo(() => listLabeledOffers(world, selected), [world, selected, t]);
+  const [choice, setChoice] = useState<Choice | null>(null);
+  const choose = (label: string) =>
+    setChoice({ target: selected, offer: offers.find((one) => one.label === label)?.offer });
+  const chosenLabel = choice?.offer && formatOffer(world, choice.offer, choice.target?.name ?? '');
   // An injected fault leaves the list. Do not substitute the next one, which a double-click would inject.
-  const hasChosen = choice?.target === keyOf(selected);
+  const hasChosen = choice !== null && keyOf(choice.target) === keyOf(selected);
   // Nothing is preselected until a target is, because the design's suggestion can name any target.
   const fallback = hasChosen || selected === undefined ? undefined : offers[0];
-  const chosen = offers.find(({ label }) => label === choice?.label) ?? fallback;
+  const chosen = offers.find(({ label }) => label === chosenLabel) ?? fallback;
   const { offer, scopeField } = useFaultScope(world, chosen?.offer);
   const inject = (event: FormEvent) => {
     event.preventDefault();
