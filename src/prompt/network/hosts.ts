@@ -17,12 +17,12 @@ import {
   nicReachesDomainController,
   nicsOf,
   nicsReachEachOther,
+  nlbMacAddress,
   resolvesClusterAddress,
   rows,
   segmentHasUplink,
   type World,
 } from '#domain';
-import { nlbMacAddress } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { addressOnClientNetwork, clusterAddressesOn, isInSubnet } from './addresses.ts';
 

@@ -13,12 +13,12 @@ import {
   nicsOf,
   nlbHostActions,
   nlbHostStatus,
+  nlbMacAddress,
   nlbPortActions,
   revealsMacAddress,
   validateCommand,
   type World,
 } from '#domain';
-import { nlbMacAddress } from '#domain/selectors';
 import { isDottedQuad } from '../network/addresses.ts';
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import {
