@@ -147,7 +147,7 @@ causes:
     for: cached-address
     role: root
     kind: dnsRecord
-    components: [dns-service, EVS1 Network Name, EVS1, DC1]
+    components: [EVS1 Network Name, dns-service, EVS1, DC1]
     fixed: [{ kind: noComplaints, evs: EVS1 }]
     clues:
       - { kind: event, id: 1201 }
@@ -155,7 +155,7 @@ causes:
     for: wrong-record
     role: root
     kind: dnsRecord
-    components: [dns-service, EVS1 Network Name, EVS1, DC1]
+    components: [EVS1 Network Name, dns-service, EVS1, DC1]
     fixed: [{ kind: noComplaints, evs: EVS1 }]
     required: true
     clues:
@@ -164,7 +164,8 @@ causes:
     for: foreign-record
     role: root
     kind: dnsRegistration
-    components: [dns-service, EVS1 Network Name, EVS1, DC1]
+    otherKinds: [dnsRecord, accountRights]
+    components: [EVS1 Network Name, dns-service, EVS1, DC1]
     fixed: [{ kind: noComplaints, evs: EVS1 }]
     required: true
     clues:
@@ -174,12 +175,13 @@ causes:
     for: alarm-and-old-server
     role: noise
     kind: falseAlarm
-    components: [NODE1, NODE2, Exchange Message Transfer Agent Instance - (EVS1)]
+    components: [Exchange Message Transfer Agent Instance - (EVS1), NODE1, NODE2]
     fault: false-alarm
   - id: old-server
     for: alarm-and-old-server
     role: root
     kind: duplicateAddress
+    otherKinds: [duplicateName]
     components: [EVS1 IP Address, EVS1 Network Name, EVS1, Public]
     fault: old-server
     fixed: [{ kind: faultMended, fault: old-server }]
@@ -212,7 +214,7 @@ causes:
     for: firewall-and-mask
     role: root
     kind: firewall
-    components: [NODE1, NODE2, Public, Private]
+    components: [NODE2, NODE1, Public, Private]
     fault: firewall
     fixed: [{ kind: faultMended, fault: firewall }, { kind: nodeReady, node: NODE2 }]
     required: true
@@ -255,6 +257,7 @@ causes:
     for: offloading-and-object
     role: root
     kind: offloading
+    otherKinds: [adapterSettings]
     fault: offloading
     fixed: [{ kind: faultMended, fault: offloading }, { kind: noComplaints, evs: EVS1 }]
     required: true

@@ -128,8 +128,8 @@ causes:
         Ermitteln Sie mit ping 10.1.0.41 und nbtstat -A 10.1.0.41, welcher Computer antwortet, solange die
         IP-Adressressource nicht online ist.
       - >-
-        Führen Sie shutdown /s /m \\10.1.0.41 aus oder lassen Sie den alten Server von einem Techniker
-        ausschalten.
+        Führen Sie shutdown /s /m \\10.1.0.41 aus oder melden Sie einem Techniker die doppelte
+        IP-Adresse.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.
@@ -223,8 +223,8 @@ causes:
     question: Stellt das Array den Datenträger noch bereit, und sind die Daten noch vorhanden?
   offloading:
     summary: >-
-      Windows Service Pack 2 aktivierte auf {hit:offloading|dem aktiven Knoten} die TCP-Abladung, und der
-      veraltete Netzwerktreiber trennte Outlook-Verbindungen.
+      Windows Service Pack 2 hatte auf {hit:offloading|dem aktiven Knoten} die TCP-Abladung aktiviert. Unter
+      der morgendlichen Last trennte der veraltete Netzwerktreiber Outlook-Verbindungen.
     fix:
       - Verschieben Sie EVS1 auf den Knoten ohne Service Pack 2.
       - >-

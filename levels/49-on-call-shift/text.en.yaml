@@ -111,13 +111,13 @@ causes:
     question: Should this service be running on that node now, and could it start there after a failover?
   old-server:
     summary: >-
-      A retired mail server was turned on with the name and IP address of EVS1. Once offline, the group could
-      not come online on either node.
+      A retired mail server was turned on with the name and IP address of EVS1. After the group next went
+      offline, neither node could bring it back online.
     fix:
       - >-
         While the IP Address resource is not online, run ping 10.1.0.41 and nbtstat -A 10.1.0.41 to identify
         the computer that responds.
-      - Run shutdown /s /m \\10.1.0.41, or call a technician to turn off the old server.
+      - Run shutdown /s /m \\10.1.0.41, or report the duplicate IP address to a technician.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       The cluster checks for conflicts only when an address or name comes online. Disconnect a retired server
@@ -135,8 +135,8 @@ causes:
     question: Should this service be running on that node now, and could it start there after a failover?
   static-wins:
     summary: >-
-      Someone added a static WINS mapping for EVS1. Once offline, the network name could not come online on
-      either node.
+      Someone added a static WINS mapping for EVS1. After the network name next went offline, neither node
+      could bring it back online.
     fix:
       - In the DNS and WINS console, select “Static Mappings”, and delete the mapping for EVS1.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
@@ -195,8 +195,8 @@ causes:
     question: Does the array still provide the disk, and is the data still on it?
   offloading:
     summary: >-
-      Windows Service Pack 2 enabled TCP offloading on {hit:offloading|the active node}, and the outdated
-      network driver dropped Outlook connections.
+      Windows Service Pack 2 had been installed on {hit:offloading|the active node} and had enabled TCP
+      offloading. Under the morning load, the outdated network driver dropped Outlook connections.
     fix:
       - Move EVS1 to the node that does not have Service Pack 2.
       - On the updated node, run netsh int ip set chimney disabled, and then restart that node.
@@ -206,8 +206,8 @@ causes:
     question: What differs between the two nodes, and since when?
   object:
     summary: >-
-      A cleanup script deleted the EVS1 computer object. Once offline, the network name could not come online
-      on either node.
+      A cleanup script deleted the EVS1 computer object. After the network name next went offline, neither
+      node could bring it back online.
     fix:
       - Run adrestore -r EVS1, and confirm that you want to restore the object.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
@@ -227,8 +227,8 @@ causes:
     question: Do the logs point to the nodes or to something that both nodes share?
   dns-server:
     summary: >-
-      The DNS server stopped answering queries. Once stopped, the System Attendant could not find a domain
-      controller and failed on both nodes.
+      The DNS server stopped answering queries. At its next start, the System Attendant could not find a
+      domain controller and failed on both nodes.
     fix:
       - >-
         Run nslookup EVS1 to confirm that DNS does not respond. Then call a technician and report the DNS

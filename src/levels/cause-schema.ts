@@ -29,6 +29,11 @@ export const causeSchema = z.strictObject({
   for: slugSchema.optional().describe('Limits this entry to runs that include the specified variant.'),
   role: z.enum(causeRoles).describe('The part that the cause plays. A correct report names a root cause.'),
   kind: z.enum(causeKinds).describe("The cause as it appears in the incident report's list."),
+  otherKinds: z
+    .array(z.enum(causeKinds))
+    .max(5)
+    .optional()
+    .describe("Other entries in the incident report's list that also describe the cause correctly."),
   components: z
     .array(objectName)
     .max(10)

@@ -30,6 +30,7 @@ export function compileCauses(level: LevelFile, errors: LevelErrorCollector): Pi
       ...(cause.for === undefined ? {} : { for: cause.for }),
       role,
       kind,
+      ...(cause.otherKinds === undefined ? {} : { otherKinds: cause.otherKinds }),
       components,
       ...(fault === undefined ? {} : { fault: `fault:${fault}` as const }),
       fixed,

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Command, lostUserMs } from '#domain';
 import { compareSolutionToAlternatives, findClosestMistake, runScript, type Session } from '#session';
+import { gradeDiagnosis } from '../../src/domain/run/incident/diagnosis.ts';
 import { startVariant } from '../support/level-variants.ts';
 
 const LEVEL = '49-on-call-shift';
@@ -42,6 +43,18 @@ describe('level 49', () => {
     expect(lostUserMs(session.frame().world)).toBeGreaterThan(
       lostUserMs(play('offloading-and-object').frame().world),
     );
+  });
+
+  it.each([
+    ['foreign-record', 'EVS1 Network Name', 'dnsRecord', 'correct'],
+    ['foreign-record', 'EVS1 Network Name', 'dnsRegistration', 'correct'],
+    ['wrong-record', 'EVS1 Network Name', 'dnsRecord', 'correct'],
+    ['wrong-record', 'EVS1 Network Name', 'dnsRegistration', 'partial'],
+  ] as const)('grades a report for %s that names %s and %s as %s', (variant, component, cause, grade) => {
+    const { world } = startVariant(LEVEL, variant, 'memory-and-dns').frame();
+    const incident = world.goal.incident && { ...world.goal.incident, diagnosis: { component, cause } };
+    if (incident === undefined) throw new Error('Level 49 has no incident.');
+    expect(gradeDiagnosis({ ...world, goal: { ...world.goal, incident } })?.grade).toBe(grade);
   });
 
   it('lists a common mistake for each of the three incidents', () => {

@@ -4,7 +4,7 @@ import { minutes, ms, type SimTime } from '#kernel';
 /** The time that users wait before they tell the help desk that a problem has started or ended. */
 const REPORT_DELAY = minutes(3);
 
-type ComplaintEvent = Extract<DomainEvent, { readonly type: 'users.complain' | 'users.complaintEnded' }>;
+type ComplaintEvent = Extract<DomainEvent, { readonly type: `users.complain${string}` }>;
 
 /** The text key of a help desk report, under `room:pager.complaint`. */
 export type ComplaintTextKey = 'slow' | 'disconnects' | 'serverNotFound' | 'noWebSite' | 'slowEnded';
@@ -17,7 +17,7 @@ interface ComplaintReport {
 }
 
 const isComplaintEvent = (event: DomainEvent): event is ComplaintEvent =>
-  event.type === 'users.complain' || event.type === 'users.complaintEnded';
+  event.type.startsWith('users.complain');
 
 const isInOutage = (events: readonly DomainEvent[], evs: string, time: SimTime): boolean =>
   events.findLast(
@@ -44,7 +44,7 @@ export function listComplaintReports(
       ({ data }, other) => other > index && data.evs === evs && data.complaint === complaint,
     );
     if (at > now || (next !== undefined && next.at <= at)) continue;
-    const hasEnded = event.type === 'users.complaintEnded';
+    const hasEnded = event.type !== 'users.complain';
     if (hasEnded && (complaint !== 'slow' || !slowServers.delete(evs) || isInOutage(events, evs, at)))
       continue;
     const text = hasEnded ? 'slowEnded' : (complaint as ComplaintTextKey);

@@ -102,4 +102,8 @@ type RepairableFaultKind =
   | 'passwordChanged'
   | 'logDriveFull'
   | 'tapeDrive'
-  | 'quorumFull';
+  | 'quorumFull'
+  | 'cacheBattery'
+  | 'dnsServer'
+  | 'staticWins'
+  | 'firewall';

@@ -32,4 +32,6 @@ export interface NameAndSoftwareEventDataByType {
   'router.arpCleared': { address: string };
   'users.complain': { evs: string; complaint: string };
   'users.complaintEnded': { evs: string; complaint: string };
+  /** Users no longer notice the problem, but only because their server is down. */
+  'users.complaintMasked': { evs: string; complaint: string };
 }

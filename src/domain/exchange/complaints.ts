@@ -31,7 +31,9 @@ export function settleComplaints(tx: Tx): void {
     tx.put('evs', evs.id, complaints.length === 0 ? row : { ...row, complaints });
     for (const complaint of complaints.filter((one) => !before.includes(one)))
       tx.emit('users.complain', evs.id, { evs: evs.name, complaint }, 'warning');
+    const end =
+      mailServiceState(tx.world, evs.id) === 'up' ? 'users.complaintEnded' : 'users.complaintMasked';
     for (const complaint of before.filter((one) => !complaints.includes(one)))
-      tx.emit('users.complaintEnded', evs.id, { evs: evs.name, complaint }, 'debug');
+      tx.emit(end, evs.id, { evs: evs.name, complaint }, 'debug');
   }
 }

@@ -134,6 +134,14 @@ describe('the cluster view', () => {
     expect(modelAfter(inject(fault, target))).toEqual(modelAfter());
   });
 
+  it('does not log a complaint as ended when the server goes down', () => {
+    const { events } = play(inject('switchFlooding', cluster), 5, offline, 5);
+    expect(events.map(({ type }) => type).filter((type) => type.startsWith('users.complain'))).toEqual([
+      'users.complain',
+      'users.complaintMasked',
+    ]);
+  });
+
   it('shows that users complain, but not why', () => {
     const model = modelAfter(inject('switchFlooding', cluster));
     expect(model.users).toMatchObject({ affected: 0, hasComplaints: true });

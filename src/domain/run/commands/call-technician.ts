@@ -52,10 +52,14 @@ export const callTechnician: CommandSpec<CallTechnician> = {
   },
 };
 
-/** Ends a technician's visit and repairs the reported fault if it exists. */
+/** Ends a technician's visit and repairs the reported fault, and any fault with the same symptom. */
 export function finishTechnicianVisit(tx: Tx, event: QueuedEvent): void {
   const { faultKind, hit } = event as VisitEvent;
-  const isFound = faultTargetNeedsRepair(tx.world, faultKind, hit);
+  const found = (Object.keys(faultSpecs) as FaultKind[]).flatMap((kind) => {
+    const target = kind === faultKind ? hit : faultSpecs[kind].findByReport?.(tx.world, faultKind, hit);
+    return target !== undefined && faultTargetNeedsRepair(tx.world, kind, target) ? [{ kind, target }] : [];
+  });
+  const isFound = found.length > 0;
   tx.emit(isFound ? 'technician.mended' : 'technician.foundNothing', hit, { faultKind, hit });
-  if (isFound) repairFault(tx, faultKind, hit);
+  for (const { kind, target } of found) repairFault(tx, kind, target);
 }

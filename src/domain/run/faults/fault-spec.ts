@@ -43,6 +43,11 @@ export interface FaultSpec {
    * The duration of a technician's visit in ms. Absent if a technician cannot be called for this fault [SIM].
    */
   readonly visitMs?: number;
+  /**
+   * For a fault that is reported as another fault with the same symptom. Returns this fault's target if it
+   * explains the report. Such a fault has no call option of its own, because that would reveal the cause.
+   */
+  readonly findByReport?: (world: World, reported: FaultKind, hit: string) => string | undefined;
 }
 
 /** The specs of related faults, keyed by kind. */

@@ -117,6 +117,14 @@ const oldServerFault: FaultSpec = {
   hits: ['evs'],
   targets: 'virtualServers',
   latentFailure: 'duplicateAddress',
+  findByReport(world, reported, hit) {
+    const parameters = findResourceByName(world, hit)?.parameters;
+    return world.surroundings.oldServers?.find(
+      ({ name, address }) =>
+        (reported === 'duplicateAddress' && address === parameters?.address) ||
+        (reported === 'duplicateName' && sameName(name, parameters?.networkName ?? '')),
+    )?.name;
+  },
   inject(tx, name) {
     const resource = findNameResource(tx.world, name);
     const [address] = resource === undefined ? [] : listNameAddresses(tx.world, resource);

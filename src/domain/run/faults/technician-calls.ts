@@ -10,7 +10,8 @@ import { type FaultOnTarget, listInjectableFaults } from './possible-faults.ts';
 export function listTechnicianCallOptions(world: World): readonly FaultOnTarget[] {
   if (listClusterNodes(world).length === 0) return [];
   return listInjectableFaults(world).filter(({ fault, target }) => {
-    if (faultSpecs[fault].visitMs === undefined) return false;
+    const { visitMs, findByReport } = faultSpecs[fault];
+    if (visitMs === undefined || findByReport !== undefined) return false;
     return (
       target.kind !== 'port' ||
       world.entities.port[target.port as `${string}/${string}`]?.portKind !== 'inlet'

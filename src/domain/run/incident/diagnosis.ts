@@ -71,7 +71,7 @@ export function gradeDiagnosis({ goal: { incident } }: World): GradedDiagnosis |
     .map((cause) => ({
       role: cause.role,
       isComponentCorrect: listCauseComponents(cause).includes(diagnosis.component),
-      isCauseCorrect: cause.kind === diagnosis.cause,
+      isCauseCorrect: [cause.kind, ...(cause.otherKinds ?? [])].includes(diagnosis.cause),
     }));
   const exact = matches.filter((one) => one.isComponentCorrect && one.isCauseCorrect).map(({ role }) => role);
   const namedRole = causeRoles.find((role) => exact.includes(role));

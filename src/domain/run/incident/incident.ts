@@ -97,6 +97,8 @@ export interface CauseSetup {
   readonly for?: string;
   readonly role: CauseRole;
   readonly kind: CauseKind;
+  /** Other kinds that a correct report can name. */
+  readonly otherKinds?: readonly CauseKind[];
   /** The components that a correct report can name. If empty, the target of `fault` is the component. */
   readonly components: readonly string[];
   /** The fault or colleague action that creates the cause. If absent, the cause exists from the start. */

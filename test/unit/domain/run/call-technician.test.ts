@@ -5,6 +5,9 @@ import { countAllAffectedUsers, findResourceByName, listTechnicianCallOptions } 
 import { translateEnglish } from '#i18n/english';
 import { minutes, seconds } from '#kernel';
 import { createSession, type Session } from '#session';
+import { faultSpecs } from '../../../../src/domain/run/faults/fault-specs.ts';
+import de from '../../../../src/i18n/locales/de/room.json' with { type: 'json' };
+import en from '../../../../src/i18n/locales/en/room.json' with { type: 'json' };
 import { getBuiltInLevel } from '../../../levels/support.ts';
 
 const startSession = () => createSession({ level: getBuiltInLevel('06-somebody-elses-cluster'), seed: 1 });
@@ -95,6 +98,30 @@ describe('a technician', () => {
     session.submit({ type: 'injectFault', fault: 'duplicateAddress', target: address }, 'instructor');
     session.advanceTo(seconds(1));
     expect(listTechnicianCallOptions(session.frame().world)).toEqual(before);
-    expect(new Set(before.map(({ fault }) => fault)).size).toBe(17);
+    expect(new Set(before.map(({ fault }) => fault)).size).toBe(16);
+  });
+
+  it.each([
+    ['en', en],
+    ['de', de],
+  ])('has a label in %s for exactly the faults that can be reported', (_, room) => {
+    const reportable = Object.entries(faultSpecs).flatMap(([kind, { visitMs, findByReport }]) =>
+      visitMs !== undefined && findByReport === undefined ? [kind] : [],
+    );
+    expect(Object.keys(room.call.kind).toSorted()).toEqual(reportable.toSorted());
+  });
+
+  it.each([
+    ['duplicateAddress', 'EVS1 IP Address', 'mended', 0],
+    ['duplicateName', 'EVS1 Network Name', 'mended', 0],
+    ['duplicateAddress', 'Cluster IP Address', 'foundNothing', 1],
+  ] as const)('looks for a retired server when %s is reported for %s', (fault, resource, result, left) => {
+    const session = startSession();
+    const target = { kind: 'evs', evs: 'EVS1' } as const;
+    session.submit({ type: 'injectFault', fault: 'oldServer', target }, 'instructor');
+    session.submit({ type: 'callTechnician', fault, target: { kind: 'resource', resource } });
+    session.advanceTo(minutes(11));
+    expect(technicianEvents(session)).toEqual(['technician.called 0', `technician.${result} 10`]);
+    expect(session.frame().world.surroundings.oldServers).toHaveLength(left);
   });
 });
