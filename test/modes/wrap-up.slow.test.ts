@@ -4,7 +4,7 @@ import { simVersion } from '#domain';
 import { isWrappingUp, WRAP_UP_MS } from '#domain/selectors';
 import { ms } from '#kernel';
 import { openAnySave } from '#released';
-import { type Session, sessionToRecordedRun } from '#session';
+import { fullLog, type Session, sessionToRecordedRun } from '#session';
 import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
 import { replayExamLab } from '../../src/server/verifier/replay-exam-lab.ts';
 import { RunVerifier } from '../../src/server/verifier/run-verifier.ts';
@@ -38,7 +38,9 @@ describe.each(caseIds)('the wrap-up of %s', (id) => {
   });
 
   it('is not skipped by a desk that catches up with a shared clock', () => {
-    const session = open.fork(ms(wrapUpFrom - 1));
+    // If a command begins the wrap-up, the desk must already have submitted it.
+    const lastCommandAt = fullLog(open).at(-1)?.at ?? 0;
+    const session = open.fork(ms(Math.max(wrapUpFrom - 1, lastCommandAt)));
     const { setClassSpeed } = createPacedDesk(session, true);
     setClassSpeed(60, 3_600_000);
     vi.advanceTimersByTime(200);
