@@ -44,7 +44,9 @@ describe.each(caseIds)('the wrap-up of %s', (id) => {
     const { setClassSpeed } = createPacedDesk(session, true);
     setClassSpeed(60, 3_600_000);
     vi.advanceTimersByTime(200);
-    expect([isWrappingUp(session.frame().world), session.frame().world.now]).toEqual([true, wrapUpFrom]);
+    // A wrap-up that has already begun runs in real time.
+    const expectedAt = lastCommandAt === wrapUpFrom ? wrapUpFrom + 200 : wrapUpFrom;
+    expect([isWrappingUp(session.frame().world), session.frame().world.now]).toEqual([true, expectedAt]);
   });
 
   it('ends with a verified medal in a class and in an exam if the incident is never closed', async () => {
