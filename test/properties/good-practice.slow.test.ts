@@ -31,6 +31,7 @@ const excludedLevels = [
   '47-failover-test',
   '48-shared-disk',
   '49-on-call-shift',
+  '50-webmail-tickets',
 ];
 /**
  * Levels whose objectives or later solution steps depend on group placement. Drills must move groups back.
