@@ -27,11 +27,11 @@ const ROOM =
 
 /** The rest of the game, which loads while the racks are drawn. */
 const PANELS =
-  /src[\\/](?:kernel|domain|session|content|cluster-view|rack[\\/]model|app[\\/](?:game|pager|rack-room|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/].*json-schema)))[\\/]/;
+  /src[\\/](?:kernel|domain|session|content|cluster-view|rack[\\/]model|app[\\/](?:game|pager|rack-room|play))[\\/]|node_modules[\\/](?:xstate|zod[\\/]v4[\\/](?:mini|locales|core(?![\\/](?:.*json-schema|memoizer))))[\\/]/;
 
 /** Modules in those folders that a running level never calls: file import, fault lists, analysis and grading. */
 const NOT_IN_GAME =
-  /src[\\/](?:app[\\/]game[\\/](?:import-file|read-import)|session[\\/](?:fault-scopes|locate-clues|task-state|grade-task|compare-approaches))\.ts/;
+  /src[\\/](?:app[\\/]game[\\/](?:import-file|read-import)|session[\\/](?:fault-scopes|locate-clues|task-state|grade-task|compare-approaches|counterfactual[\\/][\w-]+))\.ts/;
 
 /** The dialogs and the wiring list, which load when the trainee first opens one. */
 const DIALOGS = /src[\\/]app[\\/]play[\\/](?:parts[\\/]|wiring[\\/]|dialogs\.ts|(?:help|briefing)-dialog\.)/;
