@@ -124,7 +124,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   growArrayDisk: ({ disk }) => String(disk),
   replaceArrayDisk: ({ disk }) => String(disk),
   extendVolume: ({ node, disk }) => `${node}, ${disk}`,
-  writeDiskSignature: ({ disk, signature }) => `${disk}, ${signature}`,
+  writeDiskSignature: ({ node, disk, signature }) => `${node}, ${disk} → ${signature}`,
   setLocalDriveLetter: ({ node }) => node,
   replaceDiskResource: ({ resource, by }) => `${resource}, ${by}`,
   stopVolumeCheck: ({ node }) => node,

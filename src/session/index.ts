@@ -11,7 +11,11 @@ export {
 } from './counterfactual/compute-counterfactuals.ts';
 export type * from './counterfactual/counterfactual-types.ts';
 export { listMailLossCauses, listRequiredDismounts } from './counterfactual/database-actions.ts';
-export { findMistakes, findMistakesStepwise } from './counterfactual/find-mistakes.ts';
+export {
+  explainsExcessDowntime,
+  findMistakes,
+  findMistakesStepwise,
+} from './counterfactual/find-mistakes.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
 export {
   findFutileMove,

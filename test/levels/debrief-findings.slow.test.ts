@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { getConditionProgress } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { minutes, ms } from '#kernel';
 import {
+  explainsExcessDowntime,
   findClosestMistake,
   findFutileMove,
   findManualRecoveries,
+  findMistakes,
   findVersionMismatch,
   runScript,
   type Session,
@@ -75,10 +78,46 @@ describe.each(['deleted', 'disabled', 'audit-right'])('the %s variant of level 4
     expect(manual.map(({ command }) => command.type)).toEqual(['moveGroup']);
   });
 
+  it('does not report the moves of a node restart as moves by the trainee', () => {
+    const session = startVariant(FAILOVER_TEST, variant);
+    session.advanceTo(ms(minutes(5)));
+    const { node, group } = session.frame().world.entities;
+    const owner = Object.values(group).find(({ name }) => name === 'EVS1')?.owner;
+    const name = Object.values(node).find(({ id }) => id === owner)?.name ?? '';
+    expect(session.submit({ type: 'restartComputer', node: name })).toMatchObject({ ok: true });
+    session.advanceTo(ms(minutes(30)));
+    expect(findFutileMove(session.frame().world)).toBeUndefined();
+  });
+
   it('is resolved only after the whole group is online', () => {
     const { world } = play(FAILOVER_TEST, variant).frame();
     const online = world.events.findLast(({ type }) => type === 'group.online');
     expect(world.goal.incident?.wrapUpFrom).toBe(online?.at);
     expect(findFutileMove(world)).toBeUndefined();
   });
+});
+
+it('blames a reset during chkdsk, although its failover also met the test objective (H-10)', () => {
+  const session = startVariant('48-shared-disk', 'dirty');
+  const { reference, setup } = session.level;
+  session.advanceTo(ms(minutes(7)));
+  session.submit({ type: 'holdPowerButton', device: 'NODE1' });
+  session.advanceTo(ms(minutes(8)));
+  session.submit({ type: 'pressPowerButton', device: 'NODE1' });
+  for (const { command } of reference) if (command.type !== 'moveGroup') session.submit(command);
+  runScript(session, [], setup.deadlineMs);
+  expect(session.report().outcome).toBe('won');
+  const [mistake, ...others] = findMistakes(session);
+  expect(mistake).toMatchObject({ command: { type: 'holdPowerButton' }, together: [{ at: minutes(8) }] });
+  expect(others).toEqual([]);
+  expect(explainsExcessDowntime(mistake, session.report())).toBe(true);
+  expect(explainsExcessDowntime(undefined, session.report())).toBe(false);
+});
+
+it('counts no progress for a group that is online on the wrong node', () => {
+  const { world } = play('48-shared-disk', 'signature').frame();
+  const progressOn = (node: string) =>
+    getConditionProgress(world, { kind: 'groupOnline', group: 'EVS1', on: [node] });
+  expect(progressOn('NODE1').done).toBe(0);
+  expect(progressOn('NODE2').done).toBeGreaterThan(1);
 });

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import { findClosestMistake, runScript, type Session } from '#session';
+import { listFaultsDueForTicket } from '../../src/app/pager/tickets.ts';
 import { startVariant } from '../support/level-variants.ts';
 
 const LEVEL = '50-webmail-tickets';
@@ -69,6 +70,18 @@ describe('level 50', () => {
   it('awards gold for restarting IIS on the unresponsive host (J-27)', () => {
     const session = play('web-hangs', [{ type: 'restartIis', node: 'WEB2' }]);
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  });
+
+  it.each([
+    [30_000, 0],
+    [90_000, 1],
+  ])('after a repair at %i ms, sends %i tickets', (at, count) => {
+    const session = startVariant(LEVEL, 'web-hangs');
+    session.advanceTo(ms(at));
+    session.submit({ type: 'restartIis', node: 'WEB2' });
+    session.advanceTo(ms(minutes(3)));
+    const { events, now } = session.frame().world;
+    expect(listFaultsDueForTicket(events, now)).toHaveLength(count);
   });
 
   it('does not accept stopping the unresponsive host as a repair (J-27)', () => {

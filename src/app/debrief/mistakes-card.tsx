@@ -4,6 +4,7 @@ import { describeCommand } from '#content';
 import type { DowntimeKind, ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import {
+  explainsExcessDowntime,
   findFutileMove,
   findVersionMismatch,
   listMailLossCauses,
@@ -76,7 +77,7 @@ export function MistakesCard(props: Props) {
       {requiredMinutes > 0 && (
         <p>{t('mistakes.requiredDismount', { minutes: formatMinutes(requiredMinutes) })}</p>
       )}
-      {search.kind === 'found' && <ProcessNotes {...props} />}
+      {search.kind === 'found' && <ProcessNotes {...props} costliest={mistakes[0]} />}
     </section>
   );
 }
@@ -105,9 +106,16 @@ function NoMistakes({
 }
 
 /** Reports slow diagnosis and other lapses that are not a single costly action. */
-function ProcessNotes({ report, world }: Pick<Props, 'report' | 'world'>) {
+function ProcessNotes({
+  report,
+  world,
+  costliest,
+}: Pick<Props, 'report' | 'world'> & { readonly costliest: Mistake | undefined }) {
   const { t } = useTranslation('debrief');
-  const waiting = isOverPar(report) ? minutesOf(report, 'diagnosis', 'repair') : 0;
+  const waiting =
+    isOverPar(report) && !explainsExcessDowntime(costliest, report)
+      ? minutesOf(report, 'diagnosis', 'repair')
+      : 0;
   const slow = waiting > 0 ? [t('mistakes.waiting', { minutes: formatMinutes(waiting) })] : [];
   return [...listProcessNotes(world), ...slow].map((note) => <p key={note}>{note}</p>);
 }

@@ -15,8 +15,17 @@ export function listFaultsDueForTicket(
   events: readonly DomainEvent[],
   now: SimTime,
 ): readonly { readonly event: DomainEvent; readonly at: SimTime }[] {
+  const isFixedInTime = (fault: DomainEvent) =>
+    events.some(
+      ({ type, data, at }) =>
+        type === 'fault.healed' &&
+        data.fault === faultIdStartedBy(fault) &&
+        at >= fault.at &&
+        at < fault.at + TICKET_DELAY,
+    );
   return events
     .filter((event) => faultIdStartedBy(event) !== null && event.at + TICKET_DELAY <= now)
+    .filter((event) => !isFixedInTime(event))
     .map((event) => ({ event, at: ms(event.at + TICKET_DELAY) }));
 }
 

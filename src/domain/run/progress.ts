@@ -106,11 +106,16 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     parts: fullyAvailableEvsItems(world),
     isAwaited: world.now < world.goal.deadlineMs && evaluatePredicate(world, { kind: 'everyoneServed' }),
   }),
-  groupOnline: (world, { group }) => {
+  groupOnline: (world, { group, on }) => {
     const row = findGroupByName(world, group);
     const resources = row === undefined ? [] : listGroupResources(world, row);
+    // Resources that are online on the wrong node are not progress.
+    const isPlaced = row !== undefined && (on?.includes(world.entities.node[row.owner]?.name ?? '') ?? true);
     return {
-      parts: resources.map(({ id, name }) => ({ name, isSatisfied: resourceState(world, id) === 'Online' })),
+      parts: resources.map(({ id, name }) => ({
+        name,
+        isSatisfied: isPlaced && resourceState(world, id) === 'Online',
+      })),
     };
   },
   groupsOnline: (world, { groups }) => ({

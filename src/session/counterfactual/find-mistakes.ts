@@ -1,4 +1,4 @@
-import { type DowntimeCauseRow, listDowntimeRows, lostUserMs } from '#domain';
+import { type DowntimeCauseRow, listDowntimeRows, lostUserMs, type ScoreReport } from '#domain';
 import type { Session } from '../session-types.ts';
 import { isAutomatic } from '../unavoidable-loss.ts';
 import type { CounterfactualProgress } from './compute-counterfactuals.ts';
@@ -16,6 +16,24 @@ const RECOVERY_VARIATION = 0.25;
 const MAX_FOLLOW_UP_ROUNDS = 2;
 
 type Search<T> = Generator<CounterfactualProgress, T>;
+
+/**
+ * Returns the button press that turned a device back on after an omitted action had forced it off. During an
+ * outage, the ledger attributes no downtime to that press.
+ */
+function findPowerOn(actions: readonly LogEntry[], omitted: readonly LogEntry[]): LogEntry | undefined {
+  return omitted
+    .map(({ seq, command: off }) =>
+      actions.find(
+        ({ seq: later, command }) =>
+          off.type === 'holdPowerButton' &&
+          command.type === 'pressPowerButton' &&
+          command.device === off.device &&
+          later > seq,
+      ),
+    )
+    .find((entry) => entry !== undefined && !omitted.includes(entry));
+}
 
 class MistakeSearch {
   private readonly session: Session;
@@ -86,9 +104,11 @@ class MistakeSearch {
     for (let round = 0, last = best; round < MAX_FOLLOW_UP_ROUNDS; round += 1) {
       const rows = listDowntimeRows(last.world);
       const { omitted } = last;
-      const followUp = listOwnActions(this.session).find(
-        (entry) => !omitted.includes(entry) && directLoss(rows, entry) > 0 && !this.startedOutage(entry),
-      );
+      const own = listOwnActions(this.session);
+      const followUp =
+        own.find(
+          (entry) => !omitted.includes(entry) && directLoss(rows, entry) > 0 && !this.startedOutage(entry),
+        ) ?? findPowerOn(own, omitted);
       if (followUp === undefined) break;
       last = this.replay([...omitted, followUp]);
       if (this.saving(last) > this.saving(best)) best = last;
@@ -143,4 +163,10 @@ export function findMistakes(session: Session): readonly Mistake[] {
   let step = search.next();
   while (step.done !== true) step = search.next();
   return step.value;
+}
+
+/** Whether a mistake accounts for most of the downtime above par, so that slow diagnosis is not to blame. */
+export function explainsExcessDowntime(mistake: Mistake | undefined, report: ScoreReport): boolean {
+  const excess = (report.lostUserMs - (report.floorUserMs ?? 0)) / USER_MINUTE;
+  return mistake !== undefined && mistake.lostUserMinutes - mistake.without > excess / 2;
 }

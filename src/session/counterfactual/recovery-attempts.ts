@@ -38,8 +38,13 @@ export function findManualRecoveries(
  */
 export function findFutileMove({ events }: World): FailedRecovery | undefined {
   const failures = listFailures(events);
-  for (const { type, data, cause, at } of eventsSinceRunStart(events)) {
-    if (type !== 'group.moving' || cause.kind !== 'command') continue;
+  const run = eventsSinceRunStart(events);
+  // A node that shuts down also moves its groups, but the trainee did not ask for those moves.
+  const moves = run.flatMap(({ type, data }) =>
+    type === 'command.accepted' && data.command === 'moveGroup' ? [data.seq] : [],
+  );
+  for (const { type, data, cause, at } of run) {
+    if (type !== 'group.moving' || cause.kind !== 'command' || !moves.includes(cause.seq)) continue;
     const onlineAt = events.findLast(
       (event) => event.type === 'group.online' && event.data.group === data.group && event.at <= at,
     )?.at;
