@@ -16,6 +16,7 @@ import { changeDirectory, createChangeDriveProgram, dir } from './directories.ts
 import { findstr } from './findstr.ts';
 import { fltmc } from './fltmc.ts';
 import { gpresult } from './gpresult.ts';
+import { iisreset } from './iisreset.ts';
 import { ipconfig } from './ipconfig.ts';
 import { iscsicli } from './iscsicli.ts';
 import { nbtstat } from './nbtstat.ts';
@@ -65,6 +66,7 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
   fltmc: { run: fltmc, summary: 'prompt-network:summary.fltmc', complete: () => ['filters', 'unload'] },
   help: { run: listPrograms, summary: 'prompt-system:summary.help' },
   hostname: { run: shellBuiltins.hostname, summary: 'prompt-system:summary.hostname' },
+  iisreset: { run: iisreset, summary: 'prompt-network:summary.iisreset', complete: listServerNames },
   ipconfig: { run: ipconfig, summary: 'prompt-system:summary.ipconfig' },
   iscsicli: { run: iscsicli, summary: 'prompt-system:summary.iscsicli' },
   more: {

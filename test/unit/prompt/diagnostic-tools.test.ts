@@ -277,7 +277,7 @@ const exemptions = {
     'whoami',
   ],
   'changes the system instead of diagnosing it': [
-    ...['dcpromo', 'dsadd', 'dsmod', 'dsrm', 'taskkill'],
+    ...['dcpromo', 'dsadd', 'dsmod', 'dsrm', 'iisreset', 'taskkill'],
     ...['copy', 'del', 'md', 'move', 'ren'],
     ...['convert', 'net stop', 'ntbackup', 'sc config', 'sc start', 'sc stop', 'setup', 'shutdown'],
   ],

@@ -197,6 +197,18 @@ test('a Web site answers only to its host headers (I-45)', () => {
 describe('NLB', () => {
   const KEY = 'HKLM\\SYSTEM\\CurrentControlSet\\Services\\WLBS\\Parameters';
 
+  test('iisreset ends a hang, but not on a cluster node (J-27, E-6)', () => {
+    const run = twoHosts();
+    run.do({ type: 'injectFault', fault: 'webHang', target: { kind: 'node', node: 'H1' } });
+    const isHung = () => Object.values(run.world.entities.node).some(({ webHung }) => webHung === true);
+    expect(textOn(run, 'H1', 'iisreset /bogus')).toContain('IISRESET [computer]');
+    expect(textOn(run, 'H1', 'iisreset nowhere')).toContain('cannot be reached');
+    expect(isHung()).toBe(true);
+    expect(textOn(run, 'H1', 'iisreset')).toContain('restarted on H1');
+    expect(isHung()).toBe(false);
+    expect(textOf(clusterRun(), 'iisreset')).toContain('is a cluster node');
+  });
+
   test('reg displays and sets MaskSourceMAC (J-2, J-4)', () => {
     const run = twoHosts();
     run.do({ type: 'plugNlbHosts', into: 'switch' });

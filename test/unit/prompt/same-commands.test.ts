@@ -259,6 +259,7 @@ const lines: CommandLineCases = [
   ['netsh wins server delete name Name=EVS1', { type: 'deleteWinsMapping', node: 'NODE1', name: 'EVS1' }],
   ['netsh int ip set chimney disabled', { type: 'disableOffloading', node: 'NODE1' }],
   ['shutdown -s -m \\\\node2 -t 0', { type: 'shutDownComputer', node: 'NODE2' }],
+  ['iisreset /noforce', { type: 'restartIis', node: 'NODE1' }],
   ['shutdown /r /f /c "new driver"', { type: 'restartComputer', node: 'NODE1' }],
 ];
 

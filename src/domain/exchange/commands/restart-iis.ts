@@ -14,6 +14,7 @@ export const restartIis: CommandSpec<RestartIis> = {
   type: 'restartIis',
   schema: () => z.strictObject({ node: z.string() }),
   place: 'IIS Manager ▸ Restart IIS',
+  prompt: 'iisreset',
   query: (world, { node }) =>
     runChecks([
       () => checkNodeRunning(world, node),
