@@ -120,7 +120,7 @@ const faults: readonly (readonly [RegExp, Command])[] = [
 function expectToSucceed(documented: string): void {
   const [placeholder = /$/, value = ''] = placeholders.find(([pattern]) => pattern.test(documented)) ?? [];
   const line = `${documented.replace(placeholder, value)} ${sampleArguments[documented] ?? ''}`.trim();
-  const isNlb = /^(nlb|wlbs)\b/.test(line);
+  const isNlb = /^(nlb|wlbs|iisreset)\b/.test(line);
   const database = databaseSituations.find(([pattern]) => pattern.test(line))?.[1]();
   const run = database?.run ?? (isNlb ? twoHosts() : clusterRun());
   for (const [pattern, fault] of faults) if (pattern.test(line)) run.do(fault);

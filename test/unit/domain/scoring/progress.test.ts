@@ -67,7 +67,7 @@ describe('objective progress', () => {
     const need = (on: string): StepCondition => ({ kind: 'groupOnline', group: 'STOCK', on: [on] });
     const { done, wanted } = progress(session, need('NODE2'));
     expect(done).toBe(wanted);
-    expect(progress(session, need('NODE3')).done).toBe(wanted - 1);
+    expect(progress(session, need('NODE3')).done).toBe(0);
   });
 
   test('shows a fault as pending until it occurs', () => {
