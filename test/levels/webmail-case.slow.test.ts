@@ -84,6 +84,12 @@ describe('level 50', () => {
     expect(listFaultsDueForTicket(events, now)).toHaveLength(count);
   });
 
+  it('reports no automatic recovery after a move that cannot fix the SSL setting', () => {
+    const { causes } = play('back-end-ssl', [{ type: 'moveGroup', group: 'EVS1', to: 'NODE2' }]).report();
+    expect(causes.map(({ kind }) => kind)).toContain('ownAction');
+    expect(causes.map(({ kind }) => kind)).not.toContain('failover');
+  });
+
   it('does not accept stopping the unresponsive host as a repair (J-27)', () => {
     const session = play('web-hangs', [{ type: 'controlNlbHost', node: 'WEB2', action: 'stop' }]);
     expect(session.report()).toMatchObject({ outcome: 'lost', unfixedCauses: ['web-hangs'] });

@@ -71,12 +71,23 @@ function isRepairRunning(world: World, evs: EvsId): boolean {
   );
 }
 
+/** Whether an HTTP setting caused the outage. The setting moves with the EVS, so no failover helps (J-36). */
+function isHttpSettingFault({ events }: World, { cause }: OngoingOutage): boolean {
+  if (cause.kind !== 'fault') return false;
+  return events.some(
+    ({ type, data }) =>
+      type === 'fault.struck' &&
+      data.fault === cause.fault &&
+      ['backEndSsl', 'newOwaName'].includes(data.faultKind),
+  );
+}
+
 /**
  * Returns the downtime kind that applies from now on. `ownAction` and `repair` last until the outage ends.
  */
 function nextKind(tx: Tx, evs: EvsId, open: OngoingOutage): DowntimeKind {
   if (open.kind === 'ownAction' || open.kind === 'repair') return open.kind;
-  if (isClusterRecovering(tx.world, evs)) return 'failover';
+  if (isClusterRecovering(tx.world, evs) && !isHttpSettingFault(tx.world, open)) return 'failover';
   if (open.kind === 'detection' && isUndetected(tx.world)) return 'detection';
   // Recovery can look idle for an instant between two steps, which does not make the rest of it a repair.
   const isWaiting = tx.cause.kind === 'command' || (open.kind === 'diagnosis' && open.from < tx.world.now);
