@@ -10,15 +10,19 @@ export type TicketsByFault = NonNullable<LevelText['tickets']>;
 /** The time between a fault and the ticket that reports it. */
 const TICKET_DELAY = minutes(1);
 
-/** Returns the fault events whose tickets are due by `now`, each with its ticket time. */
+/**
+ * Returns the fault events whose tickets are due by `now`, each with its ticket time. A fault that someone
+ * repairs before then gets no ticket.
+ */
 export function listFaultsDueForTicket(
   events: readonly DomainEvent[],
   now: SimTime,
 ): readonly { readonly event: DomainEvent; readonly at: SimTime }[] {
   const isFixedInTime = (fault: DomainEvent) =>
     events.some(
-      ({ type, data, at }) =>
+      ({ type, data, at, cause }) =>
         type === 'fault.healed' &&
+        cause.kind === 'command' &&
         data.fault === faultIdStartedBy(fault) &&
         at >= fault.at &&
         at < fault.at + TICKET_DELAY,
