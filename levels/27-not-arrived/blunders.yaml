@@ -30,7 +30,7 @@ blunders:
           - { for: shut-down, wait: 3m, do: { type: pressPowerButton, device: NODE1 } }
           - { for: stopped, wait: 3m, do: { type: startClusterService, node: NODE1 } }
           - { patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
-    expect: { outcome: won, medal: bronze }
+    expect: { outcome: won, medal: silver }
 
   - id: reads-for-long
     leaveOut: [read]

@@ -71,7 +71,8 @@ causes:
         „Online schalten“.
     takeaway: >-
       Ein IP-Adresskonflikt tritt auf jedem Knoten auf und lässt sich daher nicht durch ein Failover beheben.
-      Reservieren Sie die Adressen virtueller Server.
+      Reservieren Sie die Adressen virtueller Server, denn Clients speichern eine alte Adresse bis zu
+      20 Minuten zwischen.
     question: Welche Ressource ist zuerst ausgefallen, und was wurde unmittelbar davor protokolliert?
   registration:
     fix:

@@ -59,7 +59,7 @@ causes:
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       An IP address conflict follows the group to every node, so failover cannot resolve it. Reserve the
-      addresses of virtual servers.
+      addresses of virtual servers, because clients cache an old address for up to 20 minutes.
     question: Which resource failed first, and what was logged just before it failed?
   registration:
     fix:
