@@ -72,7 +72,7 @@ describe('the analysis of a case', () => {
     finish(session, []);
     expect(listProcessNotes(session.frame().world)).toEqual([
       expect.stringContaining('at 06:50:00, 300 users were still affected'),
-      expect.stringContaining('no fault on 1 visit'),
+      expect.stringContaining('called a technician once'),
     ]);
   });
 });
