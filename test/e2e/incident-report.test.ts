@@ -72,8 +72,8 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   // An incomplete diagnosis keeps the dialog open.
   await button(page, 'Submit report').click();
   await report.getByLabel('Root cause').selectOption(cause);
-  await button(page, 'Submit report').click();
-  await page.getByRole('link', { name: 'View debrief' }).waitFor();
+  await button(page, 'Submit report').press('Enter');
+  await page.getByRole('link', { name: 'View debrief' }).and(page.locator(':focus')).waitFor();
 
   const save = await exportRun(page);
   expect(save.report).toMatchObject({ medal: 'gold', diagnosis: { grade: 'correct' } });

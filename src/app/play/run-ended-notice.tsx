@@ -11,21 +11,32 @@ import { hrefOf } from '../routes/route.ts';
  */
 export function RunEndedNotice({ game: { session, tasks, debrief } }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  const { outcome } = useThrottledWorld(session).goal;
+  const { outcome, incident } = useThrottledWorld(session).goal;
+  const isCase = incident !== undefined;
+  const link = useRef<HTMLAnchorElement>(null);
   const previousOutcome = useRef(outcome);
   useEffect(() => {
-    if (previousOutcome.current === 'running' && outcome !== 'running')
+    if (previousOutcome.current === 'running' && outcome !== 'running') {
       showNotice(
         outcome === 'won' ? 'done' : 'warning',
         `${t(`play.ended.${outcome}`)}. ${t(`play.endedBody.${outcome}`)}`,
       );
+      // Closing an incident removes the report's button, which had the focus.
+      if (isCase && document.activeElement === document.body) link.current?.focus();
+    }
     previousOutcome.current = outcome;
-  }, [outcome, t]);
+  }, [outcome, isCase, t]);
   if (outcome === 'running') return null;
   return (
     <div className="top-ended">
       <h2 className="u-hidden">{t(`play.ended.${outcome}`)}</h2>
-      <a className="app-button" data-kind="primary" data-size="small" href={hrefOf(tasks ?? debrief)}>
+      <a
+        ref={link}
+        className="app-button"
+        data-kind="primary"
+        data-size="small"
+        href={hrefOf(tasks ?? debrief)}
+      >
         {tasks !== null ? <BackToTasksLabel /> : t('play.toDebrief')}
       </a>
     </div>

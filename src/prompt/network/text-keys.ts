@@ -162,6 +162,7 @@ const names = [
   'dnscmd.confirm',
   'dnscmd.deleted',
   'dnscmd.done',
+  'dnscmd.cannotAdd',
   'firewall.on',
   'firewall.off',
   'firewall.ports',

@@ -85,6 +85,7 @@ describe('DNS', () => {
     const run = runWith('dnsServer', { kind: 'cluster' });
     expect(textOf(run, 'nslookup node2')).toContain('No response from server');
     expect(textOf(run, 'dnscmd /enumzones')).toContain('1722');
+    expect(textOf(run, 'dnscmd /recordadd corp.example evs1 A 10.1.0.41')).toContain('not simulated');
     expect(textOf(run, 'telnet 10.1.0.10 53')).toContain('Connect failed');
     expect(textOf(run, 'ping node2')).toContain('Reply from');
   });

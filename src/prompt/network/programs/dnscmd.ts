@@ -97,6 +97,7 @@ export const dnscmd = serverProgram('help.dnscmd', (call, node) => {
   const server = words[0]?.startsWith('/') === true ? undefined : words.shift()?.replace(/^\\\\/, '');
   const [typed, ...args] = words;
   if (typed === undefined) return failWith('help.dnscmd');
+  if (sameName(typed, '/recordadd')) return failWith('dnscmd.cannotAdd');
   if (!operationNames.includes(typed.toLowerCase())) return rejectArgument(typed, 'help.dnscmd');
   const operation = zoneOperations.get(typed.toLowerCase());
   if (operation !== undefined && args.length < 2) return failWith('help.dnscmd');
