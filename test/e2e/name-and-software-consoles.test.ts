@@ -2,6 +2,7 @@ import { describe, expect } from 'vitest';
 import type { Session } from '#session';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { injectFaults } from '../../src/app/sandbox/faults/fault-commands.ts';
+import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
 import { desktopTour } from '../support/screens/tours/tour.ts';
 
@@ -42,6 +43,9 @@ const names = desktopTour(
     await driver.row('Static Mappings').click();
     await deleteByKeyboard('EVS1');
     await page.getByText('WINS has no static mappings.').waitFor();
+    // Tab must be able to leave the empty list.
+    await page.getByRole('separator', { name: /Static Mappings/ }).focus();
+    await createKeyboardDriver(page).press(page.getByRole('button', { name: 'Close DNS and WINS' }));
   },
 );
 

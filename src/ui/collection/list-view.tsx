@@ -87,11 +87,7 @@ export function ListView<Row extends { readonly id: string }>(props: ListViewPro
           }}
           {...(props.onOpen ? { onRowAction: (key: Key) => props.onOpen?.(String(key)) } : {})}
         >
-          <TableHeader className="c-list-head">
-            {props.columns.map((column, index) => (
-              <HeaderCell key={column.id} column={column} isFirst={index === 0} size={sizes.of(column)} />
-            ))}
-          </TableHeader>
+          <ListHeader columns={props.columns} sizes={sizes} isResizable={rows.length > 0} />
           <TableBody
             renderEmptyState={() => <span className="c-empty">{props.emptyText ?? t('ui:list.empty')}</span>}
           >
@@ -154,13 +150,36 @@ function cellContent<Row>(
   );
 }
 
+function ListHeader<Row>(props: {
+  readonly columns: readonly ListColumn<Row>[];
+  readonly sizes: { readonly of: (column: ListColumn<Row>) => ColumnSizeProps };
+  readonly isResizable: boolean;
+}): ReactNode {
+  return (
+    <TableHeader className="c-list-head">
+      {props.columns.map((column, index) => (
+        <HeaderCell
+          key={column.id}
+          column={column}
+          isFirst={index === 0}
+          isResizable={props.isResizable}
+          size={props.sizes.of(column)}
+        />
+      ))}
+    </TableHeader>
+  );
+}
+
 function HeaderCell<Row>({
   column,
   isFirst,
+  isResizable,
   size,
 }: {
   column: ListColumn<Row>;
   isFirst: boolean;
+  /** False in an empty table, where React Aria's resizer would trap the Tab key. */
+  isResizable: boolean;
   size: ColumnSizeProps;
 }): ReactNode {
   const t = useTranslator();
@@ -186,10 +205,12 @@ function HeaderCell<Row>({
               </span>
             )}
           </span>
-          <ColumnResizer
-            className="c-list-resizer"
-            aria-label={t('ui:list.resizeColumn', { column: column.label })}
-          />
+          {isResizable && (
+            <ColumnResizer
+              className="c-list-resizer"
+              aria-label={t('ui:list.resizeColumn', { column: column.label })}
+            />
+          )}
         </div>
       )}
     </Column>
