@@ -1,11 +1,11 @@
 import { advanceWorldTo, getBackupState, type World } from '#domain';
 import { ms } from '#kernel';
 import { DatabaseLab } from '../../support/database-lab.ts';
-import { type BenchSection, type Measurement, measureCpuMs, median } from '../measure.ts';
+import { type BenchSection, type Measurement, measureCpuMs } from '../measure.ts';
 import { DAY_MS, playIdleDay } from '../simulated-day.ts';
 
 const MONTH_DAYS = 30;
-const ROUNDS = 3;
+const MONTHS = 10;
 
 type PlayDay = (world: World) => World;
 
@@ -35,21 +35,30 @@ export const nightlyBackupBenchmark: BenchSection = {
   },
 };
 
-function timeMonths(start: World, months: number, playDay: PlayDay): number {
+/** Plays the given month, counting from 1, and verifies that every backup so far has run. */
+function timeMonth(start: World, month: number, playDay: PlayDay) {
   let world = start;
   const cpuMs = measureCpuMs(() => {
-    for (let day = 0; day < months * MONTH_DAYS; day += 1) world = playDay(world);
+    for (let day = 0; day < MONTH_DAYS; day += 1) world = playDay(world);
   });
   const last = new DatabaseLab(world).evs.backups?.at(-1);
-  if (last?.number !== months * MONTH_DAYS || getBackupState(last) !== 'completed')
+  if (last?.number !== month * MONTH_DAYS || getBackupState(last) !== 'completed')
     throw new Error(`Only ${last?.number ?? 0} backups ran, or the last one failed`);
-  return cpuMs;
+  return { world, cpuMs };
 }
 
+/** Repeats the first month before each of the ten, so that changes in the machine's speed affect both figures. */
 function compareMonths(start: World, mode: string, playDay: PlayDay) {
-  timeMonths(start, 1, playDay);
-  const monthMs = median(Array.from({ length: ROUNDS }, () => timeMonths(start, 1, playDay)));
-  const tenMs = timeMonths(start, 10, playDay);
+  timeMonth(start, 1, playDay);
+  let world = start;
+  let monthMs = 0;
+  let tenMs = 0;
+  for (let month = 1; month <= MONTHS; month += 1) {
+    monthMs += timeMonth(start, 1, playDay).cpuMs / MONTHS;
+    const next = timeMonth(world, month, playDay);
+    world = next.world;
+    tenMs += next.cpuMs;
+  }
   const growth: Measurement = {
     name: `Nightly backups, ${mode}: ten months vs. one month`,
     value: tenMs / monthMs,
