@@ -33,6 +33,7 @@ export {
   findRegistrationProblem,
   listClusterDnsRecords,
   listNameAddresses,
+  listStaticWinsMappings,
 } from './cluster/resources/name-registration.ts';
 export * from './cluster/resources/resource-types.ts';
 export * from './cluster/resources/resources.ts';
@@ -55,6 +56,7 @@ export * from './cluster/virtual-servers.ts';
 export * from './core/charts.ts';
 export {
   type BrowserLocation,
+  blocksExternalPing,
   browserLocations,
   type FirewallTraffic,
   firewallTrafficKinds,
@@ -68,6 +70,7 @@ export * from './engine/source-computer.ts';
 export * from './exchange/availability.ts';
 export * from './exchange/certificates.ts';
 export { EMPTY_MAILBOX_WEIGHT_PERCENT } from './exchange/client-kinds.ts';
+export { findCachedDnsRecord } from './exchange/client-problems.ts';
 export * from './exchange/clients.ts';
 export { listBlockedUpgrades } from './exchange/commands/upgrade-virtual-server.ts';
 export { listComplaints } from './exchange/complaints.ts';

@@ -1,5 +1,5 @@
 import type { FaultKind, FaultOnTarget, World } from '#domain';
-import { findEvsByName, storesOf } from '#domain/selectors';
+import { findEvsByName, listNlbHostNodes, storesOf } from '#domain/selectors';
 
 /** The part of a server that each database fault affects. */
 const scopes: Partial<Record<FaultKind, 'storageGroup' | 'store'>> = {
@@ -26,7 +26,5 @@ export function listScopedFaults(world: World, { fault, target }: FaultOnTarget)
 }
 
 /** Lists an unresponsive web service on each NLB host. The engine's list has it only for cluster nodes (F2-60). */
-export const listNlbHostFaults = ({ nlb, entities }: World): readonly FaultOnTarget[] =>
-  (nlb?.hosts ?? [])
-    .flatMap(({ node }) => entities.node[node] ?? [])
-    .map(({ name }) => ({ fault: 'webHang', target: { kind: 'node', node: name } }));
+export const listNlbHostFaults = (world: World): readonly FaultOnTarget[] =>
+  listNlbHostNodes(world).map(({ name }) => ({ fault: 'webHang', target: { kind: 'node', node: name } }));

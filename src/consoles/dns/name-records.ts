@@ -1,11 +1,5 @@
 import type { CommandOf, World } from '#domain';
-import {
-  findNameResource,
-  listClusterDnsRecords,
-  listNameAddresses,
-  rows,
-  sameName,
-} from '#domain/selectors';
+import { listClusterDnsRecords, listStaticWinsMappings, rows, sameName } from '#domain/selectors';
 import { listDnsRecords } from '#prompt';
 
 /** A host record in the domain's zone, or a static WINS mapping. */
@@ -41,14 +35,14 @@ export function listHostRecords(world: World): readonly NameRecord[] {
     .filter(({ id }, index, all) => all.findIndex((other) => other.id === id) === index);
 }
 
-/** Lists the static WINS mappings. Each points to the address of its network name [SIM]. */
-export function listStaticMappings(world: World): readonly NameRecord[] {
-  return (world.surroundings.staticWinsNames ?? []).map((name) => {
-    const resource = findNameResource(world, name);
-    const [address = ''] = resource === undefined ? [] : listNameAddresses(world, resource);
-    return { id: `wins/${name}`, kind: 'mapping', name, address, owner: null };
-  });
-}
+/** Lists the static WINS mappings. */
+export const listStaticMappings = (world: World): readonly NameRecord[] =>
+  listStaticWinsMappings(world).map((one) => ({
+    ...one,
+    id: `wins/${one.name}`,
+    kind: 'mapping',
+    owner: null,
+  }));
 
 export const buildDeleteCommand = (
   { kind, name }: NameRecord,

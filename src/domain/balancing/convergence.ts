@@ -2,7 +2,7 @@ import type { QueuedEvent } from '#kernel';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
-import { listActiveNlbHostIds } from './hosts.ts';
+import { findDefaultNlbHost, listActiveNlbHostIds } from './hosts.ts';
 import { areHostsSeparated } from './lan.ts';
 import type { NlbCluster, NlbHost, NlbHostPort, NlbHostState } from './world.ts';
 
@@ -130,9 +130,7 @@ export function handleNlbTimer(tx: Tx, event: QueuedEvent): void {
     const sides = map.map((a) => map.filter((b) => !areHostsSeparated(tx.world, nlb, a, b)));
     for (const side of map.length === 0 ? [map] : sides.filter(([first], index) => first === map[index])) {
       const members = side.map((node) => tx.get('node', node).name).join(', ');
-      const [first] = nlb.hosts
-        .filter(({ node }) => side.includes(node))
-        .sort((a, b) => a.priority - b.priority);
+      const first = findDefaultNlbHost(nlb, side);
       const defaultHost = first === undefined ? '' : tx.get('node', first.node).name;
       tx.emit('nlb.converged', nlb.name, { nlb: nlb.name, hosts: side.length, members, defaultHost });
     }

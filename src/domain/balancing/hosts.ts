@@ -4,6 +4,7 @@ import { findNodeByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
+import type { ComputerNode } from '../windows/world.ts';
 import { areHostsSeparated, findLearnedHost, getBrowserShare, resolvesClusterAddress } from './lan.ts';
 import type { NlbCluster, NlbHost, NlbHostAction, NlbHostPort, NlbPortAction, NlbPortRule } from './world.ts';
 
@@ -50,6 +51,14 @@ export function listActiveNlbHostIds(world: World, nlb: NlbCluster): readonly No
     .filter((host) => host.state === 'started' && isHostReachable(world, host))
     .map(({ node }) => node);
 }
+
+/** Lists the computers that are hosts in the NLB cluster. */
+export const listNlbHostNodes = ({ nlb, entities }: World): readonly ComputerNode[] =>
+  (nlb?.hosts ?? []).flatMap(({ node }) => entities.node[node] ?? []);
+
+/** Returns the member with the highest priority, which handles traffic that no rule covers (B-11). */
+export const findDefaultNlbHost = ({ hosts }: NlbCluster, members: readonly NodeId[]): NlbHost | undefined =>
+  hosts.filter(({ node }) => members.includes(node)).toSorted((a, b) => a.priority - b.priority)[0];
 
 export function nlbHostStatus(world: World, nlb: NlbCluster, host: NlbHost): NlbHostStatus {
   if (!isHostReachable(world, host)) return 'unreachable';

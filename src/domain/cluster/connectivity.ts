@@ -1,6 +1,6 @@
 import { chartStatePath } from '../core/charts.ts';
 import type { NetworkId, NodeId } from '../core/ids.ts';
-import { areSeparated, isBlockedByFirewall } from '../core/network-environment.ts';
+import { areSeparated, blocksExternalPing, isBlockedByFirewall } from '../core/network-environment.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';
@@ -134,9 +134,7 @@ export function quorumOwner(world: World): NodeId | null {
 
 /** Whether the node gets a reply when it pings an external host (W-17, K-21). */
 function passesEchoTest(world: World, nic: Nic): boolean {
-  const { firewall } = world.surroundings;
-  const isBlocked = firewall?.blocks.includes('ping') === true && firewall.between.flat().includes(nic.node);
-  return !isBlocked && isNicReachableByUsers(world, nic);
+  return !blocksExternalPing(world.surroundings, nic.node) && isNicReachableByUsers(world, nic);
 }
 
 /** Computes the state that the cluster's checks would assign to an interface now (W-12 to W-19). */

@@ -54,6 +54,10 @@ export const isBlockedByFirewall = (
   b: NodeId,
 ): boolean => firewall?.blocks.includes(traffic) === true && areSeparated(firewall, a, b);
 
+/** Whether the firewall drops a node's echo requests to external hosts (K-21). */
+export const blocksExternalPing = ({ firewall }: NetworkEnvironment, node: NodeId): boolean =>
+  firewall?.blocks.includes('ping') === true && firewall.between.flat().includes(node);
+
 /** Network conditions outside the cluster. */
 export interface NetworkEnvironment {
   readonly cuts: readonly NetworkPartition[];

@@ -1,4 +1,5 @@
 import { findNameResource, listNameAddresses } from '../cluster/resources/name-registration.ts';
+import type { DnsRecord } from '../core/network-environment.ts';
 import type { World } from '../core/world.ts';
 import { findDnsRecord, misdirectedClientFraction } from '../windows/dns-records.ts';
 import { hasOffloadingProblem } from '../windows/node-software.ts';
@@ -7,14 +8,21 @@ import type { ExchangeVirtualServer } from './world.ts';
 /** The share of users who are reconnecting at any time while their connections keep dropping (K-47) [SIM]. */
 const RECONNECTING_FRACTION = 0.02;
 
+/** Returns what the server's clients have cached. Nobody has an address from before it entered service (I-15). */
+export function findCachedDnsRecord(world: World, evs: ExchangeVirtualServer): DnsRecord['cached'] {
+  const cached = findDnsRecord(world, evs.name)?.cached;
+  return cached !== undefined && cached.changedAt >= (evs.inServiceSince ?? world.now + 1)
+    ? cached
+    : undefined;
+}
+
 /** Counts the users for whom the server's name resolves to another address or to none (I-15, I-23, I-25). */
 export function countMisdirectedUsers(world: World, evs: ExchangeVirtualServer): number {
   const record = findDnsRecord(world, evs.name);
   const resource = record && findNameResource(world, evs.name);
   if (record === undefined || resource === undefined) return 0;
-  // Nobody has cached an address that was changed before the server entered service.
-  const { cached, ...current } = record;
-  const isCached = cached !== undefined && cached.changedAt >= (evs.inServiceSince ?? world.now + 1);
+  const { cached: _cached, ...current } = record;
+  const isCached = findCachedDnsRecord(world, evs) !== undefined;
   return Math.round(
     evs.users * misdirectedClientFraction(isCached ? record : current, listNameAddresses(world, resource)),
   );

@@ -1,4 +1,10 @@
-import { type ComputerNode, type FirewallTraffic, isBlockedByFirewall, type World } from '#domain';
+import {
+  blocksExternalPing,
+  type ComputerNode,
+  type FirewallTraffic,
+  isBlockedByFirewall,
+  type World,
+} from '#domain';
 import type { NetworkHost } from './hosts.ts';
 
 /** Whether Windows Firewall is turned on for a server (K-23). */
@@ -16,8 +22,7 @@ export function isFiltered(
   traffic: FirewallTraffic,
 ): boolean {
   if (host.node !== undefined) return isBlockedByFirewall(world.surroundings, traffic, from.id, host.node.id);
-  const blocksEcho = world.surroundings.firewall?.blocks.includes('ping') === true;
-  return traffic === 'ping' && blocksEcho && isBehindFirewall(world, from);
+  return traffic === 'ping' && blocksExternalPing(world.surroundings, from.id);
 }
 
 /** Returns the kind of traffic that a TCP port carries, if the firewall has a rule for it (K-19, K-20). */

@@ -1,5 +1,6 @@
 import {
   DNS_TTL_MINUTES,
+  findCachedDnsRecord,
   findDnsRecord,
   getActiveNetworkName,
   getControllerName,
@@ -56,8 +57,8 @@ function listRegisteredAddresses(world: World, resource: Resource, name: string)
 /** Returns the previous address of a name if a user's workstation still has it in its DNS cache (I-15). */
 export function findCachedAddress(world: World, user: number, name: string): string | undefined {
   const evs = rows(world, 'evs').find((one) => qualifyName(world, one.name) === qualifyName(world, name));
-  const cached = evs && findDnsRecord(world, evs.name)?.cached;
-  if (cached === undefined || cached.changedAt < (evs?.inServiceSince ?? world.now + 1)) return undefined;
+  const cached = evs && findCachedDnsRecord(world, evs);
+  if (cached === undefined) return undefined;
   return getClientPosition(user) < cached.minutes / DNS_TTL_MINUTES ? cached.address : undefined;
 }
 

@@ -1,4 +1,11 @@
-import { type ComputerNode, type NlbCluster, type NlbHost, sameName, type World } from '#domain';
+import {
+  type ComputerNode,
+  findDefaultNlbHost,
+  type NlbCluster,
+  type NlbHost,
+  sameName,
+  type World,
+} from '#domain';
 import { isDottedQuad } from '../network/addresses.ts';
 
 /** What follows a command name: nothing, one port or `all` ports. */
@@ -55,11 +62,6 @@ export function namesNlbCluster(nlb: NlbCluster, word: string): boolean {
   return [...addresses, nlb.name, nlb.name.split('.')[0] ?? ''].some((name) => sameName(name, word));
 }
 
-/** Returns the converged host with the highest priority, which handles traffic that no rule covers (B-11). */
-function findDefaultHost({ hosts, map }: NlbCluster): NlbHost | undefined {
-  return hosts.filter(({ node }) => map.includes(node)).toSorted((a, b) => a.priority - b.priority)[0];
-}
-
 /** Returns the hosts that a command addresses. Host 0 is the default host. */
 export function selectNlbHosts(
   world: World,
@@ -70,7 +72,7 @@ export function selectNlbHosts(
   const namesOf = (host: NlbHost): readonly string[] => {
     const name = world.entities.node[host.node]?.name ?? '';
     const address = world.entities.nic[host.nic]?.address ?? '';
-    const asDefault = host === findDefaultHost(nlb) ? ['0'] : [];
+    const asDefault = host === findDefaultNlbHost(nlb, nlb.map) ? ['0'] : [];
     return [String(host.priority), name, `${name}.${world.directory.domain}`, address, ...asDefault];
   };
   return nlb.hosts.filter(

@@ -6,6 +6,7 @@ import {
   faultSpecs,
   findAffectedObjectName,
   listInjectableFaults,
+  listNlbHostNodes,
   type World,
 } from '#domain';
 import {
@@ -113,9 +114,6 @@ function keyOf(target: FaultTarget): string {
   return `${kind}:${Object.values(fields)[0]}`;
 }
 
-const listNlbHosts = ({ nlb, entities }: World) =>
-  (nlb?.hosts ?? []).flatMap(({ node }) => entities.node[node] ?? []);
-
 const isNlbCluster = ({ nlb }: World, target: FaultTarget): boolean =>
   target.kind === 'network' && target.network === nlb?.name;
 
@@ -158,7 +156,7 @@ function listRelatedTargets(world: World, selection: Selection): readonly FaultT
     case 'nlb':
       return [
         { kind: 'network', network: world.nlb?.name ?? '' },
-        ...listNlbHosts(world).map(({ name }): FaultTarget => ({ kind: 'node', node: name })),
+        ...listNlbHostNodes(world).map(({ name }): FaultTarget => ({ kind: 'node', node: name })),
       ];
   }
 }
@@ -166,7 +164,7 @@ function listRelatedTargets(world: World, selection: Selection): readonly FaultT
 /** Offers each way to partition a network, and each health check that can detect a failure. */
 function expandVariants(world: World, { fault, target }: FaultOnTarget): readonly FaultOnTarget[] {
   if (fault === 'cut' && target.kind === 'network')
-    return listPartitions(world, isNlbCluster(world, target) ? listNlbHosts(world) : undefined).map(
+    return listPartitions(world, isNlbCluster(world, target) ? listNlbHostNodes(world) : undefined).map(
       (between) => ({ fault, target: { ...target, between } }),
     );
   if (fault === 'sick' && target.kind === 'resource')

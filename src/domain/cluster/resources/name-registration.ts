@@ -38,6 +38,15 @@ export const listClusterDnsRecords = (world: World): readonly DnsRecord[] =>
     .map((resource) => getDnsRecordOf(world, resource))
     .filter(({ name, address }) => name !== '' && address !== '');
 
+/** Lists the static WINS mappings. Each points to the address of its network name [SIM] (I-32). */
+export const listStaticWinsMappings = (
+  world: World,
+): readonly { readonly name: string; readonly address: string }[] =>
+  (world.surroundings.staticWinsNames ?? []).map((name) => {
+    const resource = findNameResource(world, name);
+    return { name, address: (resource && listNameAddresses(world, resource)[0]) ?? '' };
+  });
+
 /** Stores the records of the names on an IP address that is about to change, because DNS keeps the old one. */
 export function keepDnsRecords(tx: Tx, address: Resource): void {
   for (const name of listDirectDependents(tx.world, address.id))

@@ -1,4 +1,5 @@
 import { minutes } from '#kernel';
+import { listNlbHostNodes } from '../../balancing/hosts.ts';
 import { findNicOnNetwork } from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import { isValidMask, networkAddress, sameSubnet } from '../../core/addresses.ts';
@@ -20,7 +21,7 @@ function subnetOf(world: World, network: string): string {
 /** Lists the NLB hosts if the target is the NLB cluster, and otherwise the cluster nodes. */
 const listMembers = (world: World, target: FaultTarget) =>
   target.kind === 'network' && target.network === world.nlb?.name
-    ? world.nlb.hosts.flatMap(({ node }) => world.entities.node[node] ?? [])
+    ? listNlbHostNodes(world)
     : listClusterNodes(world);
 
 const toSides = (world: World, target: FaultTarget): readonly (readonly NodeId[])[] =>

@@ -4,6 +4,11 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning, getNodeByName } from './computer-checks.ts';
 
 const scannerStates = { start: 'running', stop: 'stopped', uninstall: 'uninstalled' } as const;
+const scannerEvents = {
+  start: 'scanner.started',
+  stop: 'scanner.stopped',
+  uninstall: 'scanner.uninstalled',
+} as const;
 
 export interface ControlVirusScanner {
   readonly type: 'controlVirusScanner';
@@ -34,15 +39,7 @@ export const controlVirusScanner: CommandSpec<ControlVirusScanner> = {
     const { id, name, virusScanner } = getNodeByName(tx.world, node);
     if (virusScanner === scannerStates[action]) return;
     tx.patch('node', id, { virusScanner: scannerStates[action] });
-    tx.emit(
-      action === 'uninstall'
-        ? 'scanner.uninstalled'
-        : action === 'stop'
-          ? 'scanner.stopped'
-          : 'scanner.started',
-      id,
-      { node: name },
-    );
+    tx.emit(scannerEvents[action], id, { node: name });
   },
 };
 

@@ -1,4 +1,4 @@
-import { canReachDomainController, findNameResource, listNameAddresses, sameName, type World } from '#domain';
+import { canReachDomainController, listStaticWinsMappings, sameName, type World } from '#domain';
 import type { PromptOutputItem } from '../../prompt-types.ts';
 import { blankLine, columnar, outputResponse } from '../../responses.ts';
 import { listNetworkHosts } from '../hosts.ts';
@@ -14,10 +14,7 @@ interface WinsRecord {
 
 /** Lists the static mappings and the names that running computers have registered (I-32). */
 function listWinsRecords(world: World): readonly WinsRecord[] {
-  const staticRecords = (world.surroundings.staticWinsNames ?? []).map((name): WinsRecord => {
-    const resource = findNameResource(world, name);
-    return { name, address: (resource && listNameAddresses(world, resource)[0]) ?? '', type: 'static' };
-  });
+  const staticRecords = listStaticWinsMappings(world).map((one): WinsRecord => ({ ...one, type: 'static' }));
   const dynamicRecords = listNetworkHosts(world)
     .filter((host) => host.isReachableByUsers())
     .flatMap((host) =>
