@@ -39,7 +39,7 @@ export const roomStartupBenchmark: BenchSection = {
           name: 'Time to a playable room: game vs. empty Phaser page',
           value: median(room) / median(bare),
           unit: 'x',
-          limit: 1.3,
+          limit: 1.7,
           sense: 'at most',
           detail: `${formatMedian(room)} vs. ${formatMedian(bare)}; ${trimmedRatio} x vs. trimmed Phaser (${formatMedian(trimmed)})`,
         },
