@@ -7,33 +7,16 @@ import { performanceTasksPlugin } from './scripts/vite/performance-tasks-plugin.
 import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 import { ClosingLineReporter } from './test/support/closing-line-reporter.ts';
 import { LongestFirstSequencer } from './test/support/longest-first.ts';
-import { SkipsAndRetriesReporter } from './test/support/skips-and-retries-reporter.ts';
+import { SummaryReporter } from './test/support/summary-reporter.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
 const exclude = [...configDefaults.exclude, 'test/arch/planted/**'];
-const ARCH_TESTS = ['test/arch/**/*.test.ts'];
 const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
 const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
 /** The only browser test in `npm test`. */
 const SMOKE_TESTS = ['test/e2e/first-five-minutes.test.ts'];
-/** Tests that visit every screen. */
-const SCREEN_TESTS = ['test/e2e/screens-*.test.ts'];
 /** These tests count frames and compare screenshots, so nothing else can run at the same time. */
 const CANVAS_TESTS = ['test/e2e/rack-*.test.ts'];
-/** One short test for each part of the game, used by `npm run test:quick`. */
-const MAIN_TESTS = [
-  'classroom',
-  'command-prompt',
-  'determinism',
-  'event-viewer',
-  'exam',
-  'imported-files',
-  'keys-and-drags',
-  'remove-and-upgrade-evs',
-  'practice',
-  'progress-feedback',
-  'wizards-errors',
-].map((name) => `test/e2e/${name}.test.ts`);
 
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
@@ -64,8 +47,8 @@ function nodeProject(name: string, include: readonly string[], without: readonly
     environment: 'node' as const,
     include: [...include],
     exclude: [...exclude, ...without],
-    testTimeout: 60_000,
-    hookTimeout: 60_000,
+    testTimeout: 300_000,
+    hookTimeout: 120_000,
     maxWorkers: '100%',
     // The engine allocates many short-lived objects. A larger young generation means fewer collections.
     execArgv: ['--max-semi-space-size=64'],
@@ -83,7 +66,7 @@ function browserProject(name: string, include: readonly string[], without: reado
     globalSetup: ['test/support/serve-built-app.ts'],
     // A busy machine can stall a page. Every retried test is listed at the end of the run.
     retry: 1,
-    testTimeout: 300_000,
+    testTimeout: 900_000,
     hookTimeout: 120_000,
     maxWorkers: 2,
     sequence: { groupOrder: GROUP.browser },
@@ -92,8 +75,7 @@ function browserProject(name: string, include: readonly string[], without: reado
 
 /** The projects for `npm test`, which never retries a test. */
 const FAST_TIER = [
-  nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...ARCH_TESTS, ...SLOW_TESTS]),
-  { ...nodeProject('arch', ARCH_TESTS, SLOW_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
+  nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...SLOW_TESTS]),
   // The smoke test mostly waits for the build and the game clock, so it runs alongside the Node.js tests. It
   // occupies a worker, which leaves a core free for the build and the browser.
   {
@@ -107,10 +89,8 @@ const FAST_TIER = [
 
 /** The projects for `npm run test:slow`. */
 const SLOW_TIER = [
-  { ...nodeProject('slow', SLOW_TESTS, BROWSER_TESTS), testTimeout: 300_000, hookTimeout: 120_000 },
-  { ...browserProject('screens', SCREEN_TESTS), testTimeout: 900_000 },
-  browserProject('main', MAIN_TESTS),
-  browserProject('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...MAIN_TESTS, ...SCREEN_TESTS, ...CANVAS_TESTS]),
+  nodeProject('slow', SLOW_TESTS, BROWSER_TESTS),
+  browserProject('e2e', BROWSER_TESTS, [...SMOKE_TESTS, ...CANVAS_TESTS]),
   {
     ...browserProject('canvas', CANVAS_TESTS),
     fileParallelism: false,
@@ -139,7 +119,7 @@ export default defineConfig(({ mode }) => ({
   ],
   resolve: { alias: { 'virtual:items': `${root}test/support/virtual-items.ts` } },
   test: {
-    reporters: ['default', new SkipsAndRetriesReporter(), new ClosingLineReporter()],
+    reporters: ['default', new SummaryReporter(), new ClosingLineReporter()],
     sequence: { sequencer: LongestFirstSequencer },
     // Shared modules are loaded once per worker, so tests must not leave module-level state behind.
     isolate: false,

@@ -2,9 +2,13 @@ import type { Reporter, TestCase, TestModule } from 'vitest/node';
 import { postgresPrerequisite } from './class/temporary-postgres.ts';
 import { browserPrerequisite } from './find-chromium.ts';
 
-/** Lists what a passing run would otherwise hide: retried tests, skipped tests and missing programs. */
-export class SkipsAndRetriesReporter implements Reporter {
+const SLOWEST_FILE_COUNT = 10;
+
+/** Lists what a passing run would otherwise hide: slow files, retries, skipped tests and missing programs. */
+export class SummaryReporter implements Reporter {
   onTestRunEnd(modules: readonly TestModule[]): void {
+    printList('Slowest files:', describeSlowestFiles(modules));
+
     const tests = modules.flatMap((module) => [...module.children.allTests()]);
     const retried = tests.filter((test) => (test.diagnostic()?.retryCount ?? 0) > 0);
     printList('Tests that needed a retry:', retried.map(describeRetry));
@@ -23,6 +27,17 @@ export class SkipsAndRetriesReporter implements Reporter {
 }
 
 const nameOf = (test: TestCase): string => `${test.module.relativeModuleId} > ${test.fullName}`;
+
+function describeSlowestFiles(modules: readonly TestModule[]): string[] {
+  return modules
+    .map((module) => {
+      const { collectDuration, duration } = module.diagnostic();
+      return { file: module.relativeModuleId, seconds: (collectDuration + duration) / 1000 };
+    })
+    .toSorted((a, b) => b.seconds - a.seconds)
+    .slice(0, SLOWEST_FILE_COUNT)
+    .map(({ file, seconds }) => `${seconds.toFixed(1).padStart(6)} s  ${file}`);
+}
 
 function describeRetry(test: TestCase): string {
   const [firstError = 'unknown'] = test.result().errors?.[0]?.message.split('\n') ?? [];
