@@ -94,8 +94,28 @@ export const FOLDERS = {
       '@fontsource',
     ],
   },
+  courseware: {
+    imports: [
+      'exam',
+      'scenarios',
+      'prompt',
+      'authoring',
+      'files',
+      'session',
+      'levels',
+      'domain',
+      'domain/selectors',
+      'kernel',
+      'content',
+      'i18n/english',
+    ],
+    types: [],
+    npm: [],
+    node: true,
+  },
   cli: {
     imports: [
+      'courseware',
       'server',
       'server/verifier',
       'exam',
@@ -130,8 +150,7 @@ const EXTRA_ENTRY_POINTS = {
 };
 
 /**
- * The folders of `src/domain`, lowest layer first. A folder can import only itself and earlier folders. The
- * remaining exceptions are listed in `test/arch/upward-imports.json`.
+ * The folders of `src/domain`, lowest layer first. A folder can import only itself and earlier folders.
  */
 export const SUBJECTS = [
   'core',
@@ -237,7 +256,7 @@ const folderRules = Object.entries(FOLDERS).flatMap(([folder, { imports, types, 
     : [
         error(
           `no-node-in-${folder}`,
-          'Only cli and server can import built-in Node modules.',
+          'Only cli, courseware and server can import built-in Node modules.',
           { path: inside(folder) },
           { dependencyTypes: ['core'] },
         ),

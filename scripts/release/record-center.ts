@@ -6,7 +6,7 @@ import Sqlite from 'libsql';
 import type { Page } from 'playwright-core';
 import type { ClassRecord } from '#classroom';
 import { createSession } from '#session';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../../test/levels/support.ts';
 import type { ServerFixture } from '../../test/released/server-fixture.ts';
 import { launchBrowser, newPage } from '../../test/support/browser.ts';

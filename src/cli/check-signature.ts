@@ -1,7 +1,7 @@
 import { createPublicKey, verify } from 'node:crypto';
+import type { UsageError } from '#courseware';
 import { type ExamEvidence, getSignaturePayload } from '#exam';
 import { err, ok, type Result } from '#kernel';
-import type { UsageError } from './output.ts';
 
 const TIMEOUT_MS = 10_000;
 /** An Ed25519 key: 32 bytes in base64url. */

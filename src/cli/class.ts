@@ -2,6 +2,7 @@ import { networkInterfaces } from 'node:os';
 import { extname } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import open from 'open';
+import { listBuiltInLevelIds, loadBuiltInLevelOrTask, type UsageError } from '#courseware';
 import type { CompiledLevel } from '#levels';
 import {
   type ClassServer,
@@ -12,12 +13,11 @@ import {
   VerifierProcess,
 } from '#server';
 import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
-import { createCustomLevelSource } from './custom-levels.ts';
+import { createCustomLevelSource } from './custom-level-source.ts';
+import { createExamSource } from './exam-source.ts';
 import { createClassroomStaticHandler } from './game-server.ts';
-import { listBuiltInLevelIds, loadBuiltInLevelOrTask } from './load-level.ts';
 import { readLtiFile } from './lti-file.ts';
-import { exitCodes, type Output, reportUsageError, type UsageError } from './output.ts';
-import { createExamSource } from './questions/exam-source.ts';
+import { exitCodes, type Output, reportUsageError } from './output.ts';
 
 /** The default address to listen on, because every computer in the classroom must be able to connect. */
 const ALL_INTERFACES = '0.0.0.0';

@@ -1,8 +1,7 @@
+import { customLevelFoldersByName, loadBuiltInLevelOrTask, loadLevel } from '#courseware';
 import type { ExamEvidence, ExamTask, GradableRunReport } from '#exam';
 import { findPlayedLevel, openAnySave, replayRun } from '#released';
 import { getExamReport, listRunSegments, type SaveFile, type SaveFileV1, saveToRecordedRun } from '#session';
-import { customLevelFoldersByName } from './custom-levels.ts';
-import { loadBuiltInLevelOrTask, loadLevel } from './load-level.ts';
 
 export interface ReplayedEvidenceLab {
   readonly id: string;

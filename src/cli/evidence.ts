@@ -1,4 +1,5 @@
 import { existsSync, statSync } from 'node:fs';
+import { readCustomQuestionBank, readJsonFileAsText, readQuestionBank, selectBankForExam } from '#courseware';
 import {
   canRegradeWithBank,
   type ExamEvidence,
@@ -17,9 +18,6 @@ import { findArchivedQuestionBank } from '#released';
 import { checkEvidenceSignature, resolvePublicKey } from './check-signature.ts';
 import { replayEvidenceLab } from './evidence-labs.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
-import { readCustomQuestionBank, selectBankForExam } from './questions/custom-content.ts';
-import { readQuestionBank } from './questions/read-question-bank.ts';
-import { readJsonFileAsText } from './text-file.ts';
 
 export interface EvidenceCommandOptions {
   readonly key?: string;

@@ -1,6 +1,6 @@
 import { createUnreadableYamlFile, parseYaml, type YamlFile } from '#authoring';
+import { displayPath, readJsonFileAsText } from '#courseware';
 import { yamlLimits } from '#files';
-import { displayPath, readJsonFileAsText } from './text-file.ts';
 
 /**
  * Reads a JSON file, keeping source locations for error messages. JSON is a subset of YAML, so the YAML

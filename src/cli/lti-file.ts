@@ -1,8 +1,8 @@
+import { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries } from '#courseware';
 import { findFileName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import { LevelErrorCollector, parseWithSchema } from '#levels';
 import { type LtiSettings, ltiSettingsSchema } from '#server';
-import { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries } from './folders.ts';
 import { readJsonWithLocations } from './json-source.ts';
 import { type Output, reportLevelErrors } from './output.ts';
 

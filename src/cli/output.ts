@@ -1,5 +1,4 @@
-import { describeLevelError } from '#content';
-import { translateEnglish } from '#i18n/english';
+import { formatLevelError, type UsageError } from '#courseware';
 import type { LevelError } from '#levels';
 
 /**
@@ -12,12 +11,6 @@ export const exitCodes = { ok: 0, notWon: 1, badInput: 2 } as const;
 export interface Output {
   line(text: string): void;
   error(text: string): void;
-}
-
-/** Invalid input on the command line, and how to correct it. */
-export interface UsageError {
-  readonly message: string;
-  readonly remedy: string;
 }
 
 export interface JsonOption {
@@ -34,11 +27,4 @@ export function reportUsageError(output: Output, { message, remedy }: UsageError
 export function reportLevelErrors(output: Output, errors: readonly LevelError[]): number {
   for (const error of errors) output.error(formatLevelError(error));
   return exitCodes.badInput;
-}
-
-/** Formats an error as `file:line:column: path: message`, with the suggested fix on the next line. */
-export function formatLevelError(error: LevelError): string {
-  const { message, remedy } = describeLevelError(error, translateEnglish);
-  const path = error.path === '' ? '' : ` ${error.path}:`;
-  return `${error.file}:${error.line}:${error.column}:${path} ${message}\n  ${remedy}`;
 }

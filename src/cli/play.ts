@@ -1,5 +1,6 @@
 import { existsSync, statSync } from 'node:fs';
 import { describeReason } from '#content';
+import { type LoadError, loadLevel, readYamlFile } from '#courseware';
 import { type ScoreReport, WRAP_UP_MS } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
@@ -22,7 +23,6 @@ import {
   type ScriptResult,
   type Session,
 } from '#session';
-import { type LoadError, loadLevel } from './load-level.ts';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
 import {
@@ -32,7 +32,6 @@ import {
   formatTimelineLines,
   formatUnfixedCauseLines,
 } from './report-text.ts';
-import { readYamlFile } from './yaml-source.ts';
 
 export interface PlayOptions extends JsonOption {
   readonly solution?: boolean;

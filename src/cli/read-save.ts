@@ -1,12 +1,11 @@
 import { existsSync, statSync } from 'node:fs';
 import { describeSaveFileError } from '#content';
+import { listBuiltInLevelIds, loadLevel, readJsonFileAsText } from '#courseware';
 import { translateEnglish } from '#i18n/english';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
 import type { Session } from '#session';
-import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 import { type Output, reportLevelErrors, reportUsageError } from './output.ts';
-import { readJsonFileAsText } from './text-file.ts';
 
 /** Opens a save file from any release. If it is invalid, reports the error and returns null. */
 export async function openSaveOrReport(path: string, output: Output): Promise<Session | null> {

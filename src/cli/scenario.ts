@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { describeReason } from '#content';
+import { createEnglishFormatter, readYamlFile, type UsageError } from '#courseware';
 import { isYamlName } from '#files';
 import { translateEnglish } from '#i18n/english';
 import { err, ok, type Result } from '#kernel';
@@ -13,16 +14,7 @@ import {
   type StepFailure,
   type TestScenario,
 } from '#scenarios';
-import {
-  exitCodes,
-  type JsonOption,
-  type Output,
-  reportLevelErrors,
-  reportUsageError,
-  type UsageError,
-} from './output.ts';
-import { createEnglishFormatter } from './prompt-formatter.ts';
-import { readYamlFile } from './yaml-source.ts';
+import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 
 export interface ScenarioOptions extends JsonOption {
   readonly only?: string;

@@ -1,12 +1,11 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { zipSync } from 'fflate';
+import { listBuiltInLevelIds, loadLevel, readQuestionBank, type UsageError } from '#courseware';
 import { err, ok, type Result } from '#kernel';
 import type { LmsPackageConfig, ScormVersion } from '#lms';
 import { DIST_FOLDER } from './game-server.ts';
-import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
-import { exitCodes, type Output, reportUsageError, type UsageError } from './output.ts';
-import { readQuestionBank } from './questions/read-question-bank.ts';
+import { exitCodes, type Output, reportUsageError } from './output.ts';
 import { generateManifestXml } from './scorm-manifest.ts';
 
 export interface ScormOptions {

@@ -1,9 +1,9 @@
 import { Command, Option } from 'commander';
 import type { EvidenceCommandOptions } from './evidence.ts';
+import type { ValidateQuestionsOptions } from './items.ts';
 import { createIntegerParser, parseDurationMs } from './option-parsers.ts';
 import type { JsonOption } from './output.ts';
 import type { PlayOptions } from './play.ts';
-import type { ValidateQuestionsOptions } from './questions/items.ts';
 import type { CliInvocation } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
 
@@ -98,7 +98,7 @@ function addValidationCommands(sim: Command, invocation: CliInvocation): void {
       '\nExit codes: 0 = success, 1 = incorrect answer key or built-in quality error, 2 = invalid file.',
     )
     .action(async (files: string[], options: ValidateQuestionsOptions) => {
-      const { runValidateQuestionsCommand: items } = await import('./questions/items.ts');
+      const { runValidateQuestionsCommand: items } = await import('./items.ts');
       invocation.exitCode = items(files, options, invocation.output);
     });
   sim

@@ -1,9 +1,9 @@
 import { defaultValidationOptions, validateLevel } from '#authoring';
 import { describeLevelValidationFinding } from '#content';
+import { listBuiltInLevelIds, loadLevel } from '#courseware';
 import { translateEnglish } from '#i18n/english';
 import type { CompiledLevel } from '#levels';
 import { instantiateLevel } from '#session';
-import { listBuiltInLevelIds, loadLevel } from './load-level.ts';
 import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
 

@@ -31,6 +31,7 @@ const FORBIDDEN_IMPORTS: Readonly<Record<string, { folder: string; package: stri
   'rack/scene': { folder: '#consoles', package: 'react' },
   audio: { folder: '#ui', package: 'phaser' },
   app: { folder: '../cli/index.ts', package: 'phaser' },
+  courseware: { folder: '#server', package: 'commander' },
   cli: { folder: '#ui', package: 'react' },
 };
 
@@ -88,9 +89,9 @@ export const VALID_PROJECT_FILES: Readonly<Record<string, string>> = {
     'export type Scene = Entry;',
   ].join('\n'),
   'src/cli/main.ts':
-    "import { readFileSync } from 'node:fs';\nimport '#scenarios';\nimport '#prompt';\nimport '#server';\nexport const read = readFileSync;\n",
+    "import { readFileSync } from 'node:fs';\nimport '#scenarios';\nimport '#prompt';\nimport '#server';\nimport '#courseware';\nexport const read = readFileSync;\n",
   'src/app/main.ts': Object.keys(FORBIDDEN_IMPORTS)
-    .filter((folder) => !['app', 'cli', 'scenarios', 'prompt', 'server'].includes(folder))
+    .filter((folder) => !['app', 'cli', 'courseware', 'scenarios', 'prompt', 'server'].includes(folder))
     .map((folder) => `import '#${folder}';`)
     .concat("import '#domain/selectors';", 'export const main = 1;')
     .join('\n'),
@@ -124,7 +125,7 @@ export const BOUNDARY_VIOLATIONS: readonly BoundaryViolation[] = [
     },
   ]),
   ...Object.keys(FORBIDDEN_IMPORTS)
-    .filter((folder) => folder !== 'cli')
+    .filter((folder) => folder !== 'cli' && folder !== 'courseware')
     .map((folder) => ({
       rule: `no-node-in-${folder}`,
       path: `src/${folder}/plant-node.ts`,

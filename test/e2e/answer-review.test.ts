@@ -1,7 +1,7 @@
 import { expect, inject, it } from 'vitest';
-import { allFacts } from '../../src/cli/coverage/fact-catalog.ts';
-import { formatShortCitation } from '../../src/cli/coverage/public-sources.ts';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { allFacts } from '../../src/courseware/facts/fact-catalog.ts';
+import { formatShortCitation } from '../../src/courseware/facts/public-sources.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import type { ExhibitDefinition } from '#exam';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { launchBrowser, newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
 import { Candidate } from '../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';

@@ -1,6 +1,6 @@
 import { expect, inject, it } from 'vitest';
 import { createExamAttempt, getCorrectAnswer, gradeExam } from '#exam';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
 import { enterCorrectAnswer, waitForPictures } from '../support/question-page.ts';

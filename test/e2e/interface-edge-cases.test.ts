@@ -2,7 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
-import { loadLevel } from '../../src/cli/load-level.ts';
+import { loadLevel } from '../../src/courseware/load-level.ts';
 import { newPage, type PageOptions, pageProblems, workerBrowser } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { blockRackScene, importRun, openGamePage } from '../support/screens/game-page.ts';

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { createExamAttempt } from '#exam';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';

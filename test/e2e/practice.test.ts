@@ -1,5 +1,5 @@
 import { expect, inject, it } from 'vitest';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { enterCorrectAnswer, findDisplayedQuestion } from '../support/question-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';

@@ -1,7 +1,7 @@
 import type { Browser, Locator, Page } from 'playwright-core';
 import { beforeAll, expect, inject, test } from 'vitest';
 import { createSession } from '#session';
-import { loadLevel } from '../../src/cli/load-level.ts';
+import { loadLevel } from '../../src/courseware/load-level.ts';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { blockRackScene, importRun } from '../support/screens/game-page.ts';

@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 
 const pictured = readQuestionBank().items.filter(

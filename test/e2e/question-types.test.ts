@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import type { ExamQuestion } from '#exam';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
-import { readQuestionSimulations } from '../../src/cli/questions/read-question-simulations.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
+import { readQuestionSimulations } from '../../src/courseware/questions/read-question-simulations.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
 import { enterCorrectAnswer } from '../support/question-page.ts';

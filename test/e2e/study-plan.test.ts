@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
-import { findSuccessors, readRetiredQuestions } from '../../src/cli/questions/retired-questions.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
+import { findSuccessors, readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
 import { readJsonFixture } from '../released/fixtures.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { listInvariantViolations } from '#domain';
 import { createSession, instantiateLevel, runScript } from '#session';
-import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
 /** The slow tests already validate each level on seeds 1 to 8. */

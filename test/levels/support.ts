@@ -9,7 +9,7 @@ import {
   type UncheckedLevelData,
 } from '#levels';
 import { parseYaml, type YamlFile } from '../../src/authoring/parse-yaml.ts';
-import { loadLevel } from '../../src/cli/load-level.ts';
+import { loadLevel } from '../../src/courseware/load-level.ts';
 import { readTask } from '../support/performance-tasks.ts';
 
 /** The names of a level's files, keyed by their location in `UncheckedLevelData`. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { validateLevel } from '../../src/authoring/validate-level.ts';
-import { listBuiltInLevelIds, loadLevel } from '../../src/cli/load-level.ts';
+import { listBuiltInLevelIds, loadLevel } from '../../src/courseware/load-level.ts';
 
 const OPTIONS = { seeds: Number(process.env['LEVEL_SEEDS'] ?? 8), deepSeeds: 2 };
 

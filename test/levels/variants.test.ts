@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { faultSpecs } from '#domain';
 import { compareSolutionToAlternatives, instantiateLevel } from '#session';
-import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { stripSolutionAndHints } from '../../src/server/exam/exam-content.ts';
 import { compileWithFile, getBuiltInLevel, readLevelFile } from './support.ts';
 

@@ -1,6 +1,6 @@
 import { type CompiledLevel, compileLevel } from '#levels';
 import { createSession, runScript, type Session } from '#session';
-import { readLevelFolder } from '../../src/cli/yaml-source.ts';
+import { readLevelFolder } from '../../src/courseware/yaml-source.ts';
 
 const BUILD_TIMEOUT_MS = 8 * 3_600_000;
 

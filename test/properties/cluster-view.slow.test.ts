@@ -8,7 +8,7 @@ import { consoleIds } from '#levels';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { type DesignId, designIds } from '../../src/app/routes/sandbox-designs.ts';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
-import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { createSeededRandomInt } from '../support/seeded-random.ts';
 import {

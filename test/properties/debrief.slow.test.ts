@@ -28,7 +28,7 @@ import {
 } from '#session';
 import { analyzeCase, type CauseFinding } from '../../src/app/debrief/case-analysis.ts';
 import { getLocalizedLevelText } from '../../src/app/game/level-text.ts';
-import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { type RandomStep, randomSteps, resolveRandomStep } from './random-steps.ts';
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { type DrillPlan, excessiveDrills, playWithDrill, routineDrills } from './good-practice.ts';
 

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LevelWithFaultyRuns } from '#levels';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import { listBuiltInLevelIds } from '../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import {
   type ExtraAction,

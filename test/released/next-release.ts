@@ -32,7 +32,7 @@ export class NextRelease {
         text.replace(/^deadline: (\d+)/m, (_, n) => `deadline: ${Number(n) + 1}`),
       );
     // Shift every answer key to the next option.
-    this.edit('src/cli/questions/read-question-bank.ts', (text) =>
+    this.edit('src/courseware/questions/read-question-bank.ts', (text) =>
       text.replace(/export function (read\w+)\(/, `${ROTATE_KEYS}\nfunction readOriginalBank(`),
     );
   }

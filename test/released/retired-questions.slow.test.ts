@@ -11,9 +11,9 @@ import {
   listObjectiveCaseStudyIds,
 } from '#exam';
 import { findArchivedQuestionBank } from '#released';
-import { readCustomExamContent, selectBankForExam } from '../../src/cli/questions/custom-content.ts';
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
-import { findSuccessors, readRetiredQuestions } from '../../src/cli/questions/retired-questions.ts';
+import { readCustomExamContent, selectBankForExam } from '../../src/courseware/questions/custom-content.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
+import { findSuccessors, readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
 import { createDataFolder, runSim } from '../support/questions.ts';
 
 const released = (await findArchivedQuestionBank(() => true)) ?? expect.fail();

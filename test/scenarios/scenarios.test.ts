@@ -2,8 +2,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { parseScenarios, runScenario, scenarioJsonSchema } from '#scenarios';
 import { parseYaml } from '../../src/authoring/parse-yaml.ts';
-import { createEnglishFormatter } from '../../src/cli/prompt-formatter.ts';
 import { runSimCli } from '../../src/cli/run.ts';
+import { createEnglishFormatter } from '../../src/courseware/prompt-formatter.ts';
 
 const folder = new URL('.', import.meta.url);
 

@@ -1,7 +1,7 @@
 import type { CompiledLevel, CompiledScriptStep, CompiledTask } from '#levels';
 import { createSession, type Session, sessionToScriptTarget, simulateUntil } from '#session';
-import { loadTask } from '../../src/cli/load-task.ts';
-import { formatLevelError } from '../../src/cli/output.ts';
+import { formatLevelError } from '../../src/courseware/errors.ts';
+import { loadTask } from '../../src/courseware/load-task.ts';
 
 export function readTask(id: string): CompiledTask {
   const task = loadTask(id);

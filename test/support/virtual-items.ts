@@ -1,4 +1,4 @@
-import { readQuestionBank } from '../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 
 /** Replaces `virtual:items` in Node tests, which do not need the slow rendering of exhibits. */
 export const stock = readQuestionBank();

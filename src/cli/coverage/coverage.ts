@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
+import { FACT_SUBJECTS, factsRequiringTests } from '#courseware';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
-import { FACT_SUBJECTS, factsRequiringTests } from './fact-catalog.ts';
 import { findTestsByFact, TEST_FOLDER, type TestsByFact } from './find-tests.ts';
 import reasons from './reasons.json' with { type: 'json' };
 

@@ -1,9 +1,8 @@
 import { existsSync } from 'node:fs';
 import { Help } from 'commander';
+import { allFacts, CONFIDENCE_LABELS, FACT_SUBJECTS, type Fact, formatSourceCitation } from '#courseware';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
-import { allFacts, CONFIDENCE_LABELS, FACT_SUBJECTS, type Fact } from './fact-catalog.ts';
 import { findTestsByFact, SCENARIO_FOLDER, type TestsByFact } from './find-tests.ts';
-import { formatSourceCitation } from './public-sources.ts';
 import reasons from './reasons.json' with { type: 'json' };
 
 const exemptions: Readonly<Record<string, string>> = reasons;

@@ -1,9 +1,9 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { displayPath } from '#courseware';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { readScenarios } from '../scenario.ts';
-import { displayPath } from '../text-file.ts';
 import { findFactCitations } from './test-citations.ts';
 
 export const TEST_FOLDER = 'test';

@@ -1,6 +1,6 @@
 import { minutes } from '#kernel';
 import { computeCounterfactuals, createSession, findMistakes } from '#session';
-import { loadLevel } from '../../../src/cli/load-level.ts';
+import { loadLevel } from '../../../src/courseware/load-level.ts';
 import { costRow, measureCost } from '../baseline.ts';
 import type { BenchSection } from '../measure.ts';
 

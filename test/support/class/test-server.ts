@@ -1,7 +1,7 @@
 import type { QuestionBank } from '#exam';
 import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierProcess } from '#server';
-import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import type { ClassServerOptions } from '../../../src/server/class-server.ts';
 import { loadToolKey } from '../../../src/server/lti/tool-key.ts';
 import { RunVerifier } from '../../../src/server/verifier/run-verifier.ts';

@@ -5,7 +5,7 @@ import { type ClassRecord, type CourseCatalog, type CoursePlan, Desk } from '#cl
 import { createSession } from '#session';
 import { importPlan } from '../../../src/app/instructor/course/import-plan.ts';
 import { formatPlanFile, listBuiltInPlans } from '../../../src/app/instructor/course/plan-file.ts';
-import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';
 import { startTestServer, type TestServer } from '../../support/class/test-server.ts';

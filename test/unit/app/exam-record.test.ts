@@ -6,7 +6,7 @@ import {
   parseExamRecord,
   startAttempt,
 } from '../../../src/app/exam/exam-record.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 
 const questionBank = readQuestionBank();
 const exam = questionBank.exams.find(({ id }) => id === 'clusters-in-brief') ?? expect.fail();

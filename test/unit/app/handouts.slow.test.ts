@@ -13,7 +13,7 @@ import { layOutDiagram, SOCKET } from '../../../src/app/instructor/handout/diagr
 import { type HandoutLevel, isTroubleshootingLab } from '../../../src/app/instructor/handout/lab-scripts.ts';
 import { LabSheet } from '../../../src/app/instructor/handout/lab-sheet.tsx';
 import { listDiscussionQuestions } from '../../../src/app/instructor/handout/teaching-notes.ts';
-import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const ids = listBuiltInLevelIds();

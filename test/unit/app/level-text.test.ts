@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { minutes, ms } from '#kernel';
 import { createSession } from '#session';
 import { getLocalizedLevelText } from '../../../src/app/game/level-text.ts';
-import { loadLevel } from '../../../src/cli/load-level.ts';
+import { loadLevel } from '../../../src/courseware/load-level.ts';
 
 describe('run-specific level text', () => {
   const level = loadLevel('03-one-road-too-few');

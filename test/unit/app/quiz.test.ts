@@ -15,7 +15,7 @@ import { createQuiz, parseQuiz, parseQuizSettings, type QuizAction } from '../..
 import { parseReviewSchedule } from '../../../src/app/progress/review-schedule.ts';
 import { CERTIFICATIONS, STUDY_PREFIX, TASKS_PREFIX } from '../../../src/app/routes/study-routes.ts';
 import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { createQuestions, emptyHistory, START } from '../../support/study-fixtures.ts';
 
 const builtIn = readQuestionBank();

@@ -11,8 +11,8 @@ import {
 import { sessionToScriptTarget } from '#session';
 import { recordTrial } from '../../../src/app/questions/review/record-trial.ts';
 import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
-import { readQuestionSimulations } from '../../../src/cli/questions/read-question-simulations.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
+import { readQuestionSimulations } from '../../../src/courseware/questions/read-question-simulations.ts';
 
 const questions = readQuestionBank().items;
 // Serialize the data as it would be for the browser.

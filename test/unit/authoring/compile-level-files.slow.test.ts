@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compileLevelFiles } from '../../../src/authoring/compile-level-files.ts';
-import { listBuiltInLevelIds, loadLevel } from '../../../src/cli/load-level.ts';
+import { listBuiltInLevelIds, loadLevel } from '../../../src/courseware/load-level.ts';
 import { readLevelsSubfolder } from './level-files.ts';
 
 const presets = readLevelsSubfolder('presets', 'presets/');

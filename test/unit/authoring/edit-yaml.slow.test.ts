@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compileLevelFiles, createLevelFileReader, parseLevelFiles } from '#authoring';
 import { editYaml } from '../../../src/authoring/edit-yaml.ts';
-import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { readLevelFilesWithPresets } from './level-files.ts';
 
 const sample = `# My level.

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { levelsRoot } from '../../../src/cli/load-level.ts';
+import { levelsRoot } from '../../../src/courseware/load-level.ts';
 
 /** Reads the files in a subfolder of `levels`, keyed by `prefix` plus the file name. */
 export function readLevelsSubfolder(folder: string, prefix = ''): Map<string, Uint8Array> {

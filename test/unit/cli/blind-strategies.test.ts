@@ -1,12 +1,15 @@
 import { expect, it } from 'vitest';
 import { createExamAttempt, type ExamQuestion, examSchema, type QuestionKind } from '#exam';
-import { blindStrategies, getBlindChance } from '../../../src/cli/questions/quality/blind-strategies.ts';
+import {
+  blindStrategies,
+  getBlindChance,
+} from '../../../src/courseware/questions/quality/blind-strategies.ts';
 import {
   drawForms,
   findPassRequirement,
   getAverageOverlap,
   getPassChance,
-} from '../../../src/cli/questions/quality/exam-statistics.ts';
+} from '../../../src/courseware/questions/quality/exam-statistics.ts';
 
 /** Builds a question whose correct options start with an asterisk. */
 const questionOf = (labels: readonly string[], kind: QuestionKind = 'single', id = 'q'): ExamQuestion => ({

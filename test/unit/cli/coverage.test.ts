@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import { computeFactCoverage } from '../../../src/cli/coverage/coverage.ts';
-import { factsRequiringTests } from '../../../src/cli/coverage/fact-catalog.ts';
 import reasons from '../../../src/cli/coverage/reasons.json' with { type: 'json' };
 import { findFactCitations } from '../../../src/cli/coverage/test-citations.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
+import { factsRequiringTests } from '../../../src/courseware/facts/fact-catalog.ts';
 
 async function sim(...args: readonly string[]) {
   const out: string[] = [];

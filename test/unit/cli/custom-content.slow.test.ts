@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { compileLevelFiles, isYamlFilePath } from '#authoring';
-import { createExamSource } from '../../../src/cli/questions/exam-source.ts';
+import { createExamSource } from '../../../src/cli/exam-source.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
 import { createTempDataFolder } from './data-folder.ts';
 

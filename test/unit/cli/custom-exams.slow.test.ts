@@ -10,7 +10,7 @@ import {
   gradeExam,
   type QuestionDefinition,
 } from '#exam';
-import { createExamSource } from '../../../src/cli/questions/exam-source.ts';
+import { createExamSource } from '../../../src/cli/exam-source.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'own-exams-'));

@@ -14,9 +14,9 @@ import {
 import { ms } from '#kernel';
 import { openAnySave } from '#released';
 import { createSession, runScript, type Session } from '#session';
-import { loadLevel } from '../../../src/cli/load-level.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
+import { loadLevel } from '../../../src/courseware/load-level.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'evidence-'));

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { type ExhibitDefinition, maskQuestion, type QuestionDefinition } from '#exam';
-import { renderBankExhibits } from '../../../src/cli/questions/deliver-exhibits.ts';
-import { toExamQuestion } from '../../../src/cli/questions/read-question-bank.ts';
-import { renderTextExhibit } from '../../../src/cli/questions/render-exhibit.ts';
+import { renderBankExhibits } from '../../../src/courseware/questions/deliver-exhibits.ts';
+import { toExamQuestion } from '../../../src/courseware/questions/read-question-bank.ts';
+import { renderTextExhibit } from '../../../src/courseware/questions/render-exhibit.ts';
 import { createExhibitQuestion } from '../../support/exhibit-question.ts';
 
 const node = 'NODE1';

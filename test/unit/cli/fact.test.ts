@@ -3,9 +3,9 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { allFacts, CONFIDENCE_LABELS, FACT_SUBJECTS } from '../../../src/cli/coverage/fact-catalog.ts';
-import { publicSources } from '../../../src/cli/coverage/public-sources.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
+import { allFacts, CONFIDENCE_LABELS, FACT_SUBJECTS } from '../../../src/courseware/facts/fact-catalog.ts';
+import { publicSources } from '../../../src/courseware/facts/public-sources.ts';
 
 async function fact(...args: readonly string[]) {
   const out: string[] = [];
@@ -17,7 +17,7 @@ async function fact(...args: readonly string[]) {
   return { code, out, text: out.join(' ').replaceAll(/\s+/g, ' '), errors: errors.join('\n') };
 }
 
-const DATA_FOLDER = 'src/cli/coverage';
+const DATA_FOLDER = 'src/courseware/facts';
 /** These resemble fact IDs but are SVG path data or deliberately invalid examples. */
 const NOT_FACTS = ['M-10', 'N-0', 'P-99'];
 /** The fixtures in this file cite fictitious IDs. */
@@ -27,9 +27,7 @@ const EXAMPLES = 'test/unit/cli/coverage.test.ts';
 function citedIn(folder: string): readonly (readonly [id: string, file: string])[] {
   return readdirSync(folder, { recursive: true, encoding: 'utf8' })
     .map((name) => `${folder}/${name}`)
-    .filter(
-      (file) => /\.(tsx?|yaml|md)$/.test(file) || (file.startsWith(DATA_FOLDER) && file.endsWith('.json')),
-    )
+    .filter((file) => /\.(tsx?|yaml|md)$/.test(file) || /(facts|coverage)\/.*\.json$/.test(file))
     .filter((file) => file !== EXAMPLES)
     .flatMap((file) =>
       [...readFileSync(file, 'utf8').matchAll(/(?<![\w-])(?:GX|F2|[A-Z])-\d+[a-z]?(?![\w-])/g)].map(
@@ -55,7 +53,7 @@ describe('fact catalog', () => {
   });
 
   it.each([
-    ['facts', allFacts],
+    ['subjects', allFacts],
     ['sources', publicSources],
   ])('loads every entry in the %s folder exactly once', (name, loaded) => {
     const folder = `${DATA_FOLDER}/${name}`;

@@ -1,9 +1,9 @@
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { levelsRoot } from '../../../src/cli/load-level.ts';
-import { listTaskIds } from '../../../src/cli/load-task.ts';
-import { formatObjectiveCoverageTable } from '../../../src/cli/questions/objective-table.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
+import { levelsRoot } from '../../../src/courseware/load-level.ts';
+import { listTaskIds } from '../../../src/courseware/load-task.ts';
+import { formatObjectiveCoverageTable } from '../../../src/courseware/questions/objective-table.ts';
 
 it('counts content per exam objective and does not count coached levels as labs', () => {
   const objectives = ['70-223.prepare-hardware', 'ours'].map((id) => ({

@@ -4,7 +4,7 @@ import { buildRackViewModel } from '#rack/model';
 import { createSession } from '#session';
 import { getRackAnnotations } from '../../../src/app/cluster-view/rack-annotations.ts';
 import { createPictureSession } from '../../../src/app/questions/picture-session.ts';
-import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const hidesInternals = (isExam: boolean) =>

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { type ExamQuestion, isCompleteAnswer, isCorrectAnswer, maskQuestion, unmaskAnswer } from '#exam';
 import { shuffled } from '#kernel';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 
 const item: ExamQuestion = {
   id: 'q',

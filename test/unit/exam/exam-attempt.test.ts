@@ -8,7 +8,7 @@ import {
   isTaskComplete,
   type QuestionBank,
 } from '#exam';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 
 const questionBank = readQuestionBank();
 const exam: Exam = {

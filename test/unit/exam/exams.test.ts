@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { type ExamQuestion, listPool } from '#exam';
 import { examObjectiveIds } from '#levels';
-import { readExam } from '../../../src/cli/questions/read-exams.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+import { readExam } from '../../../src/courseware/questions/read-exams.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 
 const questionBank = readQuestionBank();
 const isStorageQuestion = ({ objective }: ExamQuestion) => objective === '70-284.storage';

@@ -1,19 +1,22 @@
 import { basename } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { listObjectiveCaseStudyIds, type QuestionDefinition } from '#exam';
-import { checkQuestion } from '../../../src/cli/questions/check-question.ts';
+import { checkQuestion } from '../../../src/courseware/questions/check-question.ts';
 import {
   measureBlindScores,
   measureExams,
   measureShares,
   missesTarget,
-} from '../../../src/cli/questions/quality/bank-statistics.ts';
-import { readBuiltInQuestions, readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
+} from '../../../src/courseware/questions/quality/bank-statistics.ts';
+import {
+  readBuiltInQuestions,
+  readQuestionBank,
+} from '../../../src/courseware/questions/read-question-bank.ts';
 import {
   listBuiltInQuestionFiles,
   listRetiredQuestionFiles,
-} from '../../../src/cli/questions/read-questions.ts';
-import { findAnswerKeyErrors } from '../../../src/cli/questions/validate-question.ts';
+} from '../../../src/courseware/questions/read-questions.ts';
+import { findAnswerKeyErrors } from '../../../src/courseware/questions/validate-question.ts';
 
 const read = (paths: readonly string[], origin: 'active' | 'retired') =>
   paths.map((path) => ({ name: basename(path), origin, items: readBuiltInQuestions([path]) }));

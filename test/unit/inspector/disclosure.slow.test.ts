@@ -6,7 +6,7 @@ import { createSession, instantiateLevel, listTransitions, runScript } from '#se
 import { readTransitions } from '../../../scripts/vite/statechart-definition.ts';
 import { inspect } from '../../../src/app/inspector/inspect.ts';
 import { findDefinitions } from '../../../src/app/inspector/statechart.ts';
-import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { machineSpecs } from '../../../src/domain/engine/machine-specs.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { listSelections, loadEnglish } from './support.ts';

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { compileLevelFiles, createBlankLevelFiles } from '#authoring';
-import { findBuiltInLevelErrors } from '../../../src/cli/load-level.ts';
+import { findBuiltInLevelErrors } from '../../../src/courseware/load-level.ts';
 import { readLevelFile } from '../../levels/support.ts';
 import { readLevelFilesWithPresets } from '../authoring/level-files.ts';
 

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import type { CompiledLevel } from '#levels';
-import { listTaskIds } from '../../../src/cli/load-task.ts';
+import { listTaskIds } from '../../../src/courseware/load-task.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 const root = new URL('../../../', import.meta.url);

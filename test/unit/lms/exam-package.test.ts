@@ -10,9 +10,9 @@ import { listExamInteractions, parseSuspendData, ScormConnection, type ScormVers
 import { parseExamRecord } from '../../../src/app/exam/exam-record.ts';
 import { meetsPassingScore, passingScore, setPassMark } from '../../../src/app/exam/passing-score.ts';
 import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 import { runClusterRoomCli } from '../../../src/cli/run.ts';
 import { generateManifestXml } from '../../../src/cli/scorm-manifest.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { MockBrowser } from '../../support/lms/mock-browser.ts';
 import { MockScormPlatform } from '../../support/lms/mock-scorm-platform.ts';
 import { MoodleActivity } from '../../support/lms/moodle-activity.ts';

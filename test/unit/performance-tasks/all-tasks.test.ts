@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import { gradeTask } from '#session';
 import { handbookPages } from '../../../src/app/handbook/pages.ts';
-import { allFacts } from '../../../src/cli/coverage/fact-catalog.ts';
-import { listTaskIds } from '../../../src/cli/load-task.ts';
+import { allFacts } from '../../../src/courseware/facts/fact-catalog.ts';
+import { listTaskIds } from '../../../src/courseware/load-task.ts';
 import { performTask, readTask } from '../../support/performance-tasks.ts';
 
 const SEEDS = [1, 2, 731_904];

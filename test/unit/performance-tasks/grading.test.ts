@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { compileTask } from '#levels';
 import { createSession, gradeTask } from '#session';
-import { readYamlFile } from '../../../src/cli/yaml-source.ts';
+import { readYamlFile } from '../../../src/courseware/yaml-source.ts';
 import { stripSolutionAndHints } from '../../../src/server/exam/exam-content.ts';
 import { performTask, readTask } from '../../support/performance-tasks.ts';
 

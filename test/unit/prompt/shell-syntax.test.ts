@@ -8,7 +8,7 @@ import {
   promptMessageKeys,
   toTranslationKey,
 } from '#prompt';
-import { createEnglishFormatter } from '../../../src/cli/prompt-formatter.ts';
+import { createEnglishFormatter } from '../../../src/courseware/prompt-formatter.ts';
 import { formatTimestamp } from '../../../src/prompt/calendar.ts';
 import { consolePrograms } from '../../../src/prompt/programs/consoles.ts';
 import { clusterRun, typeLine } from './support.ts';

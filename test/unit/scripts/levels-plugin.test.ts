@@ -7,7 +7,7 @@ import {
   generateLevelModule,
   listLevelIds,
 } from '../../../scripts/vite/levels-plugin.ts';
-import { compileLevelToJson } from '../../../src/cli/level-json.ts';
+import { compileLevelToJson } from '../../../src/courseware/level-json.ts';
 import { getFirstLevel } from '../../levels/support.ts';
 
 const root = mkdtempSync(join(tmpdir(), 'levels-plugin-'));

@@ -13,8 +13,8 @@ import type {
 import { hashOf } from '#kernel';
 import { type ClassServer, ClassStore, createClassServer, openSqlite, VerifierProcess } from '#server';
 import { checkEvidenceSignature, resolvePublicKey } from '../../../src/cli/check-signature.ts';
-import { readQuestionBank } from '../../../src/cli/questions/read-question-bank.ts';
 import { runSimCli } from '../../../src/cli/run.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { InstructorClient, RejectedRequestError } from '../../support/class/instructor-client.ts';
 

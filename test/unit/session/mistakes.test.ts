@@ -10,12 +10,12 @@ import {
   runScript,
   type Session,
 } from '#session';
-import { listBuiltInLevelIds } from '../../../src/cli/load-level.ts';
 import {
   formatMistakeLines,
   formatReportLines,
   formatUnfixedCauseLines,
 } from '../../../src/cli/report-text.ts';
+import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { playNeedlessRestart, playTimed } from '../../support/timed-run.ts';
 

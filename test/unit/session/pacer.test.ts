@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Disclosure, fullDisclosure, getClusterSnapshot, hasVisibleChange } from '#cluster-view';
 import { minutes } from '#kernel';
 import { createPacer, createSession, type PacerHost, type Session } from '#session';
-import { loadLevel } from '../../../src/cli/load-level.ts';
+import { loadLevel } from '../../../src/courseware/load-level.ts';
 import { getFirstLevel } from '../../levels/support.ts';
 import { playStory } from '../../support/cluster-stories.ts';
 import { sessionNearEvent } from '../../support/screens/session-fixtures.ts';

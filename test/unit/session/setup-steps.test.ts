@@ -5,7 +5,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { eventsSinceRunStart } from '#domain';
 import { hashOf } from '#kernel';
 import { createSession, getInitialWorld, openSave, runScript, runSetupSteps } from '#session';
-import { levelsRoot, loadLevel } from '../../../src/cli/load-level.ts';
+import { levelsRoot, loadLevel } from '../../../src/courseware/load-level.ts';
 import { recordSolution } from '../../support/determinism/record.ts';
 import { replayStrategyNames, replayWithStrategy } from '../../support/determinism/replay-strategies.ts';
 

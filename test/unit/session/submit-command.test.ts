@@ -4,7 +4,7 @@ import { type Command, executeCommand, type World } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { type Actor, minutes, ms } from '#kernel';
 import { createSession, openSave, type SaveFile, type Session } from '#session';
-import { loadLevel } from '../../../src/cli/load-level.ts';
+import { loadLevel } from '../../../src/courseware/load-level.ts';
 import { computeSaveChecksum } from '../../../src/session/save-file.ts';
 import { advanceWorld } from '../../../src/session/timeline.ts';
 

@@ -3,7 +3,6 @@ import { explainClusterLogLine, formatClusterLogMessage } from '#content';
 import { buildClusterLog, type ClusterLogMessageKey, type World } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { minutes } from '#kernel';
-import { factsRequiringTests as titles } from '../../../../src/cli/coverage/fact-catalog.ts';
 import {
   emptyLogFilter,
   filterLogLines,
@@ -11,6 +10,7 @@ import {
 } from '../../../../src/consoles/cluster-log/log-lines.ts';
 import { formatClusterLogLine } from '../../../../src/consoles/shared/cluster-log-line.ts';
 import { findNextMatch } from '../../../../src/consoles/shared/find-next-match.ts';
+import { factsRequiringTests as titles } from '../../../../src/courseware/facts/fact-catalog.ts';
 import { clusterLogCatalog } from '../../../../src/domain/records/cluster-log-catalog.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 

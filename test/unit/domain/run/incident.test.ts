@@ -10,7 +10,7 @@ import {
 import { ms } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { createSession, runScript, type Session, sessionToScriptTarget, simulateUntil } from '#session';
-import { listBuiltInLevelIds } from '../../../../src/cli/load-level.ts';
+import { listBuiltInLevelIds } from '../../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../../levels/support.ts';
 
 const start = (id: string, seed: number) => createSession({ level: getBuiltInLevel(id), seed });

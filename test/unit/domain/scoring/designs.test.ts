@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { type Command, listCurrentRiskReasons, type World } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
-import { loadLevel } from '../../../../src/cli/load-level.ts';
+import { loadLevel } from '../../../../src/courseware/load-level.ts';
 import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
 
 function play(levelId: string): Session {

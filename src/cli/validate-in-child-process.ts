@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import type { AnswerKeyValidation } from '#exam';
-import { exitCodes } from '../output.ts';
+import { exitCodes } from './output.ts';
 
 const TIMEOUT_MS = 60_000;
 

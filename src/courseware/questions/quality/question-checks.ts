@@ -1,8 +1,8 @@
 import type { SetupDetail } from '#exam';
 import type { ScenarioStep } from '#scenarios';
 import handbook from '../../../i18n/locales/en/handbook.json' with { type: 'json' };
-import { allFacts } from '../../coverage/fact-catalog.ts';
-import { formatLevelError } from '../../output.ts';
+import { formatLevelError } from '../../errors.ts';
+import { allFacts } from '../../facts/fact-catalog.ts';
 import { createEnglishFormatter } from '../../prompt-formatter.ts';
 import type { LocatedQuestion } from '../read-questions.ts';
 import { renderTextExhibit } from '../render-exhibit.ts';

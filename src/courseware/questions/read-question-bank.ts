@@ -1,7 +1,7 @@
 import type { ExamQuestion, QuestionBank, QuestionDefinition } from '#exam';
 import type { Result } from '#kernel';
 import type { LevelError } from '#levels';
-import { formatLevelError } from '../output.ts';
+import { formatLevelError } from '../errors.ts';
 import { toQuestionExhibit } from './deliver-exhibits.ts';
 import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
 import {

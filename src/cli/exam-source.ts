@@ -1,13 +1,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { readCustomExamContent, readQuestionBank, renderBankExhibits, selectBankForExam } from '#courseware';
 import type { QuestionBank } from '#exam';
 import type { CompiledLevel } from '#levels';
 import type { QuizSource } from '#server';
-import { type Output, reportLevelErrors } from '../output.ts';
-import { readCustomExamContent, selectBankForExam } from './custom-content.ts';
-import { renderBankExhibits } from './deliver-exhibits.ts';
-import { readQuestionBank } from './read-question-bank.ts';
+import { type Output, reportLevelErrors } from './output.ts';
 import { validateAnswerKeyInChildProcess } from './validate-in-child-process.ts';
 
 /**

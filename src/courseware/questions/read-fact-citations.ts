@@ -1,6 +1,6 @@
 import type { FactCitation } from '#exam';
-import { allFacts } from '../coverage/fact-catalog.ts';
-import { formatShortCitation } from '../coverage/public-sources.ts';
+import { allFacts } from '../facts/fact-catalog.ts';
+import { formatShortCitation } from '../facts/public-sources.ts';
 
 /** Returns the facts that have a public source, by ID, in the form that the answer review shows. */
 export const readFactCitations = (): Readonly<Record<string, FactCitation>> =>

@@ -1,7 +1,7 @@
 import type { CompiledLevel } from '#levels';
+import { formatLevelError } from './errors.ts';
 import { loadLevel } from './load-level.ts';
 import { listTaskIds, loadTask } from './load-task.ts';
-import { formatLevelError } from './output.ts';
 
 /**
  * Compiles a level folder to the JSON that the browser loads, which omits faulty runs. If the level is

@@ -1,35 +1,36 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import type { ExamObjective, QuestionBank } from '#exam';
-import { err, ok, type Result } from '#kernel';
-import type { LevelError } from '#levels';
-import { levelsRoot, listBuiltInLevelIds, loadLevel } from '../load-level.ts';
-import { exitCodes, type Output, reportLevelErrors, reportUsageError } from '../output.ts';
-import { checkQuestion, type QuestionFindings, type QuestionOrigin } from './check-question.ts';
 import {
+  checkQuestion,
+  formatObjectiveCoverageTable,
+  formatStatistics,
+  type LocatedQuestion,
+  levelsRoot,
+  listBuiltInLabs,
+  listBuiltInLevelIds,
+  listBuiltInQuestionFiles,
   listCustomQuestionFiles,
   listNonConflictingCustomLevelFolders,
-  readCustomExamContent,
-  readCustomObjectives,
-} from './custom-content.ts';
-import { formatObjectiveCoverageTable } from './objective-table.ts';
-import {
-  formatStatistics,
+  listRetiredQuestionFiles,
+  loadLevel,
   measureBlindScores,
   measureExams,
   measureShares,
   missesTarget,
-} from './quality/bank-statistics.ts';
-import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
-import { toExamQuestion } from './read-question-bank.ts';
-import {
-  type LocatedQuestion,
-  listBuiltInQuestionFiles,
-  listRetiredQuestionFiles,
+  type QuestionFindings,
+  type QuestionOrigin,
+  readBuiltInExams,
+  readCustomExamContent,
+  readCustomObjectives,
   readExamObjectives,
   readQuestionFile,
-} from './read-questions.ts';
-import { selectRetiredQuestionsFor } from './retired-questions.ts';
+  selectRetiredQuestionsFor,
+  toExamQuestion,
+} from '#courseware';
+import type { ExamObjective, QuestionBank } from '#exam';
+import { err, ok, type Result } from '#kernel';
+import type { LevelError } from '#levels';
+import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 
 export interface ValidateQuestionsOptions {
   readonly only?: string;

@@ -9,10 +9,10 @@ import {
   type LevelWithFaultyRuns,
   type SourceLocator,
 } from '#levels';
+import type { UsageError } from './errors.ts';
 import { joinIgnoringCase } from './folders.ts';
 import { levelsRoot } from './levels-root.ts';
 import { listTaskIds, loadTask } from './load-task.ts';
-import type { UsageError } from './output.ts';
 import { readLevelFolder } from './yaml-source.ts';
 
 /** A failure to load a level, caused by either an invalid argument or invalid level files. */
