@@ -56,12 +56,15 @@ const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = 
 
 const fieldsOfLabFaults: Readonly<Record<string, readonly Field[]>> = { hba: ['node'], path: ['node'] };
 
+const findSpec = (faultKind: ScenarioFaultKind) =>
+  Object.entries(faultSpecs).find(([kind]) => kind === faultKind)?.[1];
+
 /** Whether the fault's optional `node` names a domain controller. By default, it affects all of them. */
 export const isControllerFault = (kind: ScenarioFaultKind): boolean =>
-  kind === 'domainController' || kind === 'controllerRestart';
+  kind === 'domainController' || findSpec(kind)?.targets === 'domainControllers';
 
 export function requiredFaultFields(faultKind: ScenarioFaultKind): readonly Field[] {
-  const spec = Object.entries(faultSpecs).find(([kind]) => kind === faultKind)?.[1];
+  const spec = findSpec(faultKind);
   if (spec === undefined || isControllerFault(faultKind) || spec.targets === 'storageArrays')
     return fieldsOfLabFaults[faultKind] ?? [];
   return [...fieldsByTarget[spec.hits[0]], ...(spec.needs ?? [])];

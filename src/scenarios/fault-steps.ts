@@ -106,14 +106,16 @@ function toEngineFault(
       return createDeviceFailureFault(getDevicePowerStripName(fault.node ?? ''));
     case 'array':
       return createDeviceFailureFault(STORAGE_ARRAY_NAME);
-    case 'cacheBattery':
-      return { fault: fault.kind, target: { kind: 'device', device: STORAGE_ARRAY_NAME } };
     case 'domainController':
       return createDeviceFailureFault(fault.node ?? '');
-    case 'controllerRestart':
-      return { fault: fault.kind, target: { kind: 'device', device: fault.node ?? '' } };
-    default:
-      return { fault: fault.kind, target: targetBuilders[faultSpecs[fault.kind].hits[0]](fault, context) };
+    default: {
+      const { hits, targets } = faultSpecs[fault.kind];
+      if (targets === 'storageArrays')
+        return { fault: fault.kind, target: { kind: 'device', device: STORAGE_ARRAY_NAME } };
+      if (targets === 'domainControllers')
+        return { fault: fault.kind, target: { kind: 'device', device: fault.node ?? '' } };
+      return { fault: fault.kind, target: targetBuilders[hits[0]](fault, context) };
+    }
   }
 }
 

@@ -1,3 +1,4 @@
+export { requiredFaultFields } from './fault-schema.ts';
 export {
   buildLabFromDefinition,
   type LabDefinition,

@@ -35,7 +35,7 @@ describe('test scenario', () => {
   const manualFaults: readonly FaultKind[] = ['power', 'cable'];
 
   it.each(kinds.filter((kind) => !manualFaults.includes(kind)))('can inject the %s fault', (kind) => {
-    const fields = kind === 'controllerRestart' ? { node: 'DC' } : faultFields;
+    const fields = faultSpecs[kind].targets === 'domainControllers' ? { node: 'DC' } : faultFields;
     const read = parseScenarioWithFault({ kind, ...fields });
     if (!read.ok) throw new Error(JSON.stringify(read.error));
     const [scenario] = read.value;
