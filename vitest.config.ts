@@ -21,6 +21,7 @@ const CANVAS_TESTS = ['test/e2e/rack-*.test.ts'];
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
   CLUSTER_ROOM_CLASS: '2,28,20',
+  CRASH_TEST_TRAINEES: '25',
   EXTRA_WAYS: '40',
   GOOD_PRACTICE_SEEDS: '25',
   LEVEL_SEEDS: '50',
@@ -28,6 +29,7 @@ const SOAK_SIZES = {
   LMS_LEARNERS: '100',
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
+  SERVER_KILLS: '20',
 };
 /** The tests that read the `SOAK_SIZES` variables. */
 const SOAK_TESTS = [

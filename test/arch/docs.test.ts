@@ -5,11 +5,11 @@ import { parse } from 'yaml';
 import type { z } from 'zod';
 import { type FaultKind, faultSpecs } from '#domain';
 import { examSchema, questionFileSchema, syllabusSchema } from '#exam';
+import { requiredFaultFields } from '#scenarios';
 import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { faultyRunsSchema, scriptSchema } from '../../src/levels/script-schema.ts';
 import { levelTextSchema } from '../../src/levels/text-schema.ts';
-import { requiredFaultFields } from '../../src/scenarios/fault-schema.ts';
 import { scenarioFileSchema } from '../../src/scenarios/scenario-schema.ts';
 
 const MAX_LINE_LENGTH = 110;

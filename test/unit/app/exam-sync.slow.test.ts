@@ -84,8 +84,6 @@ it('finished labs are resent to a server that was restored from an earlier backu
   const { server, exam, solveLabs } = await startExam();
   await solveLabs();
   await expect.poll(() => exam.record.get().now.isOver, POLL).toBe(true);
-  await server.store.database.transaction(
-    ['exam_acts', 'exam_runs'].map((table) => ({ text: `delete from ${table}`, values: [] })),
-  );
+  for (const table of ['exam_acts', 'exam_runs']) await server.store.database.all(`delete from ${table}`);
   await expect.poll(() => labGrades(exam), POLL).toEqual([100, 100, 100, 100, 100]);
 });
