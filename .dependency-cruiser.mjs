@@ -12,7 +12,7 @@ export const FOLDERS = {
   domain: { imports: ['kernel'], types: [], npm: ['xstate', 'zod'] },
   files: { imports: ['kernel'], types: [], npm: [] },
   levels: { imports: ['domain', 'domain/selectors', 'kernel'], types: [], npm: ['zod'] },
-  prompt: { imports: ['domain', 'kernel'], types: [], npm: [] },
+  prompt: { imports: ['domain', 'kernel'], types: ['i18n/resources'], npm: [] },
   scenarios: {
     imports: ['prompt', 'session', 'levels', 'domain', 'domain/selectors', 'kernel'],
     types: [],
@@ -141,11 +141,12 @@ export const FOLDERS = {
 
 /**
  * Entry points other than `index.ts`: engine selectors for views, English text for programs that run without
- * a bundler, and the verifier process.
+ * a bundler, message types for the prompt, and the verifier process.
  */
 const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',
   'i18n/english': 'src/i18n/english.ts',
+  'i18n/resources': 'src/i18n/resources.ts',
   'server/verifier': 'src/server/verifier/verifier-worker.ts',
 };
 

@@ -79,7 +79,7 @@ export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]
 
 async function fetchParts(language: LanguageId): Promise<void> {
   const { tag } = getLanguageById(language);
-  const parts = [...loadedParts];
+  const parts = [...loadedParts].filter((part) => !addedChunks.has(`${language}:${part}`));
   const bundles = await Promise.all(parts.map((part) => loadTranslationChunk(language, part)));
   bundles.forEach((bundle, index) => {
     const key = `${language}:${parts[index]}`;

@@ -36,6 +36,7 @@ const FORBIDDEN_IMPORTS: Readonly<Record<string, { folder: string; package: stri
 };
 
 const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
+  ['prompt', 'i18n/resources'],
   ['classroom', 'levels'],
   ['exam', 'session'],
   ['lms', 'session'],
@@ -57,12 +58,14 @@ const TYPE_ONLY_DEPENDENCIES: readonly (readonly [string, string])[] = [
 /** A project that satisfies every rule. Tests check it as is, and again with the violations added. */
 export const VALID_PROJECT_FILES: Readonly<Record<string, string>> = {
   ...Object.fromEntries(
-    [...Object.keys(FORBIDDEN_IMPORTS).map((folder) => `${folder}/index`), 'domain/selectors'].map(
-      (folder) => [
-        `src/${folder}.ts`,
-        `export const entry = '${folder}';\nexport interface Entry { readonly name: string }\n`,
-      ],
-    ),
+    [
+      ...Object.keys(FORBIDDEN_IMPORTS).map((folder) => `${folder}/index`),
+      'domain/selectors',
+      'i18n/resources',
+    ].map((folder) => [
+      `src/${folder}.ts`,
+      `export const entry = '${folder}';\nexport interface Entry { readonly name: string }\n`,
+    ]),
   ),
   'src/kernel/statechart-host.ts': "import { setup } from 'xstate';\nexport const host = setup;\n",
   'src/domain/rules/rule.ts': "import { entry } from '#kernel';\nexport const rule = entry;\n",
@@ -73,6 +76,7 @@ export const VALID_PROJECT_FILES: Readonly<Record<string, string>> = {
   'src/domain/core/tables.ts':
     "import type { Steps } from '../engine/types.ts';\nexport const tables = 1 satisfies Steps;\n",
   'src/domain/engine/types.ts': "import { entry } from '#kernel';\nexport type Steps = 1 | typeof entry;\n",
+  'src/prompt/typed.ts': "import type { Entry } from '#i18n/resources';\nexport type Prompt = Entry;\n",
   'src/content/typed.ts': "import type { Entry } from '#domain';\nexport type Content = Entry;\n",
   'src/consoles/typed.ts': [
     "import type { Entry } from '#domain';",
@@ -133,7 +137,7 @@ export const BOUNDARY_VIOLATIONS: readonly BoundaryViolation[] = [
     })),
   ...TYPE_ONLY_DEPENDENCIES.map(([folder, target]) => ({
     rule: `types-only-of-${target}-in-${folder}`,
-    path: `src/${folder}/plant-value-of-${target}.ts`,
+    path: `src/${folder}/plant-value-of-${target.replace('/', '-')}.ts`,
     source: sourceWithImport(`#${target}`),
   })),
   ...SUBJECTS.slice(0, -1).map((subject) => ({
