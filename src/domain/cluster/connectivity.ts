@@ -1,8 +1,8 @@
 import { chartStatePath } from '../core/charts.ts';
 import type { NetworkId, NodeId } from '../core/ids.ts';
 import { areSeparated, blocksExternalPing, isBlockedByFirewall } from '../core/network-environment.ts';
-import { rows } from '../core/tables.ts';
-import type { World } from '../core/world.ts';
+import { memoizeByIdentity, rows } from '../core/tables.ts';
+import type { Entities, World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';
 import {
   isNicReachableByUsers,
@@ -22,26 +22,22 @@ import {
 } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
 
-/** Caches each connection's network address. This is safe because rows are immutable. */
-const networkAddressCache = new WeakMap<Nic, string>();
-
-function networkAddressOf(nic: Nic): string {
-  const cached = networkAddressCache.get(nic);
-  if (cached !== undefined) return cached;
-  const found = networkAddress(nic.address, nic.mask);
-  networkAddressCache.set(nic, found);
-  return found;
-}
+/** Groups the connections that have an address by computer, and works out the subnet of each. */
+const indexNicsByNode = memoizeByIdentity((table: Entities['nic']) => {
+  const index = new Map<NodeId, { readonly nic: Nic; readonly subnet: string }[]>();
+  for (const nic of Object.values(table).filter(({ address }) => address !== ''))
+    index.set(nic.node, [
+      ...(index.get(nic.node) ?? []),
+      { nic, subnet: networkAddress(nic.address, nic.mask) },
+    ]);
+  return index;
+});
 
 /** Finds the node's connection to a cluster network, if it has an address in that subnet. */
 export function findNicOnNetwork(world: World, node: NodeId, network: ClusterNetwork): Nic | undefined {
-  return rows(world, 'nic').find(
-    (nic) =>
-      nic.node === node &&
-      nic.address !== '' &&
-      nic.mask === network.mask &&
-      networkAddressOf(nic) === network.subnet,
-  );
+  return indexNicsByNode(world.entities.nic)
+    .get(node)
+    ?.find(({ nic, subnet }) => nic.mask === network.mask && subnet === network.subnet)?.nic;
 }
 
 /** Whether an injected partition separates the two nodes on this network, even if all links are up. */

@@ -17,8 +17,8 @@ import { syncNetworksWithAdapters } from './settle-networks.ts';
 import {
   interfaceChartId,
   isRunningAsClusterMember,
+  listSteppedResources,
   resourceChartId,
-  resourceIdFromChartId,
   resourceState,
 } from './states.ts';
 import type { Resource } from './world.ts';
@@ -30,9 +30,12 @@ function hasQueuedConnectivityEvent(tx: Tx, chart: string): boolean {
 
 /** Notifies each interface whose diagnosis has changed since its last event. */
 function settleInterfaces(tx: Tx): void {
+  // No diagnosis depends on the state of an interface, so a step of one interface cannot affect the others.
+  const stepped = tx.changedOnlyCharts('interface') ? new Set(tx.chartsThatRan('interface')) : null;
   for (const node of listClusterNodes(tx.world)) {
     for (const network of rows(tx.world, 'network')) {
       const chart = interfaceChartId(node.id, network.id);
+      if (stepped?.has(chart) === false) continue;
       const { verdict, mediaLost } = diagnoseInterface(tx.world, node.id, network);
       const seen = `${verdict}${mediaLost ? '!' : ''}`;
       if (tx.world.charts[chart]?.context.seen !== seen && !hasQueuedConnectivityEvent(tx, chart))
@@ -74,10 +77,8 @@ function settleQuorum(tx: Tx): void {
  * groups and resource states.
  */
 function resourcesToRecheck(tx: Tx): readonly Resource[] {
-  const { resource } = tx.world.entities;
   const isSmall = tx.ranOnly('resource', 'group') && !tx.changedAround() && !tx.changedBeside('group');
-  if (!isSmall) return rows(tx.world, 'resource');
-  return [...tx.chartsThatRan('resource')].flatMap((chart) => resource[resourceIdFromChartId(chart)] ?? []);
+  return isSmall ? listSteppedResources(tx) : rows(tx.world, 'resource');
 }
 
 /**

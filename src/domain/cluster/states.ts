@@ -1,8 +1,9 @@
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, createChartIdLookup } from '../core/charts.ts';
 import type { GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
+import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { listGroupResources } from './resources/resources.ts';
-import type { Group } from './world.ts';
+import type { Group, Resource } from './world.ts';
 
 /** Node states as shown in Cluster Administrator (N-1 to N-5). */
 export type NodeState = 'Up' | 'Down' | 'Paused' | 'Joining' | 'Unknown';
@@ -19,13 +20,15 @@ export type NetworkState = 'Up' | 'Down' | 'Partitioned' | 'Unavailable';
 /** Network interface states as shown in Cluster Administrator (W-12 to W-15). */
 export type InterfaceState = 'Up' | 'Failed' | 'Unreachable' | 'Unavailable';
 
+const clusterServiceChartId = createChartIdLookup<NodeId>('clussvc');
+
 /**
  * Returns the node state that the cluster reports. A failed node stays Up until a regroup removes it (W-6).
  */
 export function nodeState(world: World, node: NodeId): NodeState {
   const agreed = (world.charts.membership?.context.members ?? []) as readonly NodeId[];
   if (agreed.includes(node)) return world.entities.node[node]?.paused === true ? 'Paused' : 'Up';
-  return chartStatePath(world, `clussvc:${node}`) === 'joining' ? 'Joining' : 'Down';
+  return chartStatePath(world, clusterServiceChartId(node)) === 'joining' ? 'Joining' : 'Down';
 }
 
 /**
@@ -33,16 +36,20 @@ export function nodeState(world: World, node: NodeId): NodeState {
  * reports.
  */
 export function isRunningAsClusterMember(world: World, node: NodeId): boolean {
-  const path = chartStatePath(world, `clussvc:${node}`);
+  const path = chartStatePath(world, clusterServiceChartId(node));
   return path === 'up' || path === 'paused' || path === 'hung' || path === 'stopping';
 }
 
-export function resourceChartId(resource: ResourceId): string {
-  return `resource:${resource}`;
-}
+export const resourceChartId = createChartIdLookup<ResourceId>('resource');
 
 export function resourceIdFromChartId(chart: string): ResourceId {
   return chart.slice('resource:'.length) as ResourceId;
+}
+
+/** Lists the resources whose statechart the transaction has changed. */
+export function listSteppedResources(tx: Tx): readonly Resource[] {
+  const { resource } = tx.world.entities;
+  return [...tx.chartsThatRan('resource')].flatMap((chart) => resource[resourceIdFromChartId(chart)] ?? []);
 }
 
 const resourceStates: Readonly<Record<string, ResourceState>> = {

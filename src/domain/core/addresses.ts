@@ -1,3 +1,5 @@
+import { memoizeByText } from './tables.ts';
+
 /**
  * Parses an IPv4 address into octets, or returns null. Rejects leading zeros, which Windows sometimes treats
  * as octal.
@@ -15,22 +17,10 @@ export function parseIpv4(text: string): readonly [number, number, number, numbe
   return numbers as unknown as readonly [number, number, number, number];
 }
 
-/**
- * Caches parsed addresses, because a few dozen are compared repeatedly. The limit keeps user input from
- * accumulating.
- */
-const bitsCache = new Map<string, number | null>();
-const MAX_CACHE_SIZE = 1_000;
-
-function toBits(text: string): number | null {
-  const cached = bitsCache.get(text);
-  if (cached !== undefined) return cached;
+const toBits = memoizeByText((text) => {
   const quad = parseIpv4(text);
-  const bits = quad === null ? null : ((quad[0] << 24) | (quad[1] << 16) | (quad[2] << 8) | quad[3]) >>> 0;
-  if (bitsCache.size >= MAX_CACHE_SIZE) bitsCache.clear();
-  bitsCache.set(text, bits);
-  return bits;
-}
+  return quad === null ? null : ((quad[0] << 24) | (quad[1] << 16) | (quad[2] << 8) | quad[3]) >>> 0;
+});
 
 function toText(bits: number): string {
   return [bits >>> 24, (bits >>> 16) & 255, (bits >>> 8) & 255, bits & 255].join('.');

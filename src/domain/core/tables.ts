@@ -18,6 +18,24 @@ export function memoizeByIdentity<T extends object, R>(compute: (table: T) => R)
   };
 }
 
+/** Keeps text that users have typed from accumulating in a long-running server. */
+const MAX_MEMOIZED_TEXTS = 1_000;
+
+/** Memoizes a function of a name or address, of which a run uses the same few repeatedly. */
+export function memoizeByText<R extends string | number | null>(
+  compute: (text: string) => R,
+): (text: string) => R {
+  const cache = new Map<string, R>();
+  return (text) => {
+    const cached = cache.get(text);
+    if (cached !== undefined) return cached;
+    const result = compute(text);
+    if (cache.size >= MAX_MEMOIZED_TEXTS) cache.clear();
+    cache.set(text, result);
+    return result;
+  };
+}
+
 const rowsOf = memoizeByIdentity((table: object): readonly unknown[] => Object.values(table));
 
 /** Returns all rows of a table in insertion order. */

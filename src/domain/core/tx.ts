@@ -125,6 +125,17 @@ export class Tx {
     return [...this.stepped.keys()].every((machine) => machines.includes(machine));
   }
 
+  /** Whether this transaction stepped statecharts of these machines and changed no other simulated object. */
+  changedOnlyCharts(...machines: readonly string[]): boolean {
+    const { entities, nlb } = this.world;
+    const isRestUnchanged =
+      entities === this.before.entities &&
+      nlb === this.before.nlb &&
+      !this.changedAround() &&
+      !this.changedDirectory();
+    return isRestUnchanged && this.stepped.size > 0 && this.ranOnly(...machines);
+  }
+
   /** Returns the IDs of this machine's instances that the transaction changed. */
   chartsThatRan(machine: string): Iterable<string> {
     return this.stepped.get(machine) ?? [];

@@ -25,9 +25,10 @@ export function listComplaints(world: World, evs: ExchangeVirtualServer): readon
 /** Logs each problem that users begin or cease to notice. */
 export function settleComplaints(tx: Tx): void {
   for (const evs of rows(tx.world, 'evs')) {
-    const { complaints: before = [], ...row } = evs;
+    const before = evs.complaints ?? [];
     const complaints = listComplaints(tx.world, evs);
     if (complaints.join() === before.join()) continue;
+    const { complaints: _before, ...row } = evs;
     tx.put('evs', evs.id, complaints.length === 0 ? row : { ...row, complaints });
     for (const complaint of complaints.filter((one) => !before.includes(one)))
       tx.emit('users.complain', evs.id, { evs: evs.name, complaint }, 'warning');

@@ -1,5 +1,5 @@
 import { listClusterNodes } from '../cluster/members.ts';
-import { findDiskByLetter, rows, sameName } from '../core/tables.ts';
+import { findDiskByLetter, memoizeByIdentity, rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listJobsByKind } from '../windows/computers.ts';
 import type { Job, JobOf } from '../windows/world.ts';
@@ -62,9 +62,9 @@ export const findOriginalStore = (
     : placed;
 
 /** Lists the stores that serve users, in storage group order. */
-export function storesOf(evs: ExchangeVirtualServer): readonly StoreWithStorageGroup[] {
-  return evs.storageGroups.flatMap((group) => group.stores.map((store) => ({ group, store })));
-}
+export const storesOf = memoizeByIdentity((evs: ExchangeVirtualServer): readonly StoreWithStorageGroup[] =>
+  evs.storageGroups.flatMap((group) => group.stores.map((store) => ({ group, store }))),
+);
 
 /** Counts the mailboxes on a server. All of them must be moved before the server can be removed (E-68). */
 export function countMailboxes(evs: ExchangeVirtualServer): number {

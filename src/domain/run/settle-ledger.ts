@@ -1,5 +1,5 @@
 import { isNodeOperational } from '../cluster/connectivity.ts';
-import { groupState, isRunningAsClusterMember } from '../cluster/states.ts';
+import { groupState, isRunningAsClusterMember, listSteppedResources } from '../cluster/states.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -14,6 +14,7 @@ import {
 import { sumAffectedUsers, sumWeightedUsers } from '../exchange/clients.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import { listAllStores } from '../exchange/stores.ts';
+import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
 import type { DowntimeEntry, DowntimeKind, Ledger, OngoingOutage } from './ledger.ts';
 import {
@@ -74,12 +75,9 @@ function isRepairRunning(world: World, evs: EvsId): boolean {
 /** Whether an HTTP setting caused the outage. The setting moves with the EVS, so no failover helps (J-36). */
 function isHttpSettingFault({ events }: World, { cause }: OngoingOutage): boolean {
   if (cause.kind !== 'fault') return false;
-  return events.some(
-    ({ type, data }) =>
-      type === 'fault.struck' &&
-      data.fault === cause.fault &&
-      ['backEndSsl', 'newOwaName'].includes(data.faultKind),
-  );
+  // The event is recent, and a long run has tens of thousands of earlier ones.
+  const struck = events.findLast(({ type, data }) => type === 'fault.struck' && data.fault === cause.fault);
+  return struck?.type === 'fault.struck' && ['backEndSsl', 'newOwaName'].includes(struck.data.faultKind);
 }
 
 /**
@@ -246,6 +244,17 @@ function settleOutage(tx: Tx, evs: EvsId): void {
 }
 
 /**
+ * Lists the EVSs whose outage can have started, changed or ended. Most transactions only step a resource, group
+ * or interface, which cannot start an outage in any other group.
+ */
+function listEvssToSettle(tx: Tx): readonly ExchangeVirtualServer[] {
+  const { world } = tx;
+  if (!tx.changedOnlyCharts('resource', 'group', 'interface')) return listScoredEvss(world);
+  const groups = listSteppedResources(tx).map(({ group }) => group);
+  return listScoredEvss(world).filter(({ id, group }) => id in world.ledger.open || groups.includes(group));
+}
+
+/**
  * Updates the time at risk. The timer and risk events are paused during an outage, so that an outage is never
  * reported as restored redundancy.
  */
@@ -275,6 +284,6 @@ export function settleLedger(tx: Tx): void {
     tx.patch('evs', evs.id, { inServiceSince: tx.world.now });
     tx.emit('users.connected', evs.id, { evs: evs.name, users: evs.users });
   }
-  for (const evs of listScoredEvss(tx.world)) settleOutage(tx, evs.id);
+  for (const evs of listEvssToSettle(tx)) settleOutage(tx, evs.id);
   settleRisk(tx);
 }

@@ -1,4 +1,4 @@
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, createChartIdLookup } from '../core/charts.ts';
 import type { DeviceId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -7,8 +7,10 @@ import type { ComputerNode, Job, JobKind, JobOf, Nic } from './world.ts';
 /** A computer's power and boot state, independent of its cluster state. */
 export type ComputerState = 'off' | 'starting' | 'running' | 'shuttingDown' | 'hung' | 'noSystem' | 'setup';
 
+const computerChartId = createChartIdLookup<NodeId>('computer');
+
 export function computerState(world: World, node: NodeId): ComputerState {
-  return (chartStatePath(world, `computer:${node}`) || 'off') as ComputerState;
+  return (chartStatePath(world, computerChartId(node)) || 'off') as ComputerState;
 }
 
 /** Whether Windows is running and can accept commands. */

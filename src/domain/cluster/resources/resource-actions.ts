@@ -68,8 +68,13 @@ function facts(world: World, chartId: string): ResourceFacts & Record<string, un
     mayStart: ownerAble && resource.possibleOwners.includes(group.owner) && !isGroupStopping(world, group.id),
     dependencies: dependenciesOf(world, resource),
     dependentsOffline: listDirectDependents(world, resource.id).every((other) => stopped(world, other.id)),
-    onlineProblem: ownerUp ? findOnlineBlocker(world, resource, group.owner) : 'ownerDown',
-    healthProblem: ownerUp ? problemNow(world, resource, group) : null,
+    // These checks are expensive, and each has only one transition that reads it.
+    get onlineProblem() {
+      return ownerUp ? findOnlineBlocker(world, resource, group.owner) : 'ownerDown';
+    },
+    get healthProblem() {
+      return ownerUp ? problemNow(world, resource, group) : null;
+    },
     afterFailure:
       world.charts[chartId]?.context.retried === true || isGroupStopping(world, group.id)
         ? 'stayFailed' // no restart after the final retry, or while the group is stopping
