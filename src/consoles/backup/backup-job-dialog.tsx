@@ -2,47 +2,72 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode, Job, World } from '#domain';
 import { findLatestAsrSet } from '#domain/selectors';
-import { formatClock } from '#i18n';
-import { MessageBox } from '#ui';
+import { formatClock, formatDuration } from '#i18n';
+import { Button, Dialog, MessageBox } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
+import { SetupProgressPage } from '../shared/setup-progress-page.tsx';
 import { buildCancelCommand } from './backup-model.ts';
-import { BackupProgressDialog } from './backup-progress.tsx';
-import { YesNoPrompt } from './yes-no-prompt.tsx';
 
-export interface BackupJobDialogProps {
+export interface BackupJobDialogProps extends ConsoleDialogProps {
   readonly job: Job;
   readonly computer: ComputerNode;
   readonly world: World;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Shows a job's progress and then prompts for the ASR floppy disk (A-1) or a restart, if required. */
 export function BackupJobDialog(props: BackupJobDialogProps): ReactNode {
-  const { job, computer, commands, onClose } = props;
-  if (job.state === 'done' && job.jobKind === 'restoreSystemState') return <RestartPrompt {...props} />;
+  const { job, computer, world, commands, onClose } = props;
+  const { t } = useTranslation(['consoles-backup', 'consoles-cluadmin']);
+  const node = computer.name;
+  if (job.state === 'done' && job.jobKind === 'restoreSystemState')
+    return (
+      <ConfirmationBox
+        kind="question"
+        title={t('title')}
+        onConfirm={() => commands.submit({ type: 'restartComputer', node })}
+        onClose={onClose}
+      >
+        {t('progress.restart')}
+      </ConfirmationBox>
+    );
   if (job.state === 'done' && job.jobKind === 'backUpNode' && job.payload.kind === 'asr')
     return <AsrFloppyPrompt {...props} />;
+  const isBackup = job.jobKind === 'backUpNode';
+  const isRunning = job.state === 'running';
   return (
-    <BackupProgressDialog
-      job={job}
-      node={computer.name}
-      now={props.world.now}
-      onCancel={() => void commands.submit(buildCancelCommand(props.world, computer, job))}
+    <Dialog
+      title={t(isBackup ? 'progress.backup' : 'progress.restore')}
+      width={30}
       onClose={onClose}
-    />
-  );
-}
-
-function RestartPrompt({ computer, commands, onClose }: BackupJobDialogProps): ReactNode {
-  const { t } = useTranslation('consoles-backup');
-  return (
-    <YesNoPrompt
-      question={t('progress.restart')}
-      onYes={() => void commands.submit({ type: 'restartComputer', node: computer.name })}
-      onClose={onClose}
-    />
+      buttons={
+        <>
+          {isRunning && isBackup ? (
+            <Button onPress={() => commands.submit(buildCancelCommand(world, computer, job))}>
+              {t('progress.cancel')}
+            </Button>
+          ) : null}
+          <Button isDefault onPress={onClose}>
+            {t('progress.close')}
+          </Button>
+        </>
+      }
+    >
+      {isRunning ? (
+        <SetupProgressPage
+          job={job}
+          now={world.now}
+          listLabel={t('progress.steps')}
+          barLabel={t('progress.bar')}
+          stepText={(code) => t(`consoles-cluadmin:step.${code}`, { node })}
+          remainingText={(ms) => t('progress.remaining', { time: formatDuration(ms) })}
+          note={t('progress.background')}
+        />
+      ) : (
+        <p role="status">{t(job.state === 'done' ? 'progress.done' : 'progress.failed')}</p>
+      )}
+    </Dialog>
   );
 }
 

@@ -23,7 +23,7 @@ export interface BackupWizardProps {
 /** The Backup Wizard or ASR Preparation Wizard. It passes a single backup command to `onFinish` (A-5). */
 export function BackupWizard(props: BackupWizardProps): ReactNode {
   const { variant, node, commands, onAdvanced } = props;
-  const { t } = useTranslation('consoles-backup');
+  const { t } = useTranslation(['consoles-backup', 'values']);
   const [kind, setKind] = useState<BackupKind>('asr');
   const [destination, setDestination] = useState<BackupDestination>(defaultDestination);
   const command = buildBackupCommand(node, kind, destination);
@@ -34,7 +34,21 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
       id: 'welcome',
       kind: 'welcome',
       title: t(`wizard.${variant}.welcome`),
-      content: <Welcome variant={variant} onAdvanced={onAdvanced} />,
+      content: (
+        <div className="k-stack">
+          <p>{t(`wizard.${variant}.text`)}</p>
+          <p>{t(`wizard.${variant}.note`)}</p>
+          {onAdvanced === undefined ? null : (
+            <div className="k-stack">
+              <p>{t('wizard.advancedHint')}</p>
+              <div className="k-row">
+                <Button onPress={onAdvanced}>{t('wizard.advanced')}</Button>
+              </div>
+            </div>
+          )}
+          <p>{t('wizard.continue')}</p>
+        </div>
+      ),
     },
     {
       id: 'what',
@@ -45,7 +59,7 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
         <RadioGroup
           label={t('wizard.what.label')}
           value={kind}
-          onChange={(id) => setKind(id === 'systemState' ? 'systemState' : 'asr')}
+          onChange={setKind}
           options={[
             { id: 'asr', label: t('wizard.what.all'), description: t('wizard.what.allHint') },
             {
@@ -76,7 +90,18 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
       title: t(`wizard.${variant}.completing`),
       canNext: verdict.ok,
       nextDisabledReason: blocked,
-      content: <Completing kind={kind} media={command.media} />,
+      content: (
+        <div className="k-stack">
+          <p>{t('wizard.settings')}</p>
+          <ul className="k-summary">
+            <li>{t('wizard.contents', { what: t(`values:backupKind.${kind}`) })}</li>
+            <li>
+              {t('wizard.media', { media: command.media === 'Tape' ? t('destination.tape') : command.media })}
+            </li>
+          </ul>
+          <p>{t(kind === 'asr' ? 'wizard.floppyLater' : 'wizard.onlySystemState')}</p>
+        </div>
+      ),
     },
   ];
   return (
@@ -87,44 +112,5 @@ export function BackupWizard(props: BackupWizardProps): ReactNode {
       onFinish={() => props.onFinish(command)}
       onCancel={props.onCancel}
     />
-  );
-}
-
-function Welcome({
-  variant,
-  onAdvanced,
-}: {
-  variant: 'asr' | 'backup';
-  onAdvanced: (() => void) | undefined;
-}): ReactNode {
-  const { t } = useTranslation('consoles-backup');
-  return (
-    <div className="k-stack">
-      <p>{t(`wizard.${variant}.text`)}</p>
-      <p>{t(`wizard.${variant}.note`)}</p>
-      {onAdvanced === undefined ? null : (
-        <div className="k-stack">
-          <p>{t('wizard.advancedHint')}</p>
-          <div className="k-row">
-            <Button onPress={onAdvanced}>{t('wizard.advanced')}</Button>
-          </div>
-        </div>
-      )}
-      <p>{t('wizard.continue')}</p>
-    </div>
-  );
-}
-
-function Completing({ kind, media }: { kind: BackupKind; media: string }): ReactNode {
-  const { t } = useTranslation(['consoles-backup', 'values']);
-  return (
-    <div className="k-stack">
-      <p>{t('wizard.settings')}</p>
-      <ul className="k-summary">
-        <li>{t('wizard.contents', { what: t(`values:backupKind.${kind}`) })}</li>
-        <li>{t('wizard.media', { media: media === 'Tape' ? t('destination.tape') : media })}</li>
-      </ul>
-      <p>{t(kind === 'asr' ? 'wizard.floppyLater' : 'wizard.onlySystemState')}</p>
-    </div>
   );
 }

@@ -1,14 +1,13 @@
-import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command, ComputerNode, Job, Verdict, World } from '#domain';
+import type { Command, Job } from '#domain';
 import { findNodeByName, runningJobs } from '#domain/selectors';
 import { ConsoleFrame, type MenuEntry, StatusBar, useCloseWindow, useSetWindowTitle } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { findLatestJob } from '../shared/setup-progress.ts';
-import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { useCommands } from '../shared/use-commands.tsx';
 import { AsrFloppyPrompt, BackupJobDialog } from './backup-job-dialog.tsx';
 import { BackupTabs } from './backup-tabs.tsx';
 import { BackupWizard } from './backup-wizard.tsx';
@@ -60,14 +59,33 @@ export function BackupConsole({ session, node, world }: ConsoleProps): ReactNode
       />
     );
   }
-  const tools = toolsMenu(t, commands.query({ type: 'writeRecoveryFloppy', node }), {
-    onDialog: setDialog,
-    onWizardMode: () => setMode('wizard'),
-  });
+  const floppy = commands.query({ type: 'writeRecoveryFloppy', node });
+  const tools: readonly MenuEntry[] = [
+    { id: 'asr', label: t('menu.asr'), onAction: () => setDialog('asr') },
+    {
+      id: 'floppy',
+      label: t('menu.floppy'),
+      isDisabled: !floppy.ok,
+      reason: getRejectionMessage(floppy),
+      onAction: () => setDialog('floppy'),
+    },
+    { id: 'recreate', label: t('menu.recreate'), onAction: () => setDialog('recreate') },
+    { id: 'line', kind: 'separator' },
+    { id: 'wizard', label: t('menu.wizardMode'), onAction: () => setMode('wizard') },
+  ];
   const context = { world, computer, commands };
+  const closeDialog = () => setDialog(null);
   return (
     <ConsoleFrame
-      menuBar={<BackupMenuBar tools={tools} onBackup={() => setTab('backup')} />}
+      menuBar={
+        <ActionMenuBar
+          id="job"
+          label={t('menu.job')}
+          exitLabel={t('menu.exit')}
+          entries={[{ id: 'backup', label: t('menu.backup'), onAction: () => setTab('backup') }]}
+          others={[{ id: 'tools', label: t('menu.tools'), entries: tools }]}
+        />
+      }
       statusBar={<StatusBar parts={[t('status', { node })]} />}
     >
       <BackupTabs
@@ -78,72 +96,23 @@ export function BackupConsole({ session, node, world }: ConsoleProps): ReactNode
         onShow={setShown}
         onWizard={setDialog}
       />
-      <Dialogs dialog={dialog} {...context} onFinish={start} onClose={() => setDialog(null)} />
+      {dialog === 'floppy' ? <AsrFloppyPrompt {...context} onClose={closeDialog} /> : null}
+      {dialog === 'recreate' ? (
+        <RecreateFloppyDialog node={computer.name} world={world} commands={commands} onClose={closeDialog} />
+      ) : null}
+      {dialog === 'asr' || dialog === 'backup' ? (
+        <BackupWizard
+          variant={dialog}
+          node={computer.name}
+          commands={commands}
+          onFinish={start}
+          onCancel={closeDialog}
+        />
+      ) : null}
       {job !== null && job.id === watched ? (
         <BackupJobDialog job={job} {...context} onClose={() => setWatched(null)} />
       ) : null}
       {shown === null ? null : <StoreJobDialog shown={shown} {...context} onClose={() => setShown(null)} />}
     </ConsoleFrame>
-  );
-}
-
-function BackupMenuBar({
-  tools,
-  onBackup,
-}: {
-  tools: readonly MenuEntry[];
-  onBackup: () => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-backup');
-  return (
-    <ActionMenuBar
-      id="job"
-      label={t('menu.job')}
-      exitLabel={t('menu.exit')}
-      entries={[{ id: 'backup', label: t('menu.backup'), onAction: onBackup }]}
-      others={[{ id: 'tools', label: t('menu.tools'), entries: tools }]}
-    />
-  );
-}
-
-/** Builds the Tools menu for Advanced Mode. */
-function toolsMenu(
-  t: TFunction<'consoles-backup'>,
-  floppy: Verdict,
-  on: { onDialog: (dialog: BackupDialog) => void; onWizardMode: () => void },
-): readonly MenuEntry[] {
-  return [
-    { id: 'asr', label: t('menu.asr'), onAction: () => on.onDialog('asr') },
-    {
-      id: 'floppy',
-      label: t('menu.floppy'),
-      isDisabled: !floppy.ok,
-      reason: getRejectionMessage(floppy),
-      onAction: () => on.onDialog('floppy'),
-    },
-    { id: 'recreate', label: t('menu.recreate'), onAction: () => on.onDialog('recreate') },
-    { id: 'line', kind: 'separator' },
-    { id: 'wizard', label: t('menu.wizardMode'), onAction: on.onWizardMode },
-  ];
-}
-
-interface DialogsProps {
-  readonly dialog: BackupDialog | null;
-  readonly world: World;
-  readonly computer: ComputerNode;
-  readonly commands: CommandRunner;
-  readonly onFinish: (command: Command) => boolean;
-  readonly onClose: () => void;
-}
-
-function Dialogs({ dialog, world, computer, commands, onFinish, onClose }: DialogsProps): ReactNode {
-  if (dialog === null) return null;
-  if (dialog === 'floppy')
-    return <AsrFloppyPrompt computer={computer} world={world} commands={commands} onClose={onClose} />;
-  const { name } = computer;
-  if (dialog === 'recreate')
-    return <RecreateFloppyDialog node={name} world={world} commands={commands} onClose={onClose} />;
-  return (
-    <BackupWizard variant={dialog} node={name} commands={commands} onFinish={onFinish} onCancel={onClose} />
   );
 }

@@ -2,17 +2,15 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, World } from '#domain';
 import { formatClock } from '#i18n';
-import { Button, Dialog, MessageBox, RadioGroup } from '#ui';
+import { MessageBox, RadioGroup } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
+import { CommandDialog, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { type AsrBackupRow, listAsrBackupsWithoutFloppy } from './backup-model.ts';
 
-export interface RecreateFloppyDialogProps {
+export interface RecreateFloppyDialogProps extends ConsoleDialogProps {
   readonly node: string;
   readonly world: World;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Re-creates a missing floppy disk from the ASR backup of any computer. */
@@ -22,7 +20,7 @@ export function RecreateFloppyDialog({
   commands,
   onClose,
 }: RecreateFloppyDialogProps): ReactNode {
-  const { t, i18n } = useTranslation(['consoles-backup', 'ui']);
+  const { t, i18n } = useTranslation('consoles-backup');
   const backups = listAsrBackupsWithoutFloppy(world);
   const [selected, setSelected] = useState<string | null>(null);
   const [written, setWritten] = useState<AsrBackupRow | null>(null);
@@ -46,19 +44,13 @@ export function RecreateFloppyDialog({
   };
   const verdict = commands.query(command);
   return (
-    <Dialog
+    <CommandDialog
       title={t('recreate.title')}
       width={30}
+      commands={commands}
+      changes={[command]}
+      onDone={() => setWritten(chosen)}
       onClose={onClose}
-      onSubmit={() => verdict.ok && commands.submit(command).ok && setWritten(chosen)}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
-            {t('ui:button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
     >
       <div className="k-stack">
         <p>{t('recreate.text')}</p>
@@ -70,6 +62,6 @@ export function RecreateFloppyDialog({
         />
         {verdict.ok ? null : <p role="alert">{getRejectionMessage(verdict)}</p>}
       </div>
-    </Dialog>
+    </CommandDialog>
   );
 }

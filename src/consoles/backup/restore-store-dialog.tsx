@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackedUpStore, Command, ExchangeVirtualServer, StoreBackup } from '#domain';
 import { driveLetterOfPath, findStoreByName } from '#domain/selectors';
-import { Button, CheckBox, Dialog, TextField } from '#ui';
+import { CheckBox, FormDialog, TextField } from '#ui';
 import { PropertyList } from '../shared/property-list.tsx';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import { WarningList } from '../shared/warning-list.tsx';
@@ -46,12 +46,12 @@ export function RestoreStoreDialog(props: RestoreStoreDialogProps): ReactNode {
   const verdict = props.commands.query(command);
   const blocked = folder.trim() === '' ? t('restoreStore.noFolder') : getRejectionMessage(verdict);
   return (
-    <Dialog
+    <FormDialog
       title={t('restoreStore.title')}
       width={32}
-      onClose={onClose}
-      onSubmit={() => blocked === '' && props.onStart(command) && onClose()}
-      buttons={<ConfirmButtons blocked={blocked} onCancel={onClose} />}
+      blockedReason={blocked}
+      onOk={() => props.onStart(command) && onClose()}
+      onCancel={onClose}
     >
       <div className="k-stack">
         <PropertyList
@@ -83,18 +83,6 @@ export function RestoreStoreDialog(props: RestoreStoreDialogProps): ReactNode {
         <WarningList texts={warningTexts(verdict)} />
         <RejectionMessage text={blocked} />
       </div>
-    </Dialog>
-  );
-}
-
-function ConfirmButtons({ blocked, onCancel }: { blocked: string; onCancel: () => void }): ReactNode {
-  const { t } = useTranslation('ui');
-  return (
-    <>
-      <Button type="submit" isDefault isDisabled={blocked !== ''} reason={blocked}>
-        {t('button.ok')}
-      </Button>
-      <Button onPress={onCancel}>{t('button.cancel')}</Button>
-    </>
+    </FormDialog>
   );
 }

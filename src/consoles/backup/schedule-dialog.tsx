@@ -2,7 +2,9 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackupSchedule, ExchangeVirtualServer } from '#domain';
 import { findBackupSchedule } from '#domain/selectors';
-import { CheckBox, PropertySheet, TextField } from '#ui';
+import { CheckBox, TextField } from '#ui';
+import { CommandSheet } from '../shared/command-dialogs.tsx';
+import { useDraft } from '../shared/draft.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import { formatWeekday, weekdays } from './backup-formats.ts';
@@ -10,7 +12,7 @@ import { type BackupContext, combineVerdicts } from './backup-model.ts';
 import { BackupOptions } from './backup-options.tsx';
 import { type BackupDraft, buildServerNodes, listCheckedStores } from './backup-selection.ts';
 import { RejectionMessage } from './rejection-message.tsx';
-import { buildScheduleCommand, type ScheduleDraft, toScheduleDraft } from './schedule-model.ts';
+import { buildScheduleCommand, toScheduleDraft } from './schedule-model.ts';
 
 export interface ScheduleDialogProps extends BackupContext {
   /** The servers that the user can select stores from. Each selected server gets its own scheduled backup. */
@@ -27,35 +29,55 @@ export function ScheduleDialog(props: ScheduleDialogProps): ReactNode {
   const { world, computer, commands, servers, existing, onClose } = props;
   const { t } = useTranslation('consoles-backup');
   const [draft, setDraft] = useState(props.draft);
-  const [schedule, setSchedule] = useState(toScheduleDraft(existing));
-  const [tab, setTab] = useState(draft.checkedIds.length === 0 ? 'details' : 'schedule');
+  const { fields: schedule, change, bind, bindCheckBox } = useDraft(toScheduleDraft(existing));
+  const { days } = schedule;
+  const isNew = existing === undefined;
   const name = schedule.name.trim();
   const selected = servers.filter((evs) => listCheckedStores(evs, draft).length > 0);
   const tasks = selected.map((evs) => buildScheduleCommand(computer.name, evs, draft, schedule));
   const verdict = combineVerdicts(tasks.map(commands.query));
   const getRejection = () => {
     if (tasks.length === 0) return t('schedule.noStores');
-    if (schedule.days.length === 0) return t('schedule.noDays');
+    if (days.length === 0) return t('schedule.noDays');
     return name === '' ? '' : getRejectionMessage(verdict);
   };
   const rejection = getRejection();
-  const blocked = name === '' ? t('schedule.noName') : rejection;
-  const replaced = selected.filter(
-    (evs) => existing === undefined && findBackupSchedule(evs, name) !== undefined,
-  );
-  const save = () => {
-    if (!tasks.every((task) => commands.submit(task).ok)) return;
-    onClose();
-    props.onSaved?.();
-  };
+  const replaced = selected.filter((evs) => isNew && findBackupSchedule(evs, name) !== undefined);
   const timing = (
     <div className="bk-tab">
-      <ScheduleFields
-        schedule={schedule}
-        onChange={setSchedule}
-        node={computer.name}
-        isNew={existing === undefined}
+      <TextField
+        label={t('schedule.name')}
+        labelPlacement="side"
+        {...bind('name')}
+        isReadOnly={!isNew}
+        shouldFocus={isNew}
       />
+      <TextField
+        label={t('schedule.time')}
+        labelPlacement="side"
+        description={t('schedule.timeHint')}
+        {...bind('time')}
+      />
+      <fieldset className="k-ticks">
+        <legend>{t('schedule.days')}</legend>
+        <div className="bk-days">
+          {weekdays.map((day) => (
+            <CheckBox
+              key={day}
+              isChecked={days.includes(day)}
+              onChange={(isChecked) =>
+                change({ days: isChecked ? [...days, day] : days.filter((one) => one !== day) })
+              }
+            >
+              {formatWeekday(day, 'long')}
+            </CheckBox>
+          ))}
+        </div>
+      </fieldset>
+      <div className="k-component">
+        <CheckBox {...bindCheckBox('followsServer')}>{t('schedule.follows')}</CheckBox>
+        <p className="k-note">{t('schedule.followsHint', { node: computer.name })}</p>
+      </div>
       <WarningList texts={replaced.map((evs) => t('schedule.replaces', { name, server: evs.name }))} />
       <RejectionMessage text={rejection} />
     </div>
@@ -73,78 +95,22 @@ export function ScheduleDialog(props: ScheduleDialogProps): ReactNode {
     </div>
   );
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('schedule.title')}
       width={42}
       tabs={[
         { id: 'schedule', label: t('schedule.timing'), content: timing },
         { id: 'details', label: t('schedule.details'), content: details },
       ]}
-      selectedTab={tab}
-      onSelectTab={setTab}
-      canOk={blocked === ''}
-      blockedReason={blocked}
-      onOk={save}
-      onCancel={onClose}
+      initialTab={props.draft.checkedIds.length === 0 ? 'details' : 'schedule'}
+      commands={commands}
+      changes={tasks}
+      problem={name === '' ? t('schedule.noName') : rejection}
+      onDone={() => {
+        onClose();
+        props.onSaved?.();
+      }}
+      onClose={onClose}
     />
-  );
-}
-
-interface ScheduleFieldsProps {
-  readonly schedule: ScheduleDraft;
-  readonly onChange: (schedule: ScheduleDraft) => void;
-  readonly node: string;
-  readonly isNew: boolean;
-}
-
-function ScheduleFields({ schedule, onChange, node, isNew }: ScheduleFieldsProps): ReactNode {
-  const { t } = useTranslation('consoles-backup');
-  const { days } = schedule;
-  return (
-    <>
-      <TextField
-        label={t('schedule.name')}
-        labelPlacement="side"
-        value={schedule.name}
-        isReadOnly={!isNew}
-        shouldFocus={isNew}
-        onChange={(name) => onChange({ ...schedule, name })}
-      />
-      <TextField
-        label={t('schedule.time')}
-        labelPlacement="side"
-        description={t('schedule.timeHint')}
-        value={schedule.time}
-        onChange={(time) => onChange({ ...schedule, time })}
-      />
-      <fieldset className="k-ticks">
-        <legend>{t('schedule.days')}</legend>
-        <div className="bk-days">
-          {weekdays.map((day) => (
-            <CheckBox
-              key={day}
-              isChecked={days.includes(day)}
-              onChange={(isChecked) =>
-                onChange({
-                  ...schedule,
-                  days: isChecked ? [...days, day] : days.filter((one) => one !== day),
-                })
-              }
-            >
-              {formatWeekday(day, 'long')}
-            </CheckBox>
-          ))}
-        </div>
-      </fieldset>
-      <div className="k-component">
-        <CheckBox
-          isChecked={schedule.followsServer}
-          onChange={(followsServer) => onChange({ ...schedule, followsServer })}
-        >
-          {t('schedule.follows')}
-        </CheckBox>
-        <p className="k-note">{t('schedule.followsHint', { node })}</p>
-      </div>
-    </>
   );
 }

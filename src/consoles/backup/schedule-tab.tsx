@@ -3,12 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { BackupSchedule, ExchangeVirtualServer, World } from '#domain';
 import { listSelectedStores, msUntilScheduledBackup } from '#domain/selectors';
 import { Button, type ListColumn, ListView } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { PropertyList } from '../shared/property-list.tsx';
 import { formatMedia, formatTimestamp, formatWeekday } from './backup-formats.ts';
 import { type BackupContext, toDestination } from './backup-model.ts';
 import { getDefaultStoreFile, listBackupServers, toBackupDraft } from './backup-selection.ts';
-import { ScheduleDialog, type ScheduleDialogProps } from './schedule-dialog.tsx';
-import { YesNoPrompt } from './yes-no-prompt.tsx';
+import { ScheduleDialog } from './schedule-dialog.tsx';
 
 interface ScheduleRow {
   readonly id: string;
@@ -69,39 +69,33 @@ export function ScheduleTab(context: BackupContext): ReactNode {
           </Button>
         ))}
       </div>
-      {dialog === 'add' ? <AddDialog {...context} servers={servers} onClose={close} /> : null}
+      {dialog === 'add' ? (
+        <ScheduleDialog
+          {...context}
+          servers={servers}
+          draft={{
+            checkedIds: [],
+            backupType: 'normal',
+            destination: toDestination(undefined, getDefaultStoreFile(world)),
+          }}
+          onClose={close}
+        />
+      ) : null}
       {dialog === 'edit' && chosen !== undefined ? (
-        <EditDialog {...context} {...chosen} onClose={close} />
+        <ScheduleDialog
+          {...context}
+          servers={[chosen.evs]}
+          draft={toBackupDraft(world, chosen.evs, chosen.schedule)}
+          existing={chosen.schedule}
+          onClose={close}
+        />
       ) : null}
       {dialog === 'delete' && chosen !== undefined ? (
-        <DeletePrompt {...chosen} onDelete={() => remove(chosen)} onClose={close} />
+        <ConfirmationBox kind="question" title={t('title')} onConfirm={() => remove(chosen)} onClose={close}>
+          {t('jobs.confirmDelete', { name: chosen.schedule.name, server: chosen.evs.name })}
+        </ConfirmationBox>
       ) : null}
     </div>
-  );
-}
-
-function AddDialog(props: Omit<ScheduleDialogProps, 'draft'>): ReactNode {
-  const destination = toDestination(undefined, getDefaultStoreFile(props.world));
-  return <ScheduleDialog {...props} draft={{ checkedIds: [], backupType: 'normal', destination }} />;
-}
-
-function EditDialog({
-  evs,
-  schedule,
-  ...props
-}: BackupContext & ScheduleRow & { onClose: () => void }): ReactNode {
-  const draft = toBackupDraft(props.world, evs, schedule);
-  return <ScheduleDialog {...props} servers={[evs]} draft={draft} existing={schedule} />;
-}
-
-function DeletePrompt(props: ScheduleRow & { onDelete: () => void; onClose: () => void }): ReactNode {
-  const { t } = useTranslation('consoles-backup');
-  return (
-    <YesNoPrompt
-      question={t('jobs.confirmDelete', { name: props.schedule.name, server: props.evs.name })}
-      onYes={props.onDelete}
-      onClose={props.onClose}
-    />
   );
 }
 

@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { Button, Dialog, MessageBox, ProgressBar } from '#ui';
+import { Button, Dialog, ProgressBar } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { PropertyList } from '../shared/property-list.tsx';
 import { getSetupProgress } from '../shared/setup-progress.ts';
 import { formatWholeSeconds } from './backup-formats.ts';
@@ -57,17 +58,14 @@ export function StoreJobDialog({
     >
       {running === undefined ? renderReport() : <StoreJobProgress world={world} job={running} />}
       {isConfirming && running !== undefined ? (
-        <MessageBox
-          kind="warning"
+        <ConfirmationBox
           title={t('title')}
-          buttons={['yes', 'no']}
-          onAnswer={(answer) => {
-            setConfirming(false);
-            if (answer === 'yes') commands.submit(buildCancelCommand(world, computer, running));
-          }}
+          isConfirmDefault
+          onConfirm={() => commands.submit(buildCancelCommand(world, computer, running))}
+          onClose={() => setConfirming(false)}
         >
           {t(`progress.confirmCancel.${shown.kind}`)}
-        </MessageBox>
+        </ConfirmationBox>
       ) : null}
     </Dialog>
   );

@@ -19,12 +19,7 @@ import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
 import { ClusterDialogs } from './cluster-dialogs.tsx';
 import type { DialogRequest } from './dialog-request.ts';
 import type { ClusterObject } from './model/cluster-object.ts';
-import {
-  type ClusterConnectionTarget,
-  type ConnectionProblem,
-  connectToCluster,
-  findConnectionProblem,
-} from './model/connection.ts';
+import { type ClusterConnectionTarget, connectToCluster, findConnectionProblem } from './model/connection.ts';
 import {
   buildContextMenu,
   buildFileMenu,
@@ -62,7 +57,11 @@ export function ClusterAdministrator(props: ConsoleProps): ReactNode {
   const { connection, setConnection, problem, isConnected } = useConnection(node, world);
   const { dialog, setDialog, selection, setSelection } = useNavigation(props, isConnected, setConnection);
   const [shown, setShown] = useState<BarVisibility>({ toolBar: true, statusBar: true });
-  useClusterTitle(world, isConnected);
+  useSetWindowTitle(
+    isConnected
+      ? t('titleConnected', { cluster: world.cluster?.name ?? '' })
+      : t('desktop.console.cluster-administrator'),
+  );
 
   const run = (action: MenuAction) => runAction(action, commands, setDialog);
   const itemsIn = (pane: ClusterPaneId) => (isConnected ? getPaneMenu(world, selection, pane, commands) : []);
@@ -91,13 +90,19 @@ export function ClusterAdministrator(props: ConsoleProps): ReactNode {
       {isConnected ? <UpgradeNotices world={world} commands={commands} /> : null}
       <CommandPanes {...{ world, isConnected, commands, itemsIn, run, setDialog, selection, setSelection }} />
       {connection !== null && problem !== null ? (
-        <LostConnection
-          problem={problem}
-          onAnswer={(reconnect) => {
+        <MessageBox
+          kind="error"
+          title={t('desktop.console.cluster-administrator')}
+          buttons={['yes', 'no']}
+          onAnswer={(answer) => {
             setConnection(null);
-            setDialog(reconnect ? { kind: 'openConnection' } : null);
+            setDialog(answer === 'yes' ? { kind: 'openConnection' } : null);
           }}
-        />
+        >
+          <p>{t('lost.text')}</p>
+          <p>{t(`connection.${problem}`)}</p>
+          <p>{t('lost.again')}</p>
+        </MessageBox>
       ) : (
         <ClusterDialogs
           session={session}
@@ -164,15 +169,6 @@ function Status({
   );
 }
 
-/** Shows the connected cluster's name in the window title. */
-function useClusterTitle(world: World, isConnected: boolean): void {
-  const { t } = useTranslation('consoles-cluadmin');
-  const clusterName = isConnected ? (world.cluster?.name ?? '') : '';
-  useSetWindowTitle(
-    isConnected ? t('titleConnected', { cluster: clusterName }) : t('desktop.console.cluster-administrator'),
-  );
-}
-
 /** Tracks this window's connection to the cluster and whether it still works. */
 function useConnection(node: string, world: World) {
   const [connection, setConnection] = useState<ClusterConnectionTarget | null>(null);
@@ -221,7 +217,8 @@ interface CommandPanesProps {
 function CommandPanes(props: CommandPanesProps): ReactNode {
   const { world, isConnected, itemsIn, run, setDialog, selection, setSelection } = props;
   const { t } = useTranslation('consoles-cluadmin');
-  useSelectionHelp(props);
+  const object = isConnected ? selectedObject(world, selection, selection.pane) : null;
+  useRegisterHelpTopic('cluster-administrator', { kind: 'clusterObject', id: object?.kind ?? 'cluster' });
   const { onPointerDown, drag } = useRowDragAndDrop({
     canDrag: (key) => isConnected && draggableKinds.includes(objectAt(world, key)?.kind),
     canDrop: (fromKey, toKey) => droppedAction(world, fromKey, toKey) !== null,
@@ -280,33 +277,6 @@ function CommandPanes(props: CommandPanesProps): ReactNode {
         </span>
       )}
     </div>
-  );
-}
-
-function useSelectionHelp({ world, isConnected, selection }: CommandPanesProps): void {
-  const object = isConnected ? selectedObject(world, selection, selection.pane) : null;
-  useRegisterHelpTopic('cluster-administrator', { kind: 'clusterObject', id: object?.kind ?? 'cluster' });
-}
-
-function LostConnection({
-  problem,
-  onAnswer,
-}: {
-  problem: ConnectionProblem;
-  onAnswer: (reconnect: boolean) => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
-    <MessageBox
-      kind="error"
-      title={t('desktop.console.cluster-administrator')}
-      buttons={['yes', 'no']}
-      onAnswer={(answer) => onAnswer(answer === 'yes')}
-    >
-      <p>{t('lost.text')}</p>
-      <p>{t(`connection.${problem}`)}</p>
-      <p>{t('lost.again')}</p>
-    </MessageBox>
   );
 }
 

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findNodeByName } from '#domain/selectors';
 import { MessageBox } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import type { ClusterDialogProps } from './cluster-dialog-props.ts';
 import type { DialogRequest } from './dialog-request.ts';
 import { type ClusterConnectionTarget, connectToCluster } from './model/connection.ts';
@@ -24,8 +25,19 @@ export interface ClusterDialogsProps extends Omit<ClusterDialogProps, 'onClose'>
 /** Renders the open dialog, if any. */
 export function ClusterDialogs(props: ClusterDialogsProps): ReactNode {
   const { dialog, setDialog, onConnected, ...rest } = props;
+  const { session, node, world, commands } = rest;
+  const { t } = useTranslation('consoles-cluadmin');
+  const title = t('desktop.console.cluster-administrator');
   const onClose = () => setDialog(null);
   const common = { ...rest, onClose };
+  /** Connects to the first name that works, or closes the dialog if none does. */
+  const connect = (...names: readonly string[]) => {
+    const latest = session.frame().world;
+    const from = findNodeByName(latest, node);
+    const attempt = from && names.map((name) => connectToCluster(latest, from, name)).find(({ ok }) => ok);
+    if (attempt?.ok) onConnected(attempt.connection);
+    else onClose();
+  };
   switch (dialog?.kind) {
     case 'openConnection':
       return (
@@ -36,11 +48,10 @@ export function ClusterDialogs(props: ClusterDialogsProps): ReactNode {
         />
       );
     case 'newCluster':
-      return <NewClusterWizard {...common} onFinished={() => connectLocally(rest, onConnected, onClose)} />;
+      return <NewClusterWizard {...common} onFinished={() => connect('.')} />;
     case 'addNodes':
-      return (
-        <AddNodesWizard {...common} onFinished={() => connectLocallyOrByName(rest, onConnected, onClose)} />
-      );
+      // Add Nodes can run on a computer outside the cluster, which must connect by the cluster's name.
+      return <AddNodesWizard {...common} onFinished={() => connect('.', world.cluster?.name ?? '.')} />;
     case 'newGroup':
       return (
         <NewGroupWizard
@@ -68,95 +79,31 @@ export function ClusterDialogs(props: ClusterDialogsProps): ReactNode {
       return <RenameDialog {...common} object={dialog.object} />;
     case 'properties':
       return <PropertiesDialog {...common} object={dialog.object} />;
-    case 'question':
-      return <ConfirmationBox {...common} dialog={dialog} />;
+    case 'question': {
+      const { command, question, warnings } = dialog;
+      return (
+        <ConfirmationBox title={title} onConfirm={() => commands.submit(command)} onClose={onClose}>
+          {warnings.map((warning) => (
+            <p key={warning}>{warning}</p>
+          ))}
+          {command.type === 'upgradeVirtualServer' ? (
+            <UpgradeSummary world={world} command={command} />
+          ) : null}
+          <p>
+            {question === null
+              ? t('question.goOn')
+              : t(`question.${question.key}`, { name: question.name, others: question.others.join(', ') })}
+          </p>
+        </ConfirmationBox>
+      );
+    }
     case 'created':
-      return <CreatedBox dialog={dialog} onClose={onClose} />;
+      return (
+        <MessageBox kind="info" title={title} onAnswer={onClose}>
+          {t(`created.${dialog.what}`, { name: dialog.name })}
+        </MessageBox>
+      );
     default:
       return null;
   }
-}
-
-type Connected = ClusterDialogsProps['onConnected'];
-type ConnectionSource = Pick<ClusterDialogProps, 'session' | 'node'>;
-
-function connectLocally(
-  { session, node }: ConnectionSource,
-  onConnected: Connected,
-  onFailure: () => void,
-): void {
-  tryToConnect({ session, node }, '.', onConnected, onFailure);
-}
-
-/** Connects locally or else by cluster name, because Add Nodes can run on a computer outside the cluster. */
-function connectLocallyOrByName(
-  { session, node }: ConnectionSource,
-  onConnected: Connected,
-  onFailure: () => void,
-): void {
-  const name = session.frame().world.cluster?.name ?? '.';
-  tryToConnect({ session, node }, '.', onConnected, () =>
-    tryToConnect({ session, node }, name, onConnected, onFailure),
-  );
-}
-
-function tryToConnect(
-  { session, node }: ConnectionSource,
-  name: string,
-  onConnected: Connected,
-  onFailure: () => void,
-): void {
-  const { world } = session.frame();
-  const from = findNodeByName(world, node);
-  const attempt = from === undefined ? null : connectToCluster(world, from, name);
-  if (attempt?.ok) onConnected(attempt.connection);
-  else onFailure();
-}
-
-function ConfirmationBox({
-  dialog,
-  world,
-  commands,
-  onClose,
-}: ClusterDialogProps & { dialog: Extract<DialogRequest, { kind: 'question' }> }): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  const { question, warnings } = dialog;
-  return (
-    <MessageBox
-      kind="warning"
-      title={t('desktop.console.cluster-administrator')}
-      buttons={['yes', 'no']}
-      defaultButton="no"
-      onAnswer={(answer) => {
-        onClose();
-        if (answer === 'yes') commands.submit(dialog.command);
-      }}
-    >
-      {warnings.map((warning) => (
-        <p key={warning}>{warning}</p>
-      ))}
-      {dialog.command.type === 'upgradeVirtualServer' ? (
-        <UpgradeSummary world={world} command={dialog.command} />
-      ) : null}
-      {question === null ? null : (
-        <p>{t(`question.${question.key}`, { name: question.name, others: question.others.join(', ') })}</p>
-      )}
-      {question === null ? <p>{t('question.goOn')}</p> : null}
-    </MessageBox>
-  );
-}
-
-function CreatedBox({
-  dialog,
-  onClose,
-}: {
-  dialog: Extract<DialogRequest, { kind: 'created' }>;
-  onClose: () => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
-    <MessageBox kind="info" title={t('desktop.console.cluster-administrator')} onAnswer={onClose}>
-      {t(`created.${dialog.what}`, { name: dialog.name })}
-    </MessageBox>
-  );
 }

@@ -1,11 +1,11 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, Dialog, NumberField } from '#ui';
+import { FormDialog, NumberField } from '#ui';
 import type { ClusterLogState } from './use-cluster-log.ts';
 
 /** The Go To dialog, which selects a line by its position in the filtered log. */
 export function GoToDialog({ log, onClose }: { log: ClusterLogState; onClose: () => void }): ReactNode {
-  const { t } = useTranslation(['cluster-log', 'ui']);
+  const { t } = useTranslation('cluster-log');
   const { shown, selected, select } = log;
   const [number, setNumber] = useState(selected === null ? shown.length : shown.indexOf(selected) + 1);
   const targetLine = shown[number - 1];
@@ -15,19 +15,13 @@ export function GoToDialog({ log, onClose }: { log: ClusterLogState; onClose: ()
     onClose();
   };
   return (
-    <Dialog
+    <FormDialog
       title={t('goTo.title')}
       width={20}
-      onClose={onClose}
-      onSubmit={go}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={targetLine === undefined}>
-            {t('goTo.go')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
+      okLabel={t('goTo.go')}
+      canOk={targetLine !== undefined}
+      onOk={go}
+      onCancel={onClose}
     >
       <NumberField
         label={t('goTo.number')}
@@ -38,6 +32,6 @@ export function GoToDialog({ log, onClose }: { log: ClusterLogState; onClose: ()
         description={t('goTo.help', { last: shown.length })}
         shouldFocus
       />
-    </Dialog>
+    </FormDialog>
   );
 }

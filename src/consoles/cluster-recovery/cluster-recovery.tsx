@@ -1,9 +1,10 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, World } from '#domain';
 import { rows } from '#domain/selectors';
 import { Select, useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
+import { useDraft } from '../shared/draft.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import '../shared/windows-consoles.css';
@@ -15,7 +16,10 @@ export function ClusterRecovery({ session, node, world }: ConsoleProps): ReactNo
   const { t } = useTranslation('consoles-cluadmin');
   const commands = useCommands(session, node);
   const close = useCloseWindow();
-  const [replacement, setReplacement] = useState<Replacement>({ resource: '', by: '' });
+  const { fields: replacement, change } = useDraft<Replacement>({ resource: '', by: '' });
+  const options = rows(world, 'resource')
+    .filter(({ resourceType }) => resourceType === 'Physical Disk')
+    .map(({ name }) => ({ id: name, label: name }));
   const command = { type: 'replaceDiskResource', ...replacement } as const;
   const isComplete = replacement.resource !== '' && replacement.by !== '';
   const error = isComplete ? getRejectionMessage(commands.query(command)) : t('recovery.selectBoth');
@@ -25,7 +29,12 @@ export function ClusterRecovery({ session, node, world }: ConsoleProps): ReactNo
       id: 'welcome',
       kind: 'welcome',
       title: t('recovery.task'),
-      content: <Paragraphs texts={[t('recovery.welcome'), t('recovery.prerequisites')]} />,
+      content: (
+        <div className="k-stack">
+          <p>{t('recovery.welcome')}</p>
+          <p>{t('recovery.prerequisites')}</p>
+        </div>
+      ),
     },
     {
       id: 'resources',
@@ -33,7 +42,22 @@ export function ClusterRecovery({ session, node, world }: ConsoleProps): ReactNo
       subtitle: t('recovery.resourcesSub'),
       content: (
         <>
-          <ResourceFields world={world} value={replacement} onChange={setReplacement} />
+          {options.length === 0 ? (
+            <p>{t('recovery.noDisks')}</p>
+          ) : (
+            <div className="k-stack">
+              {(['resource', 'by'] as const).map((field) => (
+                <Select
+                  key={field}
+                  label={t(`recovery.field.${field}`)}
+                  options={options}
+                  value={replacement[field] === '' ? null : replacement[field]}
+                  onChange={(name) => change({ [field]: name })}
+                />
+              ))}
+              <p className="k-note">{t('recovery.resourcesHint')}</p>
+            </div>
+          )}
           <WizardError reason={gate.nextDisabledReason} />
         </>
       ),
@@ -72,43 +96,6 @@ export function ClusterRecovery({ session, node, world }: ConsoleProps): ReactNo
       onFinish={close}
       onCancel={close}
     />
-  );
-}
-
-function Paragraphs({ texts }: { readonly texts: readonly string[] }): ReactNode {
-  return (
-    <div className="k-stack">
-      {texts.map((text) => (
-        <p key={text}>{text}</p>
-      ))}
-    </div>
-  );
-}
-
-function ResourceFields(props: {
-  readonly world: World;
-  readonly value: Replacement;
-  readonly onChange: (value: Replacement) => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  const { world, value, onChange } = props;
-  const options = rows(world, 'resource')
-    .filter(({ resourceType }) => resourceType === 'Physical Disk')
-    .map(({ name }) => ({ id: name, label: name }));
-  if (options.length === 0) return <p>{t('recovery.noDisks')}</p>;
-  return (
-    <div className="k-stack">
-      {(['resource', 'by'] as const).map((field) => (
-        <Select
-          key={field}
-          label={t(`recovery.field.${field}`)}
-          options={options}
-          value={value[field] === '' ? null : value[field]}
-          onChange={(name) => onChange({ ...value, [field]: name })}
-        />
-      ))}
-      <p className="k-note">{t('recovery.resourcesHint')}</p>
-    </div>
   );
 }
 

@@ -4,18 +4,15 @@ import { localizeBuiltInName } from '#content';
 import type { ComputerNode, World } from '#domain';
 import { localAdministrators, localAdministratorsGroup } from '#domain/selectors';
 import { translate } from '#i18n';
-import { Icon, PropertySheet } from '#ui';
-import { buildMembershipCommands, submitUntilRejected } from '../shared/member-changes.ts';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { buildMembershipCommands } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
 import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { createAdminMembershipCommandBuilder } from './local-groups.ts';
 
-export interface AdministratorsSheetProps {
+export interface AdministratorsSheetProps extends ConsoleDialogProps {
   readonly world: World;
   readonly computer: ComputerNode;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** The property sheet for editing the members of the local Administrators group (L-47, E-35). */
@@ -29,16 +26,15 @@ export function AdministratorsSheet({
   const before = localAdministrators(world, computer);
   const [members, setMembers] = useState(before);
   const commandOf = createAdminMembershipCommandBuilder(computer.name);
-  const changes = buildMembershipCommands(before, members, commandOf);
-  const apply = () => submitUntilRejected(commands, changes);
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties.of', { name: localizeBuiltInName(localAdministratorsGroup, translate) })}
-      icon={<Icon name="users" />}
-      onOk={() => apply() && onClose()}
-      onApply={apply}
-      canApply={changes.length > 0}
-      onCancel={onClose}
+      icon="users"
+      hasApply
+      validation="onSubmit"
+      commands={commands}
+      changes={buildMembershipCommands(before, members, commandOf)}
+      onClose={onClose}
       tabs={[
         {
           id: 'general',

@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
@@ -12,7 +13,7 @@ import { builtInLocalGroupIds, builtInLocalUserNames, canonicalLocalGroupNames }
 import '../shared/windows-consoles.css';
 
 type TreeLocation = 'root' | 'local' | 'users' | 'groups';
-type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
+type Translate = TFunction<'consoles-windows'>;
 
 interface ListRow {
   readonly id: string;

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Session } from '#session';
-import { MessageBox } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 
 /** Asks for confirmation and then logs the user off the server. */
@@ -19,16 +19,13 @@ export function LogOffDialog({
   const { t } = useTranslation('consoles-cluadmin');
   const { submit } = useCommands(session);
   return (
-    <MessageBox
+    <ConfirmationBox
       kind="question"
       title={t('desktop.logon.logOffTitle')}
-      buttons={['yes', 'no']}
-      onAnswer={(answer) => {
-        onClose();
-        if (answer === 'yes') submit({ type: 'logOff', node });
-      }}
+      onConfirm={() => submit({ type: 'logOff', node })}
+      onClose={onClose}
     >
       {t('desktop.logon.logOffQuestion', { user, node })}
-    </MessageBox>
+    </ConfirmationBox>
   );
 }

@@ -2,8 +2,8 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import type { Session } from '#session';
-import { Button, Dialog, Select } from '#ui';
-import { getRejectionMessage } from '../shared/reason-text.ts';
+import { Select } from '#ui';
+import { CommandDialog } from '../shared/command-dialogs.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
 
 type Choice = 'shutDown' | 'restart';
@@ -21,35 +21,23 @@ export function ShutDownDialog({
   onClose: () => void;
 }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { query, submit } = useCommands(session);
+  const commands = useCommands(session);
   const [choice, setChoice] = useState<Choice>('shutDown');
   const command: Command = { type: choice === 'restart' ? 'restartComputer' : 'shutDownComputer', node };
-  const verdict = query(command);
-  const onOk = () => {
-    if (submit(command).ok) onClose();
-  };
   return (
-    <Dialog
+    <CommandDialog
       title={t('desktop.shutDown.title')}
-      width={26}
+      commands={commands}
+      changes={[command]}
       onClose={onClose}
-      onSubmit={() => verdict.ok && onOk()}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
-            {t('button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('button.cancel')}</Button>
-        </>
-      }
     >
       <Select
         label={t('desktop.shutDown.what')}
         value={choice}
-        onChange={(id) => setChoice(id === 'restart' ? 'restart' : 'shutDown')}
+        onChange={setChoice}
         options={choices.map((id) => ({ id, label: t(`desktop.shutDown.${id}`) }))}
         description={t(`desktop.shutDown.${choice}Hint`, { node })}
       />
-    </Dialog>
+    </CommandDialog>
   );
 }

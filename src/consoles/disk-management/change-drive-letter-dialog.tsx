@@ -1,21 +1,20 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { Button, Dialog, MessageBox } from '#ui';
+import { FormDialog } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { WarningList } from '../shared/warning-list.tsx';
 import type { DiskBarContent } from './disk-rows.ts';
 import { type DriveLetterOrPathAction, DriveLetterOrPathFields } from './drive-letter-or-path-fields.tsx';
 import { listAvailableDriveLetters } from './drive-letters.ts';
 
-export interface ChangeDriveLetterDialogProps {
+export interface ChangeDriveLetterDialogProps extends ConsoleDialogProps {
   readonly node: string;
   readonly disk: number;
   /** The volume's current state. */
   readonly bar: Extract<DiskBarContent, { kind: 'partition' }>;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Lists the drive letter and mount point actions available for a volume. */
@@ -39,7 +38,7 @@ export function ChangeDriveLetterDialog({
   commands,
   onClose,
 }: ChangeDriveLetterDialogProps): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'ui']);
+  const { t } = useTranslation('consoles-windows');
   const [kind, setKind] = useState<DriveLetterOrPathAction>('letter');
   const letters = listAvailableDriveLetters((letter) =>
     commands.query({ type: 'changeDriveLetter', node, disk, letter }),
@@ -58,33 +57,34 @@ export function ChangeDriveLetterDialog({
   const submit = () => {
     if (commands.submit(command).ok) onClose();
   };
-  const ok = () => (kind === 'removeLetter' ? setConfirming(true) : submit());
   if (isConfirming)
     return (
-      <RemoveLetterConfirmation
-        letter={bar.letter}
-        warnings={warningTexts(verdict)}
+      <ConfirmationBox
+        title={t('disk.letterDialog.removeTitle')}
         onConfirm={submit}
-        onCancel={() => setConfirming(false)}
-      />
+        onClose={() => setConfirming(false)}
+      >
+        <div className="k-stack">
+          <p>{t('disk.letterDialog.removeQuestion', { letter: bar.letter })}</p>
+          <WarningList texts={warningTexts(verdict)} />
+        </div>
+      </ConfirmationBox>
     );
   return (
-    <Dialog
+    <FormDialog
       title={t('disk.letterDialog.title', { volume: bar.place === '' ? bar.label : bar.place })}
       width={27}
-      onClose={onClose}
-      onSubmit={() => verdict.ok && ok()}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
-            {t('ui:button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
+      blockedReason={getRejectionMessage(verdict)}
+      onOk={kind === 'removeLetter' ? () => setConfirming(true) : submit}
+      onCancel={onClose}
     >
       <div className="k-stack">
-        <CurrentAccessPaths disk={disk} bar={bar} />
+        <p>
+          {bar.isMounted && bar.letter !== ''
+            ? t('disk.letterDialog.current', { letter: bar.letter })
+            : t('disk.letterDialog.none', { disk })}
+        </p>
+        {bar.path === '' ? null : <p>{t('disk.letterDialog.path', { path: bar.path })}</p>}
         <DriveLetterOrPathFields
           kinds={listMountActions(bar)}
           kind={kind}
@@ -98,51 +98,6 @@ export function ChangeDriveLetterDialog({
         <p className="k-note">{t('disk.letterDialog.warning')}</p>
         <WarningList texts={warningTexts(verdict)} />
       </div>
-    </Dialog>
-  );
-}
-
-function RemoveLetterConfirmation(props: {
-  readonly letter: string;
-  readonly warnings: readonly string[];
-  readonly onConfirm: () => void;
-  readonly onCancel: () => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  const { letter, warnings, onConfirm, onCancel } = props;
-  return (
-    <MessageBox
-      kind="warning"
-      title={t('disk.letterDialog.removeTitle')}
-      buttons={['yes', 'no']}
-      defaultButton="no"
-      onAnswer={(answer) => (answer === 'yes' ? onConfirm() : onCancel())}
-    >
-      <div className="k-stack">
-        <p>{t('disk.letterDialog.removeQuestion', { letter })}</p>
-        <WarningList texts={warnings} />
-      </div>
-    </MessageBox>
-  );
-}
-
-function CurrentAccessPaths({
-  disk,
-  bar,
-}: {
-  disk: number;
-  bar: ChangeDriveLetterDialogProps['bar'];
-}): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  const { letter, path, isMounted } = bar;
-  return (
-    <>
-      <p>
-        {isMounted && letter !== ''
-          ? t('disk.letterDialog.current', { letter })
-          : t('disk.letterDialog.none', { disk })}
-      </p>
-      {path === '' ? null : <p>{t('disk.letterDialog.path', { path })}</p>}
-    </>
+    </FormDialog>
   );
 }

@@ -1,9 +1,9 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { MessageBox } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { WarningList } from '../shared/warning-list.tsx';
 import { useDiskFormatters } from './disk-formatters.ts';
 import type { DiskRow } from './disk-rows.ts';
@@ -11,12 +11,10 @@ import type { DiskRow } from './disk-rows.ts';
 /** The actions that need confirmation: deleting a volume, or converting a disk to basic, dynamic or MBR. */
 export type DiskConfirmationKind = 'delete' | 'basic' | 'dynamic' | 'mbr';
 
-export interface DiskConfirmationBoxProps {
+export interface DiskConfirmationBoxProps extends ConsoleDialogProps {
   readonly action: DiskConfirmationKind;
   readonly row: DiskRow;
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Confirms a volume deletion or disk conversion (L-31, L-33) and shows the engine's warnings. */
@@ -38,20 +36,16 @@ export function DiskConfirmationBox({
   const isHarmless = action === 'basic' || action === 'mbr';
   const title = action === 'delete' ? t(`disk.question.delete.${kind}`) : t(`disk.question.title.${action}`);
   return (
-    <MessageBox
+    <ConfirmationBox
       kind={isHarmless ? 'question' : 'warning'}
       title={title}
-      buttons={['yes', 'no']}
-      defaultButton={isHarmless ? 'yes' : 'no'}
-      onAnswer={(answer) => {
-        onClose();
-        if (answer === 'yes') commands.submit(command);
-      }}
+      onConfirm={() => commands.submit(command)}
+      onClose={onClose}
     >
       <div className="k-stack">
         <p>{t(`disk.question.ask.${action}`, { number: disk, volume: texts.volume(row) })}</p>
         <WarningList texts={warningTexts(commands.query(command))} />
       </div>
-    </MessageBox>
+    </ConfirmationBox>
   );
 }

@@ -1,11 +1,13 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNodeByName, getDiskSignature } from '#domain/selectors';
 import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, StatusBar } from '#ui';
 import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
 import { ChangeDriveLetterDialog } from './change-drive-letter-dialog.tsx';
 import { DiskConfirmationBox, type DiskConfirmationKind } from './disk-confirmation-box.tsx';
@@ -20,7 +22,7 @@ import { volumeToPartitionFields } from './partition-wizard-model.ts';
 import { UsbDriveLetterDialog } from './usb-drive-letter-dialog.tsx';
 import '../shared/windows-consoles.css';
 
-type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
+type Translate = TFunction<'consoles-windows'>;
 
 /** Returns the latest world and re-renders when free space changes, because logs grow as time passes. */
 function useWorldWithFreeSpace(session: ConsoleProps['session']): World {
@@ -104,12 +106,10 @@ export function DiskManagement({ session, node }: ConsoleProps): ReactNode {
   );
 }
 
-interface DialogsProps {
+interface DialogsProps extends ConsoleDialogProps {
   readonly dialog: DiskDialogRequest | null;
   readonly rows: readonly DiskRow[];
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 function Dialogs({ dialog, rows, node, commands, onClose }: DialogsProps): ReactNode {

@@ -1,4 +1,4 @@
-import type { useTranslation } from 'react-i18next';
+import type { TFunction } from 'i18next';
 import type { Command, Verdict } from '#domain';
 import type { MenuItem } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
@@ -17,7 +17,7 @@ export interface DiskMenuContext {
   readonly row: DiskRow;
   readonly node: string;
   readonly commands: CommandRunner;
-  readonly t: ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
+  readonly t: TFunction<'consoles-windows'>;
   readonly open: (dialog: DiskDialogRequest) => void;
 }
 

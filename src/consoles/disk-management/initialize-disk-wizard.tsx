@@ -1,20 +1,20 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Command } from '#domain';
 import { CheckBox, Wizard, WizardError } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { submitChanges } from '../shared/submission.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import { useDiskFormatters } from './disk-formatters.ts';
 import type { DiskRow } from './disk-rows.ts';
 
-export interface InitializeDiskWizardProps {
+export interface InitializeDiskWizardProps extends ConsoleDialogProps {
   readonly node: string;
   /** The disks that currently have no signature. */
   readonly rows: readonly DiskRow[];
   /** The numbers of the initially selected disks. */
   readonly first: readonly number[];
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Writes a signature to each selected disk and optionally converts it to a dynamic disk. */
@@ -36,19 +36,17 @@ export function InitializeDiskWizard({
   const warnings = chosen.flatMap((row) =>
     warningTexts(commands.query({ type: 'initialiseDisk', node, disk: row.number })),
   );
-  const finish = () => {
-    for (const row of chosen) {
-      const disk = row.number;
-      if (!commands.submit({ type: 'initialiseDisk', node, disk }).ok) return;
-      if (dynamic.includes(row) && !commands.submit({ type: 'convertDisk', node, disk, to: 'dynamic' }).ok)
-        return;
-    }
-    onClose();
-  };
+  const changes = chosen.flatMap((row): readonly Command[] => {
+    const disk = row.number;
+    const initialize: Command = { type: 'initialiseDisk', node, disk };
+    return dynamic.includes(row)
+      ? [initialize, { type: 'convertDisk', node, disk, to: 'dynamic' }]
+      : [initialize];
+  });
   return (
     <Wizard
       title={t('disk.initialise.title')}
-      onFinish={finish}
+      onFinish={() => submitChanges({ commands, changes }) && onClose()}
       onCancel={onClose}
       pages={[
         {

@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
-import { RadioGroup, TextField, Wizard, WizardError, type WizardPage } from '#ui';
+import { RadioGroup, TextField, Wizard } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
+import { useCommandWizard } from '../shared/use-command-wizard.tsx';
 import type { CommandRunner } from '../shared/use-commands.tsx';
-import { useWizardMachine } from '../shared/use-wizard-machine.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import { useDiskFormatters } from './disk-formatters.ts';
 import { DriveLetterOrPathFields } from './drive-letter-or-path-fields.tsx';
@@ -19,14 +20,12 @@ import {
 } from './partition-wizard-model.ts';
 import { VolumeFormatFields } from './volume-format-fields.tsx';
 
-export interface PartitionWizardProps {
+export interface PartitionWizardProps extends ConsoleDialogProps {
   readonly node: string;
   readonly disk: number;
   /** Whether the disk is dynamic and therefore gets a simple volume instead of a primary partition. */
   readonly isDynamic: boolean;
   readonly sizeMb: number;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /**
@@ -43,13 +42,13 @@ export function PartitionWizard({
   const { t } = useTranslation('consoles-windows');
   const keyPrefix = isDynamic ? 'disk.volumeWizard' : 'disk.partitionWizard';
   const label = t('disk.partitionWizard.defaultLabel');
-  const wizard = useWizardMachine(
+  const wizard = useCommandWizard(
     partitionWizardSpec,
     () => initialPartitionWizardState(node, disk, firstLetter(node, disk, commands), label),
     () => 'format',
-    commands.query,
+    commands,
   );
-  const { fields, change } = wizard;
+  const { fields, change } = wizard.draft;
   const letters = listAvailableDriveLetters((letter) =>
     commands.query(buildFormatVolumeCommand({ ...fields, letter, mountPath: undefined })),
   );
@@ -69,7 +68,7 @@ export function PartitionWizard({
         onPath={(mountPath) => change({ mountPath })}
       />
     ),
-    format: <VolumeFormatFields fields={fields} change={change} />,
+    format: <VolumeFormatFields {...wizard.draft} />,
     completing: (
       <>
         <Summary fields={fields} sizeMb={sizeMb} keyPrefix={keyPrefix} />
@@ -77,53 +76,29 @@ export function PartitionWizard({
       </>
     ),
   };
-  const pages = partitionPageIds.map((id) => buildPage(id, keyPrefix, content[id], wizard.gate(id), t));
+  const pages = partitionPageIds.map((id) =>
+    wizard.withValidation({
+      id,
+      title: t(`${keyPrefix}.${id}`),
+      ...(id === 'welcome' || id === 'completing' ? {} : { subtitle: t(`${keyPrefix}.${id}Sub`) }),
+      kind: id === 'welcome' ? 'welcome' : id === 'completing' ? 'finish' : 'interior',
+      content: content[id],
+    }),
+  );
   return (
     <Wizard
       title={t(`${keyPrefix}.title`)}
       pages={pages}
       pageId={wizard.page}
-      onPageChange={(page) => wizard.goTo(page as PartitionPageId)}
-      onFinish={() => {
-        if (commands.submit(buildFormatVolumeCommand(fields)).ok) onClose();
-      }}
+      onPageChange={wizard.goTo}
+      onFinish={() => wizard.submit() && onClose()}
       onCancel={onClose}
     />
   );
 }
 
-type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
-
 /** The translation key prefix for each version of the wizard. */
 type KeyPrefix = 'disk.partitionWizard' | 'disk.volumeWizard';
-
-/** Builds a wizard page that displays its own validation error. */
-function buildPage(
-  id: PartitionPageId,
-  keyPrefix: KeyPrefix,
-  content: ReactNode,
-  gate: { readonly canNext: boolean; readonly nextDisabledReason: string | undefined },
-  t: Translate,
-): WizardPage {
-  return {
-    id,
-    title: t(`${keyPrefix}.${id}`),
-    ...subtitleOf(id, keyPrefix, t),
-    kind: id === 'welcome' ? 'welcome' : id === 'completing' ? 'finish' : 'interior',
-    content: (
-      <>
-        {content}
-        <WizardError reason={gate.nextDisabledReason} />
-      </>
-    ),
-    ...gate,
-  };
-}
-
-function subtitleOf(id: PartitionPageId, keyPrefix: KeyPrefix, t: Translate): { readonly subtitle?: string } {
-  if (id === 'welcome' || id === 'completing') return {};
-  return { subtitle: t(`${keyPrefix}.${id}Sub`) };
-}
 
 function firstLetter(node: string, disk: number, commands: CommandRunner): string {
   const fields: PartitionFields = { node, disk, letter: '', fileSystem: 'NTFS', label: '' };

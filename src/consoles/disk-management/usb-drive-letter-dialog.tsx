@@ -1,18 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { OkCancelDialog } from '../shared/ok-cancel-dialog.tsx';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { CommandDialog, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { type DriveLetterOrPathAction, DriveLetterOrPathFields } from './drive-letter-or-path-fields.tsx';
 import { listAvailableDriveLetters } from './drive-letters.ts';
 
-export interface UsbDriveLetterDialogProps {
+export interface UsbDriveLetterDialogProps extends ConsoleDialogProps {
   readonly node: string;
   /** The position of the USB disk in the computer's `localDrives`. */
   readonly drive: number;
   /** The volume's name, as shown in the volume list. */
   readonly volume: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** The Change Drive Letter and Paths dialog for a USB disk, whose letter applies to one computer (H-36). */
@@ -29,10 +26,12 @@ export function UsbDriveLetterDialog({
   const [kind, setKind] = useState<DriveLetterOrPathAction>('letter');
   const [letter, setLetter] = useState(letters[0] ?? '');
   return (
-    <OkCancelDialog
+    <CommandDialog
       title={t('disk.letterDialog.title', { volume })}
-      onOk={() => commands.submit(commandFor(kind === 'letter' ? letter : '')).ok && onClose()}
-      onCancel={onClose}
+      validation="onSubmit"
+      commands={commands}
+      changes={[commandFor(kind === 'letter' ? letter : '')]}
+      onClose={onClose}
     >
       <div className="k-stack">
         <DriveLetterOrPathFields
@@ -45,6 +44,6 @@ export function UsbDriveLetterDialog({
         />
         <p className="k-note">{t('disk.letterDialog.usbHint')}</p>
       </div>
-    </OkCancelDialog>
+    </CommandDialog>
   );
 }

@@ -1,14 +1,14 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
 import { currentLanguage } from '#i18n';
 import { Button, CheckBox, Dialog, GroupBox, Select, TextField } from '#ui';
 import { formatDate } from '../shared/calendar.ts';
+import { createDraft, useDraft } from '../shared/draft.ts';
 import {
   type EventFilter,
   emptyEventFilter,
   eventLevels,
-  type FilterForm,
   type FilterFormError,
   filterToForm,
   formToFilter,
@@ -34,8 +34,8 @@ const ALL = 'all';
 export function FilterDialog(props: FilterDialogProps): ReactNode {
   const { events, startsAtMs, onFilter, onClose } = props;
   const { t } = useTranslation(['consoles-windows', 'ui']);
-  const [form, setForm] = useState<FilterForm>(() => filterToForm(props.filter, events, startsAtMs));
-  const change = (part: Partial<FilterForm>) => setForm((before) => ({ ...before, ...part }));
+  const { fields: form, change, bind } = useDraft(() => filterToForm(props.filter, events, startsAtMs));
+
   const problems = validateFilterForm(form, startsAtMs);
   const problemText = (...candidates: readonly FilterFormError[]) => {
     const found = candidates.find((problem) => problems.includes(problem));
@@ -54,7 +54,7 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
       onSubmit={ok}
       buttons={
         <>
-          <Button onPress={() => setForm(filterToForm(emptyEventFilter, events, startsAtMs))}>
+          <Button onPress={() => change(filterToForm(emptyEventFilter, events, startsAtMs))}>
             {t('viewer.filter.restore')}
           </Button>
           <Button type="submit" isDefault isDisabled={problems.length > 0}>
@@ -65,27 +65,50 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
       }
     >
       <div className="k-stack">
-        <EventTypeCheckBoxes form={form} onChange={change} error={problemText('levels')} />
-        <SourceSelect events={events} value={form.source} onChange={(source) => change({ source })} />
+        <GroupBox label={t('viewer.filter.types')}>
+          {eventLevels.map((level) => (
+            <CheckBox
+              key={level}
+              isChecked={form.levels.includes(level)}
+              onChange={(isOn) =>
+                change({
+                  levels: eventLevels.filter((one) => (one === level ? isOn : form.levels.includes(one))),
+                })
+              }
+            >
+              {t(`viewer.level.${level}`)}
+            </CheckBox>
+          ))}
+          <p className="k-verdict" role="status">
+            {problemText('levels')}
+          </p>
+        </GroupBox>
+        <Select
+          label={t('viewer.filter.source')}
+          labelPlacement="side"
+          options={[
+            { id: ALL, label: t('viewer.filter.allSources') },
+            ...listEventSources(events).map((source) => ({ id: source, label: source })),
+          ]}
+          value={form.source === '' ? ALL : form.source}
+          onChange={(source) => change({ source: source === ALL ? '' : source })}
+        />
         <TextField
           label={t('viewer.filter.eventId')}
           labelPlacement="side"
-          value={form.eventId}
-          onChange={(eventId) => change({ eventId })}
+          {...bind('eventId')}
           error={problemText('eventId')}
         />
         <TimeBoundFields
           which="from"
-          form={form}
-          onChange={change}
+          {...bind('from')}
           error={problemText('from')}
           events={events}
           startsAtMs={startsAtMs}
         />
         <TimeBoundFields
           which="to"
-          form={form}
-          onChange={change}
+          {...bind('to')}
           error={problemText('to', 'order')}
           events={events}
           startsAtMs={startsAtMs}
@@ -95,73 +118,17 @@ export function FilterDialog(props: FilterDialogProps): ReactNode {
   );
 }
 
-interface SourceSelectProps {
-  readonly events: readonly WindowsEvent[];
-  /** The selected source, or an empty string for all sources. */
-  readonly value: string;
-  readonly onChange: (source: string) => void;
-}
-
-function SourceSelect({ events, value, onChange }: SourceSelectProps): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <Select
-      label={t('viewer.filter.source')}
-      labelPlacement="side"
-      options={[
-        { id: ALL, label: t('viewer.filter.allSources') },
-        ...listEventSources(events).map((source) => ({ id: source, label: source })),
-      ]}
-      value={value === '' ? ALL : value}
-      onChange={(source) => onChange(source === ALL ? '' : source)}
-    />
-  );
-}
-
-function EventTypeCheckBoxes({
-  form,
-  onChange,
-  error,
-}: {
-  form: FilterForm;
-  onChange: (part: Partial<FilterForm>) => void;
-  error: string | undefined;
-}): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <GroupBox label={t('viewer.filter.types')}>
-      {eventLevels.map((level) => (
-        <CheckBox
-          key={level}
-          isChecked={form.levels.includes(level)}
-          onChange={(isOn) =>
-            onChange({
-              levels: eventLevels.filter((one) => (one === level ? isOn : form.levels.includes(one))),
-            })
-          }
-        >
-          {t(`viewer.level.${level}`)}
-        </CheckBox>
-      ))}
-      <p className="k-verdict" role="status">
-        {error}
-      </p>
-    </GroupBox>
-  );
-}
-
 function TimeBoundFields(props: {
   which: 'from' | 'to';
-  form: FilterForm;
-  onChange: (part: Partial<FilterForm>) => void;
+  value: TimeRangeBound;
+  onChange: (value: TimeRangeBound) => void;
   error: string | undefined;
   events: readonly WindowsEvent[];
   startsAtMs: number;
 }): ReactNode {
-  const { which, form, events, startsAtMs } = props;
+  const { which, value: end, events, startsAtMs } = props;
   const { t } = useTranslation('consoles-windows');
-  const end = form[which];
-  const change = (part: Partial<TimeRangeBound>) => props.onChange({ [which]: { ...end, ...part } });
+  const { change, bind } = createDraft(end, (part) => props.onChange({ ...end, ...part }));
   const { tag } = currentLanguage();
   return (
     <GroupBox label={t(`viewer.filter.${which}`)}>
@@ -190,8 +157,7 @@ function TimeBoundFields(props: {
         <TextField
           label={t('viewer.filter.time')}
           labelPlacement="hidden"
-          value={end.time}
-          onChange={(time) => change({ time })}
+          {...bind('time')}
           isDisabled={!end.isSet}
           maxLength={8}
         />

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComputerNode, Job, ServicePack, Verdict } from '#domain';
+import type { ServicePack } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { formatDuration } from '#i18n';
 import { useCloseWindow, Wizard, type WizardPage } from '#ui';
@@ -32,16 +32,64 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
   if (isRunning && page !== 'progress') setPage('progress');
   const install = { type: 'installExchangeServicePack', node, pack } as const;
   const cancel = { type: 'cancelExchangeServicePack', node } as const;
-  const pages = usePages({
-    computer,
-    job,
-    now: world.now,
-    pack,
-    verdict: commands.query(install),
-    onPack: setPack,
-    onInstall: () => commands.submit(install),
-  });
-  if (pages.length === 0) return null;
+  if (computer === undefined) return null;
+  const verdict = commands.query(install);
+  const guard = { canNext: verdict.ok, nextDisabledReason: getRejectionMessage(verdict) };
+  const duration = formatDuration(((verdict.ok ? verdict.simSeconds : undefined) ?? 0) * 1000);
+  const isDone = job?.state === 'done';
+  const pages: readonly WizardPage[] = [
+    {
+      id: 'welcome',
+      kind: 'welcome',
+      title: t('update.welcome'),
+      content: <WelcomePage computer={computer} />,
+    },
+    {
+      id: 'selection',
+      title: t('update.selection'),
+      subtitle: t('update.selectionSub'),
+      content: <SelectionPage pack={pack} onPack={setPack} />,
+    },
+    {
+      id: 'checks',
+      title: t('setup.checks'),
+      subtitle: t('setup.checksSub'),
+      content: <PrerequisiteCheckPage verdict={verdict} action="update" />,
+      ...guard,
+    },
+    {
+      id: 'summary',
+      title: t('setup.summary'),
+      subtitle: t('setup.summarySub'),
+      content: verdict.ok ? (
+        <SummaryPage node={node} pack={pack} duration={duration} warnings={warningTexts(verdict)} />
+      ) : (
+        <PrerequisiteCheckPage verdict={verdict} action="update" />
+      ),
+      ...guard,
+      onNext: () => {
+        commands.submit(install);
+        return false;
+      },
+    },
+    {
+      id: 'progress',
+      title: t('setup.progress'),
+      subtitle: t('update.progressSub', { node }),
+      content: job === null ? null : <ExchangeProgressPage node={node} job={job} now={world.now} />,
+      canNext: false,
+      nextDisabledReason: t('setup.working'),
+      canBack: false,
+    },
+    {
+      id: 'completion',
+      kind: 'finish',
+      title: isDone ? t('setup.completion') : t('setup.failed'),
+      content: <p>{isDone ? t('update.done', { node }) : t('update.interrupted', { node })}</p>,
+      canBack: false,
+      canCancel: false,
+    },
+  ];
   return (
     <>
       <Wizard
@@ -65,77 +113,4 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
       ) : null}
     </>
   );
-}
-
-interface PageInputs {
-  readonly computer: ComputerNode | undefined;
-  readonly job: Job | null;
-  readonly now: number;
-  readonly pack: ServicePack;
-  readonly verdict: Verdict;
-  readonly onPack: (pack: ServicePack) => void;
-  readonly onInstall: () => void;
-}
-
-function usePages(inputs: PageInputs): readonly WizardPage[] {
-  const { t } = useTranslation('consoles-exchange');
-  const { computer, job, now, pack, verdict } = inputs;
-  if (computer === undefined) return [];
-  const node = computer.name;
-  const guard = { canNext: verdict.ok, nextDisabledReason: getRejectionMessage(verdict) };
-  const duration = formatDuration(((verdict.ok ? verdict.simSeconds : undefined) ?? 0) * 1000);
-  const isDone = job?.state === 'done';
-  return [
-    {
-      id: 'welcome',
-      kind: 'welcome',
-      title: t('update.welcome'),
-      content: <WelcomePage computer={computer} />,
-    },
-    {
-      id: 'selection',
-      title: t('update.selection'),
-      subtitle: t('update.selectionSub'),
-      content: <SelectionPage pack={pack} onPack={inputs.onPack} />,
-    },
-    {
-      id: 'checks',
-      title: t('setup.checks'),
-      subtitle: t('setup.checksSub'),
-      content: <PrerequisiteCheckPage verdict={verdict} action="update" />,
-      ...guard,
-    },
-    {
-      id: 'summary',
-      title: t('setup.summary'),
-      subtitle: t('setup.summarySub'),
-      content: verdict.ok ? (
-        <SummaryPage node={node} pack={pack} duration={duration} warnings={warningTexts(verdict)} />
-      ) : (
-        <PrerequisiteCheckPage verdict={verdict} action="update" />
-      ),
-      ...guard,
-      onNext: () => {
-        inputs.onInstall();
-        return false;
-      },
-    },
-    {
-      id: 'progress',
-      title: t('setup.progress'),
-      subtitle: t('update.progressSub', { node }),
-      content: job === null ? null : <ExchangeProgressPage node={node} job={job} now={now} />,
-      canNext: false,
-      nextDisabledReason: t('setup.working'),
-      canBack: false,
-    },
-    {
-      id: 'completion',
-      kind: 'finish',
-      title: isDone ? t('setup.completion') : t('setup.failed'),
-      content: <p>{isDone ? t('update.done', { node }) : t('update.interrupted', { node })}</p>,
-      canBack: false,
-      canCancel: false,
-    },
-  ];
 }

@@ -5,15 +5,14 @@ import type { World } from '#domain';
 import { findNodeByName, loggedOnUser, qualifiedUserName } from '#domain/selectors';
 import { translate } from '#i18n';
 import { ComboBox } from '#ui';
+import type { Draft } from '../shared/draft.ts';
 import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import type { WizardState } from '../shared/wizard-machine.ts';
 import type { SetupForm } from './setup-form.ts';
 import { defaultSetupWizardState, type ExchangeSetupPageId, needsAccountPage } from './setup-wizard-model.ts';
 
-export interface AccountPageProps {
+export interface AccountPageProps extends Draft<SetupForm> {
   readonly world: World;
-  readonly form: SetupForm;
-  readonly onChange: (patch: Partial<SetupForm>) => void;
 }
 
 /** Returns Setup's initial state, with the logged-on user proposed as the Exchange administrator. */
@@ -44,7 +43,7 @@ export function getProposedFullAdministrator(world: World, form: SetupForm): str
 }
 
 /** The page for choosing the account that ForestPrep makes the first Exchange Full Administrator (E-35). */
-export function ForestPrepAccountPage({ world, form, onChange }: AccountPageProps): ReactNode {
+export function ForestPrepAccountPage({ world, bind }: AccountPageProps): ReactNode {
   const { t } = useTranslation('consoles-exchange');
   return (
     <div className="k-stack">
@@ -55,8 +54,7 @@ export function ForestPrepAccountPage({ world, form, onChange }: AccountPageProp
           id: name,
           label: formatPrincipal(world, name),
         }))}
-        value={form.administrator}
-        onChange={(administrator) => onChange({ administrator })}
+        {...bind('administrator')}
       />
     </div>
   );

@@ -1,14 +1,15 @@
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import type { TFunction } from 'i18next';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComputerNode, Job, Verdict, World } from '#domain';
+import type { ComputerNode, Job, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { MessageBox, RadioGroup, useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
 import { PrerequisiteCheckPage } from '../shared/check-page.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { ExchangeProgressPage } from '../shared/exchange-progress-page.tsx';
 import { findLatestJob } from '../shared/setup-progress.ts';
+import { type CommandWizard, useCommandWizard } from '../shared/use-command-wizard.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
-import { useWizardMachine, type WizardMachine } from '../shared/use-wizard-machine.ts';
 import {
   createSetupWizardState,
   ForestPrepAccountPage,
@@ -36,40 +37,57 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
   const { t } = useTranslation('consoles-exchange');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const spec = useMemo(() => createSetupWizardSpec(node), [node]);
-  const wizard = useWizardMachine(
-    spec,
+  const wizard = useCommandWizard(
+    createSetupWizardSpec(node),
     () => createSetupWizardState(world, node),
     () => 'checks',
-    commands.query,
+    commands,
   );
-  const [clusterNotice, setClusterNotice] = useState<'not' | 'asking'>('not');
-  const { fields, goTo } = wizard;
+  const [isNoticeOpen, setNoticeOpen] = useState(false);
+  const { draft, goTo } = wizard;
+  const { fields, change } = draft;
   const computer = findNodeByName(world, node);
   const job = computer === undefined ? null : findLatestJob(world, computer, setupJobKinds);
   const isRunning = job?.state === 'running';
   useEffect(() => {
     if (isRunning) goTo('progress');
   }, [isRunning, goTo]);
-  const content = renderPageContents({
-    world,
-    node,
-    wizard,
-    job,
-    verdict: commands.query(buildExchangeSetupCommand(fields, node)),
-  });
+  const verdict = commands.query(buildExchangeSetupCommand(fields, node));
+  const content: Readonly<Record<ExchangeSetupPageId, ReactNode>> = {
+    welcome: <WelcomePage node={node} installed={computer?.exchange ?? null} />,
+    licence: <LicensePage agreed={fields.agreed} onChange={(agreed) => change({ agreed })} />,
+    components: (
+      <ComponentPage
+        form={fields}
+        onChange={change}
+        rejection={wizard.validatePage('components')}
+        computer={computer}
+      />
+    ),
+    account: <ForestPrepAccountPage world={world} {...draft} />,
+    checks: <PrerequisiteCheckPage verdict={verdict} action={fields.action} />,
+    summary: <SummaryPage form={fields} world={world} computer={computer} />,
+    progress: job === null ? null : <ExchangeProgressPage node={node} job={job} now={world.now} />,
+    completion: <CompletionPage node={node} job={job} world={world} />,
+  };
   const onNext: Partial<Record<ExchangeSetupPageId, () => boolean>> = {
     checks: () => {
       if (world.cluster === null || !isInstallAction(fields)) return true;
-      setClusterNotice('asking');
+      setNoticeOpen(true);
       return false;
     },
-    summary: () => commands.submit(buildExchangeSetupCommand(fields, node)).ok,
+    summary: wizard.submit,
   };
-  const pages = exchangeSetupPageIds.map((id): WizardPage => {
+  const pages = exchangeSetupPageIds.map((id): WizardPage<ExchangeSetupPageId> => {
     const next = onNext[id];
+    const isOver = id === 'progress' || id === 'completion';
     return {
-      ...getPageOptions(id, job?.state === 'failed', t),
+      id,
+      title: id === 'completion' && job?.state === 'failed' ? t('setup.failed') : t(`setup.${id}`),
+      ...(id === 'welcome' || id === 'completion' ? {} : { subtitle: t(`setup.${id}Sub`) }),
+      kind: id === 'welcome' ? 'welcome' : id === 'completion' ? 'finish' : 'interior',
+      canBack: !isOver,
+      canCancel: !isOver,
       content: content[id],
       isSkipped: id === 'account' && getProposedFullAdministrator(world, fields) === null,
       ...getNextButtonState(id, fields, wizard.gate, t),
@@ -83,16 +101,16 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
         presentation="window"
         pages={pages}
         pageId={getVisiblePage(wizard.page, isRunning)}
-        onPageChange={(page) => goTo(page as ExchangeSetupPageId)}
+        onPageChange={goTo}
         onFinish={close}
         onCancel={close}
       />
-      {clusterNotice === 'asking' && world.cluster !== null ? (
+      {isNoticeOpen && world.cluster !== null ? (
         <MessageBox
           kind="info"
           title={t('setup.clusterAware.title')}
           onAnswer={() => {
-            setClusterNotice('not');
+            setNoticeOpen(false);
             goTo('summary');
           }}
         >
@@ -103,56 +121,13 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
   );
 }
 
-type Translate = ReturnType<typeof useTranslation<'consoles-exchange'>>['t'];
-type SetupMachine = WizardMachine<SetupForm, ExchangeSetupPageId>;
-
-function renderPageContents(props: {
-  readonly world: World;
-  readonly node: string;
-  readonly wizard: SetupMachine;
-  readonly job: Job | null;
-  readonly verdict: Verdict;
-}): Readonly<Record<ExchangeSetupPageId, ReactNode>> {
-  const { world, node, wizard, job, verdict } = props;
-  const { fields, change } = wizard;
-  const computer = findNodeByName(world, node);
-  return {
-    welcome: <WelcomePage node={node} installed={computer?.exchange ?? null} />,
-    licence: <LicensePage agreed={fields.agreed} onChange={(agreed) => change({ agreed })} />,
-    components: (
-      <ComponentPage
-        form={fields}
-        onChange={change}
-        rejection={wizard.validatePage('components')}
-        computer={computer}
-      />
-    ),
-    account: <ForestPrepAccountPage world={world} form={fields} onChange={change} />,
-    checks: <PrerequisiteCheckPage verdict={verdict} action={fields.action} />,
-    summary: <SummaryPage form={fields} world={world} computer={computer} />,
-    progress: job === null ? null : <ExchangeProgressPage node={node} job={job} now={world.now} />,
-    completion: <CompletionPage node={node} job={job} world={world} />,
-  };
-}
-
-/** Returns a page's title and kind, and whether Back and Cancel are enabled. */
-function getPageOptions(id: ExchangeSetupPageId, isFailed: boolean, t: Translate) {
-  const isOver = id === 'progress' || id === 'completion';
-  return {
-    id,
-    title: id === 'completion' && isFailed ? t('setup.failed') : t(`setup.${id}`),
-    ...(id === 'welcome' || id === 'completion' ? {} : { subtitle: t(`setup.${id}Sub`) }),
-    kind: id === 'welcome' ? 'welcome' : id === 'completion' ? 'finish' : 'interior',
-    canBack: !isOver,
-    canCancel: !isOver,
-  } as const;
-}
+type Translate = TFunction<'consoles-exchange'>;
 
 /** Returns whether Next is enabled on a page and, if not, why. */
 function getNextButtonState(
   id: ExchangeSetupPageId,
   fields: SetupForm,
-  gate: SetupMachine['gate'],
+  gate: CommandWizard<SetupForm, ExchangeSetupPageId>['gate'],
   t: Translate,
 ) {
   const localReasons = {

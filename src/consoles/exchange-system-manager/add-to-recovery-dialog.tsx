@@ -2,8 +2,8 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { freeSpaceAtPathMb } from '#domain/selectors';
 import { formatNumber } from '#i18n';
-import { PropertySheet, Select, TextField } from '#ui';
-import { getRejectionMessage } from '../shared/reason-text.ts';
+import { Select, TextField } from '#ui';
+import { CommandSheet } from '../shared/command-dialogs.tsx';
 import { buildAddToRecoveryCommand, listMailboxStores } from './recovery-forms.ts';
 import type { StorageGroupSheetProps } from './storage-group-sheet.tsx';
 import { getStreamingFilePath } from './store-forms.ts';
@@ -40,14 +40,13 @@ export function AddToRecoveryDialog(props: Omit<StorageGroupSheetProps, 'group'>
     </div>
   );
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('recovery.add')}
       tabs={[{ id: 'database', label: t('store.database'), content }]}
       width={32}
-      canOk={verdict.ok}
-      blockedReason={getRejectionMessage(verdict)}
-      onOk={() => commands.submit(command).ok && onClose()}
-      onCancel={onClose}
+      commands={commands}
+      changes={[command]}
+      onClose={onClose}
     />
   );
 }

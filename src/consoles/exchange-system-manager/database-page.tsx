@@ -9,43 +9,17 @@ import { formatDataDriveLetters } from './storage-group-sheet.tsx';
 import { getStreamingFilePath } from './store-forms.ts';
 import type { StoreSheetProps } from './store-sheet-props.ts';
 
-/** The state of the "This database can be overwritten by a restore" check box. */
-export interface OverwriteSetting {
-  readonly isChecked: boolean;
-  readonly change: (isChecked: boolean) => void;
-  /** Saves the setting. Returns false if the engine rejects it. */
-  readonly apply: () => boolean;
-}
-
-/** Manages the setting that allows a restore to replace the database (D-36). */
-export function useOverwriteSetting({
-  evs,
-  group,
-  store,
-  node,
-  commands,
-}: StoreSheetProps): OverwriteSetting {
-  const saved = store?.canBeOverwritten === true;
-  const [edited, change] = useState<boolean | null>(null);
-  const isChecked = edited ?? saved;
-  const apply = () => {
-    if (store === null || isChecked === saved) return true;
-    const names = { node, server: evs.name, storageGroup: group.name, store: store.name };
-    return commands.submit({ type: 'setStoreProperties', ...names, canBeOverwritten: isChecked }).ok;
-  };
-  return { isChecked, change, apply };
-}
-
 interface DatabasePageProps extends StoreSheetProps {
   readonly database: string;
-  readonly overwrite: OverwriteSetting;
+  readonly canBeOverwritten: boolean;
+  readonly onOverwriteChange: (canBeOverwritten: boolean) => void;
   readonly onChange: (database: string) => void;
   readonly children: ReactNode;
 }
 
 /** The Database tab of a store: its file paths, backup times and restore setting. */
 export function DatabasePage(props: DatabasePageProps): ReactNode {
-  const { evs, group, store, world, database, overwrite, onChange, children } = props;
+  const { evs, group, store, world, database, onChange, children } = props;
   const { t } = useTranslation('consoles-esm');
   const isRecovered = isRecoveryGroup(evs, group);
   const sharesDisk = store !== null && !isRecovered && logsShareDatabaseDisk(group);
@@ -65,7 +39,7 @@ export function DatabasePage(props: DatabasePageProps): ReactNode {
         </>
       )}
       {store === null ? null : (
-        <CheckBox isChecked={overwrite.isChecked} onChange={overwrite.change}>
+        <CheckBox isChecked={props.canBeOverwritten} onChange={props.onOverwriteChange}>
           {t('store.overwrite')}
         </CheckBox>
       )}

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, CheckBox, Dialog, ListBox, Select } from '#ui';
+import { Button, CheckBox, FormDialog, ListBox, Select } from '#ui';
 import type { ControllerRow } from './directory-access.ts';
 
 interface DirectoryAccessPageProps {
@@ -14,7 +14,8 @@ interface DirectoryAccessPageProps {
 export function DirectoryAccessPage({ controllers, manual, onChange }: DirectoryAccessPageProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const [selected, setSelected] = useState<readonly string[]>([]);
-  const [isAdding, setAdding] = useState(false);
+  // The selection in the Add dialog, or null if the dialog is closed.
+  const [adding, setAdding] = useState<string | null>(null);
   const listed = controllers.filter(({ id }) => manual?.includes(id) ?? true);
   const unlisted = controllers.filter((row) => !listed.includes(row));
   const ids = listed.map(({ id }) => id);
@@ -37,7 +38,7 @@ export function DirectoryAccessPage({ controllers, manual, onChange }: Directory
           isDisabled={unlisted.length === 0}
           reason={t(isAutomatic ? 'directoryAccess.isAutomatic' : 'directoryAccess.allListed')}
           keepsFocus
-          onPress={() => setAdding(true)}
+          onPress={() => setAdding(unlisted[0]?.id ?? null)}
         >
           {t('server.add')}
         </Button>
@@ -56,51 +57,24 @@ export function DirectoryAccessPage({ controllers, manual, onChange }: Directory
       <p className="k-note">
         {t(isAutomatic ? 'directoryAccess.automaticHelp' : 'directoryAccess.manualHelp')}
       </p>
-      {isAdding ? (
-        <AddControllerDialog
-          controllers={unlisted}
-          onAdd={(id) => onChange([...ids, id])}
-          onClose={() => setAdding(false)}
-        />
-      ) : null}
+      {adding === null ? null : (
+        <FormDialog
+          title={t('directoryAccess.addTitle')}
+          width={24}
+          onOk={() => {
+            onChange([...ids, adding]);
+            setAdding(null);
+          }}
+          onCancel={() => setAdding(null)}
+        >
+          <Select
+            label={t('directoryAccess.controller')}
+            options={unlisted.map(({ id, fullName }) => ({ id, label: fullName }))}
+            value={adding}
+            onChange={setAdding}
+          />
+        </FormDialog>
+      )}
     </div>
-  );
-}
-
-function AddControllerDialog(props: {
-  readonly controllers: readonly ControllerRow[];
-  readonly onAdd: (id: string) => void;
-  readonly onClose: () => void;
-}): ReactNode {
-  const { t } = useTranslation(['consoles-esm', 'consoles-cluadmin']);
-  const { controllers, onAdd, onClose } = props;
-  const [chosen, setChosen] = useState(controllers[0]?.id ?? '');
-  const submit = () => {
-    onAdd(chosen);
-    onClose();
-  };
-  const buttons = (
-    <>
-      <Button type="submit" isDefault>
-        {t('consoles-cluadmin:button.ok')}
-      </Button>
-      <Button onPress={onClose}>{t('consoles-cluadmin:button.cancel')}</Button>
-    </>
-  );
-  return (
-    <Dialog
-      title={t('directoryAccess.addTitle')}
-      width={24}
-      onClose={onClose}
-      onSubmit={submit}
-      buttons={buttons}
-    >
-      <Select
-        label={t('directoryAccess.controller')}
-        options={controllers.map(({ id, fullName }) => ({ id, label: fullName }))}
-        value={chosen}
-        onChange={setChosen}
-      />
-    </Dialog>
   );
 }

@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
@@ -181,7 +182,7 @@ function DetailsPane(props: DetailsPaneProps): ReactNode {
   );
 }
 
-type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
+type Translate = TFunction<'consoles-esm'>;
 
 function columnsOf(place: TreeLocation, t: Translate) {
   const detail = getDetailColumnKind(place);

@@ -1,13 +1,11 @@
 import type { World } from '#domain';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ManagerDialogRequest } from './manager-menu.ts';
 
 /** Props shared by all System Manager dialogs. */
-export interface ManagerDialogProps {
+export interface ManagerDialogProps extends ConsoleDialogProps {
   readonly dialog: ManagerDialogRequest;
   readonly world: World;
   readonly node: string;
-  readonly commands: CommandRunner;
   readonly open: (dialog: ManagerDialogRequest) => void;
-  readonly onClose: () => void;
 }

@@ -1,5 +1,4 @@
 import type { ReactNode } from 'react';
-import type { ExchangeVirtualServer, StorageGroup } from '#domain';
 import { findEvsByName, findStorageGroupByName, findStoreByName, isRecoveryGroup } from '#domain/selectors';
 import { AddToRecoveryDialog } from './add-to-recovery-dialog.tsx';
 import type { ManagerDialogProps } from './manager-dialog-props.ts';
@@ -17,40 +16,19 @@ const confirmationKinds = ['mountNow', 'mountEmpty', 'dismount', 'delete'] as co
 
 /** Renders the open dialog, or nothing if its target no longer exists. */
 export function ManagerDialog(props: ManagerDialogProps): ReactNode {
-  const { dialog, world, node, commands, onClose } = props;
+  const { dialog, world, node, commands, open, onClose } = props;
   const { kind, place } = dialog;
+  const common = { world, node, commands, onClose };
   const role = transferableRoles.find((one) => one === kind);
-  if (role !== undefined)
-    return (
-      <TransferRoleSheet
-        kind={role}
-        place={place}
-        world={world}
-        node={node}
-        commands={commands}
-        onClose={onClose}
-      />
-    );
+  if (role !== undefined) return <TransferRoleSheet {...common} kind={role} place={place} />;
   const evs = findEvsByName(world, place.server);
   if (evs === undefined) return null;
   const group = findStorageGroupByName(evs, place.storageGroup) ?? null;
-  const common = { world, node, commands, onClose };
   if (kind === 'server') return <ServerSheet {...common} evs={evs} />;
   if (kind === 'protocol') return <ProtocolSheet {...common} evs={evs} protocol={place.protocol} />;
   if (kind === 'newGroup') return <StorageGroupSheet {...common} evs={evs} group={null} />;
   if (kind === 'newRecoveryGroup') return <RecoveryGroupSheet {...common} evs={evs} group={null} />;
-  return group === null ? null : <StorageDialog {...props} evs={evs} group={group} />;
-}
-
-/** Renders a dialog for an existing storage group or for one of its stores. */
-function StorageDialog({
-  evs,
-  group,
-  ...props
-}: ManagerDialogProps & { evs: ExchangeVirtualServer; group: StorageGroup }): ReactNode {
-  const { dialog, world, node, commands, open, onClose } = props;
-  const { kind, place } = dialog;
-  const common = { world, node, commands, onClose };
+  if (group === null) return null;
   const GroupSheet = isRecoveryGroup(evs, group) ? RecoveryGroupSheet : StorageGroupSheet;
   if (kind === 'group') return <GroupSheet {...common} evs={evs} group={group} />;
   if (kind === 'addToRecovery') return <AddToRecoveryDialog {...common} evs={evs} />;

@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { useTranslation } from 'react-i18next';
 import type { DismountReason, EvsMonitoringStatus, MailProtocol, MonitoredService } from '#domain';
 import type { TreeLocation } from './tree-location.ts';
@@ -12,7 +13,7 @@ export interface ManagerFormatters {
   readonly member: (kind: 'master' | 'member') => string;
 }
 
-type Translate = ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
+type Translate = TFunction<'consoles-esm'>;
 
 export function createManagerFormatters(t: Translate): ManagerFormatters {
   const named: Partial<Record<TreeLocation['kind'], (place: TreeLocation) => string>> = {

@@ -1,4 +1,4 @@
-import type { useTranslation } from 'react-i18next';
+import type { TFunction } from 'i18next';
 import type {
   Command,
   CommandOf,
@@ -56,7 +56,7 @@ export interface ManagerMenuContext {
   readonly world: World;
   readonly node: string;
   readonly commands: CommandRunner;
-  readonly t: ReturnType<typeof useTranslation<'consoles-esm'>>['t'];
+  readonly t: TFunction<'consoles-esm'>;
   readonly open: (dialog: ManagerDialogRequest) => void;
 }
 

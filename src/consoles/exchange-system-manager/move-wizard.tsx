@@ -13,8 +13,9 @@ import {
   WizardError,
   type WizardPage,
 } from '#ui';
-import type { CommandRunner } from '../shared/use-commands.tsx';
-import { useWizardMachine } from '../shared/use-wizard-machine.ts';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import type { Draft } from '../shared/draft.ts';
+import { useCommandWizard } from '../shared/use-command-wizard.tsx';
 import {
   buildMoveMailboxesCommand,
   initialMoveWizardState,
@@ -26,19 +27,12 @@ import {
 } from './move-form.ts';
 import type { TreeLocation } from './tree-location.ts';
 
-export interface MoveMailboxWizardProps {
+export interface MoveMailboxWizardProps extends ConsoleDialogProps {
   readonly place: TreeLocation;
   /** The number of mailboxes in the source store. */
   readonly mailboxes: number;
   readonly world: World;
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
-}
-
-interface PageProps {
-  readonly form: MailboxMoveForm;
-  readonly change: (patch: Partial<MailboxMoveForm>) => void;
 }
 
 /** The Move Mailbox task of the Exchange Task Wizard. The move continues after the wizard closes. */
@@ -51,23 +45,24 @@ export function MoveMailboxWizard({
   onClose,
 }: MoveMailboxWizardProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const wizard = useWizardMachine(
+  const wizard = useCommandWizard(
     mailboxMoveWizardSpec,
     () => initialMoveWizardState(world, node, place),
     () => 'schedule',
-    commands.query,
+    commands,
   );
-  const { fields: form, change } = wizard;
+  const { draft } = wizard;
+  const form = draft.fields;
   const verdict = commands.query(buildMoveMailboxesCommand(form));
   const content: Readonly<Record<MailboxMovePageId, ReactNode>> = {
     welcome: <p>{t('move.welcomeText')}</p>,
-    task: <TaskPage form={form} change={change} mailboxes={mailboxes} />,
-    target: <TargetPage form={form} change={change} world={world} />,
-    corrupt: <CorruptItemsPage form={form} change={change} />,
-    schedule: <SchedulePage form={form} change={change} />,
+    task: <TaskPage {...draft} mailboxes={mailboxes} />,
+    target: <TargetPage {...draft} world={world} />,
+    corrupt: <CorruptItemsPage {...draft} />,
+    schedule: <SchedulePage {...draft} />,
     completing: <SummaryPage form={form} seconds={verdict.ok ? (verdict.simSeconds ?? 0) : 0} />,
   };
-  const pages = mailboxMovePageIds.map((id): WizardPage => {
+  const pages = mailboxMovePageIds.map((id): WizardPage<MailboxMovePageId> => {
     const gate = wizard.gate(id);
     return {
       id,
@@ -88,16 +83,14 @@ export function MoveMailboxWizard({
       title={t('move.title')}
       pages={pages}
       pageId={wizard.page}
-      onPageChange={(page) => wizard.goTo(page as MailboxMovePageId)}
-      onFinish={() => {
-        if (commands.submit(buildMoveMailboxesCommand(form)).ok) onClose();
-      }}
+      onPageChange={wizard.goTo}
+      onFinish={() => wizard.submit() && onClose()}
       onCancel={onClose}
     />
   );
 }
 
-function TaskPage({ form, change, mailboxes }: PageProps & { mailboxes: number }): ReactNode {
+function TaskPage({ mailboxes, fields, bind }: Draft<MailboxMoveForm> & { mailboxes: number }): ReactNode {
   const { t } = useTranslation('consoles-esm');
   return (
     <>
@@ -111,37 +104,36 @@ function TaskPage({ form, change, mailboxes }: PageProps & { mailboxes: number }
       <NumberField
         label={t('move.howMany')}
         labelPlacement="side"
-        value={form.mailboxes}
-        onChange={(count) => change({ mailboxes: count })}
+        {...bind('mailboxes')}
         min={1}
         max={Math.max(1, mailboxes)}
-        description={t('move.howManyNote', { count: mailboxes, store: form.place.store })}
+        description={t('move.howManyNote', { count: mailboxes, store: fields.place.store })}
       />
     </>
   );
 }
 
-function TargetPage({ form, change, world }: PageProps & { world: World }): ReactNode {
+function TargetPage({ world, fields, change }: Draft<MailboxMoveForm> & { world: World }): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const targets = listMoveTargets(world, form.toServer, form.place);
+  const targets = listMoveTargets(world, fields.toServer, fields.place);
   const choose = (toServer: string, id?: string) => {
-    const offered = listMoveTargets(world, toServer, form.place);
+    const offered = listMoveTargets(world, toServer, fields.place);
     const target = offered.find((one) => one.id === id) ?? offered[0];
     change({ toServer, toStorageGroup: target?.storageGroup ?? '', toStore: target?.store ?? '' });
   };
   return (
     <>
-      <TextField label={t('move.from')} value={`${form.place.server}, ${form.place.store}`} isReadOnly />
+      <TextField label={t('move.from')} value={`${fields.place.server}, ${fields.place.store}`} isReadOnly />
       <Select
         label={t('move.server')}
-        value={form.toServer}
+        value={fields.toServer}
         onChange={(server) => choose(server)}
         options={listExchangeVirtualServers(world).map(({ name }) => ({ id: name, label: name }))}
       />
       <Select
         label={t('move.store')}
-        value={form.toStore === '' ? null : `${form.toStorageGroup}|${form.toStore}`}
-        onChange={(id) => choose(form.toServer, id)}
+        value={fields.toStore === '' ? null : `${fields.toStorageGroup}|${fields.toStore}`}
+        onChange={(id) => choose(fields.toServer, id)}
         options={targets.map(({ id, storageGroup, store }) => ({ id, label: `${storageGroup} / ${store}` }))}
         placeholder={t('move.noStore')}
       />
@@ -149,13 +141,13 @@ function TargetPage({ form, change, world }: PageProps & { world: World }): Reac
   );
 }
 
-function CorruptItemsPage({ form, change }: PageProps): ReactNode {
+function CorruptItemsPage({ fields, change, bind }: Draft<MailboxMoveForm>): ReactNode {
   const { t } = useTranslation('consoles-esm');
   return (
     <>
       <RadioGroup
         label={t('move.whenCorrupt')}
-        value={form.skipsCorrupt ? 'skip' : 'report'}
+        value={fields.skipsCorrupt ? 'skip' : 'report'}
         onChange={(id) => change({ skipsCorrupt: id === 'skip' })}
         options={[
           { id: 'report', label: t('move.report') },
@@ -165,40 +157,33 @@ function CorruptItemsPage({ form, change }: PageProps): ReactNode {
       <NumberField
         label={t('move.maximum')}
         labelPlacement="side"
-        value={form.skipCorrupt}
-        onChange={(skipCorrupt) => change({ skipCorrupt })}
+        {...bind('skipCorrupt')}
         min={1}
         max={100}
-        isDisabled={!form.skipsCorrupt}
+        isDisabled={!fields.skipsCorrupt}
       />
       <p className="k-note">{t('move.corruptNote')}</p>
     </>
   );
 }
 
-function SchedulePage({ form, change }: PageProps): ReactNode {
+function SchedulePage({ fields, bind, bindCheckBox }: Draft<MailboxMoveForm>): ReactNode {
   const { t } = useTranslation('consoles-esm');
   return (
     <>
-      <CheckBox isChecked={form.isLater} onChange={(isLater) => change({ isLater })}>
-        {t('move.beginLater')}
-      </CheckBox>
+      <CheckBox {...bindCheckBox('isLater')}>{t('move.beginLater')}</CheckBox>
       <TextField
         label={t('move.beginsAt')}
         labelPlacement="side"
-        value={form.beginsAt}
-        onChange={(beginsAt) => change({ beginsAt })}
-        isDisabled={!form.isLater}
+        {...bind('beginsAt')}
+        isDisabled={!fields.isLater}
       />
-      <CheckBox isChecked={form.isLimited} onChange={(isLimited) => change({ isLimited })}>
-        {t('move.cancelLater')}
-      </CheckBox>
+      <CheckBox {...bindCheckBox('isLimited')}>{t('move.cancelLater')}</CheckBox>
       <TextField
         label={t('move.endsAt')}
         labelPlacement="side"
-        value={form.endsAt}
-        onChange={(endsAt) => change({ endsAt })}
-        isDisabled={!form.isLimited}
+        {...bind('endsAt')}
+        isDisabled={!fields.isLimited}
       />
       <p className="k-note">{t('move.scheduleNote')}</p>
     </>

@@ -1,169 +1,47 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CommandOf, ExchangeVirtualServer, MailProtocol, World } from '#domain';
+import type { ExchangeVirtualServer, MailProtocol, World } from '#domain';
 import { getEvsIpAddress, protocolSettings } from '#domain/selectors';
-import { CheckBox, GroupBox, PropertySheet, Select, TextField } from '#ui';
+import { CheckBox, GroupBox, Select, TextField } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { useDraft } from '../shared/draft.ts';
 import { HostHeadersButton } from '../shared/host-headers-button.tsx';
-import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
 import { SslSettingsPage } from './ssl-settings-page.tsx';
 import { RejectionOrWarnings } from './warning-notes.tsx';
 
-export interface ProtocolSheetProps {
+export interface ProtocolSheetProps extends ConsoleDialogProps {
   readonly evs: ExchangeVirtualServer;
   readonly protocol: MailProtocol;
   readonly world: World;
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** The default log folder in Windows, which is on the node's local disk (E-73). */
 const DEFAULT_LOG_DIRECTORY = 'C:\\WINDOWS\\System32\\LogFiles';
 
 /** A protocol virtual server's properties: IP address, logging, SSL and host headers (E-73 to E-75, I-46). */
-export function ProtocolSheet(props: ProtocolSheetProps): ReactNode {
-  const { evs, protocol, world, node, commands, onClose } = props;
+export function ProtocolSheet({
+  evs,
+  protocol,
+  world,
+  node,
+  commands,
+  onClose,
+}: ProtocolSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
   const texts = useManagerFormatters();
-  const form = useProtocolForm(props);
-  const { command, isAddressChanged, isSslChanged, isLogChanged } = form;
-  const isChanged =
-    isAddressChanged || isLogChanged || isSslChanged || form.areHostHeadersChanged || form.isFormsChanged;
+  const saved = getProtocolFields(evs, protocol);
+  const { fields, change, bind, bindCheckBox } = useDraft(saved);
+  const edits = getEdits(saved, fields);
+  const command = { type: 'setProtocolProperties', node, server: evs.name, protocol, ...edits } as const;
   const verdict = commands.query(command);
-  const apply = () => !isChanged || commands.submit(command).ok;
-  const accessTab = {
-    id: 'access',
-    label: t('protocolSheet.access'),
-    content: (
-      <SslSettingsPage
-        evs={evs}
-        world={world}
-        node={node}
-        commands={commands}
-        requiresSsl={form.requiresSsl}
-        onChange={form.setRequiresSsl}
-      >
-        <RejectionOrWarnings verdict={verdict} isShown={isSslChanged} />
-      </SslSettingsPage>
-    ),
-  };
-  return (
-    <PropertySheet
-      title={t('protocolSheet.title', { protocol: texts.protocol(protocol), server: evs.name })}
-      width={30}
-      onOk={() => apply() && onClose()}
-      onCancel={onClose}
-      onApply={apply}
-      canApply={isChanged}
-      canOk={!isChanged || verdict.ok}
-      blockedReason={getRejectionMessage(verdict)}
-      tabs={[
-        {
-          id: 'general',
-          label: t('general'),
-          content: (
-            <GeneralPage {...props} form={form}>
-              <RejectionOrWarnings verdict={verdict} isShown={isAddressChanged || isLogChanged} />
-            </GeneralPage>
-          ),
-        },
-        ...(protocol === 'http'
-          ? [
-              accessTab,
-              {
-                id: 'settings',
-                label: t('protocolSheet.settings'),
-                content: (
-                  <SettingsPage {...props} form={form}>
-                    <RejectionOrWarnings verdict={verdict} isShown={form.isFormsChanged} />
-                  </SettingsPage>
-                ),
-              },
-            ]
-          : []),
-      ]}
-    />
-  );
-}
-
-/** Holds the sheet's unsaved values and builds a command that contains only the changed ones. */
-function useProtocolForm({ evs, protocol, node }: ProtocolSheetProps) {
-  const saved = protocolSettings(evs, protocol);
-  const [unassigned, setUnassigned] = useState(saved.unassigned === true);
-  const [requiresSsl, setRequiresSsl] = useState(saved.requireSsl === true);
-  const [usesForms, setUsesForms] = useState(saved.formsAuthentication === true);
-  const isFormsChanged = usesForms !== (saved.formsAuthentication === true);
-  // The log folder is null if logging is disabled.
-  const [log, setLog] = useState<string | null>(saved.logDirectory ?? null);
-  const [hostHeaders, setHostHeaders] = useState(saved.hostHeaders ?? []);
-  const areHostHeadersChanged = hostHeaders.join() !== (saved.hostHeaders ?? []).join();
-  const isAddressChanged = unassigned !== (saved.unassigned === true);
-  const isSslChanged = requiresSsl !== (saved.requireSsl === true);
-  const isLogChanged = (log?.trim() ?? null) !== (saved.logDirectory ?? null);
-  const command: CommandOf<'setProtocolProperties'> = {
-    type: 'setProtocolProperties',
-    node,
-    server: evs.name,
-    protocol,
-    ...(isAddressChanged ? { unassigned } : {}),
-    ...(areHostHeadersChanged ? { hostHeaders: [...hostHeaders] } : {}),
-    ...(isSslChanged ? { requireSsl: requiresSsl } : {}),
-    ...(isFormsChanged ? { formsAuthentication: usesForms } : {}),
-    ...(isLogChanged ? { logDirectory: log?.trim() ?? null } : {}),
-  };
-  return {
-    unassigned,
-    setUnassigned,
-    requiresSsl,
-    setRequiresSsl,
-    usesForms,
-    setUsesForms,
-    isFormsChanged,
-    log,
-    setLog,
-    hostHeaders,
-    setHostHeaders,
-    areHostHeadersChanged,
-    isAddressChanged,
-    isSslChanged,
-    isLogChanged,
-    command,
-  };
-}
-
-interface PageProps extends ProtocolSheetProps {
-  readonly form: ReturnType<typeof useProtocolForm>;
-  readonly children: ReactNode;
-}
-
-/** The HTTP virtual server's Settings tab (J-37). */
-function SettingsPage({ form, children }: PageProps): ReactNode {
-  const { t } = useTranslation('consoles-esm');
-  return (
-    <div className="k-stack">
-      <GroupBox label={t('protocolSheet.owa')}>
-        <CheckBox isChecked={form.usesForms} onChange={form.setUsesForms}>
-          {t('protocolSheet.forms')}
-        </CheckBox>
-      </GroupBox>
-      <p className="k-note">{t('protocolSheet.formsNote')}</p>
-      {children}
-    </div>
-  );
-}
-
-function GeneralPage(props: PageProps): ReactNode {
-  const { evs, protocol, world, commands, form, children } = props;
-  const { unassigned, setUnassigned, log, setLog } = form;
-  const { t } = useTranslation('consoles-esm');
-  return (
+  const general = (
     <div className="k-stack">
       <Select
         label={t('protocolSheet.address')}
-        value={unassigned ? 'all' : 'own'}
-        onChange={(id) => setUnassigned(id === 'all')}
+        value={fields.unassigned ? 'all' : 'own'}
+        onChange={(id) => change({ unassigned: id === 'all' })}
         options={[
           { id: 'all', label: t('binding.all') },
           { id: 'own', label: getEvsIpAddress(world, evs) },
@@ -172,14 +50,17 @@ function GeneralPage(props: PageProps): ReactNode {
       {protocol === 'smtp' ? (
         <GroupBox label={t('protocolSheet.log')}>
           <div className="k-stack">
-            <CheckBox isChecked={log !== null} onChange={(on) => setLog(on ? DEFAULT_LOG_DIRECTORY : null)}>
+            <CheckBox
+              isChecked={fields.logDirectory !== null}
+              onChange={(isOn) => change({ logDirectory: isOn ? DEFAULT_LOG_DIRECTORY : null })}
+            >
               {t('protocolSheet.enable')}
             </CheckBox>
             <TextField
               label={t('protocolSheet.directory')}
-              value={log ?? ''}
-              onChange={setLog}
-              isDisabled={log === null}
+              {...bind('logDirectory')}
+              value={fields.logDirectory ?? ''}
+              isDisabled={fields.logDirectory === null}
               description={t('protocolSheet.directoryNote', { path: `${evs.dataDirectory}\\Logs` })}
             />
           </div>
@@ -189,12 +70,84 @@ function GeneralPage(props: PageProps): ReactNode {
       {protocol === 'http' ? (
         <HostHeadersButton
           networkName={evs.name}
-          hostHeaders={form.hostHeaders}
-          validate={(hostHeaders) => commands.query({ ...form.command, hostHeaders })}
-          onChange={form.setHostHeaders}
+          hostHeaders={fields.hostHeaders}
+          validate={(hostHeaders) => commands.query({ ...command, hostHeaders })}
+          onChange={(hostHeaders) => change({ hostHeaders })}
         />
       ) : null}
-      {children}
+      <RejectionOrWarnings verdict={verdict} isShown={'unassigned' in edits || 'logDirectory' in edits} />
     </div>
   );
+  const httpTabs = [
+    {
+      id: 'access',
+      label: t('protocolSheet.access'),
+      content: (
+        <SslSettingsPage
+          evs={evs}
+          world={world}
+          node={node}
+          commands={commands}
+          requiresSsl={fields.requireSsl}
+          onChange={(requireSsl) => change({ requireSsl })}
+        >
+          <RejectionOrWarnings verdict={verdict} isShown={'requireSsl' in edits} />
+        </SslSettingsPage>
+      ),
+    },
+    {
+      id: 'settings',
+      label: t('protocolSheet.settings'),
+      content: (
+        <div className="k-stack">
+          <GroupBox label={t('protocolSheet.owa')}>
+            <CheckBox {...bindCheckBox('formsAuthentication')}>{t('protocolSheet.forms')}</CheckBox>
+          </GroupBox>
+          <p className="k-note">{t('protocolSheet.formsNote')}</p>
+          <RejectionOrWarnings verdict={verdict} isShown={'formsAuthentication' in edits} />
+        </div>
+      ),
+    },
+  ];
+  return (
+    <CommandSheet
+      title={t('protocolSheet.title', { protocol: texts.protocol(protocol), server: evs.name })}
+      width={30}
+      hasApply
+      commands={commands}
+      changes={Object.keys(edits).length === 0 ? [] : [command]}
+      onClose={onClose}
+      tabs={[
+        { id: 'general', label: t('general'), content: general },
+        ...(protocol === 'http' ? httpTabs : []),
+      ]}
+    />
+  );
+}
+
+type ProtocolFields = ReturnType<typeof getProtocolFields>;
+
+/** Returns the saved settings. The log folder is null if logging is disabled. */
+function getProtocolFields(evs: ExchangeVirtualServer, protocol: MailProtocol) {
+  const saved = protocolSettings(evs, protocol);
+  return {
+    unassigned: saved.unassigned === true,
+    hostHeaders: [...(saved.hostHeaders ?? [])],
+    requireSsl: saved.requireSsl === true,
+    formsAuthentication: saved.formsAuthentication === true,
+    logDirectory: saved.logDirectory ?? null,
+  };
+}
+
+/** Returns the fields that differ from the saved settings. */
+function getEdits(saved: ProtocolFields, fields: ProtocolFields): Partial<ProtocolFields> {
+  const { unassigned, hostHeaders, requireSsl, formsAuthentication } = fields;
+  const logDirectory = fields.logDirectory?.trim() ?? null;
+  return {
+    ...(unassigned === saved.unassigned ? {} : { unassigned }),
+    ...(hostHeaders.join() === saved.hostHeaders.join() ? {} : { hostHeaders }),
+    ...(requireSsl === saved.requireSsl ? {} : { requireSsl }),
+    ...(formsAuthentication === saved.formsAuthentication ? {} : { formsAuthentication }),
+    ...(logDirectory === saved.logDirectory ? {} : { logDirectory }),
+  };
 }

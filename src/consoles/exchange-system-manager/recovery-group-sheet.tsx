@@ -1,8 +1,9 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { RECOVERY_GROUP_NAME } from '#domain/selectors';
-import { PropertySheet, TextField } from '#ui';
-import { getRejectionMessage } from '../shared/reason-text.ts';
+import { TextField } from '#ui';
+import { CommandSheet } from '../shared/command-dialogs.tsx';
+import { useDraft } from '../shared/draft.ts';
 import { buildCreateRecoveryGroupCommand } from './recovery-forms.ts';
 import { formatDataDriveLetters, type StorageGroupSheetProps } from './storage-group-sheet.tsx';
 import { RejectionOrWarnings } from './warning-notes.tsx';
@@ -11,7 +12,7 @@ import { RejectionOrWarnings } from './warning-notes.tsx';
 export function RecoveryGroupSheet(props: StorageGroupSheetProps): ReactNode {
   const { evs, group, world, node, commands, onClose } = props;
   const { t } = useTranslation('consoles-esm');
-  const [draft, setDraft] = useState(() => buildCreateRecoveryGroupCommand(world, evs, node));
+  const { fields: draft, bind } = useDraft(() => buildCreateRecoveryGroupCommand(world, evs, node));
   const command = { ...draft, logPath: draft.logPath.trim(), systemPath: draft.systemPath.trim() };
   const verdict = commands.query(command);
   const isNew = group === null;
@@ -22,8 +23,8 @@ export function RecoveryGroupSheet(props: StorageGroupSheetProps): ReactNode {
         <TextField
           key={key}
           label={t(`group.${key}`)}
+          {...bind(key)}
           value={(group ?? draft)[key]}
-          onChange={(path) => setDraft({ ...draft, [key]: path })}
           isReadOnly={!isNew}
           shouldFocus={isNew && key === 'logPath'}
         />
@@ -36,13 +37,12 @@ export function RecoveryGroupSheet(props: StorageGroupSheetProps): ReactNode {
     </div>
   );
   return (
-    <PropertySheet
+    <CommandSheet
       title={isNew ? t('recovery.new') : t('properties', { name: group.name })}
       width={32}
-      onOk={() => (!isNew || commands.submit(command).ok) && onClose()}
-      onCancel={onClose}
-      canOk={!isNew || verdict.ok}
-      blockedReason={getRejectionMessage(verdict)}
+      commands={commands}
+      changes={isNew ? [command] : []}
+      onClose={onClose}
       tabs={[{ id: 'general', label: t('general'), content }]}
     />
   );

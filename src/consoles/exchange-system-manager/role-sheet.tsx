@@ -7,9 +7,8 @@ import {
   publicStoreOf,
   routingGroupMembers,
 } from '#domain/selectors';
-import { PropertySheet, Select, TextField } from '#ui';
-import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { Select, TextField } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ManagerDialogRequest } from './manager-menu.ts';
 import type { TreeLocation } from './tree-location.ts';
 import { RejectionOrWarnings } from './warning-notes.tsx';
@@ -24,13 +23,11 @@ export const transferableRoles = [
 
 export type TransferableRole = (typeof transferableRoles)[number];
 
-export interface TransferRoleSheetProps {
+export interface TransferRoleSheetProps extends ConsoleDialogProps {
   readonly kind: TransferableRole;
   readonly place: TreeLocation;
   readonly world: World;
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /**
@@ -57,13 +54,12 @@ export function TransferRoleSheet({
   const isChanged = server !== currentHolder;
   const verdict = commands.query(command);
   return (
-    <PropertySheet
+    <CommandSheet
       title={t(`roles.title.${kind}`, { routingGroup: place.routingGroup })}
       width={30}
-      onOk={() => (!isChanged || commands.submit(command).ok) && onClose()}
-      onCancel={onClose}
-      canOk={!isChanged || verdict.ok}
-      blockedReason={getRejectionMessage(verdict)}
+      commands={commands}
+      changes={isChanged ? [command] : []}
+      onClose={onClose}
       tabs={[
         {
           id: 'general',

@@ -1,49 +1,55 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CommandOf, ExchangeVirtualServer, World } from '#domain';
+import type { Command, ExchangeVirtualServer, World } from '#domain';
 import {
   defaultMonitoredServices,
   getEvsIpAddress,
   getEvsMonitoringStatus,
   isMonitoredServiceRunning,
 } from '#domain/selectors';
-import { Button, ListBox, PropertySheet, TextField } from '#ui';
+import { Button, ListBox, TextField } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { useDraft } from '../shared/draft.ts';
 import { describeExchangeVersion } from '../shared/exchange-version.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { getManualControllers, listControllerRows } from './directory-access.ts';
 import { DirectoryAccessPage } from './directory-access-page.tsx';
 import { useManagerFormatters } from './manager-labels.ts';
 import { RejectionOrWarnings } from './warning-notes.tsx';
 
-export interface ServerSheetProps {
+export interface ServerSheetProps extends ConsoleDialogProps {
   readonly evs: ExchangeVirtualServer;
   readonly world: World;
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** A server's property sheet, with General, Directory Access and Monitoring tabs (E-72, O-48). */
 export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheetProps): ReactNode {
   const { t } = useTranslation('consoles-esm');
-  const [watchMta, setWatchMta] = useState(evs.mtaUnwatched !== true);
-  const isChanged = watchMta !== (evs.mtaUnwatched !== true);
-  const command: CommandOf<'setMonitoring'> = { type: 'setMonitoring', node, server: evs.name, watchMta };
-  const verdict = commands.query(command);
-  const access = useDirectoryAccess({ evs, world, node, commands });
-  const problem = access.problem || (isChanged ? getRejectionMessage(verdict) : '');
-  const apply = () => problem === '' && access.apply() && (!isChanged || commands.submit(command).ok);
+  const saved = { watchMta: evs.mtaUnwatched !== true, manual: getManualControllers(world, evs) };
+  const { fields, change } = useDraft(saved);
+  const { watchMta, manual } = fields;
+  const monitoring: Command = { type: 'setMonitoring', node, server: evs.name, watchMta };
+  const isMonitoringChanged = watchMta !== saved.watchMta;
+  const isAccessChanged = manual?.toSorted().join() !== saved.manual?.toSorted().join();
+  const access: Command = {
+    type: 'setDirectoryAccess',
+    node,
+    server: evs.name,
+    controllers: [...(manual ?? [])],
+  };
+  // The command would read an empty list as automatic discovery.
+  const emptyProblem = manual?.length === 0 ? t('directoryAccess.needsController') : '';
+  const accessProblem = isAccessChanged ? getRejectionMessage(commands.query(access)) || emptyProblem : '';
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties', { name: evs.name })}
       width={30}
-      onOk={() => apply() && onClose()}
-      onCancel={onClose}
-      onApply={apply}
-      canApply={isChanged || access.isChanged}
-      canOk={problem === ''}
-      blockedReason={problem}
+      hasApply
+      problem={accessProblem}
+      commands={commands}
+      changes={[...(isAccessChanged ? [access] : []), ...(isMonitoringChanged ? [monitoring] : [])]}
+      onClose={onClose}
       tabs={[
         { id: 'general', label: t('general'), content: <GeneralPage evs={evs} world={world} /> },
         {
@@ -53,12 +59,12 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
             <div className="k-stack">
               <DirectoryAccessPage
                 controllers={listControllerRows(world, evs)}
-                manual={access.manual}
-                onChange={access.setManual}
+                manual={manual}
+                onChange={(next) => change({ manual: next })}
               />
-              {access.problem === '' ? null : (
+              {accessProblem === '' ? null : (
                 <p className="k-verdict" role="status">
-                  {access.problem}
+                  {accessProblem}
                 </p>
               )}
             </div>
@@ -69,32 +75,19 @@ export function ServerSheet({ evs, world, node, commands, onClose }: ServerSheet
           label: t('server.monitoring'),
           content: (
             <div className="k-stack">
-              <MonitoredServiceList evs={evs} world={world} watchMta={watchMta} setWatchMta={setWatchMta} />
-              <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
+              <MonitoredServiceList
+                evs={evs}
+                world={world}
+                watchMta={watchMta}
+                setWatchMta={(next) => change({ watchMta: next })}
+              />
+              <RejectionOrWarnings verdict={commands.query(monitoring)} isShown={isMonitoringChanged} />
             </div>
           ),
         },
       ]}
     />
   );
-}
-
-/** Holds the entries on the Directory Access tab until they are applied. */
-function useDirectoryAccess({ evs, world, node, commands }: Omit<ServerSheetProps, 'onClose'>) {
-  const { t } = useTranslation('consoles-esm');
-  const current = getManualControllers(world, evs);
-  const [manual, setManual] = useState(current);
-  const isChanged = manual?.toSorted().join() !== current?.toSorted().join();
-  const command: CommandOf<'setDirectoryAccess'> = {
-    type: 'setDirectoryAccess',
-    node,
-    server: evs.name,
-    controllers: [...(manual ?? [])],
-  };
-  // The command would read an empty list as automatic discovery.
-  const emptyProblem = manual?.length === 0 ? t('directoryAccess.needsController') : '';
-  const problem = isChanged ? getRejectionMessage(commands.query(command)) || emptyProblem : '';
-  return { manual, setManual, isChanged, problem, apply: () => !isChanged || commands.submit(command).ok };
 }
 
 function GeneralPage({ evs, world }: Pick<ServerSheetProps, 'evs' | 'world'>): ReactNode {

@@ -2,7 +2,8 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, ExchangeVirtualServer, World } from '#domain';
 import { listGroupPossibleOwners, nodesWithoutCertificate, rows } from '#domain/selectors';
-import { Button, CheckBox, GroupBox, MessageBox } from '#ui';
+import { Button, CheckBox, GroupBox } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 
@@ -26,10 +27,6 @@ export function SslSettingsPage(props: SslSettingsPageProps): ReactNode {
   const [isConfirming, setConfirming] = useState(false);
   const command: Command = { type: 'installCertificate', node };
   const reason = getRejectionMessage(commands.query(command));
-  const handleAnswer = (isYes: boolean) => {
-    setConfirming(false);
-    if (isYes) commands.submit(command);
-  };
   return (
     <div className="k-stack">
       <GroupBox label={t('protocolSheet.secure')}>
@@ -56,15 +53,14 @@ export function SslSettingsPage(props: SslSettingsPageProps): ReactNode {
       </GroupBox>
       {children}
       {isConfirming ? (
-        <MessageBox
+        <ConfirmationBox
           kind="question"
           title={t('title')}
-          buttons={['yes', 'no']}
-          defaultButton="yes"
-          onAnswer={(answer) => handleAnswer(answer === 'yes')}
+          onConfirm={() => commands.submit(command)}
+          onClose={() => setConfirming(false)}
         >
           {t('protocolSheet.ask', { node, domain: world.directory.domain })}
-        </MessageBox>
+        </ConfirmationBox>
       ) : null}
     </div>
   );

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { MessageBox } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { warningTexts } from '../shared/reason-text.ts';
 import type { ManagerDialogProps } from './manager-dialog-props.ts';
 import { buildDeleteStorageGroupCommand, getStoreCommandFields } from './manager-menu.ts';
@@ -30,18 +30,15 @@ export function StoreConfirmationBox({
   };
   const warnings = warningTexts(commands.query(command));
   return (
-    <MessageBox
+    <ConfirmationBox
       kind={isMount && warnings.length === 0 ? 'question' : 'warning'}
       title={t('title')}
-      buttons={['yes', 'no']}
-      defaultButton={isMount ? 'yes' : 'no'}
-      onAnswer={(answer) => {
-        onClose();
-        if (answer === 'yes') commands.submit(command);
-      }}
+      isConfirmDefault={isMount}
+      onConfirm={() => commands.submit(command)}
+      onClose={onClose}
     >
       {[...warnings, prompts[question]].join(' ')}
-    </MessageBox>
+    </ConfirmationBox>
   );
 }
 

@@ -1,7 +1,7 @@
 import type { ExchangeVirtualServer, MessageStore, StorageGroup, World } from '#domain';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 
-export interface StoreSheetProps {
+export interface StoreSheetProps extends ConsoleDialogProps {
   readonly evs: ExchangeVirtualServer;
   readonly group: StorageGroup;
   /** The store to edit, or null to create one. */
@@ -9,8 +9,6 @@ export interface StoreSheetProps {
   readonly storeKind: MessageStore['storeKind'];
   readonly world: World;
   readonly node: string;
-  readonly commands: CommandRunner;
   /** Called after a store is created. The store is not mounted yet. */
   readonly onCreated: (name: string) => void;
-  readonly onClose: () => void;
 }

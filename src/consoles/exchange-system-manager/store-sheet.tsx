@@ -1,18 +1,21 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { databaseMb, getDismountReason, isRecoveryGroup } from '#domain/selectors';
-import { formatNumber } from '#i18n';
-import { PropertySheet, TextField } from '#ui';
-import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
-import { DatabasePage, useOverwriteSetting } from './database-page.tsx';
-import { useManagerFormatters } from './manager-labels.ts';
-import { MoveFilesConfirmation } from './move-files-confirmation.tsx';
 import {
-  type DefaultPublicStoreState,
-  PublicStoreOrReplicasField,
-  useDefaultPublicStore,
-} from './public-store-or-replicas-field.tsx';
+  databaseMb,
+  findDefaultPublicStoreServer,
+  getDismountReason,
+  isRecoveryGroup,
+} from '#domain/selectors';
+import { formatNumber } from '#i18n';
+import { TextField } from '#ui';
+import { CommandSheet } from '../shared/command-dialogs.tsx';
+import { useDraft } from '../shared/draft.ts';
+import { getRejectionMessage } from '../shared/reason-text.ts';
+import { DatabasePage } from './database-page.tsx';
+import { useManagerFormatters } from './manager-labels.ts';
+import { PublicStoreOrReplicasField } from './public-store-or-replicas-field.tsx';
+import { getMoveConfirmation } from './storage-group-sheet.tsx';
 import {
   buildCreateMailboxStoreCommand,
   buildCreatePublicStoreCommand,
@@ -23,114 +26,95 @@ import { RejectionOrWarnings } from './warning-notes.tsx';
 
 /** Creates or edits a store on the General and Database tabs (L-7, E-4, A-37). */
 export function StoreSheet(props: StoreSheetProps): ReactNode {
-  const { store, storeKind, commands, onCreated, onClose } = props;
+  const { evs, group, store, storeKind, world, node, commands, onCreated, onClose } = props;
   const { t } = useTranslation('consoles-esm');
-  const { fields, setFields, rename } = useStoreFields(props);
-  const publicStore = useDefaultPublicStore(props);
-  const overwrite = useOverwriteSetting(props);
-  const [isConfirming, setConfirming] = useState(false);
+  const savedServer =
+    store === null ? evs.name : (findDefaultPublicStoreServer(world, evs, store)?.name ?? '');
+  const savedOverwrite = store?.canBeOverwritten === true;
+  const { fields, change, bind } = useDraft<StoreFields>(() => ({
+    ...getInitialFields(props),
+    publicServer: savedServer,
+  }));
+  const { publicServer, canBeOverwritten = savedOverwrite } = fields;
+  // Renaming the store also updates its database path if that is still the default.
+  const rename = (name: string) => {
+    const isDefault = fields.database === defaultDatabasePath(group, fields.name);
+    change({ name, database: isDefault ? defaultDatabasePath(group, name) : fields.database });
+  };
   const name = fields.name.trim();
   const database = fields.database.trim();
-  const command = buildStoreCommand(props, name, database);
+  const names = { node, server: evs.name, storageGroup: group.name, store: name };
+  const create = storeKind === 'public' ? 'createPublicStore' : 'createMailboxStore';
+  const command: Command = { type: store === null ? create : 'setStorePath', ...names, database };
   const isChanged = store === null || store.database !== database;
   const verdict = commands.query(command);
-  const newTitle = storeKind === 'public' ? t('store.newPublic') : t('store.new');
-  const title = store === null ? newTitle : t('properties', { name: store.name });
-  const applySettings = () => publicStore.apply() && overwrite.apply();
-  const submit = () => {
-    if (!applySettings() || !commands.submit(command).ok) return;
-    onClose();
-    if (store === null) onCreated(name);
-  };
-  const cancelMove = () => setConfirming(false);
-  const ok = () => {
-    if (!isChanged) applySettings() && onClose();
-    else if (store !== null && warningTexts(verdict).length > 0) setConfirming(true);
-    else submit();
-  };
-  return (
-    <>
-      <PropertySheet
-        title={title}
-        width={32}
-        onOk={ok}
-        onCancel={onClose}
-        canOk={!isChanged || verdict.ok}
-        blockedReason={getRejectionMessage(verdict)}
-        tabs={[
-          {
-            id: 'general',
-            label: t('general'),
-            content: <GeneralPage {...props} rename={rename} publicStore={publicStore} name={fields.name} />,
-          },
-          {
-            id: 'database',
-            label: t('store.database'),
-            content: (
-              <DatabasePage
-                {...props}
-                database={fields.database}
-                overwrite={overwrite}
-                onChange={(path) => setFields({ ...fields, database: path })}
-              >
-                <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
-              </DatabasePage>
-            ),
-          },
-        ]}
-      />
-      {isConfirming ? (
-        <MoveFilesConfirmation title={title} verdict={verdict} onConfirm={submit} onClose={cancelMove} />
-      ) : null}
-    </>
-  );
-}
-
-/** Builds the command that creates the store, or that moves an existing store's database. */
-function buildStoreCommand(props: StoreSheetProps, name: string, database: string): Command {
-  const { evs, group, store, storeKind, node } = props;
-  const create = storeKind === 'public' ? 'createPublicStore' : 'createMailboxStore';
-  const type = store === null ? create : 'setStorePath';
-  return { type, node, server: evs.name, storageGroup: group.name, store: name, database };
-}
-
-interface GeneralPageProps extends StoreSheetProps {
-  readonly name: string;
-  readonly rename: (name: string) => void;
-  readonly publicStore: DefaultPublicStoreState;
-}
-
-function GeneralPage({ name, rename, publicStore, ...props }: GeneralPageProps): ReactNode {
-  const { t } = useTranslation('consoles-esm');
-  const isNew = props.store === null;
-  return (
+  const changes: Command[] = [];
+  if (store?.storeKind === 'mailbox' && publicServer !== savedServer)
+    changes.push({ type: 'setDefaultPublicStore', ...names, publicServer });
+  if (canBeOverwritten !== savedOverwrite)
+    changes.push({ type: 'setStoreProperties', ...names, canBeOverwritten });
+  if (isChanged) changes.push(command);
+  const general = (
     <div className="k-stack">
       <TextField
         label={t('store.name')}
-        value={name}
+        value={fields.name}
         onChange={rename}
-        isReadOnly={!isNew}
-        shouldFocus={isNew}
+        isReadOnly={store !== null}
+        shouldFocus={store === null}
       />
       <StoreDetails {...props} />
-      {isRecoveryGroup(props.evs, props.group) ? (
+      {isRecoveryGroup(evs, group) ? (
         <p className="k-note">{t('recovery.noLogon')}</p>
       ) : (
-        <PublicStoreOrReplicasField {...props} chosen={publicStore} />
+        <PublicStoreOrReplicasField {...props} {...bind('publicServer')} />
       )}
     </div>
   );
+  const newTitle = storeKind === 'public' ? t('store.newPublic') : t('store.new');
+  return (
+    <CommandSheet
+      title={store === null ? newTitle : t('properties', { name: store.name })}
+      width={32}
+      validation="onSubmit"
+      problem={isChanged ? getRejectionMessage(verdict) : ''}
+      confirmation={store !== null && isChanged ? getMoveConfirmation(t, verdict) : undefined}
+      commands={commands}
+      changes={changes}
+      onDone={() => {
+        onClose();
+        if (store === null) onCreated(name);
+      }}
+      onClose={onClose}
+      tabs={[
+        { id: 'general', label: t('general'), content: general },
+        {
+          id: 'database',
+          label: t('store.database'),
+          content: (
+            <DatabasePage
+              {...props}
+              database={fields.database}
+              onChange={(path) => change({ database: path })}
+              canBeOverwritten={canBeOverwritten}
+              onOverwriteChange={(isChecked) => change({ canBeOverwritten: isChecked })}
+            >
+              <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
+            </DatabasePage>
+          ),
+        },
+      ]}
+    />
+  );
 }
 
-/** Holds the form state. Renaming the store also updates its database path if that is still the default. */
-function useStoreFields(props: StoreSheetProps) {
-  const { group } = props;
-  const [fields, setFields] = useState(() => getInitialFields(props));
-  const rename = (name: string) => {
-    const isDefault = fields.database === defaultDatabasePath(group, fields.name);
-    setFields({ name, database: isDefault ? defaultDatabasePath(group, name) : fields.database });
-  };
-  return { fields, setFields, rename };
+interface StoreFields {
+  readonly name: string;
+  readonly database: string;
+  /** The server that hosts a mailbox store's default public folder store (E-68). */
+  readonly publicServer: string;
+  /** Whether a restore can replace the database (D-36). Absent until edited, so that it follows the store. */
+  readonly canBeOverwritten?: boolean;
 }
 
 function getInitialFields({ evs, group, store, storeKind, node }: StoreSheetProps) {

@@ -1,4 +1,4 @@
-import type { useTranslation } from 'react-i18next';
+import type { TFunction } from 'i18next';
 import { localizeEnumValue } from '#content';
 import type { MaintenanceResult, World } from '#domain';
 import { findLicenseProblem } from '#domain/selectors';
@@ -6,7 +6,7 @@ import { currentLanguage, formatClock, translate } from '#i18n';
 import { formatDate } from '../shared/calendar.ts';
 import type { ManagedServer } from './servers.ts';
 
-export type GoExchangeTranslator = ReturnType<typeof useTranslation<'consoles-goexchange'>>['t'];
+export type GoExchangeTranslator = TFunction<'consoles-goexchange'>;
 
 /** Formats the actual or predicted result of a maintenance run. */
 export const formatMaintenanceRunStatus = (result: MaintenanceResult): string =>

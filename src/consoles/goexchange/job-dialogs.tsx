@@ -1,6 +1,6 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command, MaintenanceScript, RepeatInterval } from '#domain';
+import type { Command, MaintenanceScript } from '#domain';
 import {
   buildMaintenanceSchedule,
   estimateMaintenanceImpact,
@@ -11,62 +11,27 @@ import {
   repeatIntervals,
 } from '#domain/selectors';
 import { formatDuration } from '#i18n';
-import { Button, Dialog, NumberField, RadioGroup, Select, TextField } from '#ui';
+import { NumberField, RadioGroup, Select, TextField } from '#ui';
+import { CommandDialog } from '../shared/command-dialogs.tsx';
+import { useDraft } from '../shared/draft.ts';
 import { ValidationMessages } from '../shared/license-page.tsx';
-import { getRejectionMessage } from '../shared/reason-text.ts';
 import { formatDateAndTime, formatTimeOfDay } from './formatters.ts';
 import type { GoExchangeDialogProps } from './menus.ts';
 
 const DAY_MS = 86_400_000;
-
-/** A form dialog that shows validation messages for `command` and submits it on OK. */
-function CommandDialog({
-  title,
-  command,
-  commands,
-  onClose,
-  onDone = onClose,
-  children,
-}: GoExchangeDialogProps & {
-  readonly title: string;
-  readonly command: Command;
-  readonly onDone?: () => void;
-  readonly children: ReactNode;
-}): ReactNode {
-  const { t } = useTranslation('ui');
-  const verdict = commands.query(command);
-  const buttons = (
-    <>
-      <Button type="submit" isDefault isDisabled={!verdict.ok} reason={getRejectionMessage(verdict)}>
-        {t('button.ok')}
-      </Button>
-      <Button onPress={onClose}>{t('button.cancel')}</Button>
-    </>
-  );
-  const send = () => {
-    if (verdict.ok && commands.submit(command).ok) onDone();
-  };
-  return (
-    <Dialog title={title} width={30} onClose={onClose} onSubmit={send} buttons={buttons}>
-      <div className="k-stack">
-        {children}
-        <ValidationMessages verdict={verdict} />
-      </div>
-    </Dialog>
-  );
-}
 
 /** Creates a job that runs a script on one or all stores of the designated virtual server (GX-5). */
 export function NewJobDialog(
   props: GoExchangeDialogProps & { readonly onCreated: (job: string) => void },
 ): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  const { world, computer } = props;
-  const [name, setName] = useState<string>(() =>
-    t('job.proposed', { number: (computer.goexchange?.jobs.length ?? 0) + 1 }),
-  );
-  const [script, setScript] = useState<MaintenanceScript>('preventive');
-  const [storeId, setStoreId] = useState('all');
+  const { world, computer, commands, onClose } = props;
+  const { fields, bind } = useDraft<{ name: string; script: MaintenanceScript; storeId: string }>(() => ({
+    name: t('job.proposed', { number: (computer.goexchange?.jobs.length ?? 0) + 1 }),
+    script: 'preventive',
+    storeId: 'all',
+  }));
+  const { name, script, storeId } = fields;
   const stores = listJobStoreNames(findDesignatedEvs(world, computer), { script }).map((only) => ({
     id: `${only.storageGroup}\\${only.store}`,
     label: only.store,
@@ -76,54 +41,61 @@ export function NewJobDialog(
   const work = { script, ...(chosen === undefined ? {} : { only: chosen.only }) };
   const { takesMs, users } = estimateMaintenanceImpact(world, computer, work);
   const job = name.trim();
+  const command: Command = { type: 'createMaintenanceJob', node: computer.name, job, ...work };
   return (
     <CommandDialog
-      {...props}
       title={t('job.title', { node: computer.name })}
-      command={{ type: 'createMaintenanceJob', node: computer.name, job, ...work }}
+      width={30}
+      commands={commands}
+      changes={[command]}
       onDone={() => props.onCreated(job)}
+      onClose={onClose}
     >
-      <TextField label={t('job.name')} value={name} onChange={setName} shouldFocus />
-      <RadioGroup
-        label={t('job.script')}
-        value={script}
-        onChange={(id) => setScript(id as MaintenanceScript)}
-        options={maintenanceScriptIds.map((id) => ({
-          id,
-          label: t(`script.${id}`),
-          description: t(`does.${id}`),
-        }))}
-      />
-      <Select
-        label={t('job.stores')}
-        value={chosen?.id ?? 'all'}
-        onChange={setStoreId}
-        isDisabled={script === 'mta'}
-        options={[{ id: 'all', label: t('job.allStores') }, ...stores]}
-      />
-      <p className="k-status" role="status">
-        {t('job.cost', { duration: formatDuration(takesMs), users })}
-      </p>
+      <div className="k-stack">
+        <TextField label={t('job.name')} {...bind('name')} shouldFocus />
+        <RadioGroup
+          label={t('job.script')}
+          {...bind('script')}
+          options={maintenanceScriptIds.map((id) => ({
+            id,
+            label: t(`script.${id}`),
+            description: t(`does.${id}`),
+          }))}
+        />
+        <Select
+          label={t('job.stores')}
+          {...bind('storeId')}
+          value={chosen?.id ?? 'all'}
+          isDisabled={script === 'mta'}
+          options={[{ id: 'all', label: t('job.allStores') }, ...stores]}
+        />
+        <p className="k-status" role="status">
+          {t('job.cost', { duration: formatDuration(takesMs), users })}
+        </p>
+        <ValidationMessages verdict={commands.query(command)} />
+      </div>
     </CommandDialog>
   );
 }
 
 /** Sets a job's start time, recurrence and deadline (GX-6). */
-export function ScheduleJobDialog(props: GoExchangeDialogProps): ReactNode {
+export function ScheduleJobDialog({
+  world,
+  computer,
+  row,
+  commands,
+  onClose,
+}: GoExchangeDialogProps): ReactNode {
   const { t } = useTranslation('consoles-goexchange');
-  const { world, computer, row, commands } = props;
   const job = findMaintenanceJobByName(computer, row);
   const old = job?.plan;
-  const [beginsAt, setBeginsAt] = useState(old === undefined ? '22:00' : formatTimeOfDay(world, old.nextAt));
-  const [daysLater, setDaysLater] = useState(
-    old === undefined ? 0 : Math.ceil((old.nextAt - world.now) / DAY_MS) - 1,
-  );
-  const [every, setEvery] = useState<RepeatInterval | 'once'>(
-    old === undefined ? 'month' : (old.every ?? 'once'),
-  );
-  const [endsAt, setEndsAt] = useState(
-    old?.limitMs === undefined ? '' : formatTimeOfDay(world, old.nextAt + old.limitMs),
-  );
+  const { fields, bind } = useDraft({
+    beginsAt: old === undefined ? '22:00' : formatTimeOfDay(world, old.nextAt),
+    daysLater: old === undefined ? 0 : Math.ceil((old.nextAt - world.now) / DAY_MS) - 1,
+    every: old === undefined ? ('month' as const) : (old.every ?? ('once' as const)),
+    endsAt: old?.limitMs === undefined ? '' : formatTimeOfDay(world, old.nextAt + old.limitMs),
+  });
+  const { beginsAt, daysLater, every, endsAt } = fields;
   if (job === undefined) return null;
   const command = {
     type: 'planMaintenanceJob',
@@ -136,27 +108,31 @@ export function ScheduleJobDialog(props: GoExchangeDialogProps): ReactNode {
   } as const;
   const { nextAt } = buildMaintenanceSchedule(world, command);
   const end = nextAt + estimateMaintenanceImpact(world, computer, job).takesMs;
+  const verdict = commands.query(command);
   return (
-    <CommandDialog {...props} title={t('plan.title', { job: row })} command={command}>
-      <TextField label={t('plan.beginsAt')} value={beginsAt} onChange={setBeginsAt} shouldFocus />
-      <NumberField label={t('plan.daysLater')} value={daysLater} onChange={setDaysLater} min={0} max={365} />
-      <Select
-        label={t('plan.every')}
-        value={every}
-        onChange={(id) => setEvery(id as RepeatInterval | 'once')}
-        options={(['once', ...repeatIntervals] as const).map((id) => ({ id, label: t(`every.${id}`) }))}
-      />
-      <TextField
-        label={t('plan.endsAt')}
-        description={t('plan.endsAtNote')}
-        value={endsAt}
-        onChange={setEndsAt}
-      />
-      <p className="k-status" role="status">
-        {commands.query(command).ok
-          ? t('plan.first', { from: formatDateAndTime(world, nextAt), to: formatDateAndTime(world, end) })
-          : null}
-      </p>
+    <CommandDialog
+      title={t('plan.title', { job: row })}
+      width={30}
+      commands={commands}
+      changes={[command]}
+      onClose={onClose}
+    >
+      <div className="k-stack">
+        <TextField label={t('plan.beginsAt')} {...bind('beginsAt')} shouldFocus />
+        <NumberField label={t('plan.daysLater')} {...bind('daysLater')} min={0} max={365} />
+        <Select
+          label={t('plan.every')}
+          {...bind('every')}
+          options={(['once', ...repeatIntervals] as const).map((id) => ({ id, label: t(`every.${id}`) }))}
+        />
+        <TextField label={t('plan.endsAt')} description={t('plan.endsAtNote')} {...bind('endsAt')} />
+        <p className="k-status" role="status">
+          {verdict.ok
+            ? t('plan.first', { from: formatDateAndTime(world, nextAt), to: formatDateAndTime(world, end) })
+            : null}
+        </p>
+        <ValidationMessages verdict={verdict} />
+      </div>
     </CommandDialog>
   );
 }

@@ -1,5 +1,6 @@
 import type { Command, ComputerNode, World } from '#domain';
 import type { MenuEntry, MenuItem } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { GoExchangeTreeLocation } from './console-tree.ts';
@@ -14,12 +15,10 @@ export interface ServerDialogRequest {
 }
 
 /** Props shared by all GOexchange dialogs. */
-export interface GoExchangeDialogProps {
+export interface GoExchangeDialogProps extends ConsoleDialogProps {
   readonly world: World;
   readonly computer: ComputerNode;
   readonly row: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Builders for the commands that need confirmation. */

@@ -43,9 +43,7 @@ function LicenseWizard({ world, computer, commands, onClose }: GoExchangeDialogP
     <Wizard
       title={t('licence.title')}
       pages={[page, { id: 'done', kind: 'finish', title: t('licence.done'), content }]}
-      onFinish={() => {
-        if (commands.submit(command).ok) onClose();
-      }}
+      onFinish={() => commands.submit(command).ok && onClose()}
       onCancel={onClose}
     />
   );

@@ -3,15 +3,12 @@ import { useTranslation } from 'react-i18next';
 import type { PolicyScope, UserRight, World } from '#domain';
 import { exchangeGroups, isRightDefinedByPolicy, listPolicyRightHolders } from '#domain/selectors';
 import { RadioGroup } from '#ui';
-import { CommandSheet } from '../shared/command-sheet.tsx';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { UserRightSheet } from '../shared/user-right-sheet.tsx';
 import { createPolicyRightCommandFactory } from './policy-settings.ts';
 
-interface SheetProps {
+interface SheetProps extends ConsoleDialogProps {
   readonly world: World;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Edits a user right in a Group Policy object (O-19, O-32). */
@@ -53,7 +50,9 @@ export function LmHashSheet({ world, ...sheet }: SheetProps): ReactNode {
   return (
     <CommandSheet
       {...sheet}
-      name={t('groupPolicy.noLmHashTitle')}
+      title={t('properties.of', { name: t('groupPolicy.noLmHashTitle') })}
+      hasApply
+      validation="onSubmit"
       icon="key"
       changes={noLmHash === saved ? [] : [{ type: 'setDomainPolicy', noLmHash }]}
       tabs={[{ id: 'setting', label: t('groupPolicy.tab'), content }]}

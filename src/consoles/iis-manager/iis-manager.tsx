@@ -1,12 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { CommandSheet } from '../shared/command-sheet.tsx';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { HostHeadersButton } from '../shared/host-headers-button.tsx';
 import { PropertyGroup } from '../shared/property-list.tsx';
 import { TreeListConsole } from '../shared/tree-list-console.tsx';
-import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { useCommands } from '../shared/use-commands.tsx';
 import { FrontEndSite, useSiteListProps } from './front-end-site.tsx';
 import { hasFrontEndSite, listWebSites, type WebSite } from './web-sites.ts';
 import '../shared/windows-consoles.css';
@@ -61,15 +61,13 @@ function BackEndSites({ session, node, world }: ConsoleProps): ReactNode {
   );
 }
 
-interface WebSiteSheetProps {
+interface WebSiteSheetProps extends ConsoleDialogProps {
   readonly site: WebSite;
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 function WebSiteSheet({ site, node, commands, onClose }: WebSiteSheetProps): ReactNode {
-  const { t } = useTranslation('consoles-esm');
+  const { t } = useTranslation(['consoles-esm', 'consoles-windows']);
   const [edited, setEdited] = useState<readonly string[] | null>(null);
   const hostHeaders = edited ?? site.hostHeaders;
   const buildCommand = (names: readonly string[]): Command => ({
@@ -99,7 +97,9 @@ function WebSiteSheet({ site, node, commands, onClose }: WebSiteSheetProps): Rea
   );
   return (
     <CommandSheet
-      name={site.id}
+      title={t('consoles-windows:properties.of', { name: site.id })}
+      hasApply
+      validation="onSubmit"
       icon={site.icon}
       tabs={[{ id: 'site', label: t('iis.site'), content }]}
       changes={hostHeaders.join() === site.hostHeaders.join() ? [] : [buildCommand(hostHeaders)]}

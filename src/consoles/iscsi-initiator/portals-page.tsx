@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { Button, Dialog, IpAddressField, ListView, TextField } from '#ui';
+import { Button, IpAddressField, ListView, TextField } from '#ui';
+import { CommandDialog } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { type PortalRow, portalRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
@@ -52,32 +53,27 @@ export function PortalsPage(props: PageProps): ReactNode {
 
 /** The Add Target Portal dialog. It contacts the portal on OK and stays open if there is no response. */
 function AddPortal({ computer, commands, onClose }: PageProps & { readonly onClose: () => void }): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'ui']);
+  const { t } = useTranslation('consoles-windows');
   const [address, setAddress] = useState('');
   const command: Command = { type: 'addTargetPortal', node: computer.name, address };
   const verdict = commands.query(command);
   // As in Windows, connection errors appear only after the user clicks OK.
   const isInvalid = !verdict.ok && verdict.reason === 'address.invalid';
   return (
-    <Dialog
+    <CommandDialog
       title={t('iscsi.addTitle')}
       width={24}
+      validation="onSubmit"
+      problem={isInvalid ? getRejectionMessage(verdict) : ''}
+      commands={commands}
+      changes={[command]}
       onClose={onClose}
-      onSubmit={() => commands.submit(command).ok && onClose()}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={isInvalid} reason={getRejectionMessage(verdict)}>
-            {t('ui:button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
     >
       <div className="k-stack">
         <p>{t('iscsi.addText')}</p>
         <IpAddressField label={t('iscsi.address')} value={address} onChange={setAddress} />
         <TextField label={t('iscsi.socket')} value={ISCSI_PORT} isReadOnly />
       </div>
-    </Dialog>
+    </CommandDialog>
   );
 }

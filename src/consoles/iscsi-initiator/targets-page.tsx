@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
-import { Button, CheckBox, Dialog, ListView, TextField } from '#ui';
+import { Button, CheckBox, ListView, TextField } from '#ui';
+import { CommandDialog } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import { buildLogOnTargetCommand, type TargetRow, targetRows } from './initiator-model.ts';
 import type { PageProps } from './page-props.ts';
@@ -70,24 +71,16 @@ function LogOnToTarget({
   target,
   onClose,
 }: PageProps & { readonly target: TargetRow; readonly onClose: () => void }): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'ui']);
+  const { t } = useTranslation('consoles-windows');
   const [persistent, setPersistent] = useState(false);
   return (
-    <Dialog
+    <CommandDialog
       title={t('iscsi.logOnTitle')}
       width={28}
+      validation="onSubmit"
+      commands={commands}
+      changes={[buildLogOnTargetCommand(computer.name, target.array, persistent)]}
       onClose={onClose}
-      onSubmit={() =>
-        commands.submit(buildLogOnTargetCommand(computer.name, target.array, persistent)).ok && onClose()
-      }
-      buttons={
-        <>
-          <Button type="submit" isDefault>
-            {t('ui:button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
     >
       <div className="k-stack">
         <TextField label={t('iscsi.targetName')} value={target.name} isReadOnly />
@@ -95,6 +88,6 @@ function LogOnToTarget({
           {t('iscsi.restore')}
         </CheckBox>
       </div>
-    </Dialog>
+    </CommandDialog>
   );
 }

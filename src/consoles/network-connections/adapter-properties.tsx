@@ -1,14 +1,12 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
-import { CheckBox, PropertySheet } from '#ui';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { CheckBox } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 
-interface AdapterPropertiesProps {
+interface AdapterPropertiesProps extends ConsoleDialogProps {
   readonly computer: ComputerNode;
   readonly device: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** The network driver's Advanced tab, where you can turn off the offloading that Windows SP2 enables (K-47). */
@@ -24,10 +22,13 @@ export function AdapterProperties({
   const isChanged = !isAllowed && offloading === undefined;
   const status = offloading ?? (servicePack === 2 ? 'on' : 'unused');
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties.of', { name: device })}
-      onOk={() => (!isChanged || commands.submitAndWarn({ type: 'disableOffloading', node }).ok) && onClose()}
-      onCancel={onClose}
+      validation="onSubmit"
+      showsWarnings
+      commands={commands}
+      changes={isChanged ? [{ type: 'disableOffloading', node }] : []}
+      onClose={onClose}
       tabs={[
         {
           id: 'advanced',

@@ -1,7 +1,8 @@
-import { type ReactNode, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
 import { CheckBox, ListBox, PropertySheet, RadioGroup } from '#ui';
+import { useDraft } from '../shared/draft.ts';
 import { IpSettingsTab } from './ip-settings.tsx';
 import { buildConfigureConnectionCommand, type TcpipForm } from './tcpip-form.ts';
 import { WinsServerEditor } from './wins-servers.tsx';
@@ -25,7 +26,8 @@ export function AdvancedTcpipDialog({
   onCancel,
 }: AdvancedTcpipDialogProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const [draft, setDraft] = useState(form);
+  const { fields: draft, change, bind, bindCheckBox } = useDraft(form);
+  const dnsServers = buildConfigureConnectionCommand(draft, '', '').dns;
   return (
     <PropertySheet
       title={t('network.advanced.title')}
@@ -35,27 +37,37 @@ export function AdvancedTcpipDialog({
         {
           id: 'ip',
           label: t('network.ipSettings.tab'),
-          content: <IpSettingsTab form={draft} validate={validate} onChange={setDraft} />,
+          content: <IpSettingsTab form={draft} validate={validate} onChange={change} />,
         },
         {
           id: 'dns',
           label: t('network.advanced.dns'),
-          content: <DnsSettings form={draft} onChange={setDraft} />,
+          content: (
+            <div className="k-stack">
+              <p>{t('network.advanced.dnsIntro')}</p>
+              <ListBox
+                label={t('network.advanced.servers')}
+                options={dnsServers.map((server) => ({ id: server, label: server }))}
+                selectedIds={[]}
+                onSelect={() => {}}
+                emptyText={t('network.advanced.noServers')}
+                rows={3}
+              />
+              <CheckBox {...bindCheckBox('registerInDns')}>{t('network.advanced.register')}</CheckBox>
+              <p className="k-note">{t('network.advanced.registerHelp')}</p>
+            </div>
+          ),
         },
         {
           id: 'wins',
           label: t('network.advanced.wins'),
           content: (
             <div className="k-stack">
-              <WinsServerEditor
-                servers={draft.wins}
-                validate={validateWins}
-                onChange={(wins) => setDraft({ ...draft, wins })}
-              />
+              <WinsServerEditor {...bind('wins')} validate={validateWins} />
               <RadioGroup
                 label={t('network.advanced.netbios')}
                 value={draft.netbios ? 'on' : 'off'}
-                onChange={(value) => setDraft({ ...draft, netbios: value === 'on' })}
+                onChange={(value) => change({ netbios: value === 'on' })}
                 options={[
                   { id: 'on', label: t('network.advanced.netbiosOn') },
                   { id: 'off', label: t('network.advanced.netbiosOff') },
@@ -66,34 +78,5 @@ export function AdvancedTcpipDialog({
         },
       ]}
     />
-  );
-}
-
-function DnsSettings(props: {
-  readonly form: TcpipForm;
-  readonly onChange: (form: TcpipForm) => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  const { form, onChange } = props;
-  const servers = buildConfigureConnectionCommand(form, '', '').dns;
-  return (
-    <div className="k-stack">
-      <p>{t('network.advanced.dnsIntro')}</p>
-      <ListBox
-        label={t('network.advanced.servers')}
-        options={servers.map((server) => ({ id: server, label: server }))}
-        selectedIds={[]}
-        onSelect={() => {}}
-        emptyText={t('network.advanced.noServers')}
-        rows={3}
-      />
-      <CheckBox
-        isChecked={form.registerInDns}
-        onChange={(registerInDns) => onChange({ ...form, registerInDns })}
-      >
-        {t('network.advanced.register')}
-      </CheckBox>
-      <p className="k-note">{t('network.advanced.registerHelp')}</p>
-    </div>
   );
 }

@@ -1,17 +1,15 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, GroupBox, Icon, ListBox, PropertySheet } from '#ui';
+import { Button, GroupBox, Icon, ListBox } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { buildSetBindingOrderCommand, moveAdapter } from './binding-order.ts';
 import type { ConnectionRow } from './connection-list.ts';
 
-export interface BindingOrderDialogProps {
+export interface BindingOrderDialogProps extends ConsoleDialogProps {
   readonly node: string;
   /** The connections in their current binding order. */
   readonly rows: readonly ConnectionRow[];
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /**
@@ -23,11 +21,8 @@ export function BindingOrderDialog({ node, rows, commands, onClose }: BindingOrd
   const before = rows.map((row) => row.adapter);
   const [order, setOrder] = useState<readonly string[]>(before);
   const [selected, setSelected] = useState<string | null>(before[0] ?? null);
-  const verdict = commands.query(buildSetBindingOrderCommand(node, order));
+  const command = buildSetBindingOrderCommand(node, order);
   const isChanged = order.some((adapter, index) => adapter !== before[index]);
-  const ok = () => {
-    if (!isChanged || commands.submit(buildSetBindingOrderCommand(node, order)).ok) onClose();
-  };
   const listed = order.flatMap((adapter) => rows.find((row) => row.adapter === adapter) ?? []);
   const move = (step: -1 | 1) => (
     <Button
@@ -63,13 +58,13 @@ export function BindingOrderDialog({ node, rows, commands, onClose }: BindingOrd
     </GroupBox>
   );
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('network.bindings.title')}
       tabs={[{ id: 'bindings', label: t('network.bindings.tab'), content: page }]}
-      canOk={verdict.ok}
-      blockedReason={verdict.ok ? undefined : getRejectionMessage(verdict)}
-      onOk={ok}
-      onCancel={onClose}
+      problem={getRejectionMessage(commands.query(command))}
+      commands={commands}
+      changes={isChanged ? [command] : []}
+      onClose={onClose}
     />
   );
 }

@@ -1,4 +1,4 @@
-import type { useTranslation } from 'react-i18next';
+import type { TFunction } from 'i18next';
 import type { CommandOf } from '#domain';
 import { isSeparator, type MenuEntry } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
@@ -12,7 +12,7 @@ export interface ConnectionMenuContext {
   readonly row: ConnectionRow | null;
   readonly node: string;
   readonly commands: CommandRunner;
-  readonly t: ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
+  readonly t: TFunction<'consoles-windows'>;
   readonly open: (dialog: ConnectionDialogKind) => void;
 }
 

@@ -1,8 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ComputerNode } from '#domain';
-import { Button, ListBox, PropertySheet, TextField } from '#ui';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { Button, ListBox, TextField } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { AdapterProperties } from './adapter-properties.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 import {
@@ -13,11 +13,9 @@ import {
 } from './tcpip-form.ts';
 import { TcpipProperties } from './tcpip-properties.tsx';
 
-export interface ConnectionPropertiesProps {
+export interface ConnectionPropertiesProps extends ConsoleDialogProps {
   readonly computer: ComputerNode;
   readonly row: ConnectionRow;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 const items = ['client', 'sharing', 'tcpip'] as const;
@@ -31,17 +29,16 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
   const [isTcpip, setTcpip] = useState(false);
   const commandFor = (settings: TcpipForm) =>
     buildConfigureConnectionCommand(settings, computer.name, row.adapter);
-  const ok = () => {
-    if (!differsFromAdapter(form, row.nic)) return onClose();
-    if (commands.submit(commandFor(form)).ok) onClose();
-  };
+  const isChanged = differsFromAdapter(form, row.nic);
   const canOpen = selected.includes('tcpip');
   return (
     <>
-      <PropertySheet
+      <CommandSheet
         title={t('network.properties.title', { name: row.nic.name })}
-        onOk={ok}
-        onCancel={onClose}
+        validation="onSubmit"
+        commands={commands}
+        changes={isChanged ? [commandFor(form)] : []}
+        onClose={onClose}
         tabs={[
           {
             id: 'general',
@@ -66,7 +63,7 @@ export function ConnectionProperties(props: ConnectionPropertiesProps): ReactNod
                   {form.isAutomatic
                     ? t('network.properties.summaryAutomatic')
                     : t('network.properties.summaryFixed', { address: form.address, mask: form.mask })}
-                  {differsFromAdapter(form, row.nic) ? ` ${t('network.properties.pending')}` : ''}
+                  {isChanged ? ` ${t('network.properties.pending')}` : ''}
                 </p>
               </div>
             ),

@@ -1,11 +1,13 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { ConsoleFrame, type ListColumn, ListView, type MenuEntry, MessageBox, StatusBar } from '#ui';
 import { ActionMenuBar, type AdditionalMenu } from '../shared/action-menu-bar.tsx';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
-import { type CommandRunner, useCommands } from '../shared/use-commands.tsx';
+import { useCommands } from '../shared/use-commands.tsx';
 import { listConnectionsInBindingOrder } from './binding-order.ts';
 import { BindingOrderDialog } from './binding-order-dialog.tsx';
 import { type ConnectionRow, connectionRows, countLinkedConnections } from './connection-list.ts';
@@ -33,6 +35,7 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
   const computer = findNodeByName(world, node);
   const rows: readonly Row[] =
     computer === undefined ? [] : connectionRows(world, computer).map((row) => ({ ...row, id: row.nic.id }));
+  const statusRow = rows.find(({ id }) => id === status);
   const actionsFor = (id: string | null): readonly MenuEntry[] =>
     buildConnectionMenu({
       row: rows.find((row) => row.id === id) ?? null,
@@ -54,7 +57,14 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
           others={[advancedMenu(t, rows.length === 0, (kind) => setDialog({ kind }))]}
         />
       }
-      statusBar={<ConnectionsStatusBar rows={rows} />}
+      statusBar={
+        <StatusBar
+          parts={[
+            t('common.objects', { count: rows.length }),
+            t('network.statusBar.link', { connected: countLinkedConnections(rows), total: rows.length }),
+          ]}
+        />
+      }
     >
       <ListView
         label={t('network.list', { node })}
@@ -68,14 +78,25 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
         contextMenu={(id) => (id === null ? [] : actionsFor(id))}
         emptyText={t('network.empty')}
       />
-      <Status
-        world={world}
-        node={node}
-        commands={commands}
-        open={setDialog}
-        row={rows.find(({ id }) => id === status)}
-        onClose={() => setStatus(null)}
-      />
+      {statusRow === undefined ? null : (
+        <ConnectionStatusDialog
+          world={world}
+          node={node}
+          row={statusRow}
+          onClose={() => setStatus(null)}
+          onProperties={() => setDialog({ kind: 'properties', id: statusRow.id })}
+          onRepair={() => setDialog({ kind: 'repair', id: statusRow.id })}
+          onDisable={() => {
+            setStatus(null);
+            commands.submit({
+              type: 'setConnectionEnabled',
+              node,
+              adapter: statusRow.adapter,
+              enabled: false,
+            });
+          }}
+        />
+      )}
       {computer === undefined ? null : (
         <Dialogs
           world={world}
@@ -91,18 +112,6 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
   );
 }
 
-function ConnectionsStatusBar({ rows }: { rows: readonly Row[] }): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <StatusBar
-      parts={[
-        t('common.objects', { count: rows.length }),
-        t('network.statusBar.link', { connected: countLinkedConnections(rows), total: rows.length }),
-      ]}
-    />
-  );
-}
-
 /** The icon badge for each connection status. */
 const statusBadges = {
   connected: undefined,
@@ -111,7 +120,7 @@ const statusBadges = {
   conflict: 'warning',
 } as const;
 
-type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
+type Translate = TFunction<'consoles-windows'>;
 
 function advancedMenu(
   t: Translate,
@@ -131,42 +140,13 @@ function advancedMenu(
   return { id: 'advanced', label: t('network.menu.advanced'), entries };
 }
 
-/** Renders the Status dialog if `row` is set. */
-function Status(props: {
-  readonly world: World;
-  readonly node: string;
-  readonly row: Row | undefined;
-  readonly commands: CommandRunner;
-  readonly open: (dialog: OpenDialog) => void;
-  readonly onClose: () => void;
-}): ReactNode {
-  const { world, node, row, commands, open, onClose } = props;
-  if (row === undefined) return null;
-  return (
-    <ConnectionStatusDialog
-      world={world}
-      node={node}
-      row={row}
-      onClose={onClose}
-      onProperties={() => open({ kind: 'properties', id: row.id })}
-      onRepair={() => open({ kind: 'repair', id: row.id })}
-      onDisable={() => {
-        onClose();
-        commands.submit({ type: 'setConnectionEnabled', node, adapter: row.adapter, enabled: false });
-      }}
-    />
-  );
-}
-
-interface DialogsProps {
+interface DialogsProps extends ConsoleDialogProps {
   readonly world: World;
   readonly dialog: OpenDialog | null;
   readonly rows: readonly Row[];
   /** The connections in binding order. */
   readonly bound: readonly ConnectionRow[];
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 function Dialogs(props: DialogsProps): ReactNode {

@@ -1,7 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
-import { Button, IpAddressField, MessageBox, PropertySheet, RadioGroup } from '#ui';
+import { Button, IpAddressField, type IpAddressFieldProps, MessageBox, PropertySheet, RadioGroup } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
+import { createDraft, type Draft } from '../shared/draft.ts';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import { AdvancedTcpipDialog } from './advanced-tcpip.tsx';
 import { prefillMask, type TcpipForm, updateTcpipForm } from './tcpip-form.ts';
@@ -23,7 +25,7 @@ export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropert
   const [draft, setDraft] = useState(form);
   const [isAdvanced, setAdvanced] = useState(false);
   const [message, setMessage] = useState<{ kind: 'error' | 'warning'; text: string } | null>(null);
-  const change = (patch: Partial<TcpipForm>) => setDraft((before) => updateTcpipForm(before, patch));
+  const fields = createDraft(draft, (patch) => setDraft((before) => updateTcpipForm(before, patch)));
   const verdict = validate(draft);
   const isTouched = JSON.stringify(draft) !== JSON.stringify(form);
   const ok = () => {
@@ -43,8 +45,8 @@ export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropert
             content: (
               <div className="k-stack">
                 <p>{t('network.tcpip.intro')}</p>
-                <AddressFields draft={draft} change={change} onMaskFocus={() => setDraft(prefillMask)} />
-                <DnsFields draft={draft} change={change} />
+                <AddressFields {...fields} onMaskFocus={() => setDraft(prefillMask)} />
+                <DnsFields {...fields} />
                 <div className="k-end">
                   <Button onPress={() => setAdvanced(true)}>{t('network.tcpip.advanced')}</Button>
                 </div>
@@ -71,75 +73,54 @@ export function TcpipProperties({ form, validate, onOk, onCancel }: TcpipPropert
           onCancel={() => setAdvanced(false)}
         />
       ) : null}
-      {message === null ? null : (
-        <MessageBox
-          kind={message.kind}
-          title={t('network.error.title')}
-          buttons={message.kind === 'error' ? ['ok'] : ['yes', 'no']}
-          onAnswer={(answer) => {
-            setMessage(null);
-            if (answer === 'yes') onOk(draft);
-          }}
-        >
+      {message?.kind === 'error' ? (
+        <MessageBox kind="error" title={t('network.error.title')} onAnswer={() => setMessage(null)}>
           {message.text}
         </MessageBox>
-      )}
+      ) : null}
+      {message?.kind === 'warning' ? (
+        <ConfirmationBox
+          title={t('network.error.title')}
+          isConfirmDefault
+          onConfirm={() => onOk(draft)}
+          onClose={() => setMessage(null)}
+        >
+          {message.text}
+        </ConfirmationBox>
+      ) : null}
     </>
   );
 }
 
-interface FieldsProps {
-  readonly draft: TcpipForm;
-  readonly change: (patch: Partial<TcpipForm>) => void;
-}
-
-function AddressFields({ draft, change, onMaskFocus }: FieldsProps & { onMaskFocus: () => void }): ReactNode {
+function AddressFields({ onMaskFocus, ...draft }: Draft<TcpipForm> & { onMaskFocus: () => void }): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const isDisabled = draft.isAutomatic;
+  const isDisabled = draft.fields.isAutomatic;
   return (
     <div className="k-stack">
       <RadioGroup
         label={t('network.tcpip.addressMode')}
         labelPlacement="hidden"
         value={isDisabled ? 'automatic' : 'fixed'}
-        onChange={(mode) => change({ isAutomatic: mode === 'automatic' })}
+        onChange={(mode) => draft.change({ isAutomatic: mode === 'automatic' })}
         options={[
           { id: 'automatic', label: t('network.tcpip.automatic') },
           { id: 'fixed', label: t('network.tcpip.fixed') },
         ]}
       />
       <div className="k-fields">
-        <IpAddressField
-          label={t('network.tcpip.address')}
-          labelPlacement="side"
-          value={isDisabled ? '' : draft.address}
-          onChange={(address) => change({ address })}
-          isDisabled={isDisabled}
-        />
+        <AddressField {...draft.bind('address')} label={t('network.tcpip.address')} isDisabled={isDisabled} />
         <div onFocusCapture={onMaskFocus}>
-          <IpAddressField
-            label={t('network.tcpip.mask')}
-            labelPlacement="side"
-            value={isDisabled ? '' : draft.mask}
-            onChange={(mask) => change({ mask })}
-            isDisabled={isDisabled}
-          />
+          <AddressField {...draft.bind('mask')} label={t('network.tcpip.mask')} isDisabled={isDisabled} />
         </div>
-        <IpAddressField
-          label={t('network.tcpip.gateway')}
-          labelPlacement="side"
-          value={isDisabled ? '' : draft.gateway}
-          onChange={(gateway) => change({ gateway })}
-          isDisabled={isDisabled}
-        />
+        <AddressField {...draft.bind('gateway')} label={t('network.tcpip.gateway')} isDisabled={isDisabled} />
       </div>
     </div>
   );
 }
 
-function DnsFields({ draft, change }: FieldsProps): ReactNode {
+function DnsFields({ fields, change, bind }: Draft<TcpipForm>): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const isDisabled = draft.isDnsAutomatic;
+  const isDisabled = fields.isDnsAutomatic;
   return (
     <div className="k-stack">
       <RadioGroup
@@ -148,26 +129,27 @@ function DnsFields({ draft, change }: FieldsProps): ReactNode {
         value={isDisabled ? 'automatic' : 'fixed'}
         onChange={(mode) => change({ isDnsAutomatic: mode === 'automatic' })}
         options={[
-          { id: 'automatic', label: t('network.tcpip.dnsAutomatic'), isDisabled: !draft.isAutomatic },
+          { id: 'automatic', label: t('network.tcpip.dnsAutomatic'), isDisabled: !fields.isAutomatic },
           { id: 'fixed', label: t('network.tcpip.dnsFixed') },
         ]}
       />
       <div className="k-fields">
-        <IpAddressField
+        <AddressField
+          {...bind('preferredDns')}
           label={t('network.tcpip.preferred')}
-          labelPlacement="side"
-          value={isDisabled ? '' : draft.preferredDns}
-          onChange={(preferredDns) => change({ preferredDns })}
           isDisabled={isDisabled}
         />
-        <IpAddressField
+        <AddressField
+          {...bind('alternateDns')}
           label={t('network.tcpip.alternate')}
-          labelPlacement="side"
-          value={isDisabled ? '' : draft.alternateDns}
-          onChange={(alternateDns) => change({ alternateDns })}
           isDisabled={isDisabled}
         />
       </div>
     </div>
   );
+}
+
+/** An address field that is blank while it is disabled, because the address is obtained automatically. */
+function AddressField(props: IpAddressFieldProps): ReactNode {
+  return <IpAddressField {...props} labelPlacement="side" value={props.isDisabled ? '' : props.value} />;
 }

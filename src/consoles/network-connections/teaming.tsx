@@ -2,15 +2,13 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command } from '#domain';
 import { Button, CheckBox, Dialog, GroupBox, TextField } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import type { ConnectionRow } from './connection-list.ts';
 
-export interface TeamingDialogProps {
+export interface TeamingDialogProps extends ConsoleDialogProps {
   readonly node: string;
   readonly rows: readonly ConnectionRow[];
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /**

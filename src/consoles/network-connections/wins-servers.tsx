@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
-import { Button, Dialog, IpAddressField, ListBox } from '#ui';
+import { Button, FormDialog, IpAddressField, ListBox } from '#ui';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import {
   addWinsServer,
@@ -13,14 +13,14 @@ import {
 } from './wins-list.ts';
 
 export interface WinsServerEditorProps {
-  readonly servers: readonly string[];
+  readonly value: readonly string[];
   /** Returns the engine's verdict on a proposed server address. */
   readonly validate: (server: string) => Verdict;
   readonly onChange: (servers: readonly string[]) => void;
 }
 
 /** Edits a connection's ordered list of WINS servers. */
-export function WinsServerEditor({ servers, validate, onChange }: WinsServerEditorProps): ReactNode {
+export function WinsServerEditor({ value: servers, validate, onChange }: WinsServerEditorProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
   const [selected, setSelected] = useState<number | null>(servers.length === 0 ? null : 0);
   const [mode, setMode] = useState<'add' | 'edit' | null>(null);
@@ -105,26 +105,15 @@ function WinsServerDialog({ server, okText, validate, onOk, onClose }: WinsServe
   // Show only WINS address errors here. The parent sheets report the others.
   const isInvalid = !verdict.ok && verdict.reason === 'wins.invalid';
   return (
-    <Dialog
+    <FormDialog
       title={t('network.advanced.winsTitle')}
       width={24}
-      onClose={onClose}
-      onSubmit={() => !isInvalid && onOk(address)}
-      buttons={
-        <>
-          <Button
-            type="submit"
-            isDefault
-            isDisabled={isInvalid}
-            reason={isInvalid ? getRejectionMessage(verdict) : undefined}
-          >
-            {okText}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
+      okLabel={okText}
+      blockedReason={isInvalid ? getRejectionMessage(verdict) : ''}
+      onOk={() => onOk(address)}
+      onCancel={onClose}
     >
       <IpAddressField label={t('network.advanced.winsServer')} value={address} onChange={setAddress} />
-    </Dialog>
+    </FormDialog>
   );
 }

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNlbHostByName } from '#domain/selectors';
-import { Button, Dialog, TextField } from '#ui';
+import { FormDialog, TextField } from '#ui';
 import { resolveToComputerName } from './nlb-form.ts';
 
 export interface NlbConnectDialogProps {
@@ -14,7 +14,7 @@ export interface NlbConnectDialogProps {
 
 /** The Connect to Existing dialog, which finds an NLB cluster through one of its hosts. */
 export function NlbConnectDialog({ world, onConnected, onClose }: NlbConnectDialogProps): ReactNode {
-  const { t } = useTranslation(['consoles-nlb', 'ui']);
+  const { t } = useTranslation('consoles-nlb');
   const [host, setHost] = useState('');
   const [problem, setProblem] = useState<'unknown' | 'noHost' | null>(null);
   const connect = () => {
@@ -23,21 +23,13 @@ export function NlbConnectDialog({ world, onConnected, onClose }: NlbConnectDial
     else if (findNlbHostByName(world, node) === undefined) setProblem('noHost');
     else onConnected();
   };
-  const isEmpty = host.trim() === '';
   return (
-    <Dialog
+    <FormDialog
       title={t('menu.connect').replace(/\.+$/, '')}
-      width={26}
-      onClose={onClose}
-      onSubmit={() => !isEmpty && connect()}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={isEmpty} reason={t('connect.nothing')}>
-            {t('connect.connect')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
+      okLabel={t('connect.connect')}
+      blockedReason={host.trim() === '' ? t('connect.nothing') : ''}
+      onOk={connect}
+      onCancel={onClose}
     >
       <TextField
         label={t('connect.host')}
@@ -50,6 +42,6 @@ export function NlbConnectDialog({ world, onConnected, onClose }: NlbConnectDial
         description={t('connect.existing')}
         shouldFocus
       />
-    </Dialog>
+    </FormDialog>
   );
 }

@@ -1,13 +1,14 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NlbCluster, NlbHost } from '#domain';
 import { nlbPortActions } from '#domain/selectors';
 import { Button, Dialog, type ListColumn, ListView } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { buildControlPortsCommand, listCommonPortRules, type PortRuleStatusRow } from './host-port-rules.ts';
 
-export interface ControlPortsDialogProps {
+export interface ControlPortsDialogProps extends ConsoleDialogProps {
   readonly nlb: NlbCluster;
   /** A single host or all hosts in the cluster. */
   readonly hosts: readonly NlbHost[];
@@ -15,8 +16,6 @@ export interface ControlPortsDialogProps {
   readonly nodes: readonly string[];
   /** The host or cluster name for the dialog title. */
   readonly name: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** Enables, disables or drains one or all port rules on a host or on the whole cluster (B-26). */
@@ -77,9 +76,7 @@ export function ControlPortsDialog({
   );
 }
 
-function columnsOf(
-  t: ReturnType<typeof useTranslation<'consoles-nlb'>>['t'],
-): readonly ListColumn<PortRuleStatusRow>[] {
+function columnsOf(t: TFunction<'consoles-nlb'>): readonly ListColumn<PortRuleStatusRow>[] {
   return [
     { id: 'from', label: t('rules.from'), text: ({ rule }) => String(rule.from), width: 70 },
     { id: 'to', label: t('rules.to'), text: ({ rule }) => String(rule.to), width: 70 },

@@ -2,10 +2,10 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { Button, CheckBox, ListView, NumberField, Select, TextField } from '#ui';
+import type { Draft } from '../shared/draft.ts';
 import { type ListedAdapter, listHostAdapters, type NlbFields, resolveToComputerName } from './nlb-form.ts';
-import type { NlbPageProps } from './parameters-page.tsx';
 
-interface HostPageProps extends NlbPageProps {
+interface HostPageProps extends Draft<NlbFields> {
   readonly world: World;
 }
 
@@ -60,7 +60,7 @@ export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode
 const states = ['started', 'stopped', 'suspended'] as const;
 
 /** The Host Parameters page: unique priority (B-11), dedicated IP address and initial host state (B-19). */
-export function HostParametersPage({ world, fields, change }: HostPageProps): ReactNode {
+export function HostParametersPage({ world, fields, change, bind, bindCheckBox }: HostPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const adapter = listHostAdapters(world, fields.node).find(({ id }) => id === fields.adapter);
   return (
@@ -84,16 +84,10 @@ export function HostParametersPage({ world, fields, change }: HostPageProps): Re
       <Select
         label={t('host.initial')}
         labelPlacement="side"
-        value={fields.initialState}
-        onChange={(state) => change({ initialState: state as NlbFields['initialState'] })}
+        {...bind('initialState')}
         options={states.map((id) => ({ id, label: t(`state.${id}`) }))}
       />
-      <CheckBox
-        isChecked={fields.retainSuspended}
-        onChange={(retainSuspended) => change({ retainSuspended })}
-      >
-        {t('host.retain')}
-      </CheckBox>
+      <CheckBox {...bindCheckBox('retainSuspended')}>{t('host.retain')}</CheckBox>
       <p className="k-note">{t('host.dedicatedNote')}</p>
     </div>
   );

@@ -1,9 +1,9 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NlbCluster, NlbHost, World } from '#domain';
-import { Button, CheckBox, type ListColumn, ListView, NumberField, PropertySheet, TextField } from '#ui';
-import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
+import { Button, CheckBox, type ListColumn, ListView, NumberField, TextField } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import {
   buildHostRuleCommand,
   getRuleReadOnlyReason,
@@ -14,14 +14,12 @@ import {
 import { HostRuleDialog } from './host-rule-dialog.tsx';
 import { ruleColumns } from './port-rules.tsx';
 
-export interface HostSheetProps {
+export interface HostSheetProps extends ConsoleDialogProps {
   readonly world: World;
   readonly nlb: NlbCluster;
   readonly host: NlbHost;
   /** The host's computer name. */
   readonly node: string;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 type SettingsByRule = Readonly<Record<string, HostRuleSettings>>;
@@ -34,19 +32,15 @@ export function HostSheet({ world, nlb, host, node, commands, onClose }: HostShe
   const rules = listHostPortRules(nlb, host);
   const shown = rules.map((row) => ({ ...row, share: shares[row.id] ?? row.share }));
   const changes = rules.flatMap((row) => buildHostRuleCommand(node, row, shares[row.id] ?? row.share) ?? []);
-  const rejection = changes.map(commands.query).find(({ ok }) => !ok);
-  const apply = () => changes.every((command) => commands.submit(command).ok);
   return (
     <>
-      <PropertySheet
+      <CommandSheet
         title={t('properties.title', { nlb: node })}
         width={36}
-        onOk={() => apply() && onClose()}
-        onApply={apply}
-        canApply={changes.length > 0}
-        canOk={rejection === undefined}
-        blockedReason={rejection === undefined ? undefined : getRejectionMessage(rejection)}
-        onCancel={onClose}
+        hasApply
+        commands={commands}
+        changes={changes}
+        onClose={onClose}
         tabs={[
           {
             id: 'host',
@@ -135,9 +129,7 @@ function HostRules(props: {
   );
 }
 
-function columnsOf(
-  t: ReturnType<typeof useTranslation<'consoles-nlb'>>['t'],
-): readonly ListColumn<HostRule>[] {
+function columnsOf(t: TFunction<'consoles-nlb'>): readonly ListColumn<HostRule>[] {
   const shared = ruleColumns(t);
   return [
     ...shared.slice(0, -1),

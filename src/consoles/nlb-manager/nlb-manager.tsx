@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, NlbCluster, NlbHost, World } from '#domain';
@@ -27,7 +28,7 @@ import { buildClusterMenu, buildHostMenu, hostNames, type NlbDialogRequest } fro
 import { NlbWizard } from './nlb-wizard.tsx';
 import '../shared/windows-consoles.css';
 
-type Translate = ReturnType<typeof useTranslation<'consoles-nlb'>>['t'];
+type Translate = TFunction<'consoles-nlb'>;
 
 /** Network Load Balancing Manager, which creates and controls the NLB cluster from any server (B-1, B-20). */
 export function NlbManager({ session, world, node: from }: ConsoleProps): ReactNode {
@@ -244,8 +245,20 @@ function NlbDialogs(props: {
       <HostSheet {...props} world={world} host={host} node={node} />
     );
   }
-  if (dialog.kind === 'clusterPorts')
-    return <ClusterPorts world={world} commands={commands} onClose={onClose} />;
+  if (dialog.kind === 'clusterPorts') {
+    const { nlb } = world;
+    if (nlb === undefined) return null;
+    return (
+      <ControlPortsDialog
+        nlb={nlb}
+        hosts={nlb.hosts}
+        nodes={hostNames(world)}
+        name={nlb.name}
+        commands={commands}
+        onClose={onClose}
+      />
+    );
+  }
   if (dialog.kind !== 'properties')
     return (
       <NlbWizard
@@ -257,27 +270,5 @@ function NlbDialogs(props: {
     );
   return world.nlb === undefined ? null : (
     <NlbClusterSheet nlb={world.nlb} commands={commands} onClose={onClose} />
-  );
-}
-
-/** The Control Ports dialog for all hosts. */
-function ClusterPorts(props: {
-  readonly world: World;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
-}): ReactNode {
-  const { world, commands, onClose } = props;
-  if (world.nlb === undefined) return null;
-  const { nlb } = world;
-  const { hosts, name } = nlb;
-  return (
-    <ControlPortsDialog
-      nlb={nlb}
-      hosts={hosts}
-      name={name}
-      commands={commands}
-      onClose={onClose}
-      nodes={hostNames(world)}
-    />
   );
 }

@@ -1,13 +1,12 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
-import { Wizard, WizardError, type WizardPage } from '#ui';
-import type { CommandRunner } from '../shared/use-commands.tsx';
-import { useWizardMachine } from '../shared/use-wizard-machine.ts';
+import { Wizard } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { useCommandWizard } from '../shared/use-command-wizard.tsx';
 import { ConnectPage, HostParametersPage } from './host-pages.tsx';
 import {
   addHostWizardSpec,
-  buildAddNlbHostCommand,
   buildCreateNlbClusterCommand,
   initialNlbWizardState,
   type NlbWizardPageId,
@@ -16,12 +15,10 @@ import {
 import { ClusterAddressesPage, NlbParametersPage } from './parameters-page.tsx';
 import { PortRuleListEditor } from './port-rules.tsx';
 
-export interface NlbWizardProps {
+export interface NlbWizardProps extends ConsoleDialogProps {
   /** Whether to create a cluster with its first host or add a host to the existing cluster. */
   readonly kind: 'cluster' | 'host';
   readonly world: World;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** NLB Manager's New Cluster or Add Host wizard. */
@@ -29,15 +26,16 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
   const { t } = useTranslation('consoles-nlb');
   const spec = kind === 'cluster' ? nlbClusterWizardSpec : addHostWizardSpec;
   const first: NlbWizardPageId = kind === 'cluster' ? 'parameters' : 'connect';
-  const wizard = useWizardMachine(
+  const wizard = useCommandWizard(
     spec,
     () => initialNlbWizardState(world, first),
-    () => 'host' as NlbWizardPageId,
-    commands.query,
+    () => 'host',
+    commands,
   );
-  const { fields, change, gate } = wizard;
+  const { draft } = wizard;
+  const { fields, change } = draft;
   const contents: Readonly<Record<NlbWizardPageId, ReactNode>> = {
-    parameters: <NlbParametersPage fields={fields} change={change} />,
+    parameters: <NlbParametersPage {...draft} />,
     addresses: (
       <ClusterAddressesPage
         first={{ address: fields.address, mask: fields.mask }}
@@ -49,35 +47,24 @@ export function NlbWizard({ kind, world, commands, onClose }: NlbWizardProps): R
       />
     ),
     rules: <PortRuleListEditor rules={fields.rules} onChange={(rules) => change({ rules })} />,
-    connect: <ConnectPage world={world} fields={fields} change={change} />,
-    host: <HostParametersPage world={world} fields={fields} change={change} />,
+    connect: <ConnectPage world={world} {...draft} />,
+    host: <HostParametersPage world={world} {...draft} />,
   };
-  const pages = spec.getPages(fields).map(
-    (id): WizardPage => ({
+  const pages = spec.getPages(fields).map((id) =>
+    wizard.withValidation({
       id,
       title: t(`page.${id}`),
       subtitle: t(`pageSub.${id}`),
-      content: (
-        <>
-          {contents[id]}
-          <WizardError reason={gate(id).nextDisabledReason} />
-        </>
-      ),
-      ...gate(id),
+      content: contents[id],
     }),
   );
-  const finish = () => {
-    const command =
-      kind === 'cluster' ? buildCreateNlbClusterCommand(fields) : buildAddNlbHostCommand(fields);
-    if (commands.submit(command).ok) onClose();
-  };
   return (
     <Wizard
       title={t(kind === 'cluster' ? 'wizard.newCluster' : 'wizard.addHost')}
       pages={pages}
       pageId={wizard.page}
-      onPageChange={(page) => wizard.goTo(page as NlbWizardPageId)}
-      onFinish={finish}
+      onPageChange={wizard.goTo}
+      onFinish={() => wizard.submit() && onClose()}
       onCancel={onClose}
     />
   );

@@ -3,41 +3,21 @@ import { useTranslation } from 'react-i18next';
 import type { BoundAddress, NlbMode, Verdict } from '#domain';
 import { GroupBox, IpAddressField, RadioGroup, TextField } from '#ui';
 import { IpAddressListEditor } from '../shared/address-list.tsx';
+import type { Draft } from '../shared/draft.ts';
 import type { NlbFields } from './nlb-form.ts';
-
-/** Props shared by the NLB wizard pages. */
-export interface NlbPageProps {
-  readonly fields: NlbFields;
-  readonly change: (patch: Partial<NlbFields>) => void;
-}
 
 const modes = ['unicast', 'multicast', 'igmp'] as const satisfies readonly NlbMode[];
 
 /** The Cluster Parameters page: cluster IP address, full Internet name and operation mode (B-18). */
-export function NlbParametersPage({ fields, change }: NlbPageProps): ReactNode {
+export function NlbParametersPage({ fields, change, bind }: Draft<NlbFields>): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   return (
     <div className="k-stack">
       <GroupBox label={t('parameters.configuration')}>
         <div className="k-stack">
-          <IpAddressField
-            label={t('parameters.address')}
-            labelPlacement="side"
-            value={fields.address}
-            onChange={(address) => change({ address })}
-          />
-          <IpAddressField
-            label={t('parameters.mask')}
-            labelPlacement="side"
-            value={fields.mask}
-            onChange={(mask) => change({ mask })}
-          />
-          <TextField
-            label={t('parameters.name')}
-            labelPlacement="side"
-            value={fields.name}
-            onChange={(name) => change({ name })}
-          />
+          <IpAddressField label={t('parameters.address')} labelPlacement="side" {...bind('address')} />
+          <IpAddressField label={t('parameters.mask')} labelPlacement="side" {...bind('mask')} />
+          <TextField label={t('parameters.name')} labelPlacement="side" {...bind('name')} />
         </div>
       </GroupBox>
       <OperationModeField mode={fields.mode} onChange={(mode) => change({ mode })} />
@@ -55,7 +35,7 @@ export function OperationModeField(props: {
     <RadioGroup
       label={t('parameters.mode')}
       value={props.mode}
-      onChange={(mode) => props.onChange(mode as NlbMode)}
+      onChange={props.onChange}
       options={modes.map((id) => ({ id, label: t(`mode.${id}`), description: t(`modeMeaning.${id}`) }))}
     />
   );

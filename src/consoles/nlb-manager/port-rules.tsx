@@ -1,8 +1,10 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { NlbPortRule } from '#domain';
 import { defaultPortRule } from '#domain/selectors';
-import { Button, Dialog, type ListColumn, ListView } from '#ui';
+import { Button, FormDialog, type ListColumn, ListView } from '#ui';
+import { useDraft } from '../shared/draft.ts';
 import { RuleFields } from './rule-fields.tsx';
 
 export interface PortRuleListEditorProps {
@@ -73,9 +75,7 @@ export interface PortRuleRow {
 }
 
 /** Returns the list columns for a port rule's cluster-wide settings. Callers rely on Affinity being last. */
-export function ruleColumns(
-  t: ReturnType<typeof useTranslation<'consoles-nlb'>>['t'],
-): readonly ListColumn<PortRuleRow>[] {
+export function ruleColumns(t: TFunction<'consoles-nlb'>): readonly ListColumn<PortRuleRow>[] {
   const text = (value: (rule: NlbPortRule) => string) => (row: PortRuleRow) => value(row.rule);
   return [
     { id: 'from', label: t('rules.from'), text: text(({ from }) => String(from)), width: 70 },
@@ -105,24 +105,11 @@ function RuleDialog(props: {
   readonly onOk: (rule: NlbPortRule) => void;
   readonly onClose: () => void;
 }): ReactNode {
-  const { t } = useTranslation(['consoles-nlb', 'ui']);
-  const [rule, setRule] = useState(props.rule);
+  const { t } = useTranslation('consoles-nlb');
+  const { fields: rule, change } = useDraft(props.rule);
   return (
-    <Dialog
-      title={t('rules.dialog')}
-      width={26}
-      onClose={props.onClose}
-      onSubmit={() => props.onOk(rule)}
-      buttons={
-        <>
-          <Button type="submit" isDefault>
-            {t('ui:button.ok')}
-          </Button>
-          <Button onPress={props.onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
-    >
-      <RuleFields rule={rule} onChange={(patch) => setRule({ ...rule, ...patch })} />
-    </Dialog>
+    <FormDialog title={t('rules.dialog')} onOk={() => props.onOk(rule)} onCancel={props.onClose}>
+      <RuleFields rule={rule} onChange={change} />
+    </FormDialog>
   );
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { CommandOf, ServicePack as Pack, Verdict, World } from '#domain';
+import type { CommandOf, ServicePack as Pack, World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
 import { CheckBox, RadioGroup, useCloseWindow, Wizard, WizardError, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -36,7 +36,7 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
   const verdict = commands.query(command);
   const blocked = verdict.ok ? undefined : getRejectionMessage(verdict);
   const isDone = job?.state === 'done';
-  const pages: readonly WizardPage[] = [
+  const pages: readonly WizardPage<Page>[] = [
     {
       id: 'welcome',
       kind: 'welcome',
@@ -47,7 +47,21 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
       id: 'select',
       title: t('servicePack.select'),
       subtitle: t('servicePack.selectSub'),
-      content: <ChoicePage packs={world.servicePacks ?? []} pack={pack} onPack={setPack} verdict={verdict} />,
+      content: (
+        <div className="k-stack">
+          <RadioGroup
+            label={t('servicePack.cds')}
+            value={String(pack)}
+            onChange={(id) => setPack(id === '2' ? 2 : 1)}
+            options={(world.servicePacks ?? []).map((each) => ({
+              id: String(each),
+              label: t('servicePack.name', { pack: each }),
+            }))}
+          />
+          <WarningList texts={warningTexts(verdict)} />
+          <WizardError reason={blocked} />
+        </div>
+      ),
       canNext: verdict.ok,
       nextDisabledReason: blocked,
       onNext: () => {
@@ -69,7 +83,16 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
       id: 'completing',
       kind: 'finish',
       title: isDone ? t('servicePack.completing') : t('servicePack.failed'),
-      content: <Completing node={node} isDone={isDone} restarts={restarts} onRestarts={setRestarts} />,
+      content: isDone ? (
+        <div className="k-stack">
+          <p>{t('servicePack.done', { node })}</p>
+          <CheckBox isChecked={!restarts} onChange={(later) => setRestarts(!later)}>
+            {t('servicePack.later')}
+          </CheckBox>
+        </div>
+      ) : (
+        <p>{t('servicePack.failedText')}</p>
+      ),
       canBack: false,
       canCancel: false,
     },
@@ -80,55 +103,12 @@ export function ServicePackSetup({ session, node, world }: ConsoleProps): ReactN
       presentation="window"
       pages={pages}
       pageId={job?.state === 'running' ? 'progress' : page === 'progress' ? 'completing' : page}
-      onPageChange={(id) => setPage(id as Page)}
+      onPageChange={setPage}
       onFinish={() => {
         if (isDone && restarts && !commands.submit({ type: 'restartComputer', node }).ok) return;
         close();
       }}
       onCancel={close}
     />
-  );
-}
-
-function ChoicePage(props: {
-  readonly packs: readonly Pack[];
-  readonly pack: Pack;
-  readonly onPack: (pack: Pack) => void;
-  readonly verdict: Verdict;
-}): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  const blocked = props.verdict.ok ? undefined : getRejectionMessage(props.verdict);
-  return (
-    <div className="k-stack">
-      <RadioGroup
-        label={t('servicePack.cds')}
-        value={String(props.pack)}
-        onChange={(id) => props.onPack(id === '2' ? 2 : 1)}
-        options={props.packs.map((each) => ({
-          id: String(each),
-          label: t('servicePack.name', { pack: each }),
-        }))}
-      />
-      <WarningList texts={warningTexts(props.verdict)} />
-      <WizardError reason={blocked} />
-    </div>
-  );
-}
-
-function Completing(props: {
-  readonly node: string;
-  readonly isDone: boolean;
-  readonly restarts: boolean;
-  readonly onRestarts: (restarts: boolean) => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  if (!props.isDone) return <p>{t('servicePack.failedText')}</p>;
-  return (
-    <div className="k-stack">
-      <p>{t('servicePack.done', { node: props.node })}</p>
-      <CheckBox isChecked={!props.restarts} onChange={(later) => props.onRestarts(!later)}>
-        {t('servicePack.later')}
-      </CheckBox>
-    </div>
   );
 }

@@ -1,20 +1,19 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { Command } from '#domain';
 import type { ServiceRow, StartType } from '#domain/selectors';
-import { Button, Icon, PropertySheet, Select, TextField } from '#ui';
+import { Button, Select, TextField } from '#ui';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import { checkServiceAction, type ServiceAction } from './service-controls.ts';
 import { LogOnPage, type PasswordDraft, RecoveryPage, ServiceDependenciesPage } from './service-pages.tsx';
 import { formatDescription, formatDisplayName, formatUnavailableReason } from './service-texts.ts';
 
-export interface ServicePropertiesProps {
+export interface ServicePropertiesProps extends ConsoleDialogProps {
   readonly row: ServiceRow;
   readonly node: string;
   /** The delay in ms before Windows restarts a failed Cluster service (N-23). */
   readonly restartMs: number;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 const emptyDraft: PasswordDraft = { password: '', confirmation: '', isSaved: false };
@@ -27,33 +26,26 @@ export function ServiceProperties(props: ServicePropertiesProps): ReactNode {
   const { t } = useTranslation('consoles-services');
   const { row, node, commands, onClose } = props;
   const [chosen, setChosen] = useState<StartType>(row.startType);
-  const isChanged = row.settable !== null && chosen !== row.startType;
   const [draft, setDraft] = useState(emptyDraft);
   const hasPassword = draft.password !== '' || draft.confirmation !== '';
   const setPassword = { type: 'setServicePassword', node, password: draft.password } as const;
   const mismatch = draft.password === draft.confirmation ? '' : t('properties.passwordMismatch');
   const problem = hasPassword ? getRejectionMessage(commands.query(setPassword)) || mismatch : '';
-  const applyPassword = () => {
-    if (!hasPassword) return true;
-    const isSaved = commands.submit(setPassword).ok;
-    if (isSaved) setDraft({ ...emptyDraft, isSaved });
-    return isSaved;
-  };
-  const applyStartType = () =>
-    row.settable === null ||
-    !isChanged ||
-    commands.submit({ type: 'setServiceStartType', node, service: row.settable, startType: chosen }).ok;
-  const apply = () => problem === '' && applyStartType() && applyPassword();
+  const changes: Command[] = [];
+  if (row.settable !== null && chosen !== row.startType)
+    changes.push({ type: 'setServiceStartType', node, service: row.settable, startType: chosen });
+  if (hasPassword) changes.push(setPassword);
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties.title', { name: formatDisplayName(t, row) })}
-      icon={<Icon name="services" />}
-      onOk={() => apply() && onClose()}
-      onApply={apply}
-      canApply={isChanged || hasPassword}
-      canOk={problem === ''}
-      blockedReason={problem}
-      onCancel={onClose}
+      icon="services"
+      hasApply
+      validation="onSubmit"
+      problem={problem}
+      commands={commands}
+      changes={changes}
+      onApplied={() => hasPassword && setDraft({ ...emptyDraft, isSaved: true })}
+      onClose={onClose}
       tabs={[
         {
           id: 'general',
@@ -127,7 +119,7 @@ function GeneralPage({ row, node, commands, startType, onStartType }: GeneralPag
         labelPlacement="side"
         options={startTypes.map((id) => ({ id, label: t(`startType.${id}`) }))}
         value={startType}
-        onChange={(id) => onStartType(id as StartType)}
+        onChange={onStartType}
         isDisabled={row.settable === null}
         description={t(row.settable === null ? 'reason.startTypeFixed' : 'reason.startTypeHere')}
       />

@@ -1,8 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BoundAddress, Verdict } from '#domain';
-import { Button, Dialog, IpAddressField, ListBox } from '#ui';
+import { Button, FormDialog, IpAddressField, ListBox } from '#ui';
 import { defaultSubnetMask } from './default-subnet-mask.ts';
+import { useDraft } from './draft.ts';
 import { getRejectionMessage } from './reason-text.ts';
 
 export interface IpAddressListEditorProps {
@@ -88,47 +89,31 @@ interface AddressDialogProps {
 /** The TCP/IP Address dialog, which adds or edits an address and its subnet mask. */
 function AddressDialog({ before, validate, onOk, onClose }: AddressDialogProps): ReactNode {
   const { t } = useTranslation(['consoles-windows', 'ui']);
-  const [bound, setBound] = useState<BoundAddress>(before ?? { address: '', mask: '' });
+  const { fields: bound, change, bind } = useDraft<BoundAddress>(before ?? { address: '', mask: '' });
   const verdict = validate(bound);
   // Show only address and mask errors here. The parent page reports the others.
   const isInvalid = !verdict.ok && /^(address|mask)\./.test(verdict.reason);
   const errorText = isInvalid ? getRejectionMessage(verdict) : undefined;
   const isTouched = bound.address !== (before?.address ?? '');
-  const fillMask = () => bound.mask === '' && setBound({ ...bound, mask: defaultSubnetMask(bound.address) });
+  const fillMask = () => bound.mask === '' && change({ mask: defaultSubnetMask(bound.address) });
   return (
-    <Dialog
+    <FormDialog
       title={t('network.ipSettings.dialog')}
       width={24}
-      onClose={onClose}
-      onSubmit={() => !isInvalid && onOk(bound)}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={isInvalid} reason={errorText}>
-            {t(before === undefined ? 'network.advanced.addWins' : 'ui:button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-        </>
-      }
+      okLabel={t(before === undefined ? 'network.advanced.addWins' : 'ui:button.ok')}
+      blockedReason={errorText}
+      onOk={() => onOk(bound)}
+      onCancel={onClose}
     >
       <div className="k-fields">
-        <IpAddressField
-          label={t('network.tcpip.address')}
-          labelPlacement="side"
-          value={bound.address}
-          onChange={(address) => setBound({ ...bound, address })}
-        />
+        <IpAddressField label={t('network.tcpip.address')} labelPlacement="side" {...bind('address')} />
         <div onFocusCapture={fillMask}>
-          <IpAddressField
-            label={t('network.tcpip.mask')}
-            labelPlacement="side"
-            value={bound.mask}
-            onChange={(mask) => setBound({ ...bound, mask })}
-          />
+          <IpAddressField label={t('network.tcpip.mask')} labelPlacement="side" {...bind('mask')} />
         </div>
       </div>
       <p className="k-verdict" role="status">
         {isTouched ? errorText : ''}
       </p>
-    </Dialog>
+    </FormDialog>
   );
 }

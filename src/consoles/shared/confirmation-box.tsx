@@ -1,25 +1,40 @@
 import type { ReactNode } from 'react';
-import { MessageBox } from '#ui';
+import { MessageBox, type MessageButton } from '#ui';
 
-interface ConfirmationBoxProps {
+export interface ConfirmationBoxProps {
   readonly title: string;
   readonly children: ReactNode;
+  /** Use `warning` (the default) for a risky action and `question` for a harmless one. */
+  readonly kind?: 'warning' | 'question';
+  /** The buttons that confirm and decline. The default is Yes and No. */
+  readonly buttons?: readonly [confirm: MessageButton, decline: MessageButton] | undefined;
+  /** Whether Enter confirms. By default, it confirms a question and declines a warning. */
+  readonly isConfirmDefault?: boolean;
   readonly onConfirm: () => void;
   /** Called for either answer, before `onConfirm`. */
   readonly onClose: () => void;
 }
 
-/** Warns about a risky action and asks for confirmation. No is the default answer. */
-export function ConfirmationBox({ title, children, onConfirm, onClose }: ConfirmationBoxProps): ReactNode {
+/** Asks the user to confirm an action. */
+export function ConfirmationBox({
+  title,
+  children,
+  kind = 'warning',
+  buttons = ['yes', 'no'],
+  isConfirmDefault = kind === 'question',
+  onConfirm,
+  onClose,
+}: ConfirmationBoxProps): ReactNode {
+  const [confirm, decline] = buttons;
   return (
     <MessageBox
-      kind="warning"
+      kind={kind}
       title={title}
-      buttons={['yes', 'no']}
-      defaultButton="no"
+      buttons={buttons}
+      defaultButton={isConfirmDefault ? confirm : decline}
       onAnswer={(answer) => {
         onClose();
-        if (answer === 'yes') onConfirm();
+        if (answer === confirm) onConfirm();
       }}
     >
       {children}

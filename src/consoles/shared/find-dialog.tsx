@@ -60,7 +60,7 @@ export function FindDialog(props: FindDialogProps): ReactNode {
             { id: 'next', label: t('find.down') },
           ]}
           value={search.direction}
-          onChange={(id) => onSearch({ ...search, direction: id === 'previous' ? 'previous' : 'next' })}
+          onChange={(direction) => onSearch({ ...search, direction })}
         />
         <p className="k-answer k-found" role="status">
           {answer}

@@ -1,8 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
-import { Button, ListBox, TextField } from '#ui';
-import { OkCancelDialog } from './ok-cancel-dialog.tsx';
+import { Button, FormDialog, ListBox, TextField } from '#ui';
 import { getRejectionMessage } from './reason-text.ts';
 
 export interface HostHeadersButtonProps {
@@ -58,7 +57,7 @@ function HostHeadersDialog(props: HostHeadersButtonProps & { readonly onClose: (
   };
   return (
     <>
-      <OkCancelDialog title={t('hostHeaders.title')} onOk={ok} onCancel={onClose}>
+      <FormDialog title={t('hostHeaders.title')} onOk={ok} onCancel={onClose}>
         <div className="k-stack">
           <ListBox
             label={t('hostHeaders.list')}
@@ -80,7 +79,7 @@ function HostHeadersDialog(props: HostHeadersButtonProps & { readonly onClose: (
           </div>
           <p className="k-note">{t('hostHeaders.note')}</p>
         </div>
-      </OkCancelDialog>
+      </FormDialog>
       {editing === null ? null : (
         <IdentificationDialog
           initialName={names[editing] ?? ''}
@@ -102,7 +101,7 @@ function IdentificationDialog(props: {
   const [name, setName] = useState(props.initialName);
   const [error, setError] = useState('');
   return (
-    <OkCancelDialog
+    <FormDialog
       title={t('hostHeaders.identification')}
       onOk={() => setError(props.onSave(name.trim()))}
       onCancel={props.onCancel}
@@ -117,6 +116,6 @@ function IdentificationDialog(props: {
         error={error === '' ? undefined : error}
         shouldFocus
       />
-    </OkCancelDialog>
+    </FormDialog>
   );
 }

@@ -1,5 +1,4 @@
 import type { Command } from '#domain';
-import type { CommandRunner } from './use-commands.tsx';
 
 /** Builds the command that adds a member to a list or removes one. */
 export type MembershipCommandFactory = (name: string, isIn: boolean) => Command;
@@ -16,9 +15,4 @@ export function buildMembershipCommands(
   const added = after.filter((name) => !before.includes(name));
   const removed = before.filter((name) => !after.includes(name));
   return [...added.map((name) => commandOf(name, true)), ...removed.map((name) => commandOf(name, false))];
-}
-
-/** Submits commands in order, stopping at the first rejection. Returns whether all were accepted. */
-export function submitUntilRejected(commands: CommandRunner, changes: readonly Command[]): boolean {
-  return changes.every((command) => commands.submit(command).ok);
 }

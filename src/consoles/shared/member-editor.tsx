@@ -1,8 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, ComboBox, Icon, type IconName, ListBox, MessageBox } from '#ui';
+import { Button, ComboBox, FormDialog, Icon, type IconName, ListBox, MessageBox } from '#ui';
 import type { MembershipCommandFactory } from './member-changes.ts';
-import { OkCancelDialog } from './ok-cancel-dialog.tsx';
 import { getRejectionMessage } from './reason-text.ts';
 import type { CommandRunner } from './use-commands.tsx';
 
@@ -101,7 +100,7 @@ function SelectMember(props: SelectMemberProps): ReactNode {
   };
   return (
     <>
-      <OkCancelDialog title={title} onOk={send} onCancel={onClose}>
+      <FormDialog title={title} onOk={send} onCancel={onClose}>
         <ComboBox
           label={t('members.name')}
           options={choices.map((name) => ({ id: name, label: formatName(name) }))}
@@ -109,7 +108,7 @@ function SelectMember(props: SelectMemberProps): ReactNode {
           onChange={setTyped}
           shouldFocus
         />
-      </OkCancelDialog>
+      </FormDialog>
       {problem === '' ? null : (
         <MessageBox kind="warning" title={title} onAnswer={() => setProblem('')}>
           {problem}

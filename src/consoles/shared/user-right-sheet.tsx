@@ -2,15 +2,14 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UserRight, World } from '#domain';
 import { localAdministratorsGroup, sameName } from '#domain/selectors';
-import { CommandSheet } from './command-sheet.tsx';
+import { CommandSheet, type ConsoleDialogProps } from './command-dialogs.tsx';
 import { buildMembershipCommands, type MembershipCommandFactory } from './member-changes.ts';
 import { MemberEditor } from './member-editor.tsx';
 import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from './principals.ts';
 import { warningTexts } from './reason-text.ts';
-import type { CommandRunner } from './use-commands.tsx';
 import { WarningList } from './warning-list.tsx';
 
-export interface UserRightSheetProps {
+export interface UserRightSheetProps extends ConsoleDialogProps {
   readonly world: World;
   readonly right: UserRight;
   readonly tabLabel: string;
@@ -21,8 +20,6 @@ export interface UserRightSheetProps {
   /** An explanation to show below the list. */
   readonly note?: string | undefined;
   readonly commandOf: MembershipCommandFactory;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** The property sheet for editing who has a user right, on a computer (L-48) or in a policy (O-19). */
@@ -55,7 +52,9 @@ export function UserRightSheet(props: UserRightSheetProps): ReactNode {
   );
   return (
     <CommandSheet
-      name={t(`values:userRight.${right}`)}
+      title={t('properties.of', { name: t(`values:userRight.${right}`) })}
+      hasApply
+      validation="onSubmit"
       icon="key"
       changes={changes}
       commands={commands}

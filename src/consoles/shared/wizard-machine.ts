@@ -9,11 +9,6 @@ export interface WizardState<Fields, Page extends string> {
   readonly fields: Fields;
 }
 
-/** A wizard reducer action. Navigating never changes a field. */
-export type WizardReducerAction<Fields, Page extends string> =
-  | { readonly type: 'change'; readonly fields: Partial<Fields> }
-  | { readonly type: 'page'; readonly page: Page };
-
 /** Defines a wizard's pages, validation and final command. */
 export interface WizardSpec<Fields, Page extends string> {
   /** Returns the pages in order. They can depend on earlier selections. */
@@ -24,14 +19,6 @@ export interface WizardSpec<Fields, Page extends string> {
   readonly findErrorPage: (reason: ReasonCode, fields: Fields, params: ReasonParams) => Page | null;
   /** Checks a page for empty required fields before the engine is queried. */
   readonly findMissingInput: (page: Page, fields: Fields) => Reason | null;
-}
-
-export function reduceWizard<Fields, Page extends string>(
-  state: WizardState<Fields, Page>,
-  event: WizardReducerAction<Fields, Page>,
-): WizardState<Fields, Page> {
-  if (event.type === 'page') return { ...state, page: event.page };
-  return { ...state, fields: { ...state.fields, ...event.fields } };
 }
 
 /**

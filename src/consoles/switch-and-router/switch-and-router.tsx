@@ -67,7 +67,7 @@ function PortsPage({ world, nlb, commands }: PageProps): ReactNode {
       <RadioGroup
         label={t('lan.connectedTo')}
         value={into}
-        onChange={(id) => setEdited(id as NlbPlug)}
+        onChange={setEdited}
         options={nlbPlugs.map((id) => ({
           id,
           label: t(`lan.plug.${id}`),

@@ -2,7 +2,8 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Process } from '#domain/selectors';
 import { formatNumber } from '#i18n';
-import { Button, type ListColumn, ListView, type MenuEntry, MessageBox, useCloseWindow } from '#ui';
+import { Button, type ListColumn, ListView, type MenuEntry, useCloseWindow } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { buildEndProcessCommand, getEndProcessDisabledReason, getEndProcessWarning } from './end-process.ts';
 import { formatKilobytes, type TaskManagerTranslator } from './formatters.ts';
@@ -53,24 +54,18 @@ export function ProcessesPage({
         </Button>
       </div>
       {ending === undefined ? null : (
-        <MessageBox
-          kind="warning"
+        <ConfirmationBox
           title={t('processes.warning')}
-          buttons={['yes', 'no']}
-          defaultButton={command === null ? 'yes' : 'no'}
-          onAnswer={(answer) => {
-            setEnding(undefined);
-            if (answer !== 'yes') return;
-            if (command === null) close();
-            else commands.submit(command);
-          }}
+          isConfirmDefault={command === null}
+          onConfirm={() => (command === null ? close() : commands.submit(command))}
+          onClose={() => setEnding(undefined)}
         >
           {command === null
             ? t('processes.endSelf')
             : t(`processes.${getEndProcessWarning(ending)}`, {
                 image: ending.image,
               })}
-        </MessageBox>
+        </ConfirmationBox>
       )}
     </div>
   );

@@ -1,17 +1,14 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComputerObject, World } from '#domain';
+import type { Command, ComputerObject, World } from '#domain';
 import { COMPUTER_OBJECT_QUOTA, countCreatedComputerObjects } from '#domain/selectors';
 import { CheckBox, GroupBox, TextField } from '#ui';
-import { CommandSheet } from '../shared/command-sheet.tsx';
-import { OkCancelDialog } from '../shared/ok-cancel-dialog.tsx';
+import { CommandDialog, CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
+import { useDraft } from '../shared/draft.ts';
 import { formatPrincipal } from '../shared/principals.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 
-interface ComputerDialogProps {
+interface ComputerDialogProps extends ConsoleDialogProps {
   readonly world: World;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 interface PermissionBoxProps {
@@ -40,23 +37,29 @@ function PermissionBox({ world, permission, isAllowed, onChange }: PermissionBox
 /** The New Object - Computer dialog, which prestages the computer object for a network name (O-5, O-6). */
 export function NewComputerDialog({ world, commands, onClose }: ComputerDialogProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
-  const [typed, setTyped] = useState('');
-  const [grantsPermissions, setGranted] = useState(false);
-  const create = () => {
-    const name = typed.trim().toUpperCase();
-    if (commands.submit({ type: 'createComputerObject', name, grantsPermissions }).ok) onClose();
+  const { fields, change, bind } = useDraft({ name: '', grantsPermissions: false });
+  const command: Command = {
+    type: 'createComputerObject',
+    ...fields,
+    name: fields.name.trim().toUpperCase(),
   };
   return (
-    <OkCancelDialog title={t('users.computer.newTitle')} onOk={create} onCancel={onClose}>
+    <CommandDialog
+      title={t('users.computer.newTitle')}
+      validation="onSubmit"
+      commands={commands}
+      changes={[command]}
+      onClose={onClose}
+    >
       <p>{t('users.wizard.createIn', { path: `${world.directory.domain}/Computers` })}</p>
-      <TextField label={t('users.computer.name')} value={typed} onChange={setTyped} shouldFocus />
+      <TextField label={t('users.computer.name')} {...bind('name')} shouldFocus />
       <PermissionBox
         world={world}
         permission="takeOver"
-        isAllowed={grantsPermissions}
-        onChange={setGranted}
+        isAllowed={fields.grantsPermissions}
+        onChange={(grantsPermissions) => change({ grantsPermissions })}
       />
-    </OkCancelDialog>
+    </CommandDialog>
   );
 }
 
@@ -89,7 +92,9 @@ export function ComputerProperties({
   return (
     <CommandSheet
       {...sheet}
-      name={name}
+      title={t('properties.of', { name })}
+      hasApply
+      validation="onSubmit"
       icon="computer"
       changes={isAllowed === saved ? [] : [{ type: 'changeComputerObject', name, action }]}
       tabs={[
@@ -115,7 +120,9 @@ export function ComputersContainerProperties({ world, ...sheet }: ComputerDialog
   return (
     <CommandSheet
       {...sheet}
-      name={t('users.container.computers')}
+      title={t('properties.of', { name: t('users.container.computers') })}
+      hasApply
+      validation="onSubmit"
       icon="folder"
       changes={granted === saved ? [] : [{ type: 'allowObjectCreation', granted }]}
       tabs={[{ id: 'security', label: t('users.computer.security'), content }]}

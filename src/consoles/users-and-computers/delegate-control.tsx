@@ -2,17 +2,15 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExchangeDelegation, ExchangeRole, World } from '#domain';
 import { exchangeRoles } from '#domain/selectors';
-import { Button, ComboBox, Dialog, MessageBox, Select, TextField } from '#ui';
+import { ComboBox, FormDialog, MessageBox, Select, TextField } from '#ui';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { formatPrincipal, listAccountsAndAdminGroups, toStoredPrincipalName } from '../shared/principals.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 
-export interface DelegateExchangeRoleDialogProps {
+export interface DelegateExchangeRoleDialogProps extends ConsoleDialogProps {
   readonly world: World;
-  readonly commands: CommandRunner;
   /** The delegation being edited, or null when adding one. */
   readonly entry: ExchangeDelegation | null;
-  readonly onClose: () => void;
   readonly onChoose: (entry: ExchangeDelegation) => void;
 }
 
@@ -24,7 +22,7 @@ export function DelegateExchangeRoleDialog({
   onClose,
   onChoose,
 }: DelegateExchangeRoleDialogProps): ReactNode {
-  const { t } = useTranslation(['consoles-exchange', 'values', 'ui']);
+  const { t } = useTranslation(['consoles-exchange', 'values']);
   const [typed, setTyped] = useState('');
   const [role, setRole] = useState<ExchangeRole>(entry?.role ?? 'viewOnly');
   const [problem, setProblem] = useState('');
@@ -40,20 +38,7 @@ export function DelegateExchangeRoleDialog({
   const title = t('delegation.control');
   return (
     <>
-      <Dialog
-        title={title}
-        width={27}
-        onClose={onClose}
-        onSubmit={send}
-        buttons={
-          <>
-            <Button type="submit" isDefault>
-              {t('ui:button.ok')}
-            </Button>
-            <Button onPress={onClose}>{t('ui:button.cancel')}</Button>
-          </>
-        }
-      >
+      <FormDialog title={title} width={27} onOk={send} onCancel={onClose}>
         <div className="k-stack">
           {entry === null ? (
             <ComboBox
@@ -72,11 +57,11 @@ export function DelegateExchangeRoleDialog({
           <Select
             label={t('delegation.role')}
             value={role}
-            onChange={(id) => setRole(id as ExchangeRole)}
+            onChange={setRole}
             options={exchangeRoles.map((id) => ({ id, label: t(`values:exchangeRole.${id}`) }))}
           />
         </div>
-      </Dialog>
+      </FormDialog>
       {problem === '' ? null : (
         <MessageBox kind="warning" title={title} onAnswer={() => setProblem('')}>
           {problem}

@@ -3,9 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { ExchangeDelegation, World } from '#domain';
 import { exchangeDelegations } from '#domain/selectors';
 import { Button, Icon, ListBox, Wizard, type WizardPage } from '#ui';
-import { submitUntilRejected } from '../shared/member-changes.ts';
+import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { formatPrincipal } from '../shared/principals.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
+import { submitChanges } from '../shared/submission.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { DelegateExchangeRoleDialog } from './delegate-control.tsx';
 import {
@@ -15,10 +16,8 @@ import {
   withoutDelegation,
 } from './delegation.ts';
 
-export interface ExchangeDelegationWizardProps {
+export interface ExchangeDelegationWizardProps extends ConsoleDialogProps {
   readonly world: World;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /**
@@ -41,7 +40,7 @@ export function ExchangeDelegationWizard({
       account: formatPrincipal(world, account),
       role: t(`values:exchangeRole.${role}`),
     });
-  const pages: readonly WizardPage[] = [
+  const pages: readonly WizardPage<ExchangeDelegationPageId>[] = [
     {
       id: 'welcome',
       kind: 'welcome',
@@ -85,10 +84,8 @@ export function ExchangeDelegationWizard({
       title={t('delegation.title')}
       pages={pages}
       pageId={page}
-      onPageChange={(id) => setPage(id as ExchangeDelegationPageId)}
-      onFinish={() => {
-        if (submitUntilRejected(commands, changes)) onClose();
-      }}
+      onPageChange={setPage}
+      onFinish={() => submitChanges({ commands, changes }) && onClose()}
       onCancel={onClose}
     />
   );

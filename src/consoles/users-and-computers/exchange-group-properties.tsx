@@ -2,21 +2,18 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExchangeGroup, World } from '#domain';
 import { listExchangeGroupMembers } from '#domain/selectors';
-import { CommandSheet } from '../shared/command-sheet.tsx';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { buildMembershipCommands } from '../shared/member-changes.ts';
 import { MemberEditor } from '../shared/member-editor.tsx';
-import type { CommandRunner } from '../shared/use-commands.tsx';
 import {
   createExchangeGroupCommandFactory,
   listExchangeGroupCandidates,
   normalizeExchangeGroupMember,
 } from './memberships.ts';
 
-export interface ExchangeGroupPropertiesProps {
+export interface ExchangeGroupPropertiesProps extends ConsoleDialogProps {
   readonly world: World;
   readonly group: ExchangeGroup;
-  readonly commands: CommandRunner;
-  readonly onClose: () => void;
 }
 
 /** The property sheet that edits the members of an Exchange group (O-30, O-31). */
@@ -46,7 +43,9 @@ export function ExchangeGroupProperties({ world, group, ...sheet }: ExchangeGrou
   return (
     <CommandSheet
       {...sheet}
-      name={group}
+      title={t('properties.of', { name: group })}
+      hasApply
+      validation="onSubmit"
       icon="users"
       changes={buildMembershipCommands(before, members, commandOf)}
       tabs={[{ id: 'members', label: t('users.group.members'), content }]}

@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { Account, World } from '#domain';
 import { listDomainAccounts } from '#domain/selectors';
 import type { MenuEntry, MenuItem } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { AccountProperties } from './account-properties.tsx';
-import { Confirmation } from './confirmation.tsx';
 import { ResetPasswordDialog } from './reset-password.tsx';
 
 /** An action on a user account. Each opens its own dialog. */
@@ -61,11 +61,13 @@ export function useAccountActions(world: World, commands: CommandRunner): Accoun
       account && <AccountProperties account={account} world={world} commands={commands} onClose={close} />,
     delete: () =>
       account && (
-        <Confirmation
-          question={t('users.deleteQuestion', { name: account.displayName || account.name })}
+        <ConfirmationBox
+          title={t('users.title')}
           onConfirm={() => commands.submit({ type: 'deleteUser', name: account.name })}
           onClose={close}
-        />
+        >
+          {t('users.deleteQuestion', { name: account.displayName || account.name })}
+        </ConfirmationBox>
       ),
   };
   return { entriesFor, begin, dialog: open === null ? null : dialogs[open.action]() };

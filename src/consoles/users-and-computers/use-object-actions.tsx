@@ -3,10 +3,10 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { exchangeGroups, findComputerObject } from '#domain/selectors';
 import type { MenuEntry, MenuItem } from '#ui';
+import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { getRejectionMessage } from '../shared/reason-text.ts';
 import type { CommandRunner } from '../shared/use-commands.tsx';
 import { ComputerProperties } from './computer-dialogs.tsx';
-import { Confirmation } from './confirmation.tsx';
 import type { DirectoryObject } from './directory-tree.ts';
 import { ExchangeGroupProperties } from './exchange-group-properties.tsx';
 import { useAccountActions } from './use-account-actions.tsx';
@@ -95,10 +95,12 @@ function ObjectDialog({ action, name, ...dialog }: ObjectDialogProps): ReactNode
     return object && <ComputerProperties {...dialog} object={object} />;
   }
   return (
-    <Confirmation
-      question={t(`users.computer.confirm.${action}`, { name })}
+    <ConfirmationBox
+      title={t('users.title')}
       onConfirm={() => dialog.commands.submit({ type: 'changeComputerObject', name, action })}
       onClose={dialog.onClose}
-    />
+    >
+      {t(`users.computer.confirm.${action}`, { name })}
+    </ConfirmationBox>
   );
 }

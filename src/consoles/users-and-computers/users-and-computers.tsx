@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeBuiltInName } from '#content';
@@ -19,7 +20,7 @@ import { useContainerActions } from './use-container-actions.tsx';
 import { useObjectActions } from './use-object-actions.tsx';
 import '../shared/windows-consoles.css';
 
-type Translate = ReturnType<typeof useTranslation<'consoles-windows'>>['t'];
+type Translate = TFunction<'consoles-windows'>;
 interface ListRow {
   readonly id: string;
   readonly name: string;

@@ -36,7 +36,7 @@ export function WindowsComponentsWizard({ session, node, world }: ConsoleProps):
     setPage('progress');
     return false;
   };
-  const pages: readonly WizardPage[] = [
+  const pages: readonly WizardPage<Page>[] = [
     {
       id: 'select',
       title: t('components.select'),
@@ -76,7 +76,7 @@ export function WindowsComponentsWizard({ session, node, world }: ConsoleProps):
       presentation="window"
       pages={pages}
       pageId={isRunning ? 'progress' : page === 'progress' ? 'completing' : page}
-      onPageChange={(id) => setPage(id as Page)}
+      onPageChange={setPage}
       onFinish={close}
       onCancel={close}
     />

@@ -1,12 +1,12 @@
-import { type ReactNode, useMemo } from 'react';
+import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { findNodeByName } from '#domain/selectors';
 import { PasswordField, RadioGroup, TextField, useCloseWindow, Wizard, type WizardPage } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { warningTexts } from '../shared/reason-text.ts';
 import { findLatestJob } from '../shared/setup-progress.ts';
+import { useCommandWizard } from '../shared/use-command-wizard.tsx';
 import { useCommands } from '../shared/use-commands.tsx';
-import { useWizardMachine } from '../shared/use-wizard-machine.ts';
 import { WarningList } from '../shared/warning-list.tsx';
 import {
   buildInstallWindowsCommand,
@@ -14,7 +14,6 @@ import {
   initialWindowsSetupState,
   listAvailableEditions,
   passwordsMatch,
-  type SetupFields,
   type WindowsSetupPageId,
   windowsSetupPageIds,
 } from './setup-form.ts';
@@ -30,39 +29,82 @@ export function WindowsSetup({ session, node, world }: ConsoleProps): ReactNode 
   const { t } = useTranslation('consoles-windows');
   const commands = useCommands(session);
   const close = useCloseWindow();
-  const spec = useMemo(() => createWindowsSetupSpec(node), [node]);
-  const wizard = useWizardMachine(
-    spec,
+  const wizard = useCommandWizard(
+    createWindowsSetupSpec(node),
     () => initialWindowsSetupState(world, node),
     () => 'network',
-    commands.query,
+    commands,
   );
   const computer = findNodeByName(world, node);
   if (computer === undefined) return null;
   const job = findLatestJob(world, computer, ['installWindows']);
   if (job?.state === 'running') return <WindowsSetupProgress job={job} now={world.now} />;
   const isBare = computer.edition === 'none';
-  const { fields, change } = wizard;
+  const { fields, bind } = wizard.draft;
   const command = buildInstallWindowsCommand(node, fields);
   const content: Readonly<Record<WindowsSetupPageId, ReactNode>> = {
     cd: (
-      <CdPage
-        fields={fields}
-        change={change}
-        cds={listAvailableEditions(world)}
-        wasInterrupted={job?.state === 'failed'}
-      />
+      <div className="k-stack">
+        {job?.state === 'failed' ? <WarningList texts={[t('windowsSetup.interrupted')]} /> : null}
+        <p>{t('windowsSetup.cdText')}</p>
+        <RadioGroup
+          label={t('windowsSetup.cdLabel')}
+          {...bind('edition')}
+          options={listAvailableEditions(world).map((id) => ({
+            id,
+            label: t(`system.edition.${id}`),
+            description: t(`windowsSetup.about.${id}`),
+          }))}
+        />
+      </div>
     ),
-    identity: <IdentityPage fields={fields} change={change} />,
-    network: <NetworkPage fields={fields} change={change} />,
-    summary: <SummaryPage fields={fields} warnings={warningTexts(commands.query(command))} />,
+    identity: (
+      <div className="k-stack">
+        <p>{t('windowsSetup.identityText')}</p>
+        <TextField label={t('windowsSetup.name')} {...bind('name')} maxLength={15} />
+        <PasswordField label={t('windowsSetup.password')} {...bind('password')} />
+        <PasswordField
+          label={t('windowsSetup.confirmation')}
+          {...bind('confirmation')}
+          error={passwordsMatch(fields) ? undefined : t('windowsSetup.passwordsDiffer')}
+        />
+      </div>
+    ),
+    // Joining a domain requires IP addresses, which are configured later in Network Connections.
+    network: (
+      <div className="k-stack">
+        <p>{t('windowsSetup.networkText')}</p>
+        <RadioGroup
+          label={t('windowsSetup.memberOf')}
+          value="workgroup"
+          onChange={() => {}}
+          options={[
+            { id: 'workgroup', label: t('windowsSetup.inWorkgroup') },
+            { id: 'domain', label: t('windowsSetup.inDomain'), isDisabled: true },
+          ]}
+        />
+        <TextField label={t('windowsSetup.workgroup')} {...bind('workgroup')} maxLength={15} />
+        <p className="k-note">{t('windowsSetup.domainLater')}</p>
+      </div>
+    ),
+    summary: (
+      <div className="k-stack">
+        <ul className="k-summary">
+          <li>{t(`system.edition.${fields.edition}`)}</li>
+          <li>{t('windowsSetup.summaryName', { name: fields.name.trim() })}</li>
+          <li>{t('windowsSetup.summaryWorkgroup', { workgroup: fields.workgroup.trim() })}</li>
+          <li>{t('windowsSetup.summaryDrive')}</li>
+        </ul>
+        <WarningList texts={warningTexts(commands.query(command))} />
+      </div>
+    ),
   };
   const gate = (id: WindowsSetupPageId) =>
     id === 'identity' && !passwordsMatch(fields)
       ? { canNext: false, nextDisabledReason: t('windowsSetup.passwordsDiffer') }
       : wizard.gate(id);
   const pages = windowsSetupPageIds.map(
-    (id): WizardPage => ({
+    (id): WizardPage<WindowsSetupPageId> => ({
       id,
       title: t(`windowsSetup.${id}`),
       subtitle: t(`windowsSetup.${id}Sub`),
@@ -79,108 +121,11 @@ export function WindowsSetup({ session, node, world }: ConsoleProps): ReactNode 
         presentation="window"
         pages={pages}
         pageId={wizard.page}
-        onPageChange={(page) => wizard.goTo(page as WindowsSetupPageId)}
+        onPageChange={wizard.goTo}
         finishLabel={t('windowsSetup.install')}
-        onFinish={() => commands.submit(command)}
+        onFinish={wizard.submit}
         onCancel={isBare ? () => {} : close}
       />
-    </div>
-  );
-}
-
-interface PageProps {
-  readonly fields: SetupFields;
-  readonly change: (fields: Partial<SetupFields>) => void;
-}
-
-function CdPage(
-  props: PageProps & { readonly cds: readonly SetupFields['edition'][]; readonly wasInterrupted: boolean },
-): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <div className="k-stack">
-      {props.wasInterrupted ? <WarningList texts={[t('windowsSetup.interrupted')]} /> : null}
-      <p>{t('windowsSetup.cdText')}</p>
-      <RadioGroup
-        label={t('windowsSetup.cdLabel')}
-        value={props.fields.edition}
-        onChange={(id) => props.change({ edition: id as SetupFields['edition'] })}
-        options={props.cds.map((id) => ({
-          id,
-          label: t(`system.edition.${id}`),
-          description: t(`windowsSetup.about.${id}`),
-        }))}
-      />
-    </div>
-  );
-}
-
-function IdentityPage({ fields, change }: PageProps): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <div className="k-stack">
-      <p>{t('windowsSetup.identityText')}</p>
-      <TextField
-        label={t('windowsSetup.name')}
-        value={fields.name}
-        onChange={(name) => change({ name })}
-        maxLength={15}
-      />
-      <PasswordField
-        label={t('windowsSetup.password')}
-        value={fields.password}
-        onChange={(password) => change({ password })}
-      />
-      <PasswordField
-        label={t('windowsSetup.confirmation')}
-        value={fields.confirmation}
-        onChange={(confirmation) => change({ confirmation })}
-        error={passwordsMatch(fields) ? undefined : t('windowsSetup.passwordsDiffer')}
-      />
-    </div>
-  );
-}
-
-/**
- * The networking page, which asks only for a workgroup name. Joining a domain requires IP addresses, which
- * are configured later in Network Connections.
- */
-function NetworkPage({ fields, change }: PageProps): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <div className="k-stack">
-      <p>{t('windowsSetup.networkText')}</p>
-      <RadioGroup
-        label={t('windowsSetup.memberOf')}
-        value="workgroup"
-        onChange={() => {}}
-        options={[
-          { id: 'workgroup', label: t('windowsSetup.inWorkgroup') },
-          { id: 'domain', label: t('windowsSetup.inDomain'), isDisabled: true },
-        ]}
-      />
-      <TextField
-        label={t('windowsSetup.workgroup')}
-        value={fields.workgroup}
-        onChange={(workgroup) => change({ workgroup })}
-        maxLength={15}
-      />
-      <p className="k-note">{t('windowsSetup.domainLater')}</p>
-    </div>
-  );
-}
-
-function SummaryPage({ fields, warnings }: { fields: SetupFields; warnings: readonly string[] }): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <div className="k-stack">
-      <ul className="k-summary">
-        <li>{t(`system.edition.${fields.edition}`)}</li>
-        <li>{t('windowsSetup.summaryName', { name: fields.name.trim() })}</li>
-        <li>{t('windowsSetup.summaryWorkgroup', { workgroup: fields.workgroup.trim() })}</li>
-        <li>{t('windowsSetup.summaryDrive')}</li>
-      </ul>
-      <WarningList texts={warnings} />
     </div>
   );
 }

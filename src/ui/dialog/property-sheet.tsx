@@ -8,24 +8,25 @@ export interface PropertySheetProps {
   readonly title: string;
   readonly icon?: ReactNode;
   readonly tabs: readonly PropertyTab[];
-  readonly selectedTab?: string;
-  readonly onSelectTab?: (id: string) => void;
+  /** The ID of the tab that is selected when the sheet opens. The default is the first tab. */
+  readonly initialTab?: string | undefined;
   readonly onOk: () => void;
   readonly onCancel: () => void;
   /** If omitted, the Apply button is hidden. */
-  readonly onApply?: () => void;
+  readonly onApply?: (() => void) | undefined;
   readonly canApply?: boolean;
+  /** Whether OK and Apply are enabled. By default, they are enabled unless there is a `blockedReason`. */
   readonly canOk?: boolean;
   /** Why OK and Apply are disabled. */
   readonly blockedReason?: string | undefined;
   /** Width in rem. */
-  readonly width?: number;
+  readonly width?: number | undefined;
 }
 
 /** A tabbed dialog with OK, Cancel and Apply buttons. The caller manages all field values. */
 export function PropertySheet(props: PropertySheetProps): ReactNode {
   const t = useTranslator();
-  const canOk = props.canOk !== false;
+  const canOk = props.canOk ?? !props.blockedReason;
   return (
     <Dialog
       title={props.title}
@@ -52,13 +53,7 @@ export function PropertySheet(props: PropertySheetProps): ReactNode {
         </>
       }
     >
-      <TabPages
-        label={props.title}
-        tabs={props.tabs}
-        areStacked
-        {...(props.selectedTab === undefined ? {} : { selectedTab: props.selectedTab })}
-        {...(props.onSelectTab ? { onSelectTab: props.onSelectTab } : {})}
-      />
+      <TabPages label={props.title} tabs={props.tabs} areStacked initialTab={props.initialTab} />
     </Dialog>
   );
 }

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 
 /** A wizard page. The caller stores its field values, so they are preserved when the user goes back. */
-export interface WizardPage {
-  readonly id: string;
+export interface WizardPage<Id extends string = string> {
+  readonly id: Id;
   /** `welcome` and `finish` pages have an illustration on the left. `interior` pages have a header. */
   readonly kind?: 'welcome' | 'interior' | 'finish';
   readonly title: string;
@@ -22,11 +22,11 @@ export interface WizardPage {
 }
 
 /** Returns the page that Back or Next leads to, or null if there is none. */
-export function findAdjacentPage(
-  pages: readonly WizardPage[],
+export function findAdjacentPage<Id extends string>(
+  pages: readonly WizardPage<Id>[],
   currentId: string,
   step: 1 | -1,
-): WizardPage | null {
+): WizardPage<Id> | null {
   let index = pages.findIndex((page) => page.id === currentId);
   if (index < 0) return null;
   for (index += step; index >= 0 && index < pages.length; index += step) {

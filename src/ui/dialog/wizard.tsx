@@ -7,13 +7,13 @@ import { WizardHeaderArt, WizardWatermark } from './wizard-art.tsx';
 import { findAdjacentPage, type WizardPage } from './wizard-model.ts';
 import { WizardValidationScope } from './wizard-validation-scope.tsx';
 
-export interface WizardProps {
+export interface WizardProps<Id extends string = string> {
   readonly title: string;
   readonly icon?: ReactNode;
-  readonly pages: readonly WizardPage[];
+  readonly pages: readonly WizardPage<Id>[];
   /** The controlled current page. If omitted, the wizard starts on the first page. */
-  readonly pageId?: string;
-  readonly onPageChange?: (pageId: string) => void;
+  readonly pageId?: Id;
+  readonly onPageChange?: (pageId: Id) => void;
   readonly onFinish: () => void;
   readonly onCancel: () => void;
   /** A custom label for the Finish button. */
@@ -23,7 +23,7 @@ export interface WizardProps {
 }
 
 /** A classic Windows wizard. Enter activates Next or Finish. If it is shown as a dialog, Escape cancels. */
-export function Wizard(props: WizardProps): ReactNode {
+export function Wizard<Id extends string>(props: WizardProps<Id>): ReactNode {
   const wizard = useWizard(props);
   if (props.presentation !== 'window') {
     return (
@@ -72,7 +72,7 @@ interface WizardControl {
   readonly cancel: (() => void) | undefined;
 }
 
-function useWizard(props: WizardProps): WizardControl {
+function useWizard<Id extends string>(props: WizardProps<Id>): WizardControl {
   const first = props.pages[0];
   if (first === undefined) throw new Error('A wizard needs at least one page.');
   const [ownId, setOwnId] = useState(first.id);
@@ -82,7 +82,7 @@ function useWizard(props: WizardProps): WizardControl {
   const following = findAdjacentPage(props.pages, page.id, 1);
   const previous = findAdjacentPage(props.pages, page.id, -1);
   const canNext = page.canNext !== false;
-  const goTo = (id: string) => {
+  const goTo = (id: Id) => {
     setOwnId(id);
     setTriedId(null);
     props.onPageChange?.(id);

@@ -3,21 +3,21 @@ import { RadioGroup as AriaRadioGroup, Radio } from 'react-aria-components';
 import { FieldLabel } from './field-label.tsx';
 import { FieldMessages } from './field-messages.tsx';
 import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
-import type { Option } from './options.tsx';
+import { type Option, selectOption } from './options.tsx';
 
-export interface RadioGroupProps extends FieldProps {
-  readonly options: readonly Option[];
-  readonly value: string | null;
-  readonly onChange: (id: string) => void;
+export interface RadioGroupProps<Id extends string = string> extends FieldProps {
+  readonly options: readonly Option<Id>[];
+  readonly value: Id | null;
+  readonly onChange: (id: Id) => void;
 }
 
-export function RadioGroup(props: RadioGroupProps): ReactNode {
+export function RadioGroup<Id extends string>(props: RadioGroupProps<Id>): ReactNode {
   return (
     <AriaRadioGroup
       {...toAriaFieldProps(props)}
       className={getFieldClassName(props, 'radio-group')}
       value={props.value}
-      onChange={props.onChange}
+      onChange={selectOption(props.options, props.onChange)}
     >
       <FieldLabel text={props.label} />
       {props.options.map((option) => (

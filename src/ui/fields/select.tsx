@@ -1,28 +1,28 @@
 import type { ReactNode } from 'react';
-import { Select as AriaSelect, Button, type Key, ListBox, SelectValue } from 'react-aria-components';
+import { Select as AriaSelect, Button, ListBox, SelectValue } from 'react-aria-components';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
 import { useTranslator } from '../use-text.ts';
 import { FieldLabel } from './field-label.tsx';
 import { FieldMessages } from './field-messages.tsx';
 import { type FieldProps, getFieldClassName, toAriaFieldProps } from './field-props.ts';
-import { ListBoxOption, type Option } from './options.tsx';
+import { ListBoxOption, type Option, selectOption } from './options.tsx';
 
-export interface SelectProps extends FieldProps {
-  readonly options: readonly Option[];
-  readonly value: string | null;
-  readonly onChange: (id: string) => void;
+export interface SelectProps<Id extends string = string> extends FieldProps {
+  readonly options: readonly Option<Id>[];
+  readonly value: Id | null;
+  readonly onChange: (id: Id) => void;
   readonly placeholder?: string;
 }
 
 /** A single-selection drop-down list. */
-export function Select(props: SelectProps): ReactNode {
+export function Select<Id extends string>(props: SelectProps<Id>): ReactNode {
   const t = useTranslator();
   return (
     <AriaSelect
       {...toAriaFieldProps(props)}
       className={getFieldClassName(props, 'select')}
       value={props.value}
-      onChange={(key: Key | null) => key !== null && props.onChange(String(key))}
+      onChange={selectOption(props.options, props.onChange)}
       placeholder={props.placeholder ?? t('ui:select.placeholder')}
       autoFocus={props.shouldFocus ?? false}
     >

@@ -12,6 +12,8 @@ export interface TabPagesProps {
   /** The accessible name of the tab list. */
   readonly label: string;
   readonly tabs: readonly PropertyTab[];
+  /** The ID of the tab that is selected first, if `selectedTab` is omitted. */
+  readonly initialTab?: string | undefined;
   readonly selectedTab?: string;
   readonly onSelectTab?: (id: string) => void;
   /** Sizes every page to match the largest, so that the layout does not shift when the user switches tabs. */
@@ -22,6 +24,7 @@ export interface TabPagesProps {
 export function TabPages({
   label,
   tabs,
+  initialTab,
   selectedTab,
   onSelectTab,
   areStacked = false,
@@ -34,6 +37,7 @@ export function TabPages({
   return (
     <Tabs
       className="c-tabs"
+      {...(initialTab === undefined ? {} : { defaultSelectedKey: initialTab })}
       {...(selectedTab === undefined ? {} : { selectedKey: selectedTab })}
       {...(onSelectTab ? { onSelectionChange: (key: Key) => onSelectTab(String(key)) } : {})}
     >

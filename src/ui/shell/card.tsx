@@ -3,7 +3,7 @@ import type { StatusTone } from './tone.tsx';
 import { ToneIcon } from './tone.tsx';
 
 export interface CardProps {
-  readonly title?: string;
+  readonly title?: ReactNode;
   /** Defaults to 3. */
   readonly headingLevel?: 2 | 3 | 4;
   readonly tone?: StatusTone;

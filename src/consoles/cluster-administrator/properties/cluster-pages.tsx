@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findResourceByName, isSignatureRecognized, quorumOwner } from '#domain/selectors';
 import { Button, ListBox, NumberField, Select } from '#ui';
+import type { Draft } from '../../shared/draft.ts';
 import { getRejectionMessage } from '../../shared/reason-text.ts';
 import type { CommandRunner } from '../../shared/use-commands.tsx';
 import {
@@ -13,27 +14,25 @@ import {
 } from '../model/cluster-draft.ts';
 import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 
-export interface ClusterSheetPageProps {
+export interface ClusterSheetPageProps extends Draft<ClusterDraft> {
   readonly world: World;
   readonly commands: CommandRunner;
-  readonly draft: ClusterDraft;
-  readonly change: (part: Partial<ClusterDraft>) => void;
 }
 
 /** The Quorum tab: the quorum resource, the log location and the size at which the log resets. */
-export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageProps): ReactNode {
+export function QuorumPage({ world, commands, fields, change }: ClusterSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const chosen = findResourceByName(world, draft.quorum);
+  const chosen = findResourceByName(world, fields.quorum);
   const disk =
     chosen?.parameters.disk === undefined || !isSignatureRecognized(world, chosen.parameters)
       ? undefined
       : world.entities.disk[chosen.parameters.disk];
   const owner = quorumOwner(world);
   const problem =
-    draft.quorum === ''
+    fields.quorum === ''
       ? ''
       : getRejectionMessage(
-          commands.query({ type: 'setQuorum', resource: draft.quorum, maxLogSizeKb: draft.maxLogSizeKb }),
+          commands.query({ type: 'setQuorum', resource: fields.quorum, maxLogSizeKb: fields.maxLogSizeKb }),
         );
   return (
     <>
@@ -43,7 +42,7 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
           id: name,
           label: name,
         }))}
-        value={draft.quorum === '' ? null : draft.quorum}
+        value={fields.quorum === '' ? null : fields.quorum}
         onChange={(quorum) => change({ quorum })}
         error={problem === '' ? undefined : problem}
       />
@@ -56,7 +55,7 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
       />
       <NumberField
         label={t('field.resetLog')}
-        value={draft.maxLogSizeKb}
+        value={fields.maxLogSizeKb}
         onChange={(maxLogSizeKb) => change({ maxLogSizeKb: Number.isNaN(maxLogSizeKb) ? 1 : maxLogSizeKb })}
         min={1}
         max={999_999}
@@ -67,10 +66,10 @@ export function QuorumPage({ world, commands, draft, change }: ClusterSheetPageP
 }
 
 /** The Network Priority tab, which orders the networks used for internal cluster traffic (W-38). */
-export function NetworkPriorityPage({ world, draft, change }: ClusterSheetPageProps): ReactNode {
+export function NetworkPriorityPage({ world, fields, change }: ClusterSheetPageProps): ReactNode {
   const { t } = useTranslation(['consoles-cluadmin', 'ui']);
   const [selected, setSelected] = useState<string | null>(null);
-  const listed = listInternalNetworkNames(world, draft);
+  const listed = listInternalNetworkNames(world, fields);
   const at = selected === null ? -1 : listed.indexOf(selected);
   const button = (step: -1 | 1) => {
     const isDisabled = at < 0 || listed[at + step] === undefined;
@@ -81,7 +80,7 @@ export function NetworkPriorityPage({ world, draft, change }: ClusterSheetPagePr
         reason={at < 0 ? t('properties.selectNetwork') : undefined}
         onPress={() =>
           selected !== null &&
-          change({ networks: shiftNetworkPriority(draft.networks, listed, selected, step) })
+          change({ networks: shiftNetworkPriority(fields.networks, listed, selected, step) })
         }
       >
         {t(step < 0 ? 'ui:dual.moveUp' : 'ui:dual.moveDown')}

@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Cluster } from '#domain';
-import { Icon, PropertySheet, TextField } from '#ui';
+import { TextField } from '#ui';
+import { CommandSheet } from '../../shared/command-dialogs.tsx';
+import { useDraft } from '../../shared/draft.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { type ClusterDraft, clusterDraftToCommands, createClusterDraft } from '../model/cluster-draft.ts';
 import { NetworkPriorityPage, QuorumPage } from './cluster-pages.tsx';
 import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
-import { usePropertySheet } from './use-property-sheet.ts';
 
 /** The cluster's property sheet, with General, Quorum, Network Priority and Security tabs (U-30). */
 export function ServerClusterSheet(props: ClusterDialogProps): ReactNode {
@@ -25,18 +26,17 @@ function OpenSheet({
   initial,
 }: ClusterDialogProps & { cluster: Cluster; initial: ClusterDraft }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = usePropertySheet(
-    () => initial,
-    (current) => clusterDraftToCommands(world, current),
-    commands,
-    onClose,
-  );
-  const page = { world, commands, draft, change };
+  const draft = useDraft(initial);
+  const page = { world, commands, ...draft };
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties.title', { name: cluster.name })}
-      icon={<Icon name="cluster" />}
-      {...frame}
+      icon="cluster"
+      hasApply
+      showsWarnings
+      commands={commands}
+      changes={clusterDraftToCommands(world, draft.fields)}
+      onClose={onClose}
       tabs={[
         {
           id: 'general',
@@ -45,8 +45,7 @@ function OpenSheet({
             <>
               <TextField
                 label={t('field.clusterName')}
-                value={draft.name}
-                onChange={(name) => change({ name })}
+                {...draft.bind('name')}
                 description={t('properties.renameHint')}
               />
               <ReadOnlyPropertyList lines={[[t('field.domain'), cluster.domain]]} />

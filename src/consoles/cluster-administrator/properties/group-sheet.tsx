@@ -1,13 +1,14 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { FailbackPolicy, Group, World } from '#domain';
-import { CheckBox, Icon, NumberField, PropertySheet, RadioGroup, TextField } from '#ui';
+import type { FailbackPolicy, Group } from '#domain';
+import { CheckBox, NumberField, RadioGroup, TextField } from '#ui';
+import { CommandSheet } from '../../shared/command-dialogs.tsx';
+import { type Draft, useDraft } from '../../shared/draft.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { createGroupDraft, type GroupDraft, groupDraftToCommands } from '../model/group-draft.ts';
 import { groupDisplayState } from '../model/states.ts';
 import { OwnersField } from './owners-field.tsx';
 import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
-import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A group's property sheet, with General, Failover and Failback tabs (U-31). */
 export function GroupSheet({
@@ -17,50 +18,13 @@ export function GroupSheet({
   onClose,
 }: ClusterDialogProps & { group: Group }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = usePropertySheet(
-    () => createGroupDraft(world, group),
-    (current) => groupDraftToCommands(world, group, current),
-    commands,
-    onClose,
-  );
-  const page = { world, group, draft, change };
-  return (
-    <PropertySheet
-      title={t('properties.title', { name: group.name })}
-      icon={<Icon name="group" />}
-      {...frame}
-      tabs={[
-        { id: 'general', label: t('tab.general'), content: <GeneralPage {...page} /> },
-        { id: 'failover', label: t('tab.failover'), content: <FailoverPage {...page} /> },
-        { id: 'failback', label: t('tab.failback'), content: <FailbackPage {...page} /> },
-      ]}
-    />
-  );
-}
-
-interface PageProps {
-  readonly world: World;
-  readonly group: Group;
-  readonly draft: GroupDraft;
-  readonly change: (part: Partial<GroupDraft>) => void;
-}
-
-function GeneralPage({ world, group, draft, change }: PageProps): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
+  const draft = useDraft(() => createGroupDraft(world, group));
+  const { fields, bind } = draft;
+  const general = (
     <>
-      <TextField label={t('field.name')} value={draft.name} onChange={(name) => change({ name })} />
-      <TextField
-        label={t('field.description')}
-        value={draft.description}
-        onChange={(description) => change({ description })}
-      />
-      <OwnersField
-        kind="preferred"
-        world={world}
-        owners={draft.preferredOwners}
-        onChange={(preferredOwners) => change({ preferredOwners })}
-      />
+      <TextField label={t('field.name')} {...bind('name')} />
+      <TextField label={t('field.description')} {...bind('description')} />
+      <OwnersField kind="preferred" world={world} {...bind('preferredOwners')} />
       <ReadOnlyPropertyList
         lines={[
           [t('field.state'), t(`state.${groupDisplayState(world, group).key}`)],
@@ -69,33 +33,33 @@ function GeneralPage({ world, group, draft, change }: PageProps): ReactNode {
       />
     </>
   );
-}
-
-/** Props for the Failover and Failback tabs, which the Cluster Application wizard also uses. */
-interface PolicyPageProps {
-  readonly draft: Pick<
-    GroupDraft,
-    'preferredOwners' | 'failoverThreshold' | 'failoverPeriodHours' | 'failback'
-  >;
-  readonly change: (part: Partial<GroupDraft>) => void;
+  return (
+    <CommandSheet
+      title={t('properties.title', { name: group.name })}
+      icon="group"
+      hasApply
+      showsWarnings
+      commands={commands}
+      changes={groupDraftToCommands(world, group, fields)}
+      onClose={onClose}
+      tabs={[
+        { id: 'general', label: t('tab.general'), content: general },
+        { id: 'failover', label: t('tab.failover'), content: <FailoverPage {...draft} /> },
+        { id: 'failback', label: t('tab.failback'), content: <FailbackPage {...draft} /> },
+      ]}
+    />
+  );
 }
 
 /** The Failover tab, which sets the failover threshold and period (P-1, P-2). */
-export function FailoverPage({ draft, change }: PolicyPageProps): ReactNode {
+export function FailoverPage({ bind }: Draft<GroupDraft>): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
-      <NumberField
-        label={t('field.threshold')}
-        value={draft.failoverThreshold}
-        onChange={(failoverThreshold) => change({ failoverThreshold })}
-        min={0}
-        max={9999}
-      />
+      <NumberField label={t('field.threshold')} {...bind('failoverThreshold')} min={0} max={9999} />
       <NumberField
         label={t('field.period')}
-        value={draft.failoverPeriodHours}
-        onChange={(failoverPeriodHours) => change({ failoverPeriodHours })}
+        {...bind('failoverPeriodHours')}
         min={0}
         max={1193}
         unit={t('unit.hours')}
@@ -106,9 +70,9 @@ export function FailoverPage({ draft, change }: PolicyPageProps): ReactNode {
 }
 
 /** The Failback tab, which sets whether failback is allowed and during which hours (P-3, P-4). */
-export function FailbackPage({ draft, change }: PolicyPageProps): ReactNode {
+export function FailbackPage({ fields, change }: Draft<GroupDraft>): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { failback } = draft;
+  const { failback } = fields;
   const hours = failback.kind === 'window' ? failback : { from: 22, to: 4 };
   const set = (next: FailbackPolicy) => change({ failback: next });
   return (
@@ -155,7 +119,7 @@ export function FailbackPage({ draft, change }: PolicyPageProps): ReactNode {
           ) : (
             <p>{t('properties.failbackImmediately')}</p>
           )}
-          {draft.preferredOwners.length === 0 ? <p>{t('properties.failbackNeedsPreferred')}</p> : null}
+          {fields.preferredOwners.length === 0 ? <p>{t('properties.failbackNeedsPreferred')}</p> : null}
         </div>
       )}
     </>

@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClusterNetwork, NetworkRole } from '#domain';
-import { CheckBox, Icon, PropertySheet, RadioGroup, TextField } from '#ui';
+import { CheckBox, RadioGroup, TextField } from '#ui';
+import { CommandSheet } from '../../shared/command-dialogs.tsx';
+import { useDraft } from '../../shared/draft.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { createNetworkDraft, networkDraftToCommands } from '../model/network-draft.ts';
 import { networkDisplayState } from '../model/states.ts';
 import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
-import { usePropertySheet } from './use-property-sheet.ts';
 
 const enabledRoles: readonly NetworkRole[] = ['client', 'internal', 'all'];
 
@@ -18,21 +19,12 @@ export function NetworkSheet({
   onClose,
 }: ClusterDialogProps & { network: ClusterNetwork }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = usePropertySheet(
-    () => createNetworkDraft(network),
-    (current) => networkDraftToCommands(network, current),
-    commands,
-    onClose,
-  );
-  const isUsed = draft.role !== 'disabled';
+  const { fields, change, bind } = useDraft(() => createNetworkDraft(network));
+  const isUsed = fields.role !== 'disabled';
   const general = (
     <>
-      <TextField label={t('field.name')} value={draft.name} onChange={(name) => change({ name })} />
-      <TextField
-        label={t('field.description')}
-        value={draft.description}
-        onChange={(description) => change({ description })}
-      />
+      <TextField label={t('field.name')} {...bind('name')} />
+      <TextField label={t('field.description')} {...bind('description')} />
       <CheckBox isChecked={isUsed} onChange={(used) => change({ role: used ? 'all' : 'disabled' })}>
         {t('properties.enableNetwork')}
       </CheckBox>
@@ -40,8 +32,8 @@ export function NetworkSheet({
         <RadioGroup
           label={t('properties.networkRole')}
           isDisabled={!isUsed}
-          value={isUsed ? draft.role : null}
-          onChange={(id) => change({ role: enabledRoles.find((role) => role === id) ?? draft.role })}
+          value={isUsed ? fields.role : null}
+          onChange={(role) => change({ role })}
           options={enabledRoles.map((id) => ({ id, label: t(`role.${id}`) }))}
         />
       </div>
@@ -55,10 +47,14 @@ export function NetworkSheet({
     </>
   );
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties.title', { name: network.name })}
-      icon={<Icon name="network" />}
-      {...frame}
+      icon="network"
+      hasApply
+      showsWarnings
+      commands={commands}
+      changes={networkDraftToCommands(network, fields)}
+      onClose={onClose}
       tabs={[{ id: 'general', label: t('tab.general'), content: general }]}
     />
   );

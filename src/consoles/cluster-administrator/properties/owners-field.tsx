@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { listClusterNodes } from '#domain/selectors';
-import { Button, Dialog, DualListBox, TextField } from '#ui';
+import { Button, DualListBox, FormDialog, TextField } from '#ui';
 
 export interface OwnersFieldProps {
   /**
@@ -12,14 +12,15 @@ export interface OwnersFieldProps {
   readonly kind: 'preferred' | 'possible';
   readonly world: World;
   /** Node names. */
-  readonly owners: readonly string[];
+  readonly value: readonly string[];
   readonly onChange: (owners: readonly string[]) => void;
 }
 
 /** Shows the owner nodes and a Modify button for changing them. */
-export function OwnersField({ kind, world, owners, onChange }: OwnersFieldProps): ReactNode {
+export function OwnersField({ kind, world, value: owners, onChange }: OwnersFieldProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const [isModifying, setModifying] = useState(false);
+  // The selection in the Modify dialog, or null if the dialog is closed.
+  const [chosen, setChosen] = useState<readonly string[] | null>(null);
   return (
     <>
       <div className="wizard-row">
@@ -29,57 +30,28 @@ export function OwnersField({ kind, world, owners, onChange }: OwnersFieldProps)
           placeholder={kind === 'preferred' ? t('properties.noPreferred') : ''}
           isReadOnly
         />
-        <Button onPress={() => setModifying(true)}>{t('button.modify')}</Button>
+        <Button onPress={() => setChosen(owners)}>{t('button.modify')}</Button>
       </div>
-      {isModifying ? (
-        <OwnersDialog
-          kind={kind}
-          world={world}
-          owners={owners}
-          onChange={(chosen) => {
+      {chosen === null ? null : (
+        <FormDialog
+          title={t(kind === 'preferred' ? 'properties.modifyPreferred' : 'properties.modifyPossible')}
+          width={32}
+          onOk={() => {
             onChange(chosen);
-            setModifying(false);
+            setChosen(null);
           }}
-          onClose={() => setModifying(false)}
-        />
-      ) : null}
+          onCancel={() => setChosen(null)}
+        >
+          <DualListBox
+            availableLabel={t('field.availableNodes')}
+            chosenLabel={t(`field.${kind}Owners`)}
+            options={listClusterNodes(world).map((node) => ({ id: node.name, label: node.name }))}
+            chosenIds={chosen}
+            onChange={setChosen}
+            isOrdered={kind === 'preferred'}
+          />
+        </FormDialog>
+      )}
     </>
-  );
-}
-
-/** The Modify Preferred Owners or Modify Possible Owners dialog. */
-function OwnersDialog({
-  kind,
-  world,
-  owners,
-  onChange,
-  onClose,
-}: OwnersFieldProps & { onClose: () => void }): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  const [chosen, setChosen] = useState(owners);
-  return (
-    <Dialog
-      title={t(kind === 'preferred' ? 'properties.modifyPreferred' : 'properties.modifyPossible')}
-      width={32}
-      onClose={onClose}
-      onSubmit={() => onChange(chosen)}
-      buttons={
-        <>
-          <Button type="submit" isDefault>
-            {t('button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('button.cancel')}</Button>
-        </>
-      }
-    >
-      <DualListBox
-        availableLabel={t('field.availableNodes')}
-        chosenLabel={t(`field.${kind}Owners`)}
-        options={listClusterNodes(world).map((node) => ({ id: node.name, label: node.name }))}
-        chosenIds={chosen}
-        onChange={setChosen}
-        isOrdered={kind === 'preferred'}
-      />
-    </Dialog>
   );
 }

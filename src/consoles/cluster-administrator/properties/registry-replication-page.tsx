@@ -1,17 +1,17 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, Dialog, ListBox, TextField } from '#ui';
+import { Button, FormDialog, ListBox, TextField } from '#ui';
 import { upsertRegistryKey } from '../model/resource-draft.ts';
 
 export interface RegistryReplicationPageProps {
-  readonly keys: readonly string[];
+  readonly value: readonly string[];
   readonly onChange: (keys: readonly string[]) => void;
 }
 
 /**
  * Edits the registry keys that are replicated with a Generic Application or Generic Service resource (R-59).
  */
-export function RegistryReplicationPage({ keys, onChange }: RegistryReplicationPageProps): ReactNode {
+export function RegistryReplicationPage({ value: keys, onChange }: RegistryReplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const [selected, setSelected] = useState<string | null>(null);
   /** The key being edited. Empty when adding a key, and null when the dialog is closed. */
@@ -61,19 +61,11 @@ function RootKeyDialog(props: {
   const { t } = useTranslation('consoles-cluadmin');
   const [key, setKey] = useState(props.before);
   return (
-    <Dialog
+    <FormDialog
       title={t('properties.rootKey')}
       width={28}
-      onClose={props.onClose}
-      onSubmit={() => props.onOk(key.trim())}
-      buttons={
-        <>
-          <Button type="submit" isDefault>
-            {t('button.ok')}
-          </Button>
-          <Button onPress={props.onClose}>{t('button.cancel')}</Button>
-        </>
-      }
+      onOk={() => props.onOk(key.trim())}
+      onCancel={props.onClose}
     >
       <TextField
         label={t('field.rootKey')}
@@ -82,6 +74,6 @@ function RootKeyDialog(props: {
         description={t('properties.rootKeyHint')}
         shouldFocus
       />
-    </Dialog>
+    </FormDialog>
   );
 }

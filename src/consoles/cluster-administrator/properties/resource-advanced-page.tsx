@@ -7,10 +7,10 @@ import type { ResourceSheetPageProps } from './resource-pages.tsx';
 /**
  * The Advanced tab: restart policy (R-39 to R-41), poll intervals (R-31 to R-33) and pending timeout (R-43).
  */
-export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
+export function AdvancedPage({ world, resource, fields, change, bind }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const typeIntervals = getTypePollIntervals(world, resource.resourceType);
-  const restarts = draft.restartAction !== 'doNotRestart';
+  const restarts = fields.restartAction !== 'doNotRestart';
   return (
     <>
       <RadioGroup
@@ -24,7 +24,7 @@ export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPa
       />
       <div className="properties-indent">
         <CheckBox
-          isChecked={draft.restartAction === 'restartAffectGroup'}
+          isChecked={fields.restartAction === 'restartAffectGroup'}
           isDisabled={!restarts}
           onChange={(affects) => change({ restartAction: affects ? 'restartAffectGroup' : 'restart' })}
         >
@@ -33,16 +33,14 @@ export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPa
         <div className="wizard-row">
           <NumberField
             label={t('field.threshold')}
-            value={draft.restartThreshold}
-            onChange={(restartThreshold) => change({ restartThreshold })}
+            {...bind('restartThreshold')}
             min={0}
             max={9999}
             isDisabled={!restarts}
           />
           <NumberField
             label={t('field.period')}
-            value={draft.restartPeriodS}
-            onChange={(restartPeriodS) => change({ restartPeriodS })}
+            {...bind('restartPeriodS')}
             min={0}
             max={999999}
             unit={t('unit.seconds')}
@@ -52,20 +50,19 @@ export function AdvancedPage({ world, resource, draft, change }: ResourceSheetPa
       </div>
       <PollIntervalField
         label={t('properties.looksAlive')}
-        value={draft.looksAliveMs}
+        value={fields.looksAliveMs}
         typeValue={typeIntervals.looksAliveMs}
         onChange={(looksAliveMs) => change({ looksAliveMs })}
       />
       <PollIntervalField
         label={t('properties.isAlive')}
-        value={draft.isAliveMs}
+        value={fields.isAliveMs}
         typeValue={typeIntervals.isAliveMs}
         onChange={(isAliveMs) => change({ isAliveMs })}
       />
       <NumberField
         label={t('properties.pendingTimeout')}
-        value={draft.pendingTimeoutS}
-        onChange={(pendingTimeoutS) => change({ pendingTimeoutS })}
+        {...bind('pendingTimeoutS')}
         min={1}
         max={999999}
         unit={t('unit.seconds')}

@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Resource, ResourceParameterFields, World } from '#domain';
 import { CheckBox, DualListBox, IpAddressField, Select, TextField } from '#ui';
+import type { Draft } from '../../shared/draft.ts';
 import { listClientNetworkNames, listDependencyOptions } from '../model/new-resource.ts';
 import { findParameterPageId } from '../model/parameter-pages.ts';
 import type { ResourceDraft } from '../model/resource-draft.ts';
@@ -12,35 +13,22 @@ import { OwnersField } from './owners-field.tsx';
 import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
 import { ResourceParameterForm } from './resource-parameter-form.tsx';
 
-export interface ResourceSheetPageProps {
+export interface ResourceSheetPageProps extends Draft<ResourceDraft> {
   readonly world: World;
   readonly resource: Resource;
-  readonly draft: ResourceDraft;
-  readonly change: (part: Partial<ResourceDraft>) => void;
 }
 
 /** The General tab: name, description, possible owners and the separate Resource Monitor option. */
-export function GeneralPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
+export function GeneralPage({ world, resource, bind, bindCheckBox }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const group = world.entities.group[resource.group];
   const owner = group === undefined ? undefined : world.entities.node[group.owner];
   return (
     <>
-      <TextField label={t('field.name')} value={draft.name} onChange={(name) => change({ name })} />
-      <TextField
-        label={t('field.description')}
-        value={draft.description}
-        onChange={(description) => change({ description })}
-      />
-      <OwnersField
-        kind="possible"
-        world={world}
-        owners={draft.possibleOwners}
-        onChange={(possibleOwners) => change({ possibleOwners })}
-      />
-      <CheckBox isChecked={draft.separateMonitor} onChange={(separateMonitor) => change({ separateMonitor })}>
-        {t('field.separateMonitor')}
-      </CheckBox>
+      <TextField label={t('field.name')} {...bind('name')} />
+      <TextField label={t('field.description')} {...bind('description')} />
+      <OwnersField kind="possible" world={world} {...bind('possibleOwners')} />
+      <CheckBox {...bindCheckBox('separateMonitor')}>{t('field.separateMonitor')}</CheckBox>
       <ReadOnlyPropertyList
         lines={[
           [t('field.resourceType'), t(`resourceType.${resourceTypeLabelKeys[resource.resourceType]}`)],
@@ -54,7 +42,7 @@ export function GeneralPage({ world, resource, draft, change }: ResourceSheetPag
 }
 
 /** The Dependencies tab, which offers the other resources in the same group (R-21). */
-export function DependenciesPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
+export function DependenciesPage({ world, resource, fields, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const group = world.entities.group[resource.group]?.name ?? '';
   const others = listDependencyOptions(world, group).filter((name) => name !== resource.name);
@@ -63,7 +51,7 @@ export function DependenciesPage({ world, resource, draft, change }: ResourceShe
       availableLabel={t('field.availableResources')}
       chosenLabel={t('field.dependencies')}
       options={others.map((name) => ({ id: name, label: name }))}
-      chosenIds={draft.dependsOn}
+      chosenIds={fields.dependsOn}
       onChange={(dependsOn) => change({ dependsOn })}
     />
   );
@@ -87,9 +75,9 @@ export const parametersTabKeys = [
 ] as const satisfies readonly (keyof ResourceParameterFields)[];
 
 /** The Parameters tab, which holds the type-specific settings. */
-export function ParametersPage({ world, resource, draft, change }: ResourceSheetPageProps): ReactNode {
+export function ParametersPage({ world, resource, fields, change }: ResourceSheetPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { parameters } = draft;
+  const { parameters } = fields;
   const set = (part: ResourceParameterFields) => change({ parameters: { ...parameters, ...part } });
   const program = findParameterPageId(resource.resourceType);
   if (program !== undefined)

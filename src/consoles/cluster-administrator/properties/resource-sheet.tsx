@@ -1,7 +1,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Resource } from '#domain';
-import { Icon, PropertySheet } from '#ui';
+import { CommandSheet } from '../../shared/command-dialogs.tsx';
+import { useDraft } from '../../shared/draft.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { findParameterPageId } from '../model/parameter-pages.ts';
 import {
@@ -12,7 +13,6 @@ import {
 import { RegistryReplicationPage } from './registry-replication-page.tsx';
 import { AdvancedPage } from './resource-advanced-page.tsx';
 import { DependenciesPage, GeneralPage, ParametersPage, parametersTabKeys } from './resource-pages.tsx';
-import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A resource's property sheet (U-32). Some types also have a Registry Replication tab. */
 export function ResourceSheet({
@@ -22,22 +22,21 @@ export function ResourceSheet({
   onClose,
 }: ClusterDialogProps & { resource: Resource }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { draft, change, frame } = usePropertySheet(
-    () => createResourceDraft(world, resource),
-    (current) => resourceDraftToCommands(world, resource, current),
-    commands,
-    onClose,
-  );
-  const page = { world, resource, draft, change };
+  const draft = useDraft(() => createResourceDraft(world, resource));
+  const page = { world, resource, ...draft };
   const hasParameters =
     resource.resourceType === 'Physical Disk' ||
     findParameterPageId(resource.resourceType) !== undefined ||
     parametersTabKeys.some((key) => resource.parameters[key] !== undefined);
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties.title', { name: resource.name })}
-      icon={<Icon name="resource" />}
-      {...frame}
+      icon="resource"
+      hasApply
+      showsWarnings
+      commands={commands}
+      changes={resourceDraftToCommands(world, resource, draft.fields)}
+      onClose={onClose}
       tabs={[
         { id: 'general', label: t('tab.general'), content: <GeneralPage {...page} /> },
         { id: 'dependencies', label: t('tab.dependencies'), content: <DependenciesPage {...page} /> },
@@ -50,12 +49,7 @@ export function ResourceSheet({
               {
                 id: 'registryReplication',
                 label: t('tab.registryReplication'),
-                content: (
-                  <RegistryReplicationPage
-                    keys={draft.checkpoints}
-                    onChange={(checkpoints) => change({ checkpoints })}
-                  />
-                ),
+                content: <RegistryReplicationPage {...draft.bind('checkpoints')} />,
               },
             ]
           : []),

@@ -1,12 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { RegisteredResourceType } from '#domain/selectors';
-import { Icon, NumberField, PropertySheet, TextField } from '#ui';
+import { NumberField, TextField } from '#ui';
+import { CommandSheet } from '../../shared/command-dialogs.tsx';
+import { useDraft } from '../../shared/draft.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import { createResourceTypeDraft, resourceTypeDraftToCommands } from '../model/resource-type-draft.ts';
 import { resourceTypeLabel } from '../views/texts.ts';
 import { ReadOnlyPropertyList } from './read-only-property-list.tsx';
-import { usePropertySheet } from './use-property-sheet.ts';
 
 /** A resource type's property sheet, which sets its description and default poll intervals. */
 export function ResourceTypeSheet({
@@ -16,12 +17,7 @@ export function ResourceTypeSheet({
 }: ClusterDialogProps & { resourceType: RegisteredResourceType }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const { name, dll, nodes } = resourceType;
-  const { draft, change, frame } = usePropertySheet(
-    () => createResourceTypeDraft(resourceType),
-    (current) => resourceTypeDraftToCommands(resourceType, current),
-    commands,
-    onClose,
-  );
+  const { fields, bind } = useDraft(() => createResourceTypeDraft(resourceType));
   const general = (
     <>
       <ReadOnlyPropertyList
@@ -32,23 +28,17 @@ export function ResourceTypeSheet({
           [t('field.typeNodes'), nodes.join(', ')],
         ]}
       />
-      <TextField
-        label={t('field.description')}
-        value={draft.description}
-        onChange={(description) => change({ description })}
-      />
+      <TextField label={t('field.description')} {...bind('description')} />
       <NumberField
         label={t('properties.looksAlive')}
-        value={draft.looksAliveMs}
-        onChange={(looksAliveMs) => change({ looksAliveMs })}
+        {...bind('looksAliveMs')}
         min={1}
         max={4_294_967_295}
         unit={t('unit.milliseconds')}
       />
       <NumberField
         label={t('properties.isAlive')}
-        value={draft.isAliveMs}
-        onChange={(isAliveMs) => change({ isAliveMs })}
+        {...bind('isAliveMs')}
         min={1}
         max={4_294_967_295}
         unit={t('unit.milliseconds')}
@@ -56,10 +46,14 @@ export function ResourceTypeSheet({
     </>
   );
   return (
-    <PropertySheet
+    <CommandSheet
       title={t('properties.title', { name })}
-      icon={<Icon name="settings" />}
-      {...frame}
+      icon="settings"
+      hasApply
+      showsWarnings
+      commands={commands}
+      changes={resourceTypeDraftToCommands(resourceType, fields)}
+      onClose={onClose}
       tabs={[{ id: 'general', label: t('tab.general'), content: general }]}
     />
   );

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { Button, Dialog, Icon, ListBox } from '#ui';
+import { FormDialog, Icon, ListBox } from '#ui';
 import { listReachableClusterNames } from '../model/connection.ts';
 
 export interface BrowseClustersDialogProps {
@@ -20,24 +20,12 @@ export function BrowseClustersDialog({ world, node, onOk, onClose }: BrowseClust
   const clusters = from === undefined ? [] : listReachableClusterNames(world, from);
   const [chosen, setChosen] = useState(clusters[0]);
   return (
-    <Dialog
+    <FormDialog
       title={t('openConnection.browseTitle')}
       width={24}
-      onClose={onClose}
-      onSubmit={() => chosen !== undefined && onOk(chosen)}
-      buttons={
-        <>
-          <Button
-            type="submit"
-            isDefault
-            isDisabled={chosen === undefined}
-            reason={t('openConnection.noClusters')}
-          >
-            {t('button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('button.cancel')}</Button>
-        </>
-      }
+      blockedReason={chosen === undefined ? t('openConnection.noClusters') : ''}
+      onOk={() => chosen !== undefined && onOk(chosen)}
+      onCancel={onClose}
     >
       <ListBox
         label={t('openConnection.clusters', { domain: world.directory.netbiosName })}
@@ -48,6 +36,6 @@ export function BrowseClustersDialog({ world, node, onOk, onClose }: BrowseClust
         emptyText={t('openConnection.noClusters')}
         rows={5}
       />
-    </Dialog>
+    </FormDialog>
   );
 }

@@ -1,8 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
 import { findNodeByName } from '#domain/selectors';
-import { Button, ComboBox, Dialog, MessageBox, Select } from '#ui';
+import { Button, ComboBox, FormDialog, MessageBox, Select } from '#ui';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
   type ClusterConnectionTarget,
@@ -31,6 +30,7 @@ export function OpenConnectionDialog({
   const [action, setAction] = useState<Action>(world.cluster === null ? 'create' : 'open');
   const [name, setName] = useState('.');
   const [problem, setProblem] = useState<ConnectionProblem | null>(null);
+  const [isBrowsing, setBrowsing] = useState(false);
   const title = t('openConnection.title');
   const onOk = () => {
     if (action === 'create') return onWizard('newCluster');
@@ -41,66 +41,29 @@ export function OpenConnectionDialog({
     else onConnected(attempt.connection);
   };
   return (
-    <Dialog
+    <FormDialog
       title={title}
       width={28}
-      onClose={onClose}
-      onSubmit={onOk}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={action !== 'create' && name.trim() === ''}>
-            {t('button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('button.cancel')}</Button>
-        </>
-      }
+      canOk={action === 'create' || name.trim() !== ''}
+      onOk={onOk}
+      onCancel={onClose}
     >
       <Select
         label={t('openConnection.action')}
         value={action}
-        onChange={(id) => setAction(actions.find((each) => each === id) ?? 'open')}
+        onChange={setAction}
         options={actions.map((id) => ({ id, label: t(`openConnection.${id}`) }))}
       />
-      <ClusterName
-        world={world}
-        node={node}
-        name={name}
-        isDisabled={action === 'create'}
-        onChange={setName}
-      />
-      {problem === null ? null : (
-        <MessageBox kind="error" title={title} onAnswer={() => setProblem(null)}>
-          <p>{t('openConnection.failed', { name: name.trim() === '.' ? node : name.trim() })}</p>
-          <p>{t(`connection.${problem}`)}</p>
-        </MessageBox>
-      )}
-    </Dialog>
-  );
-}
-
-/** The input for a cluster or node name, with a Browse button. */
-function ClusterName(props: {
-  readonly world: World;
-  readonly node: string;
-  readonly name: string;
-  readonly isDisabled: boolean;
-  readonly onChange: (name: string) => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  const [isBrowsing, setBrowsing] = useState(false);
-  const { world, node, name, isDisabled, onChange } = props;
-  return (
-    <>
       <ComboBox
         label={t('openConnection.name')}
         value={name}
-        onChange={onChange}
-        isDisabled={isDisabled}
+        onChange={setName}
+        isDisabled={action === 'create'}
         options={listSuggestedConnectionNames(world).map((id) => ({ id, label: id }))}
         description={t('openConnection.hint')}
       />
       <div className="k-end">
-        <Button isDisabled={isDisabled} onPress={() => setBrowsing(true)}>
+        <Button isDisabled={action === 'create'} onPress={() => setBrowsing(true)}>
           {t('openConnection.browse')}
         </Button>
       </div>
@@ -109,12 +72,18 @@ function ClusterName(props: {
           world={world}
           node={node}
           onOk={(cluster) => {
-            onChange(cluster);
+            setName(cluster);
             setBrowsing(false);
           }}
           onClose={() => setBrowsing(false)}
         />
       ) : null}
-    </>
+      {problem === null ? null : (
+        <MessageBox kind="error" title={title} onAnswer={() => setProblem(null)}>
+          <p>{t('openConnection.failed', { name: name.trim() === '.' ? node : name.trim() })}</p>
+          <p>{t(`connection.${problem}`)}</p>
+        </MessageBox>
+      )}
+    </FormDialog>
   );
 }

@@ -1,7 +1,8 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Button, Dialog, TextField } from '#ui';
-import { getRejectionMessage } from '../../shared/reason-text.ts';
+import { TextField } from '#ui';
+import { CommandDialog } from '../../shared/command-dialogs.tsx';
+import { getBlockedReason } from '../../shared/submission.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import type { ClusterObject } from '../model/cluster-object.ts';
 import { buildRenameCommand, getNameIfRenamable } from '../model/rename.ts';
@@ -17,27 +18,16 @@ export function RenameDialog({
   const [before] = useState(() => getNameIfRenamable(world, object) ?? '');
   const [name, setName] = useState(before);
   const command = buildRenameCommand(world, object, name.trim());
-  const isSame = name.trim() === before;
-  const verdict = command === null || isSame ? null : commands.query(command);
-  const rejection = verdict === null ? '' : getRejectionMessage(verdict);
-  const onOk = () => {
-    if (command === null || isSame) onClose();
-    else if (rejection === '' && commands.submitAndWarn(command).ok) onClose();
-  };
+  const changes = command === null || name.trim() === before ? [] : [command];
+  const rejection = getBlockedReason({ commands, changes });
   return (
-    <Dialog
+    <CommandDialog
       title={t('rename.title', { name: before })}
       width={24}
+      showsWarnings
+      commands={commands}
+      changes={changes}
       onClose={onClose}
-      onSubmit={onOk}
-      buttons={
-        <>
-          <Button type="submit" isDefault isDisabled={rejection !== ''} reason={rejection}>
-            {t('button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('button.cancel')}</Button>
-        </>
-      }
     >
       <TextField
         label={t('rename.name')}
@@ -47,6 +37,6 @@ export function RenameDialog({
         error={rejection === '' ? undefined : rejection}
         shouldFocus
       />
-    </Dialog>
+    </CommandDialog>
   );
 }

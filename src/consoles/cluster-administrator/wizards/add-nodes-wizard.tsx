@@ -1,6 +1,5 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
 import { analyzeConfiguration, rows } from '#domain/selectors';
 import {
   Button,
@@ -12,12 +11,12 @@ import {
   WizardError,
   type WizardPage,
 } from '#ui';
+import { useDraft } from '../../shared/draft.ts';
 import { translateReason } from '../../shared/reason-text.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
   type AddNodesFields,
   type AddNodesPageId,
-  addNodesPageIds,
   addTypedComputer,
   buildAddNodeCommand,
   initialAddNodesFields,
@@ -25,12 +24,11 @@ import {
   validateAddNodesPage,
   validateTypedComputer,
 } from '../model/add-nodes.ts';
-import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
 import { formatAnalysisLogLines } from './analysis-text.ts';
 import { NodeJobsProgressPage } from './progress-page.tsx';
 import { ProposedConfigurationPage } from './proposed-page.tsx';
-import { type NodeJobsProgress, useAddNodeJobs } from './use-node-jobs.ts';
+import { useAddNodeJobs } from './use-node-jobs.ts';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
 /** The Add Nodes wizard (U-22). It submits an `addNode` command for each selected computer in turn. */
@@ -38,8 +36,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
   const { session, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
   const [page, setPage] = useState<AddNodesPageId>('welcome');
-  const [fields, setFields] = useState(initialAddNodesFields);
-  const change = (part: Partial<AddNodesFields>) => setFields((before) => ({ ...before, ...part }));
+  const { fields, change, bind } = useDraft(initialAddNodesFields);
   const cluster = world.cluster;
   const analysis = useAnalysis(page === 'analyzing', () =>
     analyzeConfiguration(session.frame().world, {
@@ -63,7 +60,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
     subtitle: t(`addNodes.page.${id}.subtitle`),
   });
   const gate = { canNext: rejection === null, nextDisabledReason: reason };
-  const pages: readonly WizardPage[] = [
+  const pages: readonly WizardPage<AddNodesPageId>[] = [
     {
       id: 'welcome',
       title: t('addNodes.page.welcome.title'),
@@ -73,7 +70,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
     {
       ...text('computers'),
       ...gate,
-      content: <ComputersPage {...props} fields={fields} setFields={setFields} reason={reason} />,
+      content: <ComputersPage {...props} fields={fields} setFields={change} reason={reason} />,
     },
     {
       ...text('analyzing'),
@@ -84,21 +81,57 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
     {
       ...text('account'),
       ...gate,
-      content: <AccountPage world={world} fields={fields} change={change} reason={reason} />,
+      content: (
+        <>
+          <TextField label={t('field.userName')} value={world.cluster?.serviceAccount ?? ''} isReadOnly />
+          <PasswordField label={t('field.password')} {...bind('password')} shouldFocus />
+          <TextField label={t('field.domain')} value={world.cluster?.domain ?? ''} isReadOnly />
+          <WizardError reason={reason} />
+        </>
+      ),
     },
     {
       ...text('proposed'),
       ...gate,
-      content: <Proposed world={world} fields={fields} log={log} reason={reason} />,
+      content: (
+        <>
+          <ProposedConfigurationPage
+            world={world}
+            nodes={fields.nodes}
+            cluster={world.cluster?.name ?? ''}
+            domain={world.cluster?.domain ?? ''}
+            address=""
+            account={world.cluster?.serviceAccount ?? ''}
+            quorumDisk=""
+            log={log}
+          />
+          <WizardError reason={reason} />
+        </>
+      ),
     },
-    ...progressPages(t, text('adding'), jobs, log),
+    {
+      ...text('adding'),
+      canBack: false,
+      canCancel: false,
+      canNext: jobs.isOver,
+      nextDisabledReason: jobs.isOver ? undefined : t('progress.notDone'),
+      content: <NodeJobsProgressPage parts={jobs.parts} isFinished={jobs.isOver} log={log} />,
+    },
+    {
+      id: 'completing',
+      title: t('addNodes.page.completing.title'),
+      kind: 'finish',
+      canBack: false,
+      canCancel: false,
+      content: <CompletingPage lines={t(jobs.hasFailed ? 'addNodes.failed' : 'addNodes.done')} />,
+    },
   ];
   return (
     <Wizard
       title={t('addNodes.title')}
       pages={pages}
       pageId={page}
-      onPageChange={(id) => setPage(addNodesPageIds.find((each) => each === id) ?? 'welcome')}
+      onPageChange={setPage}
       onCancel={onClose}
       onFinish={onFinished}
     />
@@ -158,82 +191,4 @@ function ComputersPage({
       <WizardError reason={note} />
     </>
   );
-}
-
-interface ValidatedPageProps {
-  readonly world: World;
-  readonly fields: AddNodesFields;
-  readonly reason: string | undefined;
-}
-
-function AccountPage({
-  world,
-  fields,
-  change,
-  reason,
-}: ValidatedPageProps & { change: (fields: Partial<AddNodesFields>) => void }): ReactNode {
-  const { t } = useTranslation('consoles-cluadmin');
-  return (
-    <>
-      <TextField label={t('field.userName')} value={world.cluster?.serviceAccount ?? ''} isReadOnly />
-      <PasswordField
-        label={t('field.password')}
-        value={fields.password}
-        onChange={(password) => change({ password })}
-        shouldFocus
-      />
-      <TextField label={t('field.domain')} value={world.cluster?.domain ?? ''} isReadOnly />
-      <WizardError reason={reason} />
-    </>
-  );
-}
-
-function Proposed({
-  world,
-  fields,
-  log,
-  reason,
-}: ValidatedPageProps & { log: readonly string[] }): ReactNode {
-  return (
-    <>
-      <ProposedConfigurationPage
-        world={world}
-        nodes={fields.nodes}
-        cluster={world.cluster?.name ?? ''}
-        domain={world.cluster?.domain ?? ''}
-        address=""
-        account={world.cluster?.serviceAccount ?? ''}
-        quorumDisk=""
-        log={log}
-      />
-      <WizardError reason={reason} />
-    </>
-  );
-}
-
-/** Returns the progress and completion pages. Back and Cancel are disabled because the work has started. */
-function progressPages(
-  t: ClusterAdminTranslator,
-  text: { readonly id: string; readonly title: string; readonly subtitle: string },
-  jobs: NodeJobsProgress,
-  log: readonly string[],
-): readonly WizardPage[] {
-  return [
-    {
-      ...text,
-      canBack: false,
-      canCancel: false,
-      canNext: jobs.isOver,
-      nextDisabledReason: jobs.isOver ? undefined : t('progress.notDone'),
-      content: <NodeJobsProgressPage parts={jobs.parts} isFinished={jobs.isOver} log={log} />,
-    },
-    {
-      id: 'completing',
-      title: t('addNodes.page.completing.title'),
-      kind: 'finish',
-      canBack: false,
-      canCancel: false,
-      content: <CompletingPage lines={t(jobs.hasFailed ? 'addNodes.failed' : 'addNodes.done')} />,
-    },
-  ];
 }

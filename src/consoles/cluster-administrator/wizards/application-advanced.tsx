@@ -1,23 +1,22 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { Button, ListBox, PropertySheet, TextField } from '#ui';
+import { createDraft, type Draft, useDraft } from '../../shared/draft.ts';
 import {
   type ApplicationWizardFields,
   getSelectedGroupDraft,
   getVirtualServerResourceNames,
   patchSelectedGroupDraft,
-  type VirtualServerResourceDraft,
   withMatchingNetwork,
 } from '../model/application.ts';
 import { FailbackPage, FailoverPage } from '../properties/group-sheet.tsx';
 import { OwnersField } from '../properties/owners-field.tsx';
 import { NetworkNamePage, TcpipPage } from './resource-pages.tsx';
 
-export interface ApplicationPageProps {
+export interface ApplicationPageProps extends Draft<ApplicationWizardFields> {
   readonly world: World;
-  readonly fields: ApplicationWizardFields;
-  readonly change: (part: Partial<ApplicationWizardFields>) => void;
 }
 
 const categories = ['group', 'ipAddress', 'networkName'] as const;
@@ -55,17 +54,13 @@ function AdvancedSheet({
   onClose,
 }: ApplicationPageProps & { category: Category; onClose: () => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const [draft, setDraft] = useState(fields);
-  const page = {
-    world,
-    fields: draft,
-    change: (part: Partial<ApplicationWizardFields>) => setDraft((before) => ({ ...before, ...part })),
-  };
+  const draft = useDraft(fields);
+  const page = { world, ...draft };
   return (
     <PropertySheet
       title={t('properties.title', { name: t(`application.category.${category}`) })}
       onOk={() => {
-        change(draft);
+        change(draft.fields);
         onClose();
       }}
       onCancel={onClose}
@@ -74,22 +69,13 @@ function AdvancedSheet({
   );
 }
 
-type Text = ReturnType<typeof useTranslation<'consoles-cluadmin'>>['t'];
+type Text = TFunction<'consoles-cluadmin'>;
 
 function groupTabs(t: Text, { world, fields, change }: ApplicationPageProps) {
-  const policy = {
-    draft: getSelectedGroupDraft(fields),
-    change: (part: Parameters<typeof patchSelectedGroupDraft>[1]) =>
-      change(patchSelectedGroupDraft(fields, part)),
-  };
-  const owners = (
-    <OwnersField
-      kind="preferred"
-      world={world}
-      owners={policy.draft.preferredOwners}
-      onChange={(preferredOwners) => policy.change({ preferredOwners })}
-    />
+  const policy = createDraft(getSelectedGroupDraft(fields), (part) =>
+    change(patchSelectedGroupDraft(fields, part)),
   );
+  const owners = <OwnersField kind="preferred" world={world} {...policy.bind('preferredOwners')} />;
   return [
     { id: 'general', label: t('tab.general'), content: owners },
     { id: 'failover', label: t('tab.failover'), content: <FailoverPage {...policy} /> },
@@ -101,9 +87,9 @@ function resourceTabs(t: Text, page: ApplicationPageProps, category: 'ipAddress'
   const { world, fields, change } = page;
   const parameters =
     category === 'ipAddress' ? (
-      <TcpipPage world={world} fields={fields} change={(part) => change(withMatchingNetwork(world, part))} />
+      <TcpipPage world={world} {...createDraft(fields, (part) => change(withMatchingNetwork(world, part)))} />
     ) : (
-      <NetworkNamePage fields={fields} change={change} />
+      <NetworkNamePage {...page} />
     );
   return [
     { id: 'general', label: t('tab.general'), content: <ResourceGeneralTab {...page} category={category} /> },
@@ -120,26 +106,16 @@ function ResourceGeneralTab({
 }: ApplicationPageProps & { category: 'ipAddress' | 'networkName' }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const key = category === 'ipAddress' ? 'ip' : 'name';
-  const draft = fields[key];
-  const set = (part: Partial<VirtualServerResourceDraft>) => change({ [key]: { ...draft, ...part } });
+  const draft = createDraft(fields[key], (part) => change({ [key]: { ...fields[key], ...part } }));
   return (
     <>
       <TextField
         label={t('field.name')}
-        value={draft.resource ?? getVirtualServerResourceNames(fields)[key]}
-        onChange={(resource) => set({ resource })}
+        value={draft.fields.resource ?? getVirtualServerResourceNames(fields)[key]}
+        onChange={(resource) => draft.change({ resource })}
       />
-      <TextField
-        label={t('field.description')}
-        value={draft.description}
-        onChange={(description) => set({ description })}
-      />
-      <OwnersField
-        kind="possible"
-        world={world}
-        owners={draft.possibleOwners}
-        onChange={(possibleOwners) => set({ possibleOwners })}
-      />
+      <TextField label={t('field.description')} {...draft.bind('description')} />
+      <OwnersField kind="possible" world={world} {...draft.bind('possibleOwners')} />
     </>
   );
 }

@@ -2,8 +2,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { listVirtualServerGroups, rows } from '#domain/selectors';
 import { CheckBox, DualListBox, IpAddressField, RadioGroup, Select, TextField } from '#ui';
+import { createDraft, type Draft } from '../../shared/draft.ts';
 import {
-  type ApplicationWizardFields,
   getExistingGroupName,
   getSelectedGroupDraft,
   getVirtualServerGroupName,
@@ -12,20 +12,19 @@ import {
   patchSelectedGroupDraft,
   withMatchingNetwork,
 } from '../model/application.ts';
-import { withDerivedResourceFields } from '../model/new-resource.ts';
+import { type NewResourceFields, withDerivedResourceFields } from '../model/new-resource.ts';
 import { listBuiltInResourceTypes, resourceTypeLabelKeys } from '../model/resource-types.ts';
 import type { ApplicationPageProps } from './application-advanced.tsx';
 
 /** The Select or Create a Virtual Server page. */
-export function VirtualServerPage({ world, fields, change }: ApplicationPageProps): ReactNode {
+export function VirtualServerPage({ world, fields, change, bind }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
       <RadioGroup
         label={t('application.page.server.title')}
         labelPlacement="hidden"
-        value={fields.server}
-        onChange={(server) => change({ server: server === 'existing' ? 'existing' : 'new' })}
+        {...bind('server')}
         options={[
           { id: 'new', label: t('application.newServer') },
           { id: 'existing', label: t('application.existingServer') },
@@ -43,15 +42,14 @@ export function VirtualServerPage({ world, fields, change }: ApplicationPageProp
 }
 
 /** The Resource Group for the Virtual Server page, which selects a new or an existing group. */
-export function ResourceGroupPage({ world, fields, change }: ApplicationPageProps): ReactNode {
+export function ResourceGroupPage({ world, fields, change, bind }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
       <RadioGroup
         label={t('application.page.resourceGroup.title')}
         labelPlacement="hidden"
-        value={fields.groupChoice}
-        onChange={(choice) => change({ groupChoice: choice === 'existing' ? 'existing' : 'new' })}
+        {...bind('groupChoice')}
         options={[
           { id: 'new', label: t('application.newGroup') },
           { id: 'existing', label: t('application.existingGroup') },
@@ -71,35 +69,23 @@ export function ResourceGroupPage({ world, fields, change }: ApplicationPageProp
 /** The Resource Group Name page, which names a new group or renames an existing one (E-28). */
 export function GroupNamePage({ fields, change }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const group = getSelectedGroupDraft(fields);
+  const group = createDraft(getSelectedGroupDraft(fields), (part) =>
+    change(patchSelectedGroupDraft(fields, part)),
+  );
   return (
     <>
-      <TextField
-        label={t('field.name')}
-        value={group.name}
-        onChange={(name) => change(patchSelectedGroupDraft(fields, { name }))}
-        shouldFocus
-      />
-      <TextField
-        label={t('field.description')}
-        value={group.description}
-        onChange={(description) => change(patchSelectedGroupDraft(fields, { description }))}
-      />
+      <TextField label={t('field.name')} {...group.bind('name')} shouldFocus />
+      <TextField label={t('field.description')} {...group.bind('description')} />
     </>
   );
 }
 
 /** The Virtual Server Access Information page, which asks for the network name and IP address. */
-export function NetworkNameAndAddressPage({ world, fields, change }: ApplicationPageProps): ReactNode {
+export function NetworkNameAndAddressPage({ world, fields, change, bind }: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
-      <TextField
-        label={t('field.networkName')}
-        value={fields.networkName}
-        onChange={(networkName) => change({ networkName })}
-        shouldFocus
-      />
+      <TextField label={t('field.networkName')} {...bind('networkName')} shouldFocus />
       <IpAddressField
         label={t('field.ipAddress')}
         value={fields.address}
@@ -125,13 +111,12 @@ export function ApplicationResourceChoicePage({ fields, change }: ApplicationPag
   );
 }
 
-/** Updates the application resource's fields and any fields that depend on them. */
-export function updateApplicationResource(
-  { world, fields, change }: ApplicationPageProps,
-  part: Partial<ApplicationWizardFields['application']>,
-): void {
+/** Returns the draft of the application resource. A change also updates the fields that depend on it. */
+export function getResourceDraft({ world, fields, change }: ApplicationPageProps): Draft<NewResourceFields> {
   const { application } = fields;
-  change({ application: { ...application, ...withDerivedResourceFields(world, application, part) } });
+  return createDraft({ ...application, group: getVirtualServerGroupName(fields) }, (part) =>
+    change({ application: { ...application, ...withDerivedResourceFields(world, application, part) } }),
+  );
 }
 
 /** The Application Resource Type page. */
@@ -141,11 +126,7 @@ export function ResourceTypePage(props: ApplicationPageProps): ReactNode {
   return (
     <Select
       label={t('field.resourceType')}
-      value={props.fields.application.resourceType}
-      onChange={(id) => {
-        const resourceType = types.find((type) => type === id);
-        if (resourceType !== undefined) updateApplicationResource(props, { resourceType });
-      }}
+      {...getResourceDraft(props).bind('resourceType')}
       options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeLabelKeys[id]}`) }))}
     />
   );
@@ -154,26 +135,12 @@ export function ResourceTypePage(props: ApplicationPageProps): ReactNode {
 /** The Application Resource Name and Description page. */
 export function ResourceNamePage(props: ApplicationPageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const { application } = props.fields;
+  const resource = getResourceDraft(props);
   return (
     <>
-      <TextField
-        label={t('field.name')}
-        value={application.resource}
-        onChange={(resource) => updateApplicationResource(props, { resource })}
-        shouldFocus
-      />
-      <TextField
-        label={t('field.description')}
-        value={application.description}
-        onChange={(description) => updateApplicationResource(props, { description })}
-      />
-      <CheckBox
-        isChecked={application.separateMonitor}
-        onChange={(separateMonitor) => updateApplicationResource(props, { separateMonitor })}
-      >
-        {t('field.separateMonitor')}
-      </CheckBox>
+      <TextField label={t('field.name')} {...resource.bind('resource')} shouldFocus />
+      <TextField label={t('field.description')} {...resource.bind('description')} />
+      <CheckBox {...resource.bindCheckBox('separateMonitor')}>{t('field.separateMonitor')}</CheckBox>
     </>
   );
 }
@@ -190,7 +157,7 @@ export function ApplicationDependenciesPage(props: ApplicationPageProps): ReactN
         label: name,
       }))}
       chosenIds={props.fields.application.dependsOn}
-      onChange={(dependsOn) => updateApplicationResource(props, { dependsOn })}
+      onChange={(dependsOn) => getResourceDraft(props).change({ dependsOn })}
     />
   );
 }

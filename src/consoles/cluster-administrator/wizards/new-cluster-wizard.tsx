@@ -1,23 +1,31 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { JobId, World } from '#domain';
-import { analyzeConfiguration } from '#domain/selectors';
-import { Wizard, WizardError, type WizardPage } from '#ui';
-import { useWizardMachine, type WizardMachine } from '../../shared/use-wizard-machine.ts';
-import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
-import { findLatestJobId, getJobProgress, type JobProgress } from '../model/job-progress.ts';
+import { analyzeConfiguration, rows } from '#domain/selectors';
 import {
-  buildCreateClusterCommand,
+  Button,
+  ComboBox,
+  FormDialog,
+  IpAddressField,
+  PasswordField,
+  RadioGroup,
+  Select,
+  TextField,
+  Wizard,
+  type WizardPage,
+} from '#ui';
+import type { Draft } from '../../shared/draft.ts';
+import { useCommandWizard } from '../../shared/use-command-wizard.tsx';
+import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
+import { findLatestJobId, getJobProgress } from '../model/job-progress.ts';
+import {
   initialClusterWizardState,
   type NewClusterFields,
   type NewClusterPageId,
-  newClusterPageIds,
   newClusterWizardSpec,
 } from '../model/new-cluster.ts';
-import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
 import { formatAnalysisLogLines } from './analysis-text.ts';
-import { AddressPage, ComputerPage, NamePage, ServiceAccountPage } from './new-cluster-pages.tsx';
 import { NodeJobsProgressPage } from './progress-page.tsx';
 import { ProposedConfigurationPage } from './proposed-page.tsx';
 import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
@@ -26,22 +34,24 @@ import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () => void }): ReactNode {
   const { session, node, world, commands, onClose, onFinished } = props;
   const { t } = useTranslation('consoles-cluadmin');
-  const wizard = useWizardMachine(
+  const wizard = useCommandWizard(
     newClusterWizardSpec,
     () => initialClusterWizardState(world, node),
     () => 'proposed',
-    commands.query,
+    commands,
   );
-  const { fields, page } = wizard;
+  const { page, draft } = wizard;
+  const { fields, change, bind } = draft;
+  const { domain } = world.directory;
   const [jobId, setJobId] = useState<JobId | null>(null);
   const analysis = useAnalysis(page === 'analyzing', () =>
     analyzeConfiguration(session.frame().world, { ...fields, kind: 'create', nodes: [fields.node.trim()] }),
   );
   const progress = getJobProgress(world, jobId);
+  const isDone = progress !== null && progress.state !== 'running';
   const create = () => {
-    const command = buildCreateClusterCommand(fields);
-    if (!commands.submit(command).ok) return false;
-    setJobId(findLatestJobId(session.frame().world, 'createCluster', command.node));
+    if (!wizard.submit()) return false;
+    setJobId(findLatestJobId(session.frame().world, 'createCluster', fields.node.trim()));
     return true;
   };
   const log = formatAnalysisLogLines(analysis.tasks);
@@ -50,125 +60,69 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
     title: t(`newCluster.page.${id}.title`),
     subtitle: t(`newCluster.page.${id}.subtitle`),
   });
-  const pages: readonly WizardPage[] = [
+  const analysisGate = wizard.gate('analyzing');
+  const pages: readonly WizardPage<NewClusterPageId>[] = [
     {
       id: 'welcome',
       title: t('newCluster.page.welcome.title'),
       kind: 'welcome',
       content: <WelcomePage lines={t('newCluster.welcome')} />,
     },
-    inputPage(wizard, text('name'), <NamePage world={world} fields={fields} change={wizard.change} />),
-    inputPage(
-      wizard,
-      text('computer'),
-      <ComputerPage world={world} fields={fields} change={wizard.change} />,
-    ),
-    analyzingPage(
-      wizard,
-      text('analyzing'),
-      analysis.isDone,
-      t('analysis.running'),
-      <AnalysisPage run={analysis} />,
-    ),
-    inputPage(wizard, text('address'), <AddressPage world={world} fields={fields} change={wizard.change} />),
-    inputPage(
-      wizard,
-      text('account'),
-      <ServiceAccountPage world={world} fields={fields} change={wizard.change} />,
-    ),
+    wizard.withValidation({
+      ...text('name'),
+      content: (
+        <>
+          <ComboBox label={t('field.domain')} {...bind('domain')} options={[{ id: domain, label: domain }]} />
+          <TextField label={t('field.clusterName')} {...bind('cluster')} shouldFocus />
+        </>
+      ),
+    }),
+    wizard.withValidation({ ...text('computer'), content: <ComputerPage world={world} {...draft} /> }),
     {
-      ...inputPage(wizard, text('proposed'), <Proposed world={world} wizard={wizard} log={log} />),
-      onNext: create,
+      ...text('analyzing'),
+      canNext: analysis.isDone && analysisGate.canNext,
+      nextDisabledReason: analysis.isDone ? analysisGate.nextDisabledReason : t('analysis.running'),
+      content: <AnalysisPage run={analysis} />,
     },
-    ...progressPages(t, text('creating'), fields, progress, log),
-  ];
-  return (
-    <Wizard
-      title={t('newCluster.title')}
-      pages={pages}
-      pageId={page}
-      onPageChange={(id) => wizard.goTo(newClusterPageIds.find((each) => each === id) ?? 'welcome')}
-      onCancel={onClose}
-      onFinish={onFinished}
-    />
-  );
-}
-
-type Machine = WizardMachine<NewClusterFields, NewClusterPageId>;
-type PageText = {
-  readonly id: Exclude<NewClusterPageId, 'welcome' | 'completing'>;
-  readonly title: string;
-  readonly subtitle: string;
-};
-
-function inputPage(wizard: Machine, text: PageText, content: ReactNode): WizardPage {
-  const gate = wizard.gate(text.id);
-  return {
-    ...text,
-    ...gate,
-    content: (
-      <>
-        {content}
-        <WizardError reason={gate.nextDisabledReason} />
-      </>
-    ),
-  };
-}
-
-function analyzingPage(
-  wizard: Machine,
-  text: PageText,
-  isDone: boolean,
-  runningText: string,
-  content: ReactNode,
-): WizardPage {
-  const gate = wizard.gate(text.id);
-  return {
-    ...text,
-    canNext: isDone && gate.canNext,
-    nextDisabledReason: isDone ? gate.nextDisabledReason : runningText,
-    content,
-  };
-}
-
-function Proposed({
-  world,
-  wizard,
-  log,
-}: {
-  world: World;
-  wizard: Machine;
-  log: readonly string[];
-}): ReactNode {
-  const { fields } = wizard;
-  return (
-    <ProposedConfigurationPage
-      world={world}
-      nodes={[fields.node.trim()]}
-      cluster={fields.cluster}
-      domain={fields.domain}
-      address={fields.address}
-      account={fields.account}
-      quorumDisk={fields.quorumDisk}
-      minimum={fields.minimum}
-      onQuorum={(quorumDisk) => wizard.change({ quorumDisk })}
-      log={log}
-    />
-  );
-}
-
-/** Returns the progress and completion pages. Back and Cancel are disabled because the work has started. */
-function progressPages(
-  t: ClusterAdminTranslator,
-  text: PageText,
-  fields: NewClusterFields,
-  progress: JobProgress | null,
-  log: readonly string[],
-): readonly WizardPage[] {
-  const isDone = progress !== null && progress.state !== 'running';
-  return [
+    wizard.withValidation({
+      ...text('address'),
+      content: <IpAddressField label={t('field.ipAddress')} {...bind('address')} shouldFocus />,
+    }),
+    wizard.withValidation({
+      ...text('account'),
+      content: (
+        <>
+          <TextField label={t('field.userName')} {...bind('account')} shouldFocus />
+          <PasswordField label={t('field.password')} {...bind('password')} />
+          <Select
+            label={t('field.domain')}
+            value={domain}
+            onChange={() => undefined}
+            options={[{ id: domain, label: domain }]}
+          />
+        </>
+      ),
+    }),
+    wizard.withValidation({
+      ...text('proposed'),
+      onNext: create,
+      content: (
+        <ProposedConfigurationPage
+          world={world}
+          nodes={[fields.node.trim()]}
+          cluster={fields.cluster}
+          domain={fields.domain}
+          address={fields.address}
+          account={fields.account}
+          quorumDisk={fields.quorumDisk}
+          minimum={fields.minimum}
+          onQuorum={(quorumDisk) => change({ quorumDisk })}
+          log={log}
+        />
+      ),
+    }),
     {
-      ...text,
+      ...text('creating'),
       canBack: false,
       canCancel: false,
       canNext: isDone,
@@ -196,4 +150,64 @@ function progressPages(
       ),
     },
   ];
+  return (
+    <Wizard
+      title={t('newCluster.title')}
+      pages={pages}
+      pageId={page}
+      onPageChange={wizard.goTo}
+      onCancel={onClose}
+      onFinish={onFinished}
+    />
+  );
+}
+
+/** The Select Computer page, which selects the first node and a typical or minimum configuration (C-1). */
+function ComputerPage({
+  world,
+  fields,
+  change,
+  bind,
+}: Draft<NewClusterFields> & { readonly world: World }): ReactNode {
+  const { t } = useTranslation('consoles-cluadmin');
+  // The selection in the Advanced Configuration Options dialog, or null if the dialog is closed.
+  const [choice, setChoice] = useState<'typical' | 'minimum' | null>(null);
+  return (
+    <>
+      <ComboBox
+        label={t('field.computerName')}
+        {...bind('node')}
+        options={rows(world, 'node').map((node) => ({ id: node.name, label: node.name }))}
+        shouldFocus
+      />
+      <div className="wizard-buttons">
+        <Button onPress={() => setChoice(fields.minimum ? 'minimum' : 'typical')}>
+          {t('newCluster.advanced.button')}
+        </Button>
+      </div>
+      {choice === null ? null : (
+        <FormDialog
+          title={t('newCluster.advanced.title')}
+          width={28}
+          onOk={() => {
+            change({ minimum: choice === 'minimum' });
+            setChoice(null);
+          }}
+          onCancel={() => setChoice(null)}
+        >
+          <RadioGroup
+            label={t('newCluster.advanced.title')}
+            labelPlacement="hidden"
+            value={choice}
+            onChange={setChoice}
+            options={(['typical', 'minimum'] as const).map((id) => ({
+              id,
+              label: t(`newCluster.advanced.${id}`),
+              description: t(`newCluster.advanced.${id}Hint`),
+            }))}
+          />
+        </FormDialog>
+      )}
+    </>
+  );
 }

@@ -1,14 +1,12 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Wizard, WizardError } from '#ui';
-import { useWizardMachine } from '../../shared/use-wizard-machine.ts';
+import { Wizard } from '#ui';
+import { createDraft } from '../../shared/draft.ts';
+import { useCommandWizard } from '../../shared/use-command-wizard.tsx';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
 import {
-  buildCreateResourceCommand,
   initialResourceWizardState,
   listNewResourcePageIds,
-  type NewResourceFields,
-  type NewResourcePageId,
   newResourceWizardSpec,
   withDerivedResourceFields,
 } from '../model/new-resource.ts';
@@ -23,47 +21,32 @@ export function NewResourceWizard({
   onCreated,
 }: ClusterDialogProps & { group: string; onCreated: (name: string) => void }): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
-  const wizard = useWizardMachine<NewResourceFields, NewResourcePageId>(
+  const wizard = useCommandWizard(
     newResourceWizardSpec,
     () => initialResourceWizardState(world, group),
-    lastPage,
-    commands.query,
+    (fields) => listNewResourcePageIds(fields).at(-1) ?? 'dependencies',
+    commands,
   );
-  const { fields } = wizard;
-  const change = (part: Partial<NewResourceFields>) =>
-    wizard.change(withDerivedResourceFields(world, fields, part));
-  const pages = listNewResourcePageIds(fields);
-  const gate = wizard.gate(wizard.page);
+  const { fields } = wizard.draft;
+  const draft = createDraft(fields, (part) =>
+    wizard.draft.change(withDerivedResourceFields(world, fields, part)),
+  );
   return (
     <Wizard
       title={t('newResource.title')}
       pageId={wizard.page}
-      onPageChange={(id) => wizard.goTo(pages.find((page) => page === id) ?? 'resource')}
+      onPageChange={wizard.goTo}
+      onFinish={() => wizard.submit() && onCreated(fields.resource.trim())}
       onCancel={onClose}
-      onFinish={() => {
-        const command = buildCreateResourceCommand(fields);
-        if (commands.submit(command).ok) onCreated(command.resource);
-      }}
-      pages={pages.map((id) => {
+      pages={listNewResourcePageIds(fields).map((id) => {
         const Page = resourcePageComponents[id];
-        const isShown = id === wizard.page;
-        return {
+        return wizard.withValidation({
           id,
           title: t(`newResource.page.${id}.title`),
           subtitle: t(`newResource.page.${id}.subtitle`, { name: fields.resource }),
-          ...(isShown ? gate : { canNext: false }),
-          content: (
-            <>
-              <Page world={world} fields={fields} change={change} />
-              <WizardError reason={isShown ? gate.nextDisabledReason : undefined} />
-            </>
-          ),
-        };
+          content: <Page world={world} {...draft} />,
+        });
       })}
     />
   );
-}
-
-function lastPage(fields: NewResourceFields): NewResourcePageId {
-  return listNewResourcePageIds(fields).at(-1) ?? 'dependencies';
 }

@@ -2,7 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { detectNetworks, resolveQuorumChoice, suitableQuorumDisks } from '#domain/selectors';
-import { Button, Dialog, Select } from '#ui';
+import { Button, FormDialog, Select } from '#ui';
 import { formatSharedDiskLabel } from '../views/disk-label.ts';
 import type { ClusterAdminTranslator } from '../views/texts.ts';
 import { LogDialog } from './analysis-page.tsx';
@@ -115,20 +115,7 @@ function QuorumDialog({
     disk.volume === null || disk.volume.letter === '' ? [] : [{ disk, volume: disk.volume }],
   );
   return (
-    <Dialog
-      title={t('quorum.title')}
-      width={26}
-      onClose={onClose}
-      onSubmit={() => onChoose(choice)}
-      buttons={
-        <>
-          <Button type="submit" isDefault>
-            {t('button.ok')}
-          </Button>
-          <Button onPress={onClose}>{t('button.cancel')}</Button>
-        </>
-      }
-    >
+    <FormDialog title={t('quorum.title')} onOk={() => onChoose(choice)} onCancel={onClose}>
       <Select
         label={t('quorum.choose')}
         value={choice}
@@ -141,6 +128,6 @@ function QuorumDialog({
           ...Object.keys(disklessQuorumKeys).map((id) => ({ id, label: quorumText(t, id) })),
         ]}
       />
-    </Dialog>
+    </FormDialog>
   );
 }

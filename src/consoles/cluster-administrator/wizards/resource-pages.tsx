@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { diskLetterOrMountPath, listClusterNodes, rows } from '#domain/selectors';
 import { CheckBox, DualListBox, IpAddressField, ListBox, Select, TextField } from '#ui';
+import type { Draft } from '../../shared/draft.ts';
 import {
   listClientNetworkNames,
   listDependencyOptions,
@@ -16,17 +17,13 @@ import { RegistryReplicationPage } from '../properties/registry-replication-page
 import { ResourceParameterForm } from '../properties/resource-parameter-form.tsx';
 import { formatSharedDiskLabel } from '../views/disk-label.ts';
 
-export interface ResourcePageProps {
+export interface ResourcePageProps extends Draft<NewResourceFields> {
   readonly world: World;
-  readonly fields: NewResourceFields;
-  readonly change: (fields: Partial<NewResourceFields>) => void;
 }
 
 /** Page props limited to a subset of the fields, so that other wizards can reuse the page. */
-interface FieldSubsetProps<K extends keyof NewResourceFields> {
+interface FieldSubsetProps<Key extends keyof NewResourceFields> extends Draft<Pick<NewResourceFields, Key>> {
   readonly world: World;
-  readonly fields: Pick<NewResourceFields, K>;
-  readonly change: (fields: Partial<Pick<NewResourceFields, K>>) => void;
 }
 
 /** The component for each page of the New Resource wizard. */
@@ -49,40 +46,24 @@ export const resourcePageComponents: Readonly<Record<NewResourcePageId, Componen
   genericScript: TypeParametersPage,
 };
 
-function ResourcePage({ world, fields, change }: ResourcePageProps): ReactNode {
+function ResourcePage({ world, bind, bindCheckBox }: ResourcePageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   const types = listBuiltInResourceTypes(world);
   return (
     <>
-      <TextField
-        label={t('field.name')}
-        value={fields.resource}
-        onChange={(resource) => change({ resource })}
-        shouldFocus
-      />
-      <TextField
-        label={t('field.description')}
-        value={fields.description}
-        onChange={(description) => change({ description })}
-      />
+      <TextField label={t('field.name')} {...bind('resource')} shouldFocus />
+      <TextField label={t('field.description')} {...bind('description')} />
       <Select
         label={t('field.resourceType')}
-        value={fields.resourceType}
-        onChange={(id) => change({ resourceType: types.find((type) => type === id) ?? fields.resourceType })}
+        {...bind('resourceType')}
         options={types.map((id) => ({ id, label: t(`resourceType.${resourceTypeLabelKeys[id]}`) }))}
       />
       <Select
         label={t('field.group')}
-        value={fields.group}
-        onChange={(group) => change({ group })}
+        {...bind('group')}
         options={rows(world, 'group').map((group) => ({ id: group.name, label: group.name }))}
       />
-      <CheckBox
-        isChecked={fields.separateMonitor}
-        onChange={(separateMonitor) => change({ separateMonitor })}
-      >
-        {t('field.separateMonitor')}
-      </CheckBox>
+      <CheckBox {...bindCheckBox('separateMonitor')}>{t('field.separateMonitor')}</CheckBox>
     </>
   );
 }
@@ -118,51 +99,36 @@ export function TcpipPage({
   world,
   fields,
   change,
+  bind,
+  bindCheckBox,
 }: FieldSubsetProps<'address' | 'mask' | 'network' | 'enableNetbios'>): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
-      <IpAddressField
-        label={t('field.address')}
-        value={fields.address}
-        onChange={(address) => change({ address })}
-      />
-      <IpAddressField label={t('field.mask')} value={fields.mask} onChange={(mask) => change({ mask })} />
+      <IpAddressField label={t('field.address')} {...bind('address')} />
+      <IpAddressField label={t('field.mask')} {...bind('mask')} />
       <Select
         label={t('field.network')}
         value={fields.network === '' ? null : fields.network}
         onChange={(network) => change({ network })}
         options={listClientNetworkNames(world).map((name) => ({ id: name, label: name }))}
       />
-      <CheckBox isChecked={fields.enableNetbios} onChange={(enableNetbios) => change({ enableNetbios })}>
-        {t('field.enableNetbios')}
-      </CheckBox>
+      <CheckBox {...bindCheckBox('enableNetbios')}>{t('field.enableNetbios')}</CheckBox>
     </>
   );
 }
 
 /** The Network Name Parameters page (E-27). */
 export function NetworkNamePage({
-  fields,
-  change,
+  bind,
+  bindCheckBox,
 }: Omit<FieldSubsetProps<'networkName' | 'requireDns' | 'requireKerberos'>, 'world'>): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <>
-      <TextField
-        label={t('field.name')}
-        value={fields.networkName}
-        onChange={(networkName) => change({ networkName })}
-      />
-      <CheckBox isChecked={fields.requireDns} onChange={(requireDns) => change({ requireDns })}>
-        {t('field.requireDns')}
-      </CheckBox>
-      <CheckBox
-        isChecked={fields.requireKerberos}
-        onChange={(requireKerberos) => change({ requireKerberos })}
-      >
-        {t('field.requireKerberos')}
-      </CheckBox>
+      <TextField label={t('field.name')} {...bind('networkName')} />
+      <CheckBox {...bindCheckBox('requireDns')}>{t('field.requireDns')}</CheckBox>
+      <CheckBox {...bindCheckBox('requireKerberos')}>{t('field.requireKerberos')}</CheckBox>
     </>
   );
 }
@@ -186,38 +152,35 @@ function DiskPage({ world, fields, change }: ResourcePageProps): ReactNode {
   );
 }
 
-function AdminGroupPage({ world, fields, change }: ResourcePageProps): ReactNode {
+function AdminGroupPage({ world, bind }: ResourcePageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <Select
       label={t('field.administrativeGroup')}
-      value={fields.administrativeGroup}
-      onChange={(administrativeGroup) => change({ administrativeGroup })}
+      {...bind('administrativeGroup')}
       options={world.directory.administrativeGroups.map((name) => ({ id: name, label: name }))}
     />
   );
 }
 
-function RoutingGroupPage({ world, fields, change }: ResourcePageProps): ReactNode {
+function RoutingGroupPage({ world, bind }: ResourcePageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <Select
       label={t('field.routingGroup')}
-      value={fields.routingGroup}
-      onChange={(routingGroup) => change({ routingGroup })}
+      {...bind('routingGroup')}
       options={world.directory.routingGroups.map((name) => ({ id: name, label: name }))}
     />
   );
 }
 
-function DataDirectoryPage({ fields, change }: ResourcePageProps): ReactNode {
+function DataDirectoryPage({ bind }: ResourcePageProps): ReactNode {
   const { t } = useTranslation('consoles-cluadmin');
   return (
     <TextField
       label={t('field.dataDirectory')}
       description={t('field.dataDirectoryHint')}
-      value={fields.dataDirectory}
-      onChange={(dataDirectory) => change({ dataDirectory })}
+      {...bind('dataDirectory')}
       isMono
       shouldFocus
     />
@@ -235,10 +198,8 @@ function TypeParametersPage({ fields, change }: ResourcePageProps): ReactNode {
   );
 }
 
-function ReplicationPage({ fields, change }: ResourcePageProps): ReactNode {
-  return (
-    <RegistryReplicationPage keys={fields.checkpoints} onChange={(checkpoints) => change({ checkpoints })} />
-  );
+function ReplicationPage({ bind }: ResourcePageProps): ReactNode {
+  return <RegistryReplicationPage {...bind('checkpoints')} />;
 }
 
 function SummaryPage({ fields }: ResourcePageProps): ReactNode {

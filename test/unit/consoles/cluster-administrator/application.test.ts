@@ -19,7 +19,7 @@ import {
   buildContextMenu,
   type MenuItemModel,
 } from '../../../../src/consoles/cluster-administrator/model/menu.ts';
-import { reduceWizard, validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
+import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
 import { createBareClusterRun, createCommandQuery, getGroupByName } from './cluster-fixtures.ts';
 
 const { world } = createBareClusterRun();
@@ -162,11 +162,11 @@ describe('Cluster Application wizard (U-25)', () => {
   });
 
   it("retains each group's settings when the selected group changes", () => {
-    const typed = reduceWizard(initialApplicationWizardState(world, ''), {
-      type: 'change',
-      fields: patchSelectedGroupDraft(initialFields, { name: 'PRINT', failoverThreshold: 2 }),
-    });
-    const other = { ...typed.fields, groupChoice: 'existing', existingGroup: 'Disk Group 1' } as const;
+    const typed = {
+      ...initialFields,
+      ...patchSelectedGroupDraft(initialFields, { name: 'PRINT', failoverThreshold: 2 }),
+    };
+    const other = { ...typed, groupChoice: 'existing', existingGroup: 'Disk Group 1' } as const;
     expect(getSelectedGroupDraft(other)).toMatchObject({ name: 'Disk Group 1', failoverThreshold: 10 });
     const renamed = { ...other, ...patchSelectedGroupDraft(other, { name: 'POST' }) };
     expect(getSelectedGroupDraft({ ...renamed, groupChoice: 'new' })).toMatchObject({

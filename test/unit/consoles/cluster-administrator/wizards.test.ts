@@ -26,7 +26,6 @@ import {
 } from '../../../../src/consoles/cluster-administrator/model/job-progress.ts';
 import {
   buildCreateClusterCommand,
-  initialClusterWizardState,
   type NewClusterFields,
   type NewClusterPageId,
   newClusterWizardSpec,
@@ -46,7 +45,7 @@ import {
   newResourceWizardSpec,
   withDerivedResourceFields,
 } from '../../../../src/consoles/cluster-administrator/model/new-resource.ts';
-import { reduceWizard, validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
+import { validateWizardPage } from '../../../../src/consoles/shared/wizard-machine.ts';
 import { createBareClusterRun, createCommandQuery, createPreClusterRun } from './cluster-fixtures.ts';
 
 const ready = createPreClusterRun();
@@ -62,17 +61,6 @@ const filled: NewClusterFields = {
   quorumDisk: '',
   minimum: false,
 };
-
-describe('wizard state', () => {
-  it('retains input when the page changes', () => {
-    const typed = reduceWizard(initialClusterWizardState(ready.world, 'NODE1'), {
-      type: 'change',
-      fields: { cluster: 'MAIL' },
-    });
-    const onward = reduceWizard(typed, { type: 'page', page: 'computer' });
-    expect(reduceWizard(onward, { type: 'page', page: 'name' })).toEqual({ ...typed, page: 'name' });
-  });
-});
 
 describe('New Server Cluster (U-21)', () => {
   const rejectionOn = (
