@@ -3,10 +3,16 @@ import type { QuestionBank } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { instantiateLevel, listRunSegments, type RecordedRun, type SaveFile } from '#session';
-import type { ArchivedEngine } from './archive-types.ts';
+import type { Archive, ArchivedEngine } from './archive-types.ts';
 
 /** Archived releases, newest first. Each part is a separate module that is loaded on first use. */
-const archives = [
+const archives: readonly Archive[] = [
+  {
+    simVersion: 11,
+    engine: () => import('./archive/engine-265d97c9.js'),
+    levels: () => import('./archive/levels-265d97c9.js'),
+    questions: () => import('./archive/questions-265d97c9.js'),
+  },
   {
     simVersion: 10,
     engine: () => import('./archive/engine-8a3d0fce.js'),
@@ -52,13 +58,18 @@ export async function findPlayedLevel(
   return fallback;
 }
 
-/** Finds the newest released question bank that satisfies a condition. */
+/**
+ * Finds the newest released question bank that satisfies a condition. Because a custom exam can draw retired
+ * questions, each bank is also tried with the questions that were retired at the time.
+ */
 export async function findArchivedQuestionBank(
   matches: (bank: QuestionBank) => boolean,
 ): Promise<QuestionBank | null> {
   for (const archive of archives) {
-    const { questions } = await archive.questions();
+    const { questions, retired } = await archive.questions();
     if (matches(questions)) return questions;
+    const extended = retired && { ...questions, items: [...questions.items, ...retired] };
+    if (extended && matches(extended)) return extended;
   }
   return null;
 }
