@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, it, vi } from 'vitest';
 import type { Command, Verdict } from '#domain';
-import { loadTranslations } from '#i18n';
+import { initI18n, loadTranslations } from '#i18n';
 import { translateReason } from '../../../../src/consoles/shared/reason-text.ts';
 import { getBlockedReason, submitChanges } from '../../../../src/consoles/shared/submission.ts';
 
@@ -19,7 +19,10 @@ function createRunner() {
 }
 
 describe('validating the changes of a dialog', () => {
-  beforeAll(() => loadTranslations('game', 'consoles'));
+  beforeAll(async () => {
+    await initI18n('en');
+    await loadTranslations('game', 'consoles');
+  });
 
   it('allows valid changes, and no changes', () => {
     const commands = createRunner();
