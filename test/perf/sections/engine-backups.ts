@@ -1,11 +1,13 @@
 import { advanceWorldTo, getBackupState, type World } from '#domain';
 import { ms } from '#kernel';
 import { DatabaseLab } from '../../support/database-lab.ts';
-import { type BenchSection, type Measurement, measureCpuMs } from '../measure.ts';
+import { type BenchSection, type Measurement, measureCpuMs, median } from '../measure.ts';
 import { DAY_MS, playIdleDay } from '../simulated-day.ts';
 
 const MONTH_DAYS = 30;
 const MONTHS = 10;
+/** A skipped month takes so little time that one garbage collection or recompilation can distort a round. */
+const ROUNDS = { played: 1, skipped: 9 };
 
 type PlayDay = (world: World) => World;
 
@@ -48,8 +50,7 @@ function timeMonth(start: World, month: number, playDay: PlayDay) {
 }
 
 /** Repeats the first month before each of the ten, so that changes in the machine's speed affect both figures. */
-function compareMonths(start: World, mode: string, playDay: PlayDay) {
-  timeMonth(start, 1, playDay);
+function timeRound(start: World, playDay: PlayDay) {
   let world = start;
   let monthMs = 0;
   let tenMs = 0;
@@ -59,9 +60,17 @@ function compareMonths(start: World, mode: string, playDay: PlayDay) {
     world = next.world;
     tenMs += next.cpuMs;
   }
+  return { monthMs, tenMs };
+}
+
+function compareMonths(start: World, mode: keyof typeof ROUNDS, playDay: PlayDay) {
+  timeMonth(start, 1, playDay);
+  const rounds = Array.from({ length: ROUNDS[mode] }, () => timeRound(start, playDay));
+  const monthMs = median(rounds.map((round) => round.monthMs));
+  const tenMs = median(rounds.map((round) => round.tenMs));
   const growth: Measurement = {
     name: `Nightly backups, ${mode}: ten months vs. one month`,
-    value: tenMs / monthMs,
+    value: median(rounds.map((round) => round.tenMs / round.monthMs)),
     unit: 'x',
     limit: 11,
     sense: 'at most',
