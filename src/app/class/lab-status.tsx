@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { apiRequest } from '../api/api-request.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
-import { useThrottledWorld } from '../game/use-frame.ts';
+import { useSessionValue } from '../game/use-frame.ts';
 import type { ActiveSeat } from './open-seat.ts';
 
 const POLL_MS = 30_000;
@@ -17,7 +17,7 @@ const gradingSchema = z.object({
 /** In a lab, shows how many graded attempts remain, or why further attempts are not graded. */
 export function LabGradingStatus({ activeSeat: { token, game } }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation('class');
-  const { outcome } = useThrottledWorld(game.session).goal;
+  const outcome = useSessionValue(game.session, ({ goal }) => goal.outcome);
   // Finishing uses up an attempt, so a new outcome reloads the status. The panel already reports being offline.
   const { data } = useApiQuery(
     ['grading', token, outcome],

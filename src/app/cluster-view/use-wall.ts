@@ -1,12 +1,4 @@
-import {
-  type RefObject,
-  useCallback,
-  useLayoutEffect,
-  useMemo,
-  useRef,
-  useState,
-  useSyncExternalStore,
-} from 'react';
+import { type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type ClusterSnapshot,
@@ -22,6 +14,7 @@ import type { Size, WallDrawing } from '#rack/model';
 import { type RackScene, WallDisplay } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
+import { useSessionValue } from '../game/use-frame.ts';
 import { useSettings } from '../services/services.ts';
 import { layoutWall } from './layout-wall.ts';
 
@@ -75,10 +68,8 @@ function hasCountdown({ model }: ClusterSnapshot): boolean {
  * the logs have grown for another minute.
  */
 function useSampledWorld(session: Session, disclosure: Disclosure): World {
-  const subscribe = useCallback((listener: () => void) => session.subscribe(listener), [session]);
   const sample = useRef<{ world: World; snapshot: ClusterSnapshot; tick: number } | null>(null);
-  return useSyncExternalStore(subscribe, () => {
-    const { world } = session.frame();
+  return useSessionValue(session, (world) => {
     const snapshot = getClusterSnapshot(world, disclosure);
     const origin = snapshot.recovery?.phases.find(({ endedAt }) => endedAt === null)?.startedAt ?? null;
     const tick =

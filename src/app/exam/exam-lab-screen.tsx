@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
-import { useWorld } from '../game/use-frame.ts';
+import { useSessionValue } from '../game/use-frame.ts';
 import { CurrentObjectiveBar } from '../play/objectives/current-objective-bar.tsx';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
@@ -72,7 +72,7 @@ interface PanelProps extends Pick<ExamLabScreenProps, 'onEnd'> {
 /** The side panel with a link to the task list and a button that ends the lab. */
 function ExamPanel({ game, onEnd }: PanelProps) {
   const { t } = useTranslation('exam');
-  const isOver = useWorld(game.session).goal.outcome !== 'running';
+  const isOver = useSessionValue(game.session, ({ goal }) => goal.outcome !== 'running');
   useEffect(() => {
     if (isOver) onEnd();
   }, [isOver, onEnd]);

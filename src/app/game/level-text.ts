@@ -14,9 +14,9 @@ interface CacheEntry {
 const cache = new WeakMap<LevelText, CacheEntry>();
 
 /** Returns the localized title from the level itself, because a class's level may not be in the index. */
-export function useCompiledLevelTitle({ id, texts }: CompiledLevel): string {
+export function useCompiledLevelTitle({ id, texts }: CompiledLevel): Pick<LevelText, 'title' | 'lang'> {
   const { i18n } = useTranslation('app');
-  return selectTranslation(texts, i18n.language)?.title ?? id;
+  return selectTranslation(texts, i18n.language) ?? { title: id };
 }
 
 /** Returns the level's text in `language`, falling back to English. `world` supplies placeholder values. */

@@ -12,10 +12,11 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
   const { t } = useTranslation(['app', 'room', 'incident']);
   const { game, onClose } = props;
   const { level } = game.session;
+  const { title, lang } = useCompiledLevelTitle(level);
   usePauseWhileMounted(game);
   const clockNote = t(getClockNoteKey(game, useStore(game.isLed)));
   return (
-    <ModalDialog title={useCompiledLevelTitle(level)} onClose={onClose} size="page">
+    <ModalDialog title={<span lang={lang}>{title}</span>} onClose={onClose} size="page">
       <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>

@@ -26,7 +26,7 @@ export function RoomStage({ game, hasOpenScreen, children, ...callbacks }: RoomS
   const { t } = useTranslation('room');
   const [{ roomLayout, consoleDocked }, change] = useSettings();
   const captions = useSoundWithCaptions(game);
-  const title = useCompiledLevelTitle(game.session.level);
+  const { title } = useCompiledLevelTitle(game.session.level);
   const main = useRef<HTMLElement>(null);
   const canDock = useMinWidth(main, DOCK_MIN_WIDTH) && game.aids.clusterView;
   const isDocked = canDock && consoleDocked && hasOpenScreen;

@@ -1,7 +1,7 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
-import { useThrottledWorld } from '../game/use-frame.ts';
+import { useSessionValue } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { hrefOf } from '../routes/route.ts';
 
@@ -11,7 +11,7 @@ import { hrefOf } from '../routes/route.ts';
  */
 export function RunEndedNotice({ game: { session, tasks, debrief } }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  const { outcome, incident } = useThrottledWorld(session).goal;
+  const { outcome, incident } = useSessionValue(session, ({ goal }) => goal);
   const isCase = incident !== undefined;
   const link = useRef<HTMLAnchorElement>(null);
   const previousOutcome = useRef(outcome);

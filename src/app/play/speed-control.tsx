@@ -2,7 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { isRealTime } from '#session';
 import { SegmentedControl } from '#ui';
 import type { Game } from '../game/game.ts';
-import { usePace } from '../game/use-frame.ts';
+import { usePace, useSessionValue } from '../game/use-frame.ts';
 import { useStore } from '../store/external-store.ts';
 
 const speeds = { paused: 'paused', quarter: 0.25, '1': 1, '10': 10, '60': 60 } as const;
@@ -17,7 +17,7 @@ export function SpeedControl({ game }: { readonly game: Game }) {
   const { t } = useTranslation(['room', 'app']);
   const pace = usePace(game.pacer);
   const selected = speedIds.find((id) => speeds[id] === pace) ?? null;
-  const canPause = !isRealTime(game.session.frame().world);
+  const canPause = !useSessionValue(game.session, isRealTime);
   if (useStore(game.isLed))
     return (
       <p className="top-pace top-led" role="status">

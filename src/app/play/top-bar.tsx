@@ -10,10 +10,11 @@ import {
   lostUserMs,
 } from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
+import type { Session } from '#session';
 import { type StatusTone, ToneIcon } from '#ui';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
-import { useWorld } from '../game/use-frame.ts';
+import { useThrottledWorld, useWorld } from '../game/use-frame.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
@@ -23,7 +24,7 @@ import { SpeedControl } from './speed-control.tsx';
 import { UndoButton } from './undo.tsx';
 import './top-bar.css';
 
-/** Shows the clock, speed controls, score and menu. */
+/** Shows the clock, speed controls, score and menu. Only the readings follow the world, so the controls stay idle. */
 export function TopBar({
   game,
   onHelp,
@@ -35,49 +36,15 @@ export function TopBar({
   readonly onBriefing: () => void;
   readonly onRestart: () => void;
 }) {
-  const { t } = useTranslation(['room', 'common']);
+  const { t } = useTranslation('room');
   const { session } = game;
-  const world = useWorld(session);
-  const title = useCompiledLevelTitle(session.level);
-  const affected = countAllAffectedUsers(world);
-  const empty = countAllEmptyMailboxes(world);
-  const lost = lostUserMs(world) / USER_MS_PER_MINUTE;
-  const { monitoring = 'full' } = session.level;
-  const risks = listReportedRisks(world, monitoring);
-  const degraded = affected > 0 ? 'atRiskOutage' : empty > 0 ? 'atRiskMailMissing' : null;
-  const riskText =
-    risks.length === 0
-      ? t(`room:play.${degraded ?? (`noRisk.${monitoring}` as const)}`)
-      : risks.map((reason) => t(`room:play.risk.${reason}`)).join(', ');
+  const { title, lang } = useCompiledLevelTitle(session.level);
   return (
-    <header className="top" aria-label={t('room:play.topBar')}>
-      <Metric label={t(`common:weekday.${weekdayKey(world)}`)} className="top-clock">
-        {formatSimulatedClock(world)}
-      </Metric>
+    <header className="top" aria-label={t('play.topBar')}>
+      <Clock session={session} />
       {game.isOwn && <SpeedControl game={game} />}
-      <div className="top-values">
-        <AffectedUsers affected={affected} empty={empty} />
-        {!game.isTrial && (
-          <>
-            <Metric
-              label={t('room:play.lost')}
-              short={t('room:play.short.lost')}
-              unit={t('room:play.lostUnit')}
-            >
-              {formatNumber(Math.floor(lost))}
-            </Metric>
-            <Availability session={session} />
-          </>
-        )}
-        <Metric
-          label={t('room:play.atRisk')}
-          tone={risks.length > 0 || degraded !== null ? 'warning' : 'neutral'}
-          className="top-risk"
-        >
-          <span>{riskText}</span>
-        </Metric>
-      </div>
-      <p className="top-level" title={title}>
+      <Readings game={game} />
+      <p className="top-level" title={title} lang={lang}>
         {title}
       </p>
       <div className="top-actions">
@@ -90,43 +57,81 @@ export function TopBar({
   );
 }
 
-/** Counts the users without access. If there are none, it counts the users whose mailboxes are empty. */
-function AffectedUsers({ affected, empty }: { readonly affected: number; readonly empty: number }) {
-  const { t } = useTranslation('room');
-  const key = affected === 0 && empty > 0 ? 'emptyMailboxes' : 'withoutMail';
-  const tone = affected > 0 ? 'alarm' : empty > 0 ? 'warning' : 'good';
+function Clock({ session }: { readonly session: Session }) {
+  const { t } = useTranslation('common');
+  const world = useThrottledWorld(session);
   return (
-    <Metric label={t(`play.${key}`)} short={t(`play.short.${key}`)} tone={tone}>
-      {formatNumber(affected || empty)}
+    <Metric label={t(`weekday.${weekdayKey(world)}`)} className="top-clock">
+      {formatSimulatedClock(world)}
     </Metric>
   );
 }
 
-/** Shows the availability percentage and its SLA band, or a dash until users have first connected. */
-function Availability({ session }: { readonly session: Game['session'] }) {
+/** Shows the affected users, the score and the risks. Empty mailboxes count only while everyone has access. */
+function Readings({ game: { session, isTrial } }: { readonly game: Game }) {
+  const { t } = useTranslation('room');
+  const world = useThrottledWorld(session);
+  const affected = countAllAffectedUsers(world);
+  const empty = countAllEmptyMailboxes(world);
+  const usersKey = affected === 0 && empty > 0 ? 'emptyMailboxes' : 'withoutMail';
+  const { monitoring = 'full' } = session.level;
+  const risks = listReportedRisks(world, monitoring);
+  const degraded = affected > 0 ? 'atRiskOutage' : empty > 0 ? 'atRiskMailMissing' : null;
+  const riskText =
+    risks.length === 0
+      ? t(`play.${degraded ?? (`noRisk.${monitoring}` as const)}`)
+      : risks.map((reason) => t(`play.risk.${reason}`)).join(', ');
+  return (
+    <div className="top-values">
+      <Metric
+        label={t(`play.${usersKey}`)}
+        short={t(`play.short.${usersKey}`)}
+        tone={affected > 0 ? 'alarm' : empty > 0 ? 'warning' : 'good'}
+      >
+        {formatNumber(affected || empty)}
+      </Metric>
+      {!isTrial && <Score session={session} />}
+      <Metric
+        label={t('play.atRisk')}
+        tone={risks.length > 0 || degraded !== null ? 'warning' : 'neutral'}
+        className="top-risk"
+      >
+        <span>{riskText}</span>
+      </Metric>
+    </div>
+  );
+}
+
+/** Counts the downtime on every frame. Availability is a dash until users have first connected. */
+function Score({ session }: { readonly session: Session }) {
   const { t } = useTranslation('room');
   const world = useWorld(session);
   const availability = availabilityOverHorizon(world, session.level.horizonMs);
   const band = getSlaCreditBand(availability);
   const names = { label: t('play.availability'), short: t('play.short.availability') };
-  if (!hasMailServiceStarted(world))
-    return (
-      <Metric {...names}>
-        <span aria-hidden="true" title={t('play.notServed')}>
-          –
-        </span>
-        <span className="u-hidden">{t('play.notServed')}</span>
-      </Metric>
-    );
   return (
-    <Metric {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
-      {formatPercent(availability)}
-      <span className="top-band" title={t(`play.bandMeaning.${band}`)}>
-        {' '}
-        · {band === 0 ? t('play.noBand') : t('play.band', { band })}
-        <span className="u-hidden"> ({t(`play.bandMeaning.${band}`)})</span>
-      </span>
-    </Metric>
+    <>
+      <Metric label={t('play.lost')} short={t('play.short.lost')} unit={t('play.lostUnit')}>
+        {formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE))}
+      </Metric>
+      {hasMailServiceStarted(world) ? (
+        <Metric {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
+          {formatPercent(availability)}
+          <span className="top-band" title={t(`play.bandMeaning.${band}`)}>
+            {' '}
+            · {band === 0 ? t('play.noBand') : t('play.band', { band })}
+            <span className="u-hidden"> ({t(`play.bandMeaning.${band}`)})</span>
+          </span>
+        </Metric>
+      ) : (
+        <Metric {...names}>
+          <span aria-hidden="true" title={t('play.notServed')}>
+            –
+          </span>
+          <span className="u-hidden">{t('play.notServed')}</span>
+        </Metric>
+      )}
+    </>
   );
 }
 

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand } from '#content';
 import { translate } from '#i18n';
 import type { Game } from '../game/game.ts';
-import { useThrottledWorld } from '../game/use-frame.ts';
+import { useSessionValue } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
 
@@ -14,10 +14,9 @@ const IGNORED_TARGETS =
 /** A button that undoes the trainee's last action. It also binds Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  useThrottledWorld(game.session);
   const onUndo = useCallback(() => undo(game), [game]);
   useUndoKey(onUndo);
-  const action = game.undoHistory.lastAction();
+  const action = useSessionValue(game.session, () => game.undoHistory.lastAction());
   if (action === null) return null;
   const label = t('undo.button', { deed: describeCommand(action.command, translate) });
   return (

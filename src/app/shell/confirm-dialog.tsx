@@ -29,7 +29,7 @@ export function ConfirmDialog(props: {
 
 /** A modal dialog built on the native `dialog` element. It traps focus and restores it on close. */
 export function ModalDialog(props: {
-  readonly title: string;
+  readonly title: ReactNode;
   readonly children: ReactNode;
   readonly onClose: () => void;
   /** Defaults to a small dialog. `page` fills most of the window, and its content handles scrolling. */
