@@ -12,6 +12,8 @@ import { locateClues } from '#session';
 
 /** A cause that occurred in a run, with everything that the debrief shows about it. */
 export interface CauseFinding extends CauseText {
+  /** The language of the text, if it stands in for a missing translation. */
+  readonly lang: string | undefined;
   readonly cause: IncidentCause;
   readonly components: readonly string[];
   readonly isUnfixed: boolean;
@@ -39,6 +41,7 @@ export function analyzeCase(
     .toSorted((a, b) => rank(a) - rank(b) || (a.occurredAt ?? 0) - (b.occurredAt ?? 0))
     .map((cause) => ({
       ...(text === null ? noText : getCauseText(text, cause.id)),
+      lang: text?.lang,
       cause,
       components: listCauseComponents(cause),
       isUnfixed: unfixed.includes(cause),

@@ -68,7 +68,7 @@ function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonl
           </span>
         )}
       </p>
-      {finding.summary !== null && <p>{finding.summary}</p>}
+      {finding.summary !== null && <p lang={finding.lang}>{finding.summary}</p>}
       <p className="debrief-when">{facts.filter((fact) => fact !== null).join(' · ')}</p>
     </li>
   );
@@ -153,7 +153,7 @@ export function RightFixCard({ findings }: Pick<CaseProps, 'findings'>) {
       {withFix.map((finding) => (
         <div key={finding.cause.id}>
           {findings.length > 1 && <h3>{formatCauseName(finding)}</h3>}
-          <ol className="case-steps" data-numbered={finding.fix.length > 1}>
+          <ol className="case-steps" data-numbered={finding.fix.length > 1} lang={finding.lang}>
             {finding.fix.map((step) => (
               <li key={step}>{step}</li>
             ))}

@@ -1,6 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ScoreReport, World } from '#domain';
+import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { formatDuration } from '#i18n';
 import { ms } from '#kernel';
@@ -14,7 +14,7 @@ import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { useLevelTitle } from '../shell/level-title.ts';
+import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter } from './event-formatter.ts';
@@ -47,7 +47,15 @@ export function DebriefView(props: DebriefViewProps) {
   const { t, i18n } = useTranslation('debrief');
   // The run may still be in progress, so take a snapshot when the debrief opens.
   const [{ report, world }] = useState(() => ({ report: session.report(), world: session.frame().world }));
-  const { at, setAt, timeline, seekAndScroll } = useSelectedTime(world);
+  const [at, setAt] = useState(() => firstFaultAt(world));
+  const timeline = useRef<HTMLElement>(null);
+  const seekAndScroll = (time: number) => {
+    setAt(time);
+    timeline.current?.scrollIntoView({ block: 'start' });
+  };
+  // A run that was migrated to newer rules can be inspected only from that point.
+  const { base } = session;
+  const { title, lang } = useLevelTitleLookup()(session.level.id);
   const text = getLocalizedLevelText(session.level, i18n.language, world);
   const titleOf = (id: string) => text?.objectives[id]?.title ?? id;
   const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
@@ -55,7 +63,20 @@ export function DebriefView(props: DebriefViewProps) {
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
-        <DebriefHeader {...props} report={report} at={at} />
+        <header className="app-page-header">
+          <div>
+            <p className="app-eyebrow" lang={lang}>
+              {title}
+            </p>
+            <div className="debrief-outcome">
+              <h1>{t(`outcome.${report.outcome}`)}</h1>
+              {report.outcome === 'won' && report.unfixedCauses !== undefined && (
+                <MedalBadge medal={report.medal} />
+              )}
+            </div>
+          </div>
+          <Actions {...props} at={at} isRunning={report.outcome === 'running'} />
+        </header>
         {classRun?.panel}
         <RunReview
           session={session}
@@ -68,7 +89,11 @@ export function DebriefView(props: DebriefViewProps) {
           onSeek={seekAndScroll}
           isInClass={classRun !== undefined}
         />
-        <MigrationNotice session={session} />
+        {base !== null && (
+          <p className="app-notice">
+            {t('earlier.body', { time: formatSimulatedClock(base.world, base.world.now) })}
+          </p>
+        )}
         <section ref={timeline} className="app-card debrief-card" aria-labelledby="timeline-title">
           <DebriefTimeline
             world={world}
@@ -83,7 +108,7 @@ export function DebriefView(props: DebriefViewProps) {
             )}
           />
         </section>
-        {at >= (session.base?.world.now ?? 0) && (
+        {at >= (base?.world.now ?? 0) && (
           <ErrorBoundary name={t('moment.title')}>
             <WorldSnapshotView
               hasClusterView={classRun?.hasClusterView ?? true}
@@ -104,7 +129,21 @@ export function DebriefView(props: DebriefViewProps) {
           </section>
         </div>
         <div className="debrief-pair">
-          <ObjectiveResults report={report} titleOf={titleOf} />
+          <section className="app-card debrief-card" aria-labelledby="objectives-done">
+            <h2 id="objectives-done">{t('objectives.title')}</h2>
+            <ol className="debrief-objectives">
+              {report.objectives.map((objective) => (
+                <li key={objective.id} data-met={objective.metAtMs !== null}>
+                  <span lang={text?.lang}>{titleOf(objective.id)}</span>
+                  <span className="debrief-when">
+                    {objective.metAtMs === null
+                      ? t('objectives.open')
+                      : t('objectives.met', { duration: formatDuration(objective.metAtMs) })}
+                  </span>
+                </li>
+              ))}
+            </ol>
+          </section>
           <LazyReadingList world={world} search={search} />
         </div>
         {report.outcome !== 'running' && back === undefined && <ShareResultCard session={session} />}
@@ -113,81 +152,9 @@ export function DebriefView(props: DebriefViewProps) {
   );
 }
 
-function DebriefHeader({
-  report,
-  ...props
-}: DebriefViewProps & { readonly report: ScoreReport; readonly at: number }) {
-  const { t } = useTranslation('debrief');
-  const title = useLevelTitle(props.session.level.id);
-  return (
-    <header className="app-page-header">
-      <div>
-        <p className="app-eyebrow">{title}</p>
-        <div className="debrief-outcome">
-          <h1>{t(`outcome.${report.outcome}`)}</h1>
-          {report.outcome === 'won' && report.unfixedCauses !== undefined && (
-            <MedalBadge medal={report.medal} />
-          )}
-        </div>
-      </div>
-      <Actions {...props} isRunning={report.outcome === 'running'} />
-    </header>
-  );
-}
-
-/** Tracks the selected time. `seekAndScroll` also scrolls the timeline into view. */
-function useSelectedTime(world: World) {
-  const [at, setAt] = useState(() => firstFaultAt(world));
-  const timeline = useRef<HTMLElement>(null);
-  const seekAndScroll = (time: number) => {
-    setAt(time);
-    timeline.current?.scrollIntoView({ block: 'start' });
-  };
-  return { at, setAt, timeline, seekAndScroll };
-}
-
 /** Returns the time of the first fault, or the end of the run if there was none. */
 const firstFaultAt = ({ events, now }: World): number =>
   eventsSinceRunStart(events).find(({ type }) => type === 'fault.struck')?.at ?? now;
-
-/**
- * For a run that was migrated to newer rules, shows a notice with the earliest time that can be inspected.
- */
-function MigrationNotice({ session: { base } }: { readonly session: Session }) {
-  const { t } = useTranslation('debrief');
-  if (base === null) return null;
-  return (
-    <p className="app-notice">
-      {t('earlier.body', { time: formatSimulatedClock(base.world, base.world.now) })}
-    </p>
-  );
-}
-
-/** Lists the objectives with their completion times. */
-function ObjectiveResults(props: {
-  readonly report: ScoreReport;
-  readonly titleOf: (objective: string) => string;
-}) {
-  const { t } = useTranslation('debrief');
-  const { report, titleOf } = props;
-  return (
-    <section className="app-card debrief-card" aria-labelledby="objectives-done">
-      <h2 id="objectives-done">{t('objectives.title')}</h2>
-      <ol className="debrief-objectives">
-        {report.objectives.map((objective) => (
-          <li key={objective.id} data-met={objective.metAtMs !== null}>
-            <span>{titleOf(objective.id)}</span>
-            <span className="debrief-when">
-              {objective.metAtMs === null
-                ? t('objectives.open')
-                : t('objectives.met', { duration: formatDuration(objective.metAtMs) })}
-            </span>
-          </li>
-        ))}
-      </ol>
-    </section>
-  );
-}
 
 function Actions(props: DebriefViewProps & { readonly at: number; readonly isRunning: boolean }) {
   const { t } = useTranslation('debrief');

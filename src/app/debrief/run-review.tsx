@@ -28,6 +28,12 @@ interface Props extends ReplayResults {
   readonly isInClass: boolean;
 }
 
+/** A line of a list. It has a language only if it is level text that stands in for a missing translation. */
+interface ListLine {
+  readonly line: string;
+  readonly lang?: string | undefined;
+}
+
 /** The cards above the timeline. A completed case starts with its causes, and any other run with its score. */
 export function RunReview(props: Props) {
   const { session, world, report, text, reference } = props;
@@ -35,6 +41,7 @@ export function RunReview(props: Props) {
   const findings = useMemo(() => analyzeCase(level, world, text), [level, world, text]);
   const variants = findings === null ? listEncounteredVariants(level, world) : [];
   const takeaways = [...(findings ?? []).flatMap(({ takeaway }) => takeaway ?? []), ...(text?.lessons ?? [])];
+  const unfixed = (findings ?? []).filter(({ cause }) => report.unfixedCauses?.includes(cause.id));
   const isOpenCase = findings === null && world.goal.incident !== undefined;
   const summary = (
     <VariantSummaryCard
@@ -55,10 +62,23 @@ export function RunReview(props: Props) {
           {(report.lostUserMs > 0 || report.dataLoss) && <MistakesCard {...props} />}
         </>
       ) : (
-        <CaseReview {...props} findings={findings} />
+        <>
+          <div className="debrief-pair">
+            <RootCauseCard findings={findings} world={world} report={report} />
+            <CluesCard findings={findings} world={world} session={session} />
+          </div>
+          <div className="debrief-pair">
+            <MistakesCard {...props} />
+            <RightFixCard findings={findings} />
+          </div>
+          <ResultSummary report={report} unfixed={unfixed.map(formatCauseName)} />
+          <RecoveryCard session={session} world={world} />
+        </>
       )}
       <div className="debrief-pair">
-        {!isOpenCase && <TextListCard id="lessons" lines={takeaways} lang={text?.lang} />}
+        {!isOpenCase && (
+          <TextListCard id="lessons" lines={takeaways.map((line) => ({ line, lang: text?.lang }))} />
+        )}
         <TextListCard id="broken" lines={listUnresolved(props, findings ?? [])} />
       </div>
       {report.outcome !== 'running' && !props.isInClass && (
@@ -70,55 +90,43 @@ export function RunReview(props: Props) {
   );
 }
 
-function CaseReview(props: Props & { readonly findings: readonly CauseFinding[] }) {
-  const { findings, report } = props;
-  const unfixed = findings.filter(({ cause }) => report.unfixedCauses?.includes(cause.id));
-  return (
-    <>
-      <div className="debrief-pair">
-        <RootCauseCard {...props} />
-        <CluesCard {...props} />
-      </div>
-      <div className="debrief-pair">
-        <MistakesCard {...props} />
-        <RightFixCard findings={findings} />
-      </div>
-      <ResultSummary report={report} unfixed={unfixed.map(formatCauseName)} />
-      <RecoveryCard session={props.session} world={props.world} />
-    </>
-  );
-}
-
 /** Describes the unfixed causes, the unrepaired faults that no cause accounts for, and a case's remaining risk. */
-function listUnresolved({ world, formatEvent }: Props, findings: readonly CauseFinding[]): readonly string[] {
+function listUnresolved(
+  { world, formatEvent }: Props,
+  findings: readonly CauseFinding[],
+): readonly ListLine[] {
   const unfixed = findings.filter(({ isUnfixed }) => isUnfixed);
   const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
   const isClosedCase = findings.length > 0 && world.goal.outcome === 'won';
   const risks = isClosedCase ? listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`)) : [];
   return [
-    ...unfixed.map((finding) => finding.summary ?? formatCauseName(finding)),
-    ...listUnrepairedFaultEvents(world, listed).map(formatEvent),
-    ...(risks.length === 0 ? [] : [t('debrief:broken.atRisk', { risks: risks.join(', ') })]),
+    ...unfixed.map((finding) =>
+      finding.summary === null
+        ? { line: formatCauseName(finding) }
+        : { line: finding.summary, lang: finding.lang },
+    ),
+    ...listUnrepairedFaultEvents(world, listed).map((event) => ({ line: formatEvent(event) })),
+    ...(risks.length === 0 ? [] : [{ line: t('debrief:broken.atRisk', { risks: risks.join(', ') }) }]),
   ];
 }
 
 function TextListCard({
   id,
   lines,
-  lang,
 }: {
-  readonly lang?: string | undefined;
   readonly id: 'lessons' | 'broken';
-  readonly lines: readonly string[];
+  readonly lines: readonly ListLine[];
 }) {
   if (lines.length === 0) return null;
   return (
     <section className="app-card debrief-card case-card" aria-labelledby={id}>
       <h2 id={id}>{t(`debrief:${id}.title`)}</h2>
       {id === 'broken' && <p className="app-text">{t('debrief:broken.body')}</p>}
-      <ul className="case-steps" lang={lang}>
-        {[...new Set(lines)].map((line) => (
-          <li key={line}>{line}</li>
+      <ul className="case-steps">
+        {[...new Map(lines.map(({ line, lang }) => [line, lang]))].map(([line, lang]) => (
+          <li key={line} lang={lang}>
+            {line}
+          </li>
         ))}
       </ul>
     </section>

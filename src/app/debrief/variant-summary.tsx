@@ -60,6 +60,7 @@ function DowntimeComparison({
           cost={one}
           maxMs={maxMs}
           why={text?.tempting?.[one.id]}
+          lang={text?.lang}
         />
       ))}
     </ul>
@@ -71,6 +72,7 @@ function DowntimeBar(props: {
   readonly cost: ApproachOutcome;
   readonly maxMs: number;
   readonly why?: string | undefined;
+  readonly lang?: string | undefined;
 }) {
   const { t } = useTranslation('debrief');
   const { kind, cost, maxMs, why } = props;
@@ -81,7 +83,11 @@ function DowntimeBar(props: {
         <strong>{t(`case.answer.${kind}`)}</strong> {t(cost.isWon ? 'case.won' : 'case.lost', { minutes })}
       </p>
       <span className="case-bar" style={{ inlineSize: `${(100 * cost.lostUserMs) / maxMs}%` }} />
-      {why !== undefined && <p className="app-text">{why}</p>}
+      {why !== undefined && (
+        <p className="app-text" lang={props.lang}>
+          {why}
+        </p>
+      )}
     </li>
   );
 }

@@ -2,7 +2,7 @@ import { createContext, useContext } from 'react';
 import type { Exam, ExamObjective, ExamQuestion } from '#exam';
 import type { CompiledLevel } from '#levels';
 import type { Route } from '../routes/route.ts';
-import type { LevelTitleAndSummary } from '../shell/level-title.ts';
+import type { LevelTitleAndSummary } from '../store/custom-level-index.ts';
 import type { RunRecord } from '../store/runs.ts';
 
 /** The data and navigation that let self-administered and hosted exams share the same pages. */

@@ -16,6 +16,8 @@ export interface PagerMessage {
   readonly tone: PagerSeverity;
   readonly title: string;
   readonly body: string;
+  /** Whether the title and body are the level's own text, which may be in another language. */
+  readonly isTicket?: boolean;
   /** Whether users are reporting an outage. */
   readonly isOutage: boolean;
   /** The recipient of a status update that answers the message. Absent for automatic alerts. */
@@ -76,8 +78,8 @@ export function createPagerMessageSelector(
       alert.turn === 'ticket'
         ? createTicketCard(alert.event, options.tickets ?? {})
         : createCard(alert, alert.turn, world, translate);
-    const isOutage = alert.event.type === 'users.lost';
-    const message = card === null ? null : { id, at: alert.at, ...card, isOutage, ...recipientOf(alert) };
+    const kind = { isTicket: alert.turn === 'ticket', isOutage: alert.event.type === 'users.lost' };
+    const message = card === null ? null : { id, at: alert.at, ...card, ...kind, ...recipientOf(alert) };
     cache.set(id, { event: alert.event, message });
     return message;
   };

@@ -136,7 +136,8 @@ interface MessageProps {
 
 /** One pager message card. It is memoized because the world changes often, but messages never do. */
 const Message = memo(function Message({ game, message, startsAtMs }: MessageProps) {
-  const { t } = useTranslation('room');
+  const { t, i18n } = useTranslation('room');
+  const lang = message.isTicket ? getLocalizedLevelText(game.session.level, i18n.language)?.lang : undefined;
   return (
     <Card
       as="li"
@@ -146,7 +147,7 @@ const Message = memo(function Message({ game, message, startsAtMs }: MessageProp
     >
       <p>
         <span className="u-hidden">{t(`pager.kind.${message.tone}`)}: </span>
-        {message.body}
+        <span lang={lang}>{message.body}</span>
       </p>
       {message.replyTo !== undefined && (
         <PagerReply

@@ -4,16 +4,11 @@ import { selectTranslation } from '#i18n';
 import { useServices } from '../services/services.ts';
 import {
   type CustomLevelIndex,
+  type LevelTitleAndSummary,
   stripCustomPrefix,
   stripEditorPlaySuffix,
 } from '../store/custom-level-index.ts';
 import { useStore } from '../store/external-store.ts';
-
-/** A level's name and one-line summary. */
-export interface LevelTitleAndSummary {
-  readonly title: string;
-  readonly summary: string;
-}
 
 /** Returns a level's localized title and summary. The title falls back to English, then to the level ID. */
 export function getLevelTitleAndSummary(
@@ -27,6 +22,7 @@ export function getLevelTitleAndSummary(
   return {
     title: text?.title || stripCustomPrefix(stripEditorPlaySuffix(levelId)),
     summary: text?.summary ?? '',
+    lang: text?.lang,
   };
 }
 

@@ -2,9 +2,17 @@ import type { EditorPlayMode } from '#authoring';
 import type { CourseMetadata } from '#levels';
 import { isRecord } from './parse.ts';
 
+/** A level's name and one-line summary. */
+export interface LevelTitleAndSummary {
+  readonly title: string;
+  readonly summary: string;
+  /** The language of the text, if it stands in for a missing translation. */
+  readonly lang?: string | undefined;
+}
+
 /** The metadata that the course map shows for a custom level. */
 export interface CustomLevelSummary {
-  readonly text: Readonly<Record<string, { readonly title: string; readonly summary: string }>>;
+  readonly text: Readonly<Record<string, LevelTitleAndSummary>>;
   readonly course: CourseMetadata | null;
   /** Whether the level is playable. False if its files contain errors. */
   readonly isReady: boolean;
@@ -50,8 +58,9 @@ function parseSummary(value: Readonly<Record<string, unknown>>): CustomLevelSumm
   return {
     text: Object.fromEntries(
       text.map(([language, localized]) => {
-        const { title, summary } = isRecord(localized) ? localized : {};
-        return [language, { title: String(title ?? ''), summary: String(summary ?? '') }];
+        const { title, summary, lang } = isRecord(localized) ? localized : {};
+        const fallback = typeof lang === 'string' ? { lang } : {};
+        return [language, { title: String(title ?? ''), summary: String(summary ?? ''), ...fallback }];
       }),
     ),
     course: isRecord(value['course']) ? (value['course'] as unknown as CourseMetadata) : null,

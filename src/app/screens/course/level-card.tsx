@@ -22,7 +22,7 @@ export function LevelCard(props: {
 }) {
   const { t } = useTranslation('app');
   const { id, run, state, archivedRuns } = props.level;
-  const { title, summary } = useLevelTitleLookup()(id);
+  const { title, summary, lang } = useLevelTitleLookup()(id);
   const titleId = `level-${id}`;
   const custom = useStore(useServices().ownLevels)[id];
   const isBroken = custom?.isReady === false;
@@ -32,10 +32,12 @@ export function LevelCard(props: {
         <span className="course-card-rack" aria-hidden="true">
           {props.level.position}
         </span>
-        <h3 id={titleId}>
+        <h3 id={titleId} lang={lang}>
           {isBroken ? title : <a href={hrefOf({ screen: 'briefing', levelId: id })}>{title}</a>}
         </h3>
-        <p className="course-summary">{summary}</p>
+        <p className="course-summary" lang={lang}>
+          {summary}
+        </p>
         <LevelMetadataLine levelId={id} />
         <div className="course-card-result">
           <BestResult level={props.level} />
