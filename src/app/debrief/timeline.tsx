@@ -1,12 +1,4 @@
-import {
-  type KeyboardEvent,
-  type PointerEvent,
-  type ReactNode,
-  type RefObject,
-  useMemo,
-  useRef,
-  useState,
-} from 'react';
+import { type KeyboardEvent, type PointerEvent, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { listDetectedNodeFailures } from '#domain/selectors';
@@ -63,22 +55,72 @@ export function DebriefTimeline(props: {
   const last = findLatestMark(marks, at);
   const notes = useUndetectedFailureNotes(world, at);
   const description = [last === undefined ? t('timeline.start') : formatMark(last), ...notes].join(' · ');
+  const onKeyDown = (event: KeyboardEvent) => {
+    const steps = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, PageUp: 10, PageDown: -10 }[
+      event.key
+    ];
+    const ends = { Home: stops[0], End: stops.at(-1) }[event.key];
+    const target = ends ?? (steps && getSliderStopStepsAway(stops, at, steps));
+    if (target === undefined) return;
+    event.preventDefault();
+    seek(target);
+  };
+  const seekToPointer = (event: PointerEvent) => {
+    const box = track.current?.getBoundingClientRect();
+    if (box === undefined || box.width === 0) return;
+    const share = Math.max(0, Math.min(1, (event.clientX - box.left) / box.width));
+    seek(Math.round(range[0] + share * (range[1] - range[0])));
+  };
   return (
     <div className="timeline">
       <div className="timeline-head">
         <h2 id="timeline-title">{t('timeline.title')}</h2>
-        {canZoom && <Zoom isZoomed={isZoomed} onChange={setIsZoomed} />}
+        {canZoom && (
+          <div className="app-row">
+            {[true, false].map((zooms) => (
+              <button
+                key={String(zooms)}
+                type="button"
+                className="app-button"
+                data-size="small"
+                aria-pressed={isZoomed === zooms}
+                onClick={() => setIsZoomed(zooms)}
+              >
+                {t(zooms ? 'timeline.close' : 'timeline.whole')}
+              </button>
+            ))}
+          </div>
+        )}
       </div>
       <div className="timeline-body">
-        <LaneLegend />
-        <Slider
-          world={world}
-          at={at}
-          description={description}
-          stops={stops}
-          range={range}
-          track={track}
-          onSeek={seek}
+        <ul className="timeline-lanes" aria-hidden="true">
+          {timelineLaneIds.map((lane) => (
+            <li key={lane} data-lane={lane}>
+              <span>{laneSymbols[lane]}</span> {t(`timeline.lane.${lane}`)}
+            </li>
+          ))}
+          <li className="timeline-band-label">
+            <span>█</span> {t('timeline.band')}
+          </li>
+        </ul>
+        <div
+          ref={track}
+          className="timeline-track"
+          role="slider"
+          tabIndex={0}
+          aria-labelledby="timeline-title"
+          aria-valuemin={0}
+          aria-valuemax={Math.round(world.now / 1000)}
+          aria-valuenow={Math.round(at / 1000)}
+          aria-valuetext={`${formatSimulatedClock(world, at)} ${description}`}
+          onKeyDown={onKeyDown}
+          onPointerDown={(event) => {
+            event.currentTarget.setPointerCapture(event.pointerId);
+            seekToPointer(event);
+          }}
+          onPointerMove={(event) => {
+            if (event.buttons > 0) seekToPointer(event);
+          }}
         >
           {width > 0 && (
             <TimelineChart
@@ -92,7 +134,7 @@ export function DebriefTimeline(props: {
               formatMark={formatMark}
             />
           )}
-        </Slider>
+        </div>
       </div>
       <p className="timeline-now" aria-live="off">
         <strong>{formatSimulatedClock(world, at)}</strong>{' '}
@@ -114,94 +156,4 @@ function useUndetectedFailureNotes(world: World, at: number): readonly string[] 
         seconds: formatNumber((noticedAt - failedAt) / 1000, 1),
       }),
     );
-}
-
-function Zoom(props: { readonly isZoomed: boolean; readonly onChange: (isZoomed: boolean) => void }) {
-  const { t } = useTranslation('debrief');
-  const button = (isZoomed: boolean) => (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      aria-pressed={props.isZoomed === isZoomed}
-      onClick={() => props.onChange(isZoomed)}
-    >
-      {t(isZoomed ? 'timeline.close' : 'timeline.whole')}
-    </button>
-  );
-  return (
-    <div className="app-row">
-      {button(true)}
-      {button(false)}
-    </div>
-  );
-}
-
-/** The lane legend. It appears beside the track, or above it on narrow screens. */
-function LaneLegend() {
-  const { t } = useTranslation('debrief');
-  return (
-    <ul className="timeline-lanes" aria-hidden="true">
-      {timelineLaneIds.map((lane) => (
-        <li key={lane} data-lane={lane}>
-          <span>{laneSymbols[lane]}</span> {t(`timeline.lane.${lane}`)}
-        </li>
-      ))}
-      <li className="timeline-band-label">
-        <span>█</span> {t('timeline.band')}
-      </li>
-    </ul>
-  );
-}
-
-function Slider(props: {
-  readonly world: World;
-  readonly at: number;
-  readonly description: string;
-  readonly stops: readonly number[];
-  readonly range: readonly [number, number];
-  readonly track: RefObject<HTMLDivElement | null>;
-  readonly onSeek: (at: number) => void;
-  readonly children: ReactNode;
-}) {
-  const { world, at, stops, range, track, onSeek } = props;
-  const onKeyDown = (event: KeyboardEvent) => {
-    const steps = { ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1, PageUp: 10, PageDown: -10 }[
-      event.key
-    ];
-    const ends = { Home: stops[0], End: stops.at(-1) }[event.key];
-    const target = ends ?? (steps && getSliderStopStepsAway(stops, at, steps));
-    if (target === undefined) return;
-    event.preventDefault();
-    onSeek(target);
-  };
-  const seekToPointer = (event: PointerEvent) => {
-    const box = track.current?.getBoundingClientRect();
-    if (box === undefined || box.width === 0) return;
-    const share = Math.max(0, Math.min(1, (event.clientX - box.left) / box.width));
-    onSeek(Math.round(range[0] + share * (range[1] - range[0])));
-  };
-  return (
-    <div
-      ref={track}
-      className="timeline-track"
-      role="slider"
-      tabIndex={0}
-      aria-labelledby="timeline-title"
-      aria-valuemin={0}
-      aria-valuemax={Math.round(world.now / 1000)}
-      aria-valuenow={Math.round(at / 1000)}
-      aria-valuetext={`${formatSimulatedClock(world, at)} ${props.description}`}
-      onKeyDown={onKeyDown}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        seekToPointer(event);
-      }}
-      onPointerMove={(event) => {
-        if (event.buttons > 0) seekToPointer(event);
-      }}
-    >
-      {props.children}
-    </div>
-  );
 }

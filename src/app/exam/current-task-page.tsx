@@ -17,12 +17,16 @@ export function CurrentTaskPage(props: {
   readonly act: (act: ExamAction) => void;
 }) {
   const { t } = useTranslation('exam');
-  const { items } = useExamPageContext();
+  const { exam, items, wayOut } = useExamPageContext();
   const { attempt: sitting, task, time, act } = props;
   const { now, tasks } = sitting;
   const heading = useRef<HTMLHeadingElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: focuses the heading when the task changes
   useEffect(() => heading.current?.focus(), [now]);
+  const keyOf = activityTextKeys(exam);
+  const [isEnding, setEnding] = useState(false);
+  const incomplete = tasks.flatMap((task, index) => (isTaskComplete(task, items) ? [] : [index + 1]));
+  const item = items.find(({ id }) => id === task.id);
   const goTo = (next: number) => act({ act: 'goTo', task: next });
   return (
     <div className="app-screen">
@@ -33,7 +37,22 @@ export function CurrentTaskPage(props: {
         </header>
         <div className="app-card exam-task">
           <ErrorBoundary key={task.id} name={t('run.name', { number: now + 1 })}>
-            <TaskView task={task} heading={heading} act={act} seed={sitting.seed} />
+            {task.kind === 'room' ? (
+              <LabIntro task={task} heading={heading} act={act} />
+            ) : item === undefined ? (
+              <h1 ref={heading} tabIndex={-1}>
+                {t('result.gone')}
+              </h1>
+            ) : (
+              <QuestionView
+                item={item}
+                seed={sitting.seed}
+                heading={heading}
+                answer={task.answer}
+                isExplained={false}
+                onAnswer={(answer) => act({ act: 'answer', answer })}
+              />
+            )}
           </ErrorBoundary>
           <label className="exam-flag">
             <input
@@ -59,79 +78,31 @@ export function CurrentTaskPage(props: {
           </div>
         </div>
         <TaskList tasks={tasks} currentIndex={now} onTask={goTo} />
-        <ExitControls tasks={tasks} act={act} />
+        <div className="app-row">
+          <button type="button" className="app-button" onClick={() => setEnding(true)}>
+            {t(keyOf('run.finish'))}
+          </button>
+          {wayOut !== null && (
+            <a className="app-button" data-kind="quiet" href={hrefOf(wayOut)}>
+              {t('run.leave')}
+            </a>
+          )}
+          {isEnding && (
+            <ConfirmDialog
+              title={t(keyOf('run.sure'))}
+              body={
+                incomplete.length === 0
+                  ? t('run.allDone')
+                  : t('run.undone', { count: incomplete.length, tasks: incomplete.join(', ') })
+              }
+              confirm={t(keyOf('run.finish'))}
+              onCancel={() => setEnding(false)}
+              onConfirm={() => act({ act: 'finish' })}
+            />
+          )}
+        </div>
       </main>
     </div>
-  );
-}
-
-/**
- * The finish button, whose confirmation lists any incomplete tasks, and a link to resume later if the exam
- * allows it.
- */
-function ExitControls(props: {
-  readonly tasks: readonly ExamTask[];
-  readonly act: (act: ExamAction) => void;
-}) {
-  const { t } = useTranslation('exam');
-  const { exam, items, wayOut } = useExamPageContext();
-  const keyOf = activityTextKeys(exam);
-  const [isEnding, setEnding] = useState(false);
-  const incomplete = props.tasks.flatMap((task, index) => (isTaskComplete(task, items) ? [] : [index + 1]));
-  return (
-    <div className="app-row">
-      <button type="button" className="app-button" onClick={() => setEnding(true)}>
-        {t(keyOf('run.finish'))}
-      </button>
-      {wayOut !== null && (
-        <a className="app-button" data-kind="quiet" href={hrefOf(wayOut)}>
-          {t('run.leave')}
-        </a>
-      )}
-      {isEnding && (
-        <ConfirmDialog
-          title={t(keyOf('run.sure'))}
-          body={
-            incomplete.length === 0
-              ? t('run.allDone')
-              : t('run.undone', { count: incomplete.length, tasks: incomplete.join(', ') })
-          }
-          confirm={t(keyOf('run.finish'))}
-          onCancel={() => setEnding(false)}
-          onConfirm={() => props.act({ act: 'finish' })}
-        />
-      )}
-    </div>
-  );
-}
-
-function TaskView(props: {
-  readonly task: ExamTask;
-  readonly seed: number;
-  readonly heading: RefObject<HTMLHeadingElement | null>;
-  readonly act: (act: ExamAction) => void;
-}) {
-  const { t } = useTranslation('exam');
-  const { items } = useExamPageContext();
-  const { task, seed, heading, act } = props;
-  if (task.kind === 'room') return <LabIntro {...props} task={task} />;
-  const item = items.find(({ id }) => id === task.id);
-  if (item === undefined)
-    return (
-      <h1 ref={heading} tabIndex={-1}>
-        {t('result.gone')}
-      </h1>
-    );
-  return (
-    <QuestionView
-      key={task.id}
-      item={item}
-      seed={seed}
-      heading={heading}
-      answer={task.answer}
-      isExplained={false}
-      onAnswer={(answer) => act({ act: 'answer', answer })}
-    />
   );
 }
 

@@ -1,6 +1,4 @@
 import type { Resources } from '#i18n';
-import { nameAndSoftwarePages } from './name-and-software-pages.ts';
-import { troubleshootingPages } from './troubleshooting-pages.ts';
 
 type Texts = Resources['handbook'];
 
@@ -331,7 +329,29 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       see: ['log-drive', 'disk-signatures', 'requirements-storage'],
     },
   ]),
-  ...inSection('names', nameAndSoftwarePages),
+  ...inSection('names', [
+    // Facts about DNS, WINS and addresses: I-3, I-4, I-15, I-21 to I-25, I-27, I-32, I-39 to I-42
+    {
+      id: 'dns-and-wins',
+      room: 'staleRecord',
+      drawn: ['staleRecord'],
+      see: ['name-and-address', 'service-account', 'computer-objects', 'host-headers'],
+    },
+    // Facts about host headers and SSL: I-45, I-46, I-48, J-36, J-38, F2-41, F2-42
+    {
+      id: 'host-headers',
+      room: 'hostHeader',
+      drawn: ['metabase'],
+      see: ['front-end', 'evs-settings', 'web-access-fails', 'nlb-switches'],
+    },
+    // Facts about other software: K-1 to K-5, K-18, K-19, K-21, K-36, K-43, K-47, K-48, F2-31, F2-64
+    {
+      id: 'node-software',
+      room: 'filterDriver',
+      drawn: ['filterDriver'],
+      see: ['memory-fragmentation', 'node-does-not-join', 'evs-settings', 'database-repair'],
+    },
+  ]),
   ...inSection('nlb', [
     // Facts about Network Load Balancing: B-1, B-2, B-34, B-21, B-23 to B-25, B-134, B-135
     {
@@ -383,5 +403,90 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // The comparison with current products is general knowledge [GK].
     { id: 'then-and-now', room: 'move', see: ['cluster', 'evs', 'quorum'], drawn: ['failover', 'copies'] },
   ]),
-  ...inSection('troubleshooting', troubleshootingPages),
+  ...inSection('troubleshooting', [
+    {
+      id: 'troubleshooting',
+      room: 'logs',
+      see: [
+        'node-does-not-join',
+        'cluster-does-not-start',
+        'group-does-not-come-online',
+        'mailboxes-unavailable',
+        'web-access-fails',
+        'network-partitioned',
+        'failover-is-slow',
+        'memory-fragmentation',
+        'commands',
+        'error-codes',
+      ],
+    },
+    // Facts about joining: F-26, F-27, F-31, V-26, V-29, V-50, N-14, W-29
+    {
+      id: 'node-does-not-join',
+      room: 'nodes',
+      see: ['troubleshooting', 'service-account', 'group-policy', 'directory', 'networks', 'node-software'],
+    },
+    // Facts about forming a cluster, V-3
+    {
+      id: 'cluster-does-not-start',
+      room: 'quorumLog',
+      see: ['troubleshooting', 'rescue', 'quorum', 'hardware'],
+    },
+    // Facts about failed groups, P-7, V-25, R-50
+    {
+      id: 'group-does-not-come-online',
+      room: 'address',
+      see: [
+        'troubleshooting',
+        'dependency',
+        'owners',
+        'restart',
+        'failover-limits',
+        'computer-objects',
+        'disk-signatures',
+        'dns-and-wins',
+      ],
+    },
+    // Facts about mailbox access: D-29, D-66, V-85
+    {
+      id: 'mailboxes-unavailable',
+      room: 'logDrive',
+      see: [
+        'troubleshooting',
+        'evs-checks',
+        'storage-groups',
+        'log-drive',
+        'database-repair',
+        'directory',
+        'dns-and-wins',
+      ],
+    },
+    // Facts about front-end failures: B-21, J-19, J-25
+    {
+      id: 'web-access-fails',
+      room: 'frontEnds',
+      see: ['troubleshooting', 'front-end', 'convergence', 'affinity', 'host-headers', 'nlb-switches'],
+    },
+    // Facts about network failures: W-5 to W-9, V-33, V-36, W-12 to W-14
+    {
+      id: 'network-partitioned',
+      room: 'split',
+      see: ['troubleshooting', 'networks', 'heartbeat', 'arbitration'],
+    },
+    // Facts about failover time, V-39
+    {
+      id: 'failover-is-slow',
+      room: 'seconds',
+      see: ['troubleshooting', 'failover-minute', 'restart', 'evs-checks', 'dirty-volumes'],
+    },
+    // Facts about memory fragmentation: L-12, A-40. The event thresholds are from KB325044.
+    {
+      id: 'memory-fragmentation',
+      room: 'active',
+      see: ['troubleshooting', 'active-active', 'evs-limits', 'node-software'],
+    },
+    { id: 'commands', room: 'prompt', see: ['troubleshooting', 'cluster-exe', 'error-codes'] },
+    // Facts about error codes: C-11 to C-13
+    { id: 'error-codes', room: 'logs', see: ['troubleshooting', 'events', 'cluster-log'] },
+  ]),
 ];

@@ -98,7 +98,14 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
           setView('wiring');
         }}
       >
-        <Notices game={game} />
+        {/* Stacked, so that no notice covers another. */}
+        <div className="keeping">
+          <StorageWarning />
+          <NewBuildNotice />
+          <NewerRulesNotice session={session} />
+          <BackToEditorLink session={session} />
+          <ActionFeedback session={session} />
+        </div>
         {Panels !== null && (
           <Panels.Overlays
             game={game}
@@ -127,19 +134,6 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
       {Panels !== null && (
         <Panels.Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
       )}
-    </div>
-  );
-}
-
-/** Stacks the notices that float over the rack room, so that none covers another. */
-function Notices({ game }: { readonly game: Game }) {
-  return (
-    <div className="keeping">
-      <StorageWarning />
-      <NewBuildNotice />
-      <NewerRulesNotice session={game.session} />
-      <BackToEditorLink session={game.session} />
-      <ActionFeedback session={game.session} />
     </div>
   );
 }

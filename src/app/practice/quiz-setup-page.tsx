@@ -14,13 +14,6 @@ import { dispatchQuizAction, type StudyStores } from './study-stores.ts';
 
 const LENGTHS = [5, 10, 20, 40];
 
-interface SettingsProps {
-  readonly settings: QuizSettings;
-  readonly update: (change: Partial<QuizSettings>) => void;
-  /** Counts the questions that would match after a change to the settings. */
-  readonly countWith: (change: Partial<QuizSettings>) => number;
-}
-
 /** The form that creates a custom quiz. */
 export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
   const { t } = useTranslation('study');
@@ -28,11 +21,20 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
   const records = useStudyRecords(stores);
   const isRunning = useStore(stores.quiz)?.isFinished === false;
   const [isReplacing, setReplacing] = useState(false);
-  const form: SettingsProps = {
-    settings,
-    update: (change) => void stores.quizSettings.change((before) => ({ ...before, ...change })),
-    countWith: (change) => listQuizCandidates(stores.items, { ...settings, ...change }, records).length,
-  };
+  const nameOf = useObjectiveName();
+  const update = (change: Partial<QuizSettings>) =>
+    void stores.quizSettings.change((before) => ({ ...before, ...change }));
+  /** Counts the questions that would match after a change to the settings. */
+  const countWith = (change: Partial<QuizSettings>) =>
+    listQuizCandidates(stores.items, { ...settings, ...change }, records).length;
+  const selected = settings.objectives ?? stock.objectives.map(({ id }) => id);
+  const toggle = (id: string) =>
+    update({ objectives: selected.includes(id) ? selected.filter((one) => one !== id) : [...selected, id] });
+  const { length } = settings;
+  const available = countWith({});
+  const hasObjectives = countWith({ filter: 'all' }) > 0;
+  const summary =
+    available > length ? t('setup.summary', { length, available }) : t('setup.short', { count: available });
   const start = () => {
     const seed = createRandomSeed();
     const drawn = drawQuizQuestions(
@@ -64,10 +66,77 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
         </div>
       )}
       <form className="study-setup" onSubmit={submit}>
-        <ObjectivePicker {...form} />
         <div className="app-card study-card">
-          <QuizOptions {...form} />
-          <StartControls {...form} />
+          <h2>{t('setup.objectives')}</h2>
+          <div className="app-row">
+            <button
+              type="button"
+              className="app-button"
+              data-size="small"
+              onClick={() => update({ objectives: null })}
+            >
+              {t('setup.selectAll')}
+            </button>
+            <button
+              type="button"
+              className="app-button"
+              data-size="small"
+              onClick={() => update({ objectives: [] })}
+            >
+              {t('setup.selectNone')}
+            </button>
+          </div>
+          {CERTIFICATIONS.map((exam) => (
+            <fieldset key={exam}>
+              <legend className="app-eyebrow">{t('exam', { exam })}</legend>
+              {stock.objectives
+                .filter((objective) => objective.exam === exam)
+                .map(({ id }) => (
+                  <label key={id}>
+                    <input type="checkbox" checked={selected.includes(id)} onChange={() => toggle(id)} />
+                    <span>{nameOf(id)}</span>{' '}
+                    <span className="study-quiet">{countWith({ objectives: [id] })}</span>
+                  </label>
+                ))}
+            </fieldset>
+          ))}
+        </div>
+        <div className="app-card study-card">
+          <RadioGroup
+            legend={t('setup.filter')}
+            values={['all', 'unseen', 'missed'] as const}
+            selected={settings.filter}
+            labelOf={(filter) => t(`setup.filters.${filter}`)}
+            countOf={(filter) => countWith({ filter })}
+            onSelect={(filter) => update({ filter })}
+          />
+          <RadioGroup
+            legend={t('setup.length')}
+            values={LENGTHS}
+            selected={settings.length}
+            labelOf={(count) => t('setup.questions', { count })}
+            onSelect={(length) => update({ length })}
+          />
+          <RadioGroup
+            legend={t('setup.feedback')}
+            values={['each', 'end'] as const}
+            selected={settings.feedback}
+            labelOf={(mode) => t(`setup.feedbackModes.${mode}`)}
+            onSelect={(feedback) => update({ feedback })}
+          />
+          <p role="status">
+            {available > 0 ? summary : t(`setup.empty.${hasObjectives ? settings.filter : 'all'}`)}
+          </p>
+          <div className="app-row">
+            <button type="submit" className="app-button" data-kind="primary" disabled={available === 0}>
+              {t('quiz.start')}
+            </button>
+            {available === 0 && hasObjectives && (
+              <button type="button" className="app-button" onClick={() => update({ filter: 'all' })}>
+                {t('setup.includeAll')}
+              </button>
+            )}
+          </div>
         </div>
       </form>
       {isReplacing && (
@@ -80,105 +149,6 @@ export function QuizSetupPage({ stores }: { readonly stores: StudyStores }) {
         />
       )}
     </StudyPage>
-  );
-}
-
-function ObjectivePicker({ settings, update, countWith }: SettingsProps) {
-  const { t } = useTranslation('study');
-  const nameOf = useObjectiveName();
-  const selected = settings.objectives ?? stock.objectives.map(({ id }) => id);
-  const toggle = (id: string) =>
-    update({ objectives: selected.includes(id) ? selected.filter((one) => one !== id) : [...selected, id] });
-  return (
-    <div className="app-card study-card">
-      <h2>{t('setup.objectives')}</h2>
-      <div className="app-row">
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => update({ objectives: null })}
-        >
-          {t('setup.selectAll')}
-        </button>
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          onClick={() => update({ objectives: [] })}
-        >
-          {t('setup.selectNone')}
-        </button>
-      </div>
-      {CERTIFICATIONS.map((exam) => (
-        <fieldset key={exam}>
-          <legend className="app-eyebrow">{t('exam', { exam })}</legend>
-          {stock.objectives
-            .filter((objective) => objective.exam === exam)
-            .map(({ id }) => (
-              <label key={id}>
-                <input type="checkbox" checked={selected.includes(id)} onChange={() => toggle(id)} />
-                <span>{nameOf(id)}</span>{' '}
-                <span className="study-quiet">{countWith({ objectives: [id] })}</span>
-              </label>
-            ))}
-        </fieldset>
-      ))}
-    </div>
-  );
-}
-
-function QuizOptions({ settings, update, countWith }: SettingsProps) {
-  const { t } = useTranslation('study');
-  return (
-    <>
-      <RadioGroup
-        legend={t('setup.filter')}
-        values={['all', 'unseen', 'missed'] as const}
-        selected={settings.filter}
-        labelOf={(filter) => t(`setup.filters.${filter}`)}
-        countOf={(filter) => countWith({ filter })}
-        onSelect={(filter) => update({ filter })}
-      />
-      <RadioGroup
-        legend={t('setup.length')}
-        values={LENGTHS}
-        selected={settings.length}
-        labelOf={(count) => t('setup.questions', { count })}
-        onSelect={(length) => update({ length })}
-      />
-      <RadioGroup
-        legend={t('setup.feedback')}
-        values={['each', 'end'] as const}
-        selected={settings.feedback}
-        labelOf={(mode) => t(`setup.feedbackModes.${mode}`)}
-        onSelect={(feedback) => update({ feedback })}
-      />
-    </>
-  );
-}
-
-function StartControls({ settings, update, countWith }: SettingsProps) {
-  const { t } = useTranslation('study');
-  const { length, filter } = settings;
-  const available = countWith({});
-  const hasObjectives = countWith({ filter: 'all' }) > 0;
-  const summary =
-    available > length ? t('setup.summary', { length, available }) : t('setup.short', { count: available });
-  return (
-    <>
-      <p role="status">{available > 0 ? summary : t(`setup.empty.${hasObjectives ? filter : 'all'}`)}</p>
-      <div className="app-row">
-        <button type="submit" className="app-button" data-kind="primary" disabled={available === 0}>
-          {t('quiz.start')}
-        </button>
-        {available === 0 && hasObjectives && (
-          <button type="button" className="app-button" onClick={() => update({ filter: 'all' })}>
-            {t('setup.includeAll')}
-          </button>
-        )}
-      </div>
-    </>
   );
 }
 

@@ -1,25 +1,13 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeReason, localizeEnumValue } from '#content';
-import type { Command, Device, ShelfCard, World } from '#domain';
+import { localizeEnumValue } from '#content';
+import type { Device, ShelfCard, World } from '#domain';
 import { rows } from '#domain/selectors';
 import { translate } from '#i18n';
-import type { Session } from '#session';
-import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
-import { ShelfEntry } from './shelf-entry.tsx';
-
-interface ItemProps {
-  readonly session: Session;
-  readonly world: World;
-  readonly part: ShelfCard;
-  readonly isChosen: boolean;
-  readonly onChoose: () => void;
-  /** Called with a confirmation message after the card is installed. */
-  readonly onDone: (message: string) => void;
-}
+import { InstallForm, ShelfEntry, type ShelfItemProps } from './shelf-entry.tsx';
 
 /** A parts shelf entry for an expansion card, with a form for choosing its slot. */
-export function ExpansionCardItem(props: ItemProps) {
+export function ExpansionCardItem(props: ShelfItemProps<ShelfCard>) {
   const { t } = useTranslation('room');
   const { part, isChosen, onChoose } = props;
   return (
@@ -45,7 +33,7 @@ function freeSlots(world: World): readonly { readonly device: Device; readonly s
   });
 }
 
-function InstallCardForm({ session, world, part, onDone }: ItemProps) {
+function InstallCardForm({ session, world, part, onDone }: ShelfItemProps<ShelfCard>) {
   const { t } = useTranslation('room');
   const id = useId();
   const slots = freeSlots(world);
@@ -54,17 +42,12 @@ function InstallCardForm({ session, world, part, onDone }: ItemProps) {
   const place = slots.find((each) => keyOf(each) === chosen) ?? slots[0];
   if (place === undefined) return <p className="parts-form app-notice">{t('parts.noSlot')}</p>;
   const { name } = place.device;
-  const command: Command = { type: 'fitCard', device: name, slot: place.slot, card: part.card };
-  const verdict = session.query(command);
   return (
-    <form
-      className="parts-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (!verdict.ok) return;
-        if (submitWithFeedback(session, command).ok)
-          onDone(t('parts.fitted', { device: name, slot: place.slot }));
-      }}
+    <InstallForm
+      session={session}
+      command={{ type: 'fitCard', device: name, slot: place.slot, card: part.card }}
+      submitLabel={t('parts.fit')}
+      onInstalled={() => onDone(t('parts.fitted', { device: name, slot: place.slot }))}
     >
       <label htmlFor={`${id}-slot`}>{t('parts.slot')}</label>
       <select
@@ -81,12 +64,6 @@ function InstallCardForm({ session, world, part, onDone }: ItemProps) {
           </option>
         ))}
       </select>
-      <p className="parts-reason" role="status">
-        {verdict.ok ? '' : describeReason(verdict, translate)}
-      </p>
-      <button type="submit" className="app-button" data-kind="primary" aria-disabled={!verdict.ok}>
-        {t('parts.fit')}
-      </button>
-    </form>
+    </InstallForm>
   );
 }

@@ -1,27 +1,15 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeReason, localizeEnumValue } from '#content';
-import type { Command, ShelfDevice, World } from '#domain';
+import { localizeEnumValue } from '#content';
+import type { ShelfDevice, World } from '#domain';
 import { findDeviceByName, listFreeRackPositions } from '#domain/selectors';
 import { translate } from '#i18n';
 import { renderDeviceRearSvg } from '#rack/model';
-import type { Session } from '#session';
-import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { formatPartSpecs } from './part-specs.ts';
-import { ShelfEntry } from './shelf-entry.tsx';
-
-interface ItemProps {
-  readonly session: Session;
-  readonly world: World;
-  readonly part: ShelfDevice;
-  readonly isChosen: boolean;
-  readonly onChoose: () => void;
-  /** Called with a confirmation message after the device is installed. */
-  readonly onDone: (message: string) => void;
-}
+import { InstallForm, ShelfEntry, type ShelfItemProps } from './shelf-entry.tsx';
 
 /** A parts shelf entry for a device, with a form for choosing its name and rack position. */
-export function ShelfDeviceItem(props: ItemProps) {
+export function ShelfDeviceItem(props: ShelfItemProps<ShelfDevice>) {
   const { t } = useTranslation('room');
   const { part, isChosen, onChoose } = props;
   return (
@@ -58,7 +46,7 @@ function freeName(world: World, { deviceKind }: ShelfDevice): string {
   return `${prefixes[deviceKind]}${number}`;
 }
 
-function InstallDeviceForm({ session, world, part, onDone }: ItemProps) {
+function InstallDeviceForm({ session, world, part, onDone }: ShelfItemProps<ShelfDevice>) {
   const { t } = useTranslation('room');
   const id = useId();
   const [name, setName] = useState(() => freeName(world, part));
@@ -67,17 +55,12 @@ function InstallDeviceForm({ session, world, part, onDone }: ItemProps) {
   const keyOf = (place: { rack: string; unit: number }) => `${place.rack}${place.unit}`;
   const place = places.find((each) => keyOf(each) === chosen) ?? places[0];
   if (place === undefined) return <p className="parts-form app-notice">{t('parts.noPlace')}</p>;
-  const command: Command = { type: 'placeDevice', model: part.model, name, ...place };
-  const verdict = session.query(command);
   return (
-    <form
-      className="parts-form"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (!verdict.ok) return;
-        if (submitWithFeedback(session, command).ok)
-          onDone(t('parts.placed', { device: name, rack: place.rack, unit: place.unit }));
-      }}
+    <InstallForm
+      session={session}
+      command={{ type: 'placeDevice', model: part.model, name, ...place }}
+      submitLabel={t('parts.put')}
+      onInstalled={() => onDone(t('parts.placed', { device: name, rack: place.rack, unit: place.unit }))}
     >
       <label htmlFor={`${id}-name`}>{t('parts.name')}</label>
       {/* biome-ignore lint/a11y/noAutofocus: the user has just opened this form */}
@@ -95,12 +78,6 @@ function InstallDeviceForm({ session, world, part, onDone }: ItemProps) {
           </option>
         ))}
       </select>
-      <p className="parts-reason" role="status">
-        {verdict.ok ? '' : describeReason(verdict, translate)}
-      </p>
-      <button type="submit" className="app-button" data-kind="primary" aria-disabled={!verdict.ok}>
-        {t('parts.put')}
-      </button>
-    </form>
+    </InstallForm>
   );
 }

@@ -1,8 +1,22 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { HardwareCertification } from '#domain';
+import { describeReason } from '#content';
+import type { Command, HardwareCertification, World } from '#domain';
+import { translate } from '#i18n';
+import type { Session } from '#session';
 import { ToneIcon } from '#ui';
+import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { PartPicture } from './part-picture.tsx';
+
+export interface ShelfItemProps<Part> {
+  readonly session: Session;
+  readonly world: World;
+  readonly part: Part;
+  readonly isChosen: boolean;
+  readonly onChoose: () => void;
+  /** Called with a confirmation message after the part is installed. */
+  readonly onDone: (message: string) => void;
+}
 
 /** An expandable parts shelf entry with the part's picture, specifications, support status and stock. */
 export function ShelfEntry(props: {
@@ -49,5 +63,34 @@ export function ShelfEntry(props: {
       </button>
       {isChosen && props.children}
     </li>
+  );
+}
+
+/** The form that installs a part. It shows why the engine would reject the command before it is submitted. */
+export function InstallForm(props: {
+  readonly session: Session;
+  readonly command: Command;
+  readonly submitLabel: string;
+  readonly onInstalled: () => void;
+  readonly children: ReactNode;
+}) {
+  const { session, command } = props;
+  const verdict = session.query(command);
+  return (
+    <form
+      className="parts-form"
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (verdict.ok && submitWithFeedback(session, command).ok) props.onInstalled();
+      }}
+    >
+      {props.children}
+      <p className="parts-reason" role="status">
+        {verdict.ok ? '' : describeReason(verdict, translate)}
+      </p>
+      <button type="submit" className="app-button" data-kind="primary" aria-disabled={!verdict.ok}>
+        {props.submitLabel}
+      </button>
+    </form>
   );
 }

@@ -7,6 +7,7 @@ import type { Session } from '#session';
 import { plugInCable } from '../../rack-room/hardware-commands.ts';
 import { formatPortName } from '../../rack-room/port-text.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { DialogFormActions } from '../dialog-form-actions.tsx';
 
 /** Lets the user connect a cable from `port` to one of the compatible ports. */
 export function ConnectCableDialog(props: {
@@ -15,7 +16,7 @@ export function ConnectCableDialog(props: {
   readonly port: PortId;
   readonly onClose: () => void;
 }) {
-  const { t } = useTranslation(['room', 'app']);
+  const { t } = useTranslation('room');
   const { session, world, port } = props;
   const id = useId();
   const [cable, setCable] = useState<SelectedCableKind>('auto');
@@ -48,96 +49,51 @@ export function ConnectCableDialog(props: {
         {targets.length === 0 ? (
           <p className="app-notice">{t('wiring.noTarget')}</p>
         ) : (
-          <TargetList
+          <select
             id={`${id}-targets`}
-            world={world}
-            targets={targets}
-            value={target}
-            onChange={setSelectedPort}
-            onConnect={connect}
-          />
+            className="app-select wiring-targets"
+            size={10}
+            value={target ?? ''}
+            onChange={(event) => setSelectedPort(event.target.value as PortId)}
+            onDoubleClick={connect}
+            onKeyDown={(event) => {
+              if (event.key !== 'Enter') return;
+              event.preventDefault();
+              connect();
+            }}
+          >
+            {groupByDevice(world, targets).map(([device, ports]) => (
+              <optgroup key={device} label={device}>
+                {ports.map((port) => (
+                  <option key={port} value={port}>
+                    {formatPortName(world, port)}
+                  </option>
+                ))}
+              </optgroup>
+            ))}
+          </select>
         )}
         <label htmlFor={`${id}-cable`}>{t('wiring.cableKind')}</label>
-        <CableSelect id={`${id}-cable`} kinds={kinds} value={cable} onChange={setCable} />
-        <DialogActions canConnect={target !== undefined} onClose={props.onClose} />
-      </form>
-    </ModalDialog>
-  );
-}
-
-/** Lists the compatible ports by device. Pressing Enter or double-clicking connects the cable. */
-function TargetList(props: {
-  readonly id: string;
-  readonly world: World;
-  readonly targets: readonly PortId[];
-  readonly value: PortId | undefined;
-  readonly onChange: (port: PortId) => void;
-  readonly onConnect: () => void;
-}) {
-  const { id, world, targets, value, onChange, onConnect } = props;
-  return (
-    <select
-      id={id}
-      className="app-select wiring-targets"
-      size={10}
-      value={value ?? ''}
-      onChange={(event) => onChange(event.target.value as PortId)}
-      onDoubleClick={onConnect}
-      onKeyDown={(event) => {
-        if (event.key !== 'Enter') return;
-        event.preventDefault();
-        onConnect();
-      }}
-    >
-      {groupByDevice(world, targets).map(([device, ports]) => (
-        <optgroup key={device} label={device}>
-          {ports.map((port) => (
-            <option key={port} value={port}>
-              {formatPortName(world, port)}
+        <select
+          id={`${id}-cable`}
+          className="app-select"
+          value={cable}
+          onChange={(event) => setCable(event.target.value as SelectedCableKind)}
+        >
+          <option value="auto">{t('wiring.cableAuto')}</option>
+          {kinds.map((kind) => (
+            <option key={kind} value={kind}>
+              {t(`rackTools.cable.${kind}`)}
             </option>
           ))}
-        </optgroup>
-      ))}
-    </select>
-  );
-}
-
-function CableSelect(props: {
-  readonly id: string;
-  readonly kinds: ReturnType<typeof compatibleCableKinds>;
-  readonly value: SelectedCableKind;
-  readonly onChange: (kind: SelectedCableKind) => void;
-}) {
-  const { t } = useTranslation('room');
-  const { id, kinds, value, onChange } = props;
-  return (
-    <select
-      id={id}
-      className="app-select"
-      value={value}
-      onChange={(event) => onChange(event.target.value as SelectedCableKind)}
-    >
-      <option value="auto">{t('wiring.cableAuto')}</option>
-      {kinds.map((kind) => (
-        <option key={kind} value={kind}>
-          {t(`rackTools.cable.${kind}`)}
-        </option>
-      ))}
-    </select>
-  );
-}
-
-function DialogActions(props: { readonly canConnect: boolean; readonly onClose: () => void }) {
-  const { t } = useTranslation(['room', 'app']);
-  return (
-    <div className="app-row app-dialog-actions">
-      <button type="button" className="app-button" onClick={props.onClose}>
-        {t('app:shell.cancel')}
-      </button>
-      <button type="submit" className="app-button" data-kind="primary" aria-disabled={!props.canConnect}>
-        {t('wiring.plugIn')}
-      </button>
-    </div>
+        </select>
+        <DialogFormActions
+          submitLabel={t('wiring.plugIn')}
+          isDisabled={target === undefined}
+          onCancel={props.onClose}
+        />
+      </form>
+    </ModalDialog>
   );
 }
 

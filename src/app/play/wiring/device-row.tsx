@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import type { ComputerNode, Device, DeviceId, World } from '#domain';
+import type { Device, DeviceId, World } from '#domain';
 import { findComputerByDevice, visibleDeviceStatus } from '#domain/selectors';
 import type { Session } from '#session';
 import {
@@ -8,6 +8,7 @@ import {
   submitWithFeedback,
 } from '../../rack-room/hardware-commands.ts';
 import { hasDeviceSettings } from '../parts/device-dialog.tsx';
+import { CellButton } from './cell-button.tsx';
 import { HoldPowerButton } from './hold-button.tsx';
 
 /** A device's header row in the wiring list, with its type, status and buttons. */
@@ -43,97 +44,35 @@ export function DeviceRow(props: {
             />
           )}
           {hasDeviceSettings(world, device) && (
-            <SettingsButton name={name} onPress={() => props.onSettings(device.id)} />
+            <CellButton
+              label={t('parts.settingsNamed', { device: name })}
+              onPress={() => props.onSettings(device.id)}
+              text={t('parts.settings')}
+            />
           )}
           {computer !== undefined && (
-            <ComputerButtons
-              session={session}
-              device={name}
-              computer={computer}
-              onOpenScreen={props.onOpenScreen}
-            />
+            <>
+              <HoldPowerButton
+                device={name}
+                onHeld={() => submitWithFeedback(session, { type: 'holdPowerButton', device: name })}
+              />
+              {computer.systemDisk === 'dead' && (
+                <CellButton
+                  label={t('wiring.replaceDiskNamed', { device: name })}
+                  onPress={() => submitSystemDiskReplacement(session, computer.name, name)}
+                  text={t('wiring.replaceDisk')}
+                />
+              )}
+              <CellButton
+                label={t('wiring.screenNamed', { device: name })}
+                onPress={() => props.onOpenScreen(computer.name)}
+                text={t('wiring.screen')}
+              />
+            </>
           )}
         </span>
       </td>
     </tr>
-  );
-}
-
-/**
- * A grid button that is reached with the arrow keys. `label` is its accessible name, including the device.
- */
-function CellButton(props: { readonly label: string; readonly text: string; readonly onPress: () => void }) {
-  return (
-    <button
-      type="button"
-      className="app-button"
-      data-size="small"
-      tabIndex={-1}
-      data-cell=""
-      aria-label={props.label}
-      onClick={props.onPress}
-    >
-      {props.text}
-    </button>
-  );
-}
-
-/** Server-only buttons: hold the power button, replace a failed system disk, and open the screen. */
-function ComputerButtons(props: {
-  readonly session: Session;
-  readonly device: string;
-  readonly computer: ComputerNode;
-  readonly onOpenScreen: (node: string) => void;
-}) {
-  const { t } = useTranslation('room');
-  const { session, device, computer } = props;
-  return (
-    <>
-      <HoldPowerButton
-        device={device}
-        onHeld={() => submitWithFeedback(session, { type: 'holdPowerButton', device })}
-      />
-      {computer.systemDisk === 'dead' && (
-        <DiskButton session={session} node={computer.name} device={device} />
-      )}
-      <CellButton
-        label={t('wiring.screenNamed', { device })}
-        onPress={() => props.onOpenScreen(computer.name)}
-        text={t('wiring.screen')}
-      />
-    </>
-  );
-}
-
-/** A button that opens the device's hardware settings. */
-function SettingsButton(props: { readonly name: string; readonly onPress: () => void }) {
-  const { t } = useTranslation('room');
-  return (
-    <CellButton
-      label={t('parts.settingsNamed', { device: props.name })}
-      onPress={props.onPress}
-      text={t('parts.settings')}
-    />
-  );
-}
-
-/** A button that replaces a server's failed system disk. */
-function DiskButton({
-  session,
-  node,
-  device,
-}: {
-  readonly session: Session;
-  readonly node: string;
-  readonly device: string;
-}) {
-  const { t } = useTranslation('room');
-  return (
-    <CellButton
-      label={t('wiring.replaceDiskNamed', { device })}
-      onPress={() => submitSystemDiskReplacement(session, node, device)}
-      text={t('wiring.replaceDisk')}
-    />
   );
 }
 

@@ -4,6 +4,7 @@ import { cableStatusAtPort } from '#domain/selectors';
 import type { Session } from '#session';
 import { findConnectedPort, unplugCable } from '../../rack-room/hardware-commands.ts';
 import { formatPortName, getLinkStateTextKeys, getWindowsConnectionName } from '../../rack-room/port-text.ts';
+import { CellButton } from './cell-button.tsx';
 
 /** A port's row in the wiring list, with its cable destination, link state and actions. */
 export function PortRow(props: {
@@ -40,21 +41,15 @@ export function PortRow(props: {
         {t(`wiring.${getLinkStateTextKeys(isPower)[link]}`)}
       </td>
       <td>
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          tabIndex={-1}
-          data-cell=""
-          aria-label={
+        <CellButton
+          label={
             other === null
               ? t('wiring.connectNamed', { port: name })
               : t('wiring.disconnectNamed', { port: name })
           }
-          onClick={() => (other === null ? props.onConnect(port.id) : unplugCable(session, port.id))}
-        >
-          {other === null ? t('wiring.connect') : t('wiring.disconnect')}
-        </button>
+          onPress={() => (other === null ? props.onConnect(port.id) : unplugCable(session, port.id))}
+          text={other === null ? t('wiring.connect') : t('wiring.disconnect')}
+        />
       </td>
       <td>
         {onShow !== undefined && (
