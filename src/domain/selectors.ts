@@ -132,6 +132,7 @@ export {
   WRAP_UP_MS,
 } from './run/incident/incident-state.ts';
 export * from './run/monitoring.ts';
+export { getGroupOwnerName } from './run/object-conditions.ts';
 export * from './run/progress.ts';
 export * from './run/risk.ts';
 export * from './run/run-events.ts';

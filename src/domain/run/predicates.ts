@@ -1,15 +1,11 @@
 import { listClusterNodes } from '../cluster/members.ts';
 import { isClusterVolumeReady } from '../cluster/resources/volume-checks.ts';
-import { groupState, isGroupBusy, nodeState, resourceState } from '../cluster/states.ts';
+import { groupState, isGroupBusy, resourceState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
 import type { NodeId } from '../core/ids.ts';
 import { findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import {
-  countAffectedEvsUsers,
-  countWeightedAffectedEvsUsers,
-  listScoredEvss,
-} from '../exchange/availability.ts';
+import { countAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
 import { listComplaints } from '../exchange/complaints.ts';
 import {
   areBackupsScheduled,
@@ -21,7 +17,6 @@ import {
 } from '../exchange/databases/recovery-status.ts';
 import { getEvsMonitoringStatus } from '../exchange/exchange-servers.ts';
 import { isKerberosWorking } from '../exchange/kerberos.ts';
-import { mailServiceState } from '../exchange/mail-state.ts';
 import {
   areAllMailboxesMounted,
   countDismountedMailboxes,
@@ -35,6 +30,14 @@ import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
+import {
+  findOnlineGroup,
+  hasExchange2003,
+  isGroupOnAnyOf,
+  isMailServiceUp,
+  isMemberUp,
+  servesEveryone,
+} from './object-conditions.ts';
 import type { Predicate, PredicateKind } from './predicate.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
@@ -74,36 +77,29 @@ const onServer =
  */
 const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   clusterFormed: (world, { nodes }) =>
-    listClusterNodes(world).filter((node) => nodeState(world, node.id) === 'Up').length >= nodes,
+    listClusterNodes(world).filter((node) => isMemberUp(world, node)).length >= nodes,
   resourceTypeOnline: (world, { resourceType }) =>
     rows(world, 'resource').some(
       (row) => row.resourceType === resourceType && resourceState(world, row.id) === 'Online',
     ),
-  exchangeInstalled: (world, { nodes }) =>
-    rows(world, 'node').filter(({ exchange }) => exchange !== null && exchange.version === undefined)
-      .length >= nodes,
+  exchangeInstalled: (world, { nodes }) => rows(world, 'node').filter(hasExchange2003).length >= nodes,
   nodesUpdated: (world, { pack, nodes }) =>
     listClusterNodes(world).filter((node) => hasExchangeServicePack(node, pack)).length >= nodes,
   evsUpgraded: onServer(
-    (world, evs, { pack }) => (evs.servicePack ?? 0) >= pack && mailServiceState(world, evs.id) === 'up',
+    (world, evs, { pack }) => (evs.servicePack ?? 0) >= pack && isMailServiceUp(world, evs),
   ),
   evsOnline: (world, { count }) =>
-    listScoredEvss(world).filter((evs) => mailServiceState(world, evs.id) === 'up').length >= count,
+    listScoredEvss(world).filter((evs) => isMailServiceUp(world, evs)).length >= count,
   everyoneServed: (world) =>
-    listScoredEvss(world).length > 0 &&
-    listScoredEvss(world).every(({ id }) => countWeightedAffectedEvsUsers(world, id) === 0),
+    listScoredEvss(world).length > 0 && listScoredEvss(world).every((evs) => servesEveryone(world, evs)),
   shiftOver: (world) =>
     world.now >= world.goal.deadlineMs && listScoredEvss(world).length > 0 && allMailboxesAvailable(world),
   groupOnline: (world, { group, on }) => {
-    const row = findGroupByName(world, group);
-    if (row === undefined || groupState(world, row) !== 'Online') return false;
-    return on === undefined || on.includes(world.entities.node[row.owner]?.name ?? '');
+    const row = findOnlineGroup(world, group);
+    return row !== undefined && isGroupOnAnyOf(world, row, on);
   },
   groupsOnline: (world, { groups, atMost }) => {
-    const online = groups.flatMap((name) => {
-      const row = findGroupByName(world, name);
-      return row !== undefined && groupState(world, row) === 'Online' ? [row.owner] : [];
-    });
+    const online = groups.flatMap((name) => findOnlineGroup(world, name)?.owner ?? []);
     if (online.length < groups.length) return false;
     const hostedCount = (owner: NodeId): number => online.filter((other) => other === owner).length;
     return online.every((owner) => hostedCount(owner) <= (atMost ?? groups.length));
@@ -115,7 +111,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     world.cluster !== null && findNodeByName(world, node)?.clusterMember === false,
   nodesBackedUp: (world, { nodes }) => listClusterNodes(world).filter(hasCompleteAsrSet).length >= nodes,
   faultSurvived: (world, { fault }) => {
-    const row = rows(world, 'fault').find((planned) => planned.id === `fault:${fault}`);
+    const row = world.entities.fault[`fault:${fault}`];
     return row?.felt === true && allMailboxesAvailable(world);
   },
   faultMended: (world, { fault }) => {
@@ -123,13 +119,11 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     return row?.felt === true && !listUnrepairedFaults(world).includes(row);
   },
   mailboxesOn: (world, { evs, atLeast }) => (findEvsByName(world, evs)?.users ?? 0) >= atLeast,
-  separateStorageGroup: (world, { evs }) => {
-    const row = findEvsByName(world, evs);
-    if (row === undefined) return false;
+  separateStorageGroup: onServer((world, evs) => {
     const isMounted = (placed: StoreWithStorageGroup): boolean =>
-      placed.store.storeKind === 'mailbox' && getDismountReason(world, row, placed) === null;
-    return storesOf(row).some((placed) => !logsShareDatabaseDisk(placed.group) && isMounted(placed));
-  },
+      placed.store.storeKind === 'mailbox' && getDismountReason(world, evs, placed) === null;
+    return storesOf(evs).some((placed) => !logsShareDatabaseDisk(placed.group) && isMounted(placed));
+  }),
   storesMaintained: onServer((_, evs) => areAllMailboxStoresMaintained(evs)),
   maintenancePlanned: onServer(hasWorkingRecurringMaintenance),
   serverAvailable: onServer((world, evs) => getEvsMonitoringStatus(world, evs).state === 'available'),
@@ -145,12 +139,12 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   ),
   kerberosWorking: onServer(isKerberosWorking),
   directoryAvailable: onServer(
-    (world, evs) => evs.directoryAway === undefined && mailServiceState(world, evs.id) === 'up',
+    (world, evs) => evs.directoryAway === undefined && isMailServiceUp(world, evs),
   ),
   clusterVolumeReady: (world, { letter, minSizeMb }) => isClusterVolumeReady(world, letter, minSizeMb),
   noComplaints: onServer(
     (world, evs) =>
-      mailServiceState(world, evs.id) === 'up' &&
+      isMailServiceUp(world, evs) &&
       countAffectedEvsUsers(world, evs.id) === 0 &&
       listComplaints(world, evs).length === 0,
   ),

@@ -1,15 +1,23 @@
 import { listClusterNodes } from '../cluster/members.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
-import { groupState, nodeState, resourceState } from '../cluster/states.ts';
+import { resourceState } from '../cluster/states.ts';
 import { findEvsByName, findGroupByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
-import { countWeightedAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
-import { mailServiceState } from '../exchange/mail-state.ts';
+import { listScoredEvss } from '../exchange/availability.ts';
 import { areAllMailboxesMounted } from '../exchange/stores.ts';
 import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
-import type { Predicate } from './predicate.ts';
+import type { ComputerNode } from '../windows/world.ts';
+import {
+  findOnlineGroup,
+  hasExchange2003,
+  isGroupOnAnyOf,
+  isMailServiceUp,
+  isMemberUp,
+  servesEveryone,
+} from './object-conditions.ts';
+import type { Predicate, PredicateKind } from './predicate.ts';
 import { evaluatePredicate } from './predicates.ts';
 import { getRedundancyProgress } from './redundancy-progress.ts';
 import {
@@ -54,63 +62,52 @@ type Measure<K extends StepCondition['kind']> = (
   before: () => World,
 ) => Measurement;
 
-/** Measures a condition that has no partial progress. */
-const allOrNothing = (): Measurement => ({ parts: [] });
-
 const evsItems = (
   world: World,
-  isSatisfied: (evs: ExchangeVirtualServer) => boolean,
+  isSatisfied: (world: World, evs: ExchangeVirtualServer) => boolean,
 ): readonly ConditionItemStatus[] =>
-  listScoredEvss(world).map((evs) => ({ name: evs.name, isSatisfied: isSatisfied(evs) }));
+  listScoredEvss(world).map((evs) => ({ name: evs.name, isSatisfied: isSatisfied(world, evs) }));
 
-const onlineEvsItems = (world: World): readonly ConditionItemStatus[] =>
-  evsItems(world, ({ id }) => mailServiceState(world, id) === 'up');
-
-const fullyAvailableEvsItems = (world: World): readonly ConditionItemStatus[] =>
-  evsItems(world, ({ id }) => countWeightedAffectedEvsUsers(world, id) === 0);
+const memberItems = (
+  world: World,
+  isSatisfied: (node: ComputerNode) => boolean,
+): readonly ConditionItemStatus[] =>
+  listClusterNodes(world).map((node) => ({ name: node.name, isSatisfied: isSatisfied(node) }));
 
 const isFaultPending = (world: World, fault: string): boolean =>
   world.entities.fault[`fault:${fault}`]?.hit == null;
 
-const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
-  clusterFormed: (world, { nodes }) => {
-    const up = new Set(listClusterNodes(world).filter((node) => nodeState(world, node.id) === 'Up'));
-    return { parts: listProgressPerServer(world, (node) => up.has(node)), wanted: nodes };
-  },
+/** How to measure each condition. A predicate that is not listed has no partial progress. */
+const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
+  readonly [K in StepOnlyCondition['kind']]: Measure<K>;
+} = {
+  clusterFormed: (world, { nodes }) => ({
+    parts: listProgressPerServer(world, (node) => isMemberUp(world, node)),
+    wanted: nodes,
+  }),
   resourceTypeOnline: (world, { resourceType }) => ({
     parts: listOnlineProgressForType(world, resourceType),
     wanted: 1,
   }),
   exchangeInstalled: (world, { nodes }) => ({
-    parts: listProgressPerServer(
-      world,
-      ({ exchange }) => exchange !== null && exchange.version === undefined,
-    ),
+    parts: listProgressPerServer(world, hasExchange2003),
     wanted: nodes,
   }),
   nodesUpdated: (world, { pack, nodes }) => ({
-    parts: listClusterNodes(world).map((node) => ({
-      name: node.name,
-      isSatisfied: hasExchangeServicePack(node, pack),
-    })),
+    parts: memberItems(world, (node) => hasExchangeServicePack(node, pack)),
     wanted: nodes,
   }),
-  evsUpgraded: allOrNothing,
-  noComplaints: allOrNothing,
-  clusterVolumeReady: allOrNothing,
-  kerberosWorking: allOrNothing,
-  directoryAvailable: allOrNothing,
-  evsOnline: (world, { count }) => ({ parts: onlineEvsItems(world), wanted: count }),
-  everyoneServed: (world) => ({ parts: fullyAvailableEvsItems(world) }),
+  evsOnline: (world, { count }) => ({ parts: evsItems(world, isMailServiceUp), wanted: count }),
+  everyoneServed: (world) => ({ parts: evsItems(world, servesEveryone) }),
   shiftOver: (world) => ({
-    parts: fullyAvailableEvsItems(world),
+    parts: evsItems(world, servesEveryone),
     isAwaited: world.now < world.goal.deadlineMs && evaluatePredicate(world, { kind: 'everyoneServed' }),
   }),
   groupOnline: (world, { group, on }) => {
     const row = findGroupByName(world, group);
     const resources = row === undefined ? [] : listGroupResources(world, row);
     // Resources that are online on the wrong node are not progress.
-    const isPlaced = row !== undefined && (on?.includes(world.entities.node[row.owner]?.name ?? '') ?? true);
+    const isPlaced = row !== undefined && isGroupOnAnyOf(world, row, on);
     return {
       parts: resources.map(({ id, name }) => ({
         name,
@@ -119,20 +116,14 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     };
   },
   groupsOnline: (world, { groups }) => ({
-    parts: groups.map((name) => {
-      const row = findGroupByName(world, name);
-      return { name, isSatisfied: row !== undefined && groupState(world, row) === 'Online' };
-    }),
+    parts: groups.map((name) => ({ name, isSatisfied: findOnlineGroup(world, name) !== undefined })),
   }),
-  evsRemoved: allOrNothing,
-  exchangeRemoved: allOrNothing,
-  nodeEvicted: allOrNothing,
   nodesBackedUp: (world, { nodes }) => ({
-    parts: listClusterNodes(world).map((node) => ({ name: node.name, isSatisfied: hasCompleteAsrSet(node) })),
+    parts: memberItems(world, hasCompleteAsrSet),
     wanted: nodes,
   }),
   faultSurvived: (world, { fault }) => ({
-    parts: evsItems(world, (evs) => areAllMailboxesMounted(world, evs)),
+    parts: evsItems(world, areAllMailboxesMounted),
     isAwaited: isFaultPending(world, fault),
   }),
   faultMended: (world, { fault }) => ({ parts: [], isAwaited: isFaultPending(world, fault) }),
@@ -140,23 +131,11 @@ const measures: { readonly [K in StepCondition['kind']]: Measure<K> } = {
     parts: [],
     ...getRedundancyProgress(before(), world),
   }),
-  failbackAllowed: allOrNothing,
   mailboxesOn: (world, { evs, atLeast }) => ({
     parts: [],
     wanted: atLeast,
     done: findEvsByName(world, evs)?.users ?? 0,
   }),
-  separateStorageGroup: allOrNothing,
-  serverAvailable: allOrNothing,
-  storesMaintained: allOrNothing,
-  storesBackedUp: allOrNothing,
-  backupsScheduled: allOrNothing,
-  restoreMounted: allOrNothing,
-  noRecoveryGroup: allOrNothing,
-  storesHealthy: allOrNothing,
-  mailRecovered: allOrNothing,
-  logSpaceFree: allOrNothing,
-  maintenancePlanned: allOrNothing,
   cabled: (world, condition) => ({
     parts: listCablingProgress(world, condition),
     wanted: condition.devices,
@@ -190,11 +169,8 @@ export function getConditionProgress(
   condition: StepCondition,
   before: () => World = () => world,
 ): ConditionProgress {
-  const {
-    parts,
-    isAwaited = false,
-    ...measured
-  } = (measures[condition.kind] as Measure<StepCondition['kind']>)(world, condition as never, before);
+  const measure = measures[condition.kind] as Measure<StepCondition['kind']> | undefined;
+  const { parts, isAwaited = false, ...measured } = measure?.(world, condition, before) ?? { parts: [] };
   const wanted = Math.max(1, measured.wanted ?? parts.length);
   const done = Math.min(wanted, measured.done ?? parts.filter(({ isSatisfied }) => isSatisfied).length);
   if (isStepOnlyCondition(condition)) return { done, wanted, parts, isAwaited };
