@@ -20,9 +20,6 @@ const fixConditionSchema = z.discriminatedUnion('kind', [
   }),
 ]);
 
-/** The kinds of condition that can show that a cause is fixed. */
-export const fixConditionKinds = fixConditionSchema.options.map(({ shape }) => shape.kind.value);
-
 /** A problem that the trainee can diagnose and fix. */
 export const causeSchema = z.strictObject({
   id: slugSchema,

@@ -65,9 +65,6 @@ const targets = {
 
 type TargetSchema = (typeof targets)[keyof typeof targets];
 
-/** The fault target kinds, used for spelling suggestions. */
-export const targetKinds = Object.keys(targets) as FaultTarget['kind'][];
-
 /** Accepts any fault kind that the engine supports. */
 export const faultKindSchema = z.enum(Object.keys(faultSpecs) as [FaultKind, ...FaultKind[]]);
 

@@ -1,19 +1,12 @@
 import { z } from 'zod';
 import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
-import { causeSchema, fixConditionKinds } from './cause-schema.ts';
+import { causeSchema } from './cause-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
-import { clueSchema } from './clue-schema.ts';
-import {
-  objectiveConditionKinds,
-  objectiveConditionSchema,
-  stepConditionSchema,
-  stepOnlyConditionKinds,
-} from './condition-schema.ts';
+import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
 import { consoleIds } from './console-ids.ts';
 import { skills } from './course-metadata.ts';
 import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
 import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
-import { targetKinds } from './fault-schema.ts';
 import {
   dnsNameSchema,
   durationSchema,
@@ -35,15 +28,6 @@ const address = z
 
 const cardNames = Object.keys(cardModels) as [CardModelName, ...CardModelName[]];
 const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModelName[]];
-
-/** The `kind` values of each discriminated union, for spelling suggestions. A test keeps them in sync. */
-export const kindsByUnion = {
-  need: objectiveConditionKinds,
-  step: [...objectiveConditionKinds, ...stepOnlyConditionKinds],
-  fixed: fixConditionKinds,
-  clue: clueSchema.options.map(({ shape }) => shape.kind.value),
-  target: targetKinds,
-} as const;
 
 const device = z.strictObject({
   name: machineNameSchema,

@@ -1,7 +1,6 @@
 import { z } from 'zod';
 import { findClosestMatch } from '#kernel';
 import type { LevelError, LevelErrorCollector, LevelValuePath } from './level-error.ts';
-import { kindsByUnion } from './level-schema.ts';
 import { suggestFormatCorrection } from './suggest-format-correction.ts';
 import { expandUnionIssue, findClosestMember } from './union-issues.ts';
 
@@ -150,12 +149,7 @@ function addNotOneOf(
 
 /** Returns the values that select a member of a discriminated union, such as the kinds of a condition. */
 function listDiscriminatorValues(issue: Extract<Issue, { code: 'invalid_union' }>): readonly string[] {
-  const { path } = issue;
-  if (issue.discriminator !== 'kind' && 'options' in issue) return issue.options?.map(String) ?? [];
-  if (path.includes('target')) return kindsByUnion.target;
-  if (path.includes('clues')) return kindsByUnion.clue;
-  if (path.includes('fixed')) return kindsByUnion.fixed;
-  return path.includes('steps') ? kindsByUnion.step : kindsByUnion.need;
+  return ('options' in issue ? issue.options?.map(String) : undefined) ?? [];
 }
 
 /** Returns the keys that the schema allows at `path`. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { consoleIds, levelJsonSchema } from '#levels';
-import { kindsByUnion } from '../../../src/levels/level-schema.ts';
+import { consoleIds, LevelErrorCollector, levelJsonSchema, parseWithSchema } from '#levels';
+import { stepConditionSchema } from '../../../src/levels/condition-schema.ts';
 import { durationPattern, durationToMs, sizeToMb, timeOfDayToMs } from '../../../src/levels/units.ts';
 
 describe('units', () => {
@@ -35,11 +35,16 @@ describe('level JSON Schema', () => {
     expect(JSON.parse(published)).toEqual(JSON.parse(JSON.stringify(schema)));
   });
 
-  it('lists the same kinds as the "did you mean" suggestions', () => {
+  it('lists every console', () => {
     const text = JSON.stringify(schema);
-    for (const kind of [...kindsByUnion.step, ...kindsByUnion.target, ...consoleIds])
-      expect(text).toContain(`"${kind}"`);
-    const consts = new Set([...text.matchAll(/"const":"(\w+)"/g)].map((match) => match[1]));
-    expect([...consts].sort()).toEqual([...new Set(Object.values(kindsByUnion).flat())].sort());
+    for (const id of consoleIds) expect(text).toContain(`"${id}"`);
+  });
+
+  it('lists every kind of condition that an error message offers', () => {
+    const errors = new LevelErrorCollector(() => ({ file: 'level.yaml', line: 1, column: 1 }));
+    parseWithSchema(stepConditionSchema, { kind: 'unknown' }, ['level'], errors);
+    const offered = String(errors.list[0]?.params['allowed']).split(', ');
+    expect(offered).toEqual(stepConditionSchema.options.map(({ shape }) => shape.kind.value));
+    for (const kind of offered) expect(JSON.stringify(schema)).toContain(`"const":"${kind}"`);
   });
 });
