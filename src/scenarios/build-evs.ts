@@ -5,12 +5,12 @@ import {
   listAllowedDataDriveLetters,
   listGroupResources,
 } from '#domain';
+import type { GivenEvs } from './given-schema.ts';
 import { type LabBuilder, systemAttendantParameters } from './lab-builder.ts';
 import { groupPropertiesCommand, omitUndefined } from './properties.ts';
-import type { GivenEvs } from './scenario-schema.ts';
 
 /** The short names of an EVS's resources, by resource type (E-8 to E-19). */
-const shortNames: Readonly<Record<string, string>> = {
+export const evsResourceShortNames: Readonly<Record<string, string>> = {
   'Microsoft Exchange Information Store': 'IS',
   'Microsoft Exchange Message Transfer Agent': 'MTA',
   'Microsoft Exchange Routing Service': 'Routing',
@@ -62,7 +62,7 @@ export function buildEvs(builder: LabBuilder, evs: GivenEvs): void {
   });
   const group = findGroupByName(builder.world, name);
   for (const resource of group === undefined ? [] : listGroupResources(builder.world, group)) {
-    const short = shortNames[resource.resourceType];
+    const short = evsResourceShortNames[resource.resourceType];
     if (short !== undefined)
       builder.submitWhenAllowed({
         type: 'renameResource',

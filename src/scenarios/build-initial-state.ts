@@ -4,13 +4,15 @@ import {
   findNetworkByName,
   type Reason,
   type World,
+  type WorldSetup,
   withNamedServicesInstalled,
 } from '#domain';
 import { err, hours, ms, ok, type Result } from '#kernel';
 import { worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildNlb } from './build-nlb.ts';
-import { LabBuildError, LabBuilder } from './lab-builder.ts';
+import type { GivenEvs, GivenGroup, GivenResource, InitialState } from './given-schema.ts';
+import { LabBuildError, LabBuilder, type ScenarioLab } from './lab-builder.ts';
 import { withCreatedComputerObjects } from './lab-directory.ts';
 import {
   createLabWorldSetup,
@@ -21,21 +23,40 @@ import {
 import { runLongAgoSteps } from './long-ago.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
 import { groupPropertiesCommand, omitUndefined, scriptResourceCommand } from './properties.ts';
-import type { ScenarioLab } from './scenario-lab.ts';
-import type {
-  GivenEvs,
-  GivenGroup,
-  GivenResource,
-  InitialState,
-  ScenarioStep,
-  TestScenario,
-  VirtualServerStepArgs,
-} from './scenario-schema.ts';
+import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
 import { expandNameShorthand, expandNumberedGroups, sortByDependencies } from './shorthand.ts';
 import { planEvsStorage } from './store-sizes.ts';
+import type { VirtualServerStepArgs } from './subjects/application-wizard.ts';
 
 /** The lengths of history to try, in days, until the `longAgo` steps finish before time 0. */
 const HISTORY_DAYS = [0, 1, 2, 4, 8, 16, 32];
+
+/** The number of worlds that each cache keeps. */
+const CACHE_SIZE = 64;
+
+/** Creates a cache that evicts the least recently used world. Worlds are immutable, so labs can share them. */
+function createWorldCache(): (inputs: unknown, build: () => World) => World {
+  const worlds = new Map<string, World>();
+  return (inputs, build) => {
+    const key = JSON.stringify(inputs);
+    const world = worlds.get(key) ?? build();
+    worlds.delete(key);
+    const [oldest] = worlds.keys();
+    if (worlds.size >= CACHE_SIZE && oldest !== undefined) worlds.delete(oldest);
+    worlds.set(key, world);
+    return world;
+  };
+}
+
+const cacheBaseCluster = createWorldCache();
+const cacheInitialWorld = createWorldCache();
+
+/** Everything that determines a lab's initial world. */
+interface LabInputs {
+  readonly given: TestScenario['given'];
+  readonly plan: LabInventory;
+  readonly services: Pick<World, 'applicationServices'>;
+}
 
 /**
  * Builds a scenario's `given` state using only commands, so that it is always a state a trainee could reach.
@@ -43,29 +64,40 @@ const HISTORY_DAYS = [0, 1, 2, 4, 8, 16, 32];
 export function buildInitialLab(
   scenario: Pick<TestScenario, 'given' | 'steps'>,
 ): Result<ScenarioLab, string> & { readonly because?: Reason | undefined } {
+  const { given } = scenario;
+  const plan = createLabPlan(scenario);
+  const setup = createLabWorldSetup(plan);
+  const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
+  const services = withNamedServicesInstalled({}, [scenario, listDefaultServices([groups, scenario])]);
+  const inputs = { given, plan, services };
   try {
-    // Logs accumulate during the history, so it begins only as early as the `longAgo` steps require.
-    for (const days of scenario.given.longAgo === undefined ? [0] : HISTORY_DAYS) {
-      const lab = buildLabFrom(LAB_BUILD_START_MS - hours(24 * days), scenario);
-      if (lab.stage.world().now > 0) continue;
-      lab.stage.advanceTo(ms(0));
-      return ok({ ...lab, stage: worldToScriptTarget(beginRun(lab.stage.world(), lab.setup)) });
-    }
-    return err('building the initial cluster took too long');
+    const world = cacheInitialWorld(inputs, () => buildInitialWorld(inputs, setup));
+    return ok({ stage: worldToScriptTarget(world), plan, setup });
   } catch (problem) {
     if (problem instanceof LabBuildError) return { ...err(problem.message), because: problem.because };
     throw problem;
   }
 }
 
+function buildInitialWorld(inputs: LabInputs, setup: WorldSetup): World {
+  // Logs accumulate during the history, so it begins only as early as the `longAgo` steps require.
+  for (const days of inputs.given.longAgo === undefined ? [0] : HISTORY_DAYS) {
+    const { stage } = buildLabFrom(LAB_BUILD_START_MS - hours(24 * days), inputs, setup);
+    if (stage.world().now > 0) continue;
+    stage.advanceTo(ms(0));
+    return beginRun(stage.world(), setup);
+  }
+  throw new LabBuildError('building the initial cluster took too long');
+}
+
 /** Builds the `given` state, beginning at `startMs`. The lab's clock stops when the last step has finished. */
-function buildLabFrom(startMs: number, scenario: Pick<TestScenario, 'given' | 'steps'>): ScenarioLab {
-  const { given } = scenario;
-  const plan = createLabPlan(scenario);
+function buildLabFrom(startMs: number, { given, plan, services }: LabInputs, setup: WorldSetup): ScenarioLab {
+  const { seed = 1 } = given;
   const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
-  const services = [scenario, listDefaultServices([groups, scenario])];
-  const base = withNamedServicesInstalled(buildBaseCluster(plan, given.seed ?? 1, startMs), services);
-  const builder = new LabBuilder(worldToScriptTarget(base), plan);
+  const base = cacheBaseCluster([plan, seed, startMs], () =>
+    buildBaseCluster(createBaseWorld(setup, seed, ms(startMs)), plan),
+  );
+  const builder = new LabBuilder(worldToScriptTarget({ ...base, ...services }), plan);
   if (plan.members > 0) setNetworks(builder, given);
   for (const group of groups) buildGroup(builder, group);
   for (const evs of given.evs ?? []) {
@@ -76,7 +108,7 @@ function buildLabFrom(startMs: number, scenario: Pick<TestScenario, 'given' | 's
   setStates(builder, given, groups);
   if (given.nlb !== undefined) buildNlb(builder, given.nlb);
   const stage = worldToScriptTarget(withCreatedComputerObjects(builder.world, given.objectsMade ?? 0));
-  const lab = { stage, plan, setup: createLabWorldSetup(plan) };
+  const lab = { stage, plan, setup };
   runLongAgoSteps(lab, [...listInstallSteps(given), ...(given.longAgo ?? [])]);
   return lab;
 }
@@ -88,26 +120,13 @@ const listInstallSteps = ({ nodes }: InitialState): readonly ScenarioStep[] =>
       : (node.software ?? []).map((software) => ({ install: { node: node.name, software } })),
   );
 
-/** Caches base clusters by plan, seed and start time. Worlds are immutable, so scenarios can share them. */
-const clusterCache = new Map<string, World>();
-const MAX_CACHED_CLUSTERS = 24;
-
 /** Builds the plan's cluster without any scenario-specific groups or resources. */
-function buildBaseCluster(plan: LabInventory, seed: number, startMs: number): World {
-  const key = JSON.stringify([plan, seed, startMs]);
-  const known = clusterCache.get(key);
-  if (known !== undefined) return known;
-  const builder = new LabBuilder(
-    worldToScriptTarget(createBaseWorld(createLabWorldSetup(plan), seed, ms(startMs))),
-    plan,
-  );
+function buildBaseCluster(hardware: World, plan: LabInventory): World {
+  const builder = new LabBuilder(worldToScriptTarget(hardware), plan);
   builder.prepareWindows();
   builder.buildCluster();
   if (plan.exchange) builder.installExchange();
   if (plan.exchange && plan.servicePack !== undefined) builder.installExchangeServicePack(plan.servicePack);
-  const [oldest] = clusterCache.keys();
-  if (clusterCache.size >= MAX_CACHED_CLUSTERS && oldest !== undefined) clusterCache.delete(oldest);
-  clusterCache.set(key, builder.world);
   return builder.world;
 }
 

@@ -1,14 +1,14 @@
-import { type Command, defaultPortRule, findNlbHostByName, nlbHostStatus, type World } from '#domain';
-import { isWindowsRunning } from '#domain/selectors';
+import {
+  type Command,
+  defaultPortRule,
+  findNlbHostByName,
+  isWindowsRunning,
+  nlbHostStatus,
+  type World,
+} from '#domain';
 import type { LabBuilder } from './lab-builder.ts';
 import { getAdapterPortForNetwork, getPublicNetworkName, type LabInventory } from './lab-setup.ts';
-import {
-  expandNlbHosts,
-  type GivenNlb,
-  type GivenPortRule,
-  type NlbStep,
-  toNlbPortRule,
-} from './nlb-schema.ts';
+import { expandNlbHosts, type GivenNlb, type GivenPortRule, toNlbPortRule } from './nlb-schema.ts';
 import { omitUndefined } from './properties.ts';
 
 type GivenHost = ReturnType<typeof expandNlbHosts>[number];
@@ -17,7 +17,7 @@ type HostFields = Omit<Extract<Command, { type: 'addNlbHost' }>, 'type'>;
 /** The default NLB cluster IP address. */
 const clusterAddress = '10.1.0.210';
 
-function hostFields(plan: LabInventory, host: Omit<GivenHost, 'portRules' | 'state'>): HostFields {
+export function hostFields(plan: LabInventory, host: Omit<GivenHost, 'portRules' | 'state'>): HostFields {
   const { name, priority, initialState = 'started', retainSuspended } = host;
   const adapter = getAdapterPortForNetwork(plan, getPublicNetworkName(plan));
   return { node: name, adapter, priority, initialState, ...omitUndefined({ retainSuspended }) };
@@ -81,7 +81,7 @@ function hostPortCommands(
 }
 
 /** In a scenario, `hub` stands for the whole remedy, which includes setting `MaskSourceMAC` to 0 (J-3). */
-function maskCommands(world: World, isMasked: boolean): readonly Command[] {
+export function maskCommands(world: World, isMasked: boolean): readonly Command[] {
   return (world.nlb?.hosts ?? [])
     .filter(({ node }) => isWindowsRunning(world, node))
     .map(({ node }) => ({
@@ -112,34 +112,4 @@ type Nlb = NonNullable<World['nlb']>;
 
 function isSettled(world: World, nlb: Nlb, host: Nlb['hosts'][number]): boolean {
   return nlbHostStatus(world, nlb, host) !== 'converging';
-}
-
-/** Converts an `nlb` step to commands. */
-export function nlbStepToCommands(step: NlbStep, plan: LabInventory, world: World): readonly Command[] {
-  if (step.do === 'setPortRules') {
-    const rules = step.portRules.map((rule) => toNlbPortRule(rule));
-    return [{ type: 'setNlbPortRules', rules, ...omitUndefined({ node: step.host }) }];
-  }
-  if (step.do === 'setMode') return [{ type: 'setNlbMode', mode: step.mode }];
-  if (step.do === 'plug') {
-    const usesHub = [step.into, world.surroundings.nlbPlug].includes('hub');
-    return [
-      { type: 'plugNlbHosts', into: step.into },
-      ...(usesHub ? maskCommands(world, step.into !== 'hub') : []),
-    ];
-  }
-  if (step.do === 'addHost') {
-    const { host, network, priority = (world.nlb?.hosts.length ?? 0) + 1, ...rest } = step;
-    const fields = hostFields(plan, { name: host, priority, ...rest });
-    const adapter = network === undefined ? fields.adapter : getAdapterPortForNetwork(plan, network);
-    return [{ type: 'addNlbHost', ...fields, adapter }];
-  }
-  const node = step.host;
-  if (step.do === 'deleteHost') return [{ type: 'deleteNlbHost', node }];
-  if (step.do === 'control') return [{ type: 'controlNlbHost', node, action: step.action }];
-  if (step.do === 'controlPort')
-    return [{ type: 'controlNlbPort', node, action: step.action, port: step.port }];
-  const { port, load, handlingPriority } = step;
-  const fields = omitUndefined({ load: load === 'equal' ? null : load, handlingPriority });
-  return [{ type: 'setNlbHostPort', node, port, ...fields }];
 }

@@ -12,10 +12,20 @@ import {
   type World,
 } from '#domain';
 import { minutes } from '#kernel';
-import type { ExpectationCheckResult } from './hardware.ts';
-import type { Expectation } from './scenario-schema.ts';
 
-type Complaint = NonNullable<Expectation['complaint']>;
+export const complaints = [
+  'noMailbox',
+  'mailGone',
+  'passwordPrompt',
+  'noNewMail',
+  'newColleague',
+  'slow',
+  'disconnects',
+  'serverNotFound',
+  'noWebSite',
+] as const;
+
+type Complaint = (typeof complaints)[number];
 
 /** The time that users take to call the help desk about a problem [SIM]. */
 const REPORT_DELAY_MS = minutes(3);
@@ -83,15 +93,14 @@ export class HelpDesk {
     );
   }
 
-  /** Checks a `complaint` expectation. */
-  check(world: World, { complaint, about, is = true }: Expectation): ExpectationCheckResult {
+  /** Whether users are reporting a problem with the named EVS, or with any EVS. */
+  hasReport(world: World, complaint: Complaint, evs: string | undefined): boolean {
     this.observe(world);
-    const isReported = this.#problems.some(
+    return this.#problems.some(
       (problem) =>
         problem.complaint === complaint &&
-        sameName(problem.evs, about ?? problem.evs) &&
+        sameName(problem.evs, evs ?? problem.evs) &&
         problem.reportedAtMs <= world.now,
     );
-    return isReported === is ? null : `users are ${isReported ? '' : 'not '}reporting "${complaint}"`;
   }
 }

@@ -1,4 +1,5 @@
-export { requiredFaultFields } from './fault-schema.ts';
+export { formatTimeSpan, timeSpanToMs } from './fields.ts';
+export type { ScenarioLab } from './lab-builder.ts';
 export {
   buildLabFromDefinition,
   type LabDefinition,
@@ -13,6 +14,5 @@ export {
   type StepFailure,
   transcribeCommandLines,
 } from './run-scenario.ts';
-export type { ScenarioLab } from './scenario-lab.ts';
 export { type ScenarioStep, scenarioJsonSchema, type TestScenario } from './scenario-schema.ts';
-export { formatTimeSpan, timeSpanToMs } from './time-spans.ts';
+export { requiredFaultFields } from './subjects/faults.ts';

@@ -14,10 +14,13 @@ import {
   resourceState,
   rows,
   runningJobs,
+  type Verdict,
   type World,
+  type WorldSetup,
 } from '#domain';
+import { getGroupOwnerName } from '#domain/selectors';
 import { type ScriptTarget, simulateUntil } from '#session';
-import { formatRejection } from './format-rejection.ts';
+import type { GivenResource } from './given-schema.ts';
 import { listLabControllers, witnessShare } from './lab-directory.ts';
 import {
   getAdapterPortForNetwork,
@@ -29,7 +32,6 @@ import {
   STORAGE_ARRAY_NAME,
 } from './lab-setup.ts';
 import { configureResourceCommands } from './properties.ts';
-import type { GivenResource } from './scenario-schema.ts';
 
 const hourMs = 3_600_000;
 const account = { name: 'svc-cluster', password: 'Heart-8eat' };
@@ -39,6 +41,20 @@ const letters = [...'EFGHIJKLMNOPRSTUVWXYZ'];
 
 /** The Cluster service account password. */
 export const servicePassword = account.password;
+
+/** A simulated environment in a scenario's initial state, at time 0. */
+export interface ScenarioLab {
+  readonly stage: ScriptTarget;
+  readonly plan: LabInventory;
+  /** The hardware setup, before any commands were run. */
+  readonly setup: WorldSetup;
+}
+
+/** Formats a rejection as its reason code followed by its parameter values. */
+export function formatRejection({ reason, params }: Extract<Verdict, { ok: false }>): string {
+  const values = Object.values(params).join(', ');
+  return values === '' ? reason : `${reason} (${values})`;
+}
 
 /**
  * Thrown if the requested cluster cannot be built. The message identifies the rejected command or the
@@ -187,7 +203,7 @@ export class LabBuilder {
 
   ownerOf(group: string): string | undefined {
     const row = findGroupByName(this.world, group);
-    return row === undefined ? undefined : this.world.entities.node[row.owner]?.name;
+    return row && getGroupOwnerName(this.world, row);
   }
 
   stateOf(node: string): string {

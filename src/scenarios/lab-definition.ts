@@ -2,10 +2,11 @@ import type { Command } from '#domain';
 import type { Result } from '#kernel';
 import { worldToScriptTarget } from '#session';
 import { buildInitialLab } from './build-initial-state.ts';
+import type { InitialState } from './given-schema.ts';
+import type { ScenarioLab } from './lab-builder.ts';
 import { createStepRunner } from './run-scenario.ts';
-import type { ScenarioLab } from './scenario-lab.ts';
-import type { InitialState, ScenarioStep } from './scenario-schema.ts';
-import { stepToCommands } from './step-commands.ts';
+import type { ScenarioStep } from './scenario-schema.ts';
+import { stepToCommands } from './steps.ts';
 
 /** A simulator state that the user can explore, described in test scenario syntax. */
 export interface LabDefinition {

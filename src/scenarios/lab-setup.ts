@@ -15,9 +15,9 @@ import {
   type WorldSetup,
 } from '#domain';
 import { cardModels, deviceModels, timeOfDayToMs } from '#levels';
+import type { InitialState } from './given-schema.ts';
 import { DOMAIN_CONTROLLER_NAME, exampleActiveDirectory, listLabControllers } from './lab-directory.ts';
 import { assignRackPositions, placeholderPlacement } from './lab-racks.ts';
-import type { InitialState } from './scenario-schema.ts';
 
 const dayMs = 86_400_000;
 /** The time at which building the lab begins. It is negative so that the scenario starts at time 0. */
@@ -90,6 +90,9 @@ export function getPublicNetworkName({ networks }: LabInventory): string {
 export const getNetworkSwitchName = (network: string): string => `SW-${network}`;
 /** Returns the name of a device's dedicated power strip, which lets it lose power independently. */
 export const getDevicePowerStripName = (device: string): string => `FEED-${device}`;
+/** Returns the fault that causes a complete device failure. */
+export const createDeviceFailureFault = (device: string) =>
+  ({ fault: 'switch', target: { kind: 'device', device } }) as const;
 /** Returns the port name of the adapter that connects each computer to `network`. */
 export const getAdapterPortForNetwork = ({ networks }: LabInventory, network: string): string =>
   `nic${networks.findIndex((name) => name.toLowerCase() === network.toLowerCase()) + 1}`;

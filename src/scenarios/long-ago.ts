@@ -2,12 +2,11 @@ import { rows, type World } from '#domain';
 import { hours, minutes } from '#kernel';
 import { isFailureExitCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil } from '#session';
-import { LabBuildError, LabBuilder } from './lab-builder.ts';
-import type { ScenarioLab } from './scenario-lab.ts';
+import { timeSpanToMs } from './fields.ts';
+import { LabBuildError, LabBuilder, type ScenarioLab } from './lab-builder.ts';
 import type { ScenarioStep } from './scenario-schema.ts';
 import { ScenarioShell } from './scenario-shell.ts';
-import { stepToCommands } from './step-commands.ts';
-import { timeSpanToMs } from './time-spans.ts';
+import { stepToCommands } from './steps.ts';
 
 /** The longest that one `longAgo` step can take. */
 const MAX_STEP_MS = hours(7 * 24);

@@ -1,15 +1,8 @@
 import { z } from 'zod';
-import {
-  type NlbAffinity,
-  type NlbFiltering,
-  type NlbPortRule,
-  nlbHostActions,
-  nlbPlugs,
-  nlbPortActions,
-} from '#domain';
+import { type NlbAffinity, type NlbFiltering, type NlbPortRule, nlbPlugs } from '#domain';
+import { nameSchema } from './fields.ts';
 
-const name = z.string().min(1);
-const port = z.number().int().min(0).max(65_535);
+export const portSchema = z.number().int().min(0).max(65_535);
 
 /** Maps NLB Manager labels to simulator values. Scenarios can use either. */
 const affinities = { None: 'none', Single: 'single', 'Class C': 'classC' } as const;
@@ -31,89 +24,61 @@ const filtering = z.enum([
   'Single host',
   'Disabled',
 ]);
-const initialState = z.enum(['started', 'stopped', 'suspended']);
+export const hostStateSchema = z.enum(['started', 'stopped', 'suspended']);
 /** Accepts one value for all hosts, or a map of values by host name. */
-const perHost = <T extends z.ZodType>(value: T) => z.union([value, z.record(name, value)]);
+const perHost = <T extends z.ZodType>(value: T) => z.union([value, z.record(nameSchema, value)]);
 
-const loads = perHost(z.union([z.number().int(), z.literal('equal')]));
+export const nlbModeSchema = z.enum(['unicast', 'multicast', 'igmp']);
+export const loadSchema = z.union([z.number().int(), z.literal('equal')]);
+const loads = perHost(loadSchema);
 
 const portRule = z.strictObject({
-  port: port.optional(),
+  port: portSchema.optional(),
   /** A port or a port range, such as `443` or `80-443`. */
-  ports: z.union([port, z.string().regex(/^\d{1,5}-\d{1,5}$/)]).optional(),
-  from: port.optional(),
-  to: port.optional(),
+  ports: z.union([portSchema, z.string().regex(/^\d{1,5}-\d{1,5}$/)]).optional(),
+  from: portSchema.optional(),
+  to: portSchema.optional(),
   protocol: z.enum(['tcp', 'udp', 'both', 'TCP', 'UDP', 'Both']).optional(),
   mode: filtering.optional(),
   filtering: filtering.optional(),
   affinity: affinity.optional(),
   load: loads.optional(),
   loadWeight: loads.optional(),
-  handlingPriority: z.record(name, z.number().int()).optional(),
+  handlingPriority: z.record(nameSchema, z.number().int()).optional(),
 });
 
-const portRules = z.array(portRule);
+export const portRulesSchema = z.array(portRule);
 
 const host = z.union([
-  name,
+  nameSchema,
   z.strictObject({
-    name,
+    name: nameSchema,
     /** The number of hosts to generate. For example, `{name: "H{n}", count: 3}` yields H1, H2 and H3. */
     count: z.number().int().min(1).max(33).optional(),
     priority: z.number().int().optional(),
-    initialState: initialState.optional(),
-    state: z.enum(['started', 'stopped', 'suspended']).optional(),
+    initialState: hostStateSchema.optional(),
+    state: hostStateSchema.optional(),
     retainSuspended: z.boolean().optional(),
-    portRules: portRules.optional(),
+    portRules: portRulesSchema.optional(),
   }),
 ]);
 
 /** The NLB cluster in a scenario's initial state (B-1 to B-34). */
 export const nlbSchema = z.strictObject({
   hosts: z.array(host).min(1).max(33),
-  portRules: portRules.optional(),
+  portRules: portRulesSchema.optional(),
   affinity: affinity.optional(),
-  mode: z.enum(['unicast', 'multicast', 'igmp']).optional(),
+  mode: nlbModeSchema.optional(),
   plug: z.enum(nlbPlugs).optional(),
   staticArp: z.boolean().optional(),
-  name: name.optional(),
-  address: name.optional(),
+  name: nameSchema.optional(),
+  address: nameSchema.optional(),
 });
-
-/** An action on an NLB cluster. */
-export const nlbStepSchema = z.discriminatedUnion('do', [
-  z.strictObject({
-    do: z.literal('addHost'),
-    host: name,
-    priority: z.number().int().optional(),
-    network: name.optional(),
-    initialState: initialState.optional(),
-    retainSuspended: z.boolean().optional(),
-  }),
-  z.strictObject({ do: z.literal('setMode'), mode: z.enum(['unicast', 'multicast', 'igmp']) }),
-  z.strictObject({ do: z.literal('plug'), into: z.enum(nlbPlugs) }),
-  z.strictObject({ do: z.literal('deleteHost'), host: name }),
-  z.strictObject({ do: z.literal('control'), host: name, action: z.enum(nlbHostActions) }),
-  z.strictObject({
-    do: z.literal('controlPort'),
-    host: name,
-    action: z.enum(nlbPortActions),
-    port: z.union([port, z.literal('all')]),
-  }),
-  z.strictObject({ do: z.literal('setPortRules'), portRules, host: name.optional() }),
-  z.strictObject({
-    do: z.literal('setHostPort'),
-    host: name,
-    port,
-    load: z.union([z.number().int(), z.literal('equal')]).optional(),
-    handlingPriority: z.number().int().optional(),
-  }),
-]);
 
 export type GivenNlb = z.output<typeof nlbSchema>;
 /** A host in object form, as opposed to a bare name. */
 type GivenNlbHost = Exclude<GivenNlb['hosts'][number], string>;
-export type NlbStep = z.output<typeof nlbStepSchema>;
+
 /** A port rule as written in a scenario. */
 export type GivenPortRule = z.output<typeof portRule>;
 

@@ -1,8 +1,8 @@
 import type { Command, CommandOf, FailbackPolicy, RestartAction, ScriptedResourceBehavior } from '#domain';
-import type { GivenGroup, GivenResource, SetStepArgs } from './scenario-schema.ts';
-import { timeSpanToMs } from './time-spans.ts';
+import { optionalSpanToMs, timeSpanToMs } from './fields.ts';
+import type { GivenGroup, GivenResource } from './given-schema.ts';
 
-type ResourceSettings = Partial<GivenResource> & Pick<SetStepArgs, 'threshold'>;
+type ResourceSettings = Partial<GivenResource>;
 type GroupSettings = Pick<GivenGroup, 'preferredOwners' | 'failover' | 'failback' | 'antiAffinity'>;
 
 /** Removes undefined properties, which commands do not accept. */
@@ -17,12 +17,10 @@ export function scriptResourceCommand(
 ): CommandOf<'scriptResource'> | null {
   if (behaviour === undefined) return null;
   const { onlineAfter, reportsEvery, offlineAfter, ...rest } = behaviour;
-  const ms = (text: string | undefined): number | undefined =>
-    text === undefined ? undefined : timeSpanToMs(text);
   const times = {
-    onlineAfterMs: ms(onlineAfter),
-    reportsEveryMs: ms(reportsEvery),
-    offlineAfterMs: ms(offlineAfter),
+    onlineAfterMs: optionalSpanToMs(onlineAfter),
+    reportsEveryMs: optionalSpanToMs(reportsEvery),
+    offlineAfterMs: optionalSpanToMs(offlineAfter),
   };
   return {
     type: 'scriptResource',
@@ -39,12 +37,10 @@ export function configureResourceCommands(resource: string, settings: ResourceSe
 }
 
 /** Returns the command that sets a resource's properties, or null if none are specified. */
-export function resourcePropertiesCommand(
+function resourcePropertiesCommand(
   resource: string,
   settings: ResourceSettings,
 ): CommandOf<'setResourceProperties'> | null {
-  const span = (text: string | undefined): number | undefined =>
-    text === undefined ? undefined : timeSpanToMs(text);
   const parameters = omitUndefined({
     requireDns: settings.requireDns,
     requireKerberos: settings.requireKerberos,
@@ -55,11 +51,11 @@ export function resourcePropertiesCommand(
     separateMonitor: settings.separateMonitor,
     restartAction: restartAction(settings),
     restartThreshold: settings.threshold,
-    restartPeriodMs: span(settings.period),
-    pendingTimeoutMs: span(settings.pendingTimeout),
-    retryPeriodMs: span(settings.retryPeriod),
-    looksAliveMs: span(settings.looksAlive),
-    isAliveMs: span(settings.isAlive),
+    restartPeriodMs: optionalSpanToMs(settings.period),
+    pendingTimeoutMs: optionalSpanToMs(settings.pendingTimeout),
+    retryPeriodMs: optionalSpanToMs(settings.retryPeriod),
+    looksAliveMs: optionalSpanToMs(settings.looksAlive),
+    isAliveMs: optionalSpanToMs(settings.isAlive),
     parameters: Object.keys(parameters).length === 0 ? undefined : parameters,
   });
   return Object.keys(fields).length === 0 ? null : { type: 'setResourceProperties', resource, ...fields };

@@ -3,26 +3,21 @@ import { eventsSinceRunStart } from '#domain/selectors';
 import { timeOfDayToMs } from '#levels';
 import { isFailureExitCode, toWindowsErrorCode, untranslatedFormatter } from '#prompt';
 import { simulateUntil, worldToScriptTarget } from '#session';
-import { isAlreadyDone } from './already-done.ts';
 import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildInitialLab } from './build-initial-state.ts';
-import {
-  checkResourceStateHistory,
-  type ExpectationBaseline,
-  type ExpectationCheckResult,
-  findMismatch,
-  getDowntimeByEvs,
-} from './expectations.ts';
-import { formatRejection } from './format-rejection.ts';
+import type { ExpectationBaseline, ExpectationCheckResult } from './definitions.ts';
+import { type Expectation, findMismatch } from './expectations.ts';
+import { timeSpanToMs } from './fields.ts';
+import type { GivenEvs } from './given-schema.ts';
 import { HelpDesk } from './help-desk.ts';
-import { LabBuildError, LabBuilder } from './lab-builder.ts';
-import type { ScenarioLab } from './scenario-lab.ts';
-import type { Expectation, GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
+import { formatRejection, LabBuildError, LabBuilder, type ScenarioLab } from './lab-builder.ts';
+import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
 import { type FormatterFactory, ScenarioShell, type TracedCommandLine } from './scenario-shell.ts';
 import { expandNameShorthand } from './shorthand.ts';
-import { stepToCommands } from './step-commands.ts';
 import { StepScheduler } from './step-scheduler.ts';
-import { timeSpanToMs } from './time-spans.ts';
+import { isAlreadyDone, stepToCommands } from './steps.ts';
+import { getDowntimeByEvs } from './subjects/availability.ts';
+import { checkResourceStateHistory } from './subjects/groups.ts';
 
 /** Details of the step at which a scenario failed. */
 export interface StepFailure {

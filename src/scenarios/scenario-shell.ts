@@ -13,7 +13,7 @@ import {
   type ShellState,
 } from '#prompt';
 import { chooseDefaultComputer } from './default-computer.ts';
-import type { ScenarioLab } from './scenario-lab.ts';
+import type { ScenarioLab } from './lab-builder.ts';
 import type { ScenarioStep } from './scenario-schema.ts';
 
 /** Creates the formatter for prompt output, given the world's `startsAtMs`. */

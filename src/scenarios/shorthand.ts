@@ -1,5 +1,5 @@
+import type { GivenGroup, GivenResource } from './given-schema.ts';
 import { omitUndefined } from './properties.ts';
-import type { GivenGroup, GivenResource } from './scenario-schema.ts';
 
 /** Expands a group template. For example, `{name: "G{n}", count: 3}` produces G1, G2 and G3. */
 export function expandNumberedGroups(group: GivenGroup): readonly GivenGroup[] {

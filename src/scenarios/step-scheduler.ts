@@ -1,6 +1,7 @@
-import type { ScenarioFault } from './fault-schema.ts';
-import type { Expectation, ScenarioStep } from './scenario-schema.ts';
-import { timeSpanToMs } from './time-spans.ts';
+import type { Expectation } from './expectations.ts';
+import { timeSpanToMs } from './fields.ts';
+import type { ScenarioStep } from './scenario-schema.ts';
+import type { ScenarioFault } from './subjects/faults.ts';
 
 /** Triggers a step after a delay or as soon as a condition is met. */
 interface Trigger {

@@ -1,6 +1,8 @@
 import { databaseMb, INITIAL_LOGS_MB, type InitialMailboxLayout, requiredDiskSizeMb } from '#domain';
-import type { Expectation, GivenEvs, ScenarioStep, TestScenario } from './scenario-schema.ts';
-import { scenarioSizeToMb } from './sizes.ts';
+import type { Expectation } from './expectations.ts';
+import { scenarioSizeToMb } from './fields.ts';
+import type { GivenEvs } from './given-schema.ts';
+import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
 
 type ScenarioParts = Pick<TestScenario, 'given' | 'steps'>;
 

@@ -1,9 +1,26 @@
+import { z } from 'zod';
 import type { Command, CommandOf, VirtualServerResourceFields, World } from '#domain';
-import { newResourceCommands } from './lab-builder.ts';
-import type { LabInventory } from './lab-setup.ts';
-import { groupPropertiesCommand, omitUndefined } from './properties.ts';
-import type { GivenResource, VirtualServerStepArgs } from './scenario-schema.ts';
-import { expandNameShorthand } from './shorthand.ts';
+import type { StepContext } from '../definitions.ts';
+import { nameSchema, namesSchema } from '../fields.ts';
+import { type GivenResource, groupProperties, resourceSchema } from '../given-schema.ts';
+import { newResourceCommands } from '../lab-builder.ts';
+import type { LabInventory } from '../lab-setup.ts';
+import { groupPropertiesCommand, omitUndefined } from '../properties.ts';
+import { expandNameShorthand } from '../shorthand.ts';
+
+export const virtualServerSchema = z.strictObject({
+  name: nameSchema,
+  existing: z.boolean().optional(),
+  inGroup: nameSchema.optional(),
+  possibleOwners: namesSchema.optional(),
+  preferredOwners: groupProperties.preferredOwners,
+  failover: groupProperties.failover,
+  failback: groupProperties.failback,
+  application: z.union([nameSchema, resourceSchema]).optional(),
+});
+
+/** A virtual server that a step creates or adds an application to. */
+export type VirtualServerStepArgs = z.output<typeof virtualServerSchema>;
 
 /** Returns the names of the resources that the wizard creates for a virtual server. */
 export const virtualServerResourceNames = (name: string): readonly string[] => [
@@ -16,7 +33,7 @@ export const virtualServerResourceNames = (name: string): readonly string[] => [
  */
 export function applicationWizardCommands(
   server: VirtualServerStepArgs,
-  { world, plan }: { readonly world: World; readonly plan: LabInventory },
+  { world, plan }: StepContext,
 ): readonly Command[] {
   const { name, existing, application } = server;
   const resource = expandNameShorthand<GivenResource>(application);

@@ -1,3 +1,4 @@
+import { z } from 'zod';
 import {
   type Command,
   type FaultKind,
@@ -5,11 +6,22 @@ import {
   type FirewallTraffic,
   faultSpecs,
   findResourceByName,
+  firewallTrafficKinds,
   type World,
 } from '#domain';
-import { isControllerFault, type ScenarioFault } from './fault-schema.ts';
-import { listLabControllers } from './lab-directory.ts';
+import { defineStep, type StepContext } from '../definitions.ts';
+import { expectSchema } from '../expectations.ts';
 import {
+  nameSchema,
+  namesSchema,
+  optionalSpanToMs,
+  scenarioSizeToMb,
+  sizeSchema,
+  spanSchema,
+} from '../fields.ts';
+import { listLabControllers } from '../lab-directory.ts';
+import {
+  createDeviceFailureFault,
   getAdapterPortForNetwork,
   getDevicePowerStripName,
   getNetworkSwitchName,
@@ -19,12 +31,83 @@ import {
   type LabInventory,
   STORAGE_ARRAY_NAME,
   switchPortFor,
-} from './lab-setup.ts';
-import { isNlbNetwork } from './nlb-expectation.ts';
-import { omitUndefined } from './properties.ts';
-import { scenarioSizeToMb } from './sizes.ts';
-import type { StepContext } from './step-context.ts';
-import { timeSpanToMs } from './time-spans.ts';
+} from '../lab-setup.ts';
+import { omitUndefined } from '../properties.ts';
+import type { Validator } from '../validator.ts';
+import { isNlbNetwork } from './balancing.ts';
+
+/** Scenario-only fault kinds, which are shorthand for a device failure or for disconnected cables. */
+const labFaults = ['array', 'domainController', 'hba', 'path'] as const;
+
+type ScenarioFaultKind = FaultKind | (typeof labFaults)[number];
+
+const scenarioFaultKinds: readonly ScenarioFaultKind[] = [
+  ...(Object.keys(faultSpecs) as FaultKind[]),
+  ...labFaults,
+];
+
+/** A fault as written in a scenario. */
+const faultSchema = z.strictObject({
+  kind: z.enum(scenarioFaultKinds),
+  node: nameSchema.optional(),
+  network: nameSchema.optional(),
+  resource: nameSchema.optional(),
+  between: z.array(namesSchema.min(1)).min(2).optional(),
+  blocks: z
+    .array(z.union([z.enum(firewallTrafficKinds), z.number().int().min(1).max(65_535)]))
+    .min(1)
+    .optional(),
+  seenBy: z.enum(['looksAlive', 'isAlive']).optional(),
+  inDirectoryOnly: z.boolean().optional(),
+  evs: nameSchema.optional(),
+  storageGroup: nameSchema.optional(),
+  store: nameSchema.optional(),
+  writes: sizeSchema.optional(),
+  takes: spanSchema.optional(),
+});
+
+/** The value of a `fault` or `heal` step. */
+export type ScenarioFault = z.output<typeof faultSchema>;
+
+type Field = 'node' | 'network' | 'resource' | 'evs' | 'between';
+
+/** The scenario fields that identify each kind of fault target, such as `node` and `network` for a port. */
+const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = {
+  node: ['node'],
+  ownerOfEvs: [],
+  ownerOfGroup: [],
+  port: ['node', 'network'],
+  device: ['network'],
+  disk: ['resource'],
+  resource: ['resource'],
+  network: ['network'],
+  evs: ['evs'],
+  cluster: [],
+};
+
+const fieldsOfLabFaults: Readonly<Record<string, readonly Field[]>> = { hba: ['node'], path: ['node'] };
+
+const findSpec = (faultKind: ScenarioFaultKind) =>
+  Object.entries(faultSpecs).find(([kind]) => kind === faultKind)?.[1];
+
+/** Whether the fault's optional `node` names a domain controller. By default, it affects all of them. */
+const isControllerFault = (kind: ScenarioFaultKind): boolean =>
+  kind === 'domainController' || findSpec(kind)?.targets === 'domainControllers';
+
+export function requiredFaultFields(faultKind: ScenarioFaultKind): readonly Field[] {
+  const spec = findSpec(faultKind);
+  if (spec === undefined || isControllerFault(faultKind) || spec.targets === 'storageArrays')
+    return fieldsOfLabFaults[faultKind] ?? [];
+  return [...fieldsByTarget[spec.hits[0]], ...(spec.needs ?? [])];
+}
+
+function validateFault(fault: ScenarioFault, required: readonly Field[], validator: Validator): void {
+  for (const key of required) if (fault[key] === undefined) validator.report('key.missing', { key });
+  validator.requireNames(fault, 'network', 'resource', 'evs');
+  if (isControllerFault(fault.kind))
+    validator.at('node').requireOneOf('domain controller', fault.node, validator.known.domainControllers);
+  else validator.requireNames(fault, 'node');
+}
 
 type Port = `${string}/${string}`;
 
@@ -65,7 +148,7 @@ const targetBuilders: {
   resource: ({ resource = '', seenBy, node, takes }) => ({
     kind: 'resource',
     resource,
-    ...omitUndefined({ seenBy, node, takesMs: takes === undefined ? undefined : timeSpanToMs(takes) }),
+    ...omitUndefined({ seenBy, node, takesMs: optionalSpanToMs(takes) }),
   }),
   network: ({ network = '', between }, { world }) => ({
     kind: 'network',
@@ -79,7 +162,7 @@ const targetBuilders: {
       storageGroup,
       store,
       writesMb: writes === undefined ? undefined : scenarioSizeToMb(writes),
-      takesMs: takes === undefined ? undefined : timeSpanToMs(takes),
+      takesMs: optionalSpanToMs(takes),
     }),
   }),
   cluster: ({ between, blocks }) => ({
@@ -87,10 +170,6 @@ const targetBuilders: {
     ...omitUndefined({ between, blocks: blocks?.flatMap(toTraffic) }),
   }),
 };
-
-/** Returns the fault that causes a complete device failure. */
-export const createDeviceFailureFault = (device: string) =>
-  ({ fault: 'switch', target: { kind: 'device', device } }) as const;
 
 /** Returns the engine fault to inject, or null if the fault is simulated by unplugging cables. */
 function toEngineFault(
@@ -136,14 +215,6 @@ const expandFault = (fault: ScenarioFault, { plan }: StepContext): readonly Scen
     ? listLabControllers(plan).map(({ name }) => ({ ...fault, node: name }))
     : [fault];
 
-/** Returns the commands that inject a fault. */
-export const injectFaultCommands = (fault: ScenarioFault, context: StepContext): readonly Command[] =>
-  expandFault(fault, context).flatMap((one) => injectOne(one, context));
-
-/** Returns the commands that repair a fault. A server that lost power or stopped responding is also restarted. */
-export const repairCommands = (fault: ScenarioFault, context: StepContext): readonly Command[] =>
-  expandFault(fault, context).flatMap((one) => repairOne(one, context));
-
 function injectOne(fault: ScenarioFault, context: StepContext): readonly Command[] {
   const engineFault = toEngineFault(fault, context);
   if (engineFault !== null) return [{ type: 'injectFault', ...engineFault }];
@@ -168,3 +239,34 @@ function repairOne(fault: ScenarioFault, context: StepContext): readonly Command
   const repair = { type: 'healFault', ...engineFault } as const;
   return kind === 'power' ? [repair, start] : [repair];
 }
+
+/** The fields that postpone a step, either for a time span or until an expectation is met. */
+export const triggerFields = { in: spanSchema.optional(), when: expectSchema.optional() };
+
+/** The steps that inject and repair any fault in the engine's registry. */
+export const faultSteps = {
+  fault: defineStep(
+    faultSchema.extend({
+      ...triggerFields,
+      flapping: z.strictObject({ bad: spanSchema, good: spanSchema }).optional(),
+    }),
+    (fault, context) => expandFault(fault, context).flatMap((one) => injectOne(one, context)),
+    {
+      validate: (fault, validator) => validateFault(fault, requiredFaultFields(fault.kind), validator),
+      isAlreadyDone: (reason) => reason === 'port.empty',
+    },
+  ),
+  /** Repairs a fault. A server that lost power or stopped responding is also restarted. */
+  heal: defineStep(
+    faultSchema,
+    (fault, context) => expandFault(fault, context).flatMap((one) => repairOne(one, context)),
+    {
+      validate(fault, validator) {
+        const required = requiredFaultFields(fault.kind).filter((key) => key !== 'between');
+        validateFault(fault, required, validator);
+      },
+      // The fault may have cleared by itself.
+      isAlreadyDone: () => true,
+    },
+  ),
+};

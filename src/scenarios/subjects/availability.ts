@@ -1,0 +1,116 @@
+import { z } from 'zod';
+import {
+  type BrowserLocation,
+  browserLocations,
+  clientKinds,
+  computeClientUserCounts,
+  countDismountedMailboxes,
+  countMailboxes,
+  countUnavailableMailboxes,
+  type ExchangeVirtualServer,
+  findEvsByName,
+  findStorageGroupByName,
+  getBrowserShare,
+  listCurrentRiskReasons,
+  lostUserMsForEvs,
+  rows,
+  sameName,
+  type World,
+} from '#domain';
+import { defineExpectation } from '../definitions.ts';
+import { boundFields, isSchema, nameSchema } from '../fields.ts';
+import { complaints } from '../help-desk.ts';
+import { fieldsReferTo } from '../validator.ts';
+
+/**
+ * Calculates mailbox access for one storage group's users. A dismounted store affects only its own users. Any
+ * other server problem is spread evenly across all users.
+ */
+function clientsOfGroup(world: World, evs: ExchangeVirtualServer, name: string, from?: BrowserLocation) {
+  const group = findStorageGroupByName(evs, name);
+  const part = { ...evs, storageGroups: group === undefined ? [] : [group] };
+  const groupMailboxes = countMailboxes(part);
+  if (groupMailboxes === 0) return [];
+  const mounted = evs.users - countDismountedMailboxes(world, evs);
+  const served = (evs.users - countUnavailableMailboxes(world, evs)) / Math.max(1, mounted);
+  const share = (served * (groupMailboxes - countDismountedMailboxes(world, part))) / groupMailboxes;
+  return computeClientUserCounts(world, evs.id, Math.round(evs.users * (1 - share)), from).map(
+    ({ client, users, without }) => ({
+      client,
+      users: (users * groupMailboxes) / evs.users,
+      without: (without * groupMailboxes) / evs.users,
+    }),
+  );
+}
+
+/** Returns the downtime so far in user-milliseconds, by EVS name. */
+export function getDowntimeByEvs(world: World): Readonly<Record<string, number>> {
+  return Object.fromEntries(rows(world, 'evs').map((evs) => [evs.name, lostUserMsForEvs(world, evs.id)]));
+}
+
+/** The expectations about the service that users receive. */
+export const availabilityExpectations = {
+  /** The percentage of the selected users who can currently access their mailboxes (GX-35). */
+  usersWithMail: defineExpectation({
+    schema: z.strictObject({
+      evs: nameSchema.optional(),
+      storageGroup: nameSchema.optional(),
+      by: z.enum(clientKinds).optional(),
+      from: z.enum(browserLocations).optional(),
+    }),
+    properties: boundFields,
+    validate: fieldsReferTo('evs'),
+    check(world, usersWithMail, { atLeast = 0, atMost = 100 }) {
+      const { evs, storageGroup, from, by = from && 'owa' } = usersWithMail;
+      if (from !== undefined && getBrowserShare(world, from) === 0) return 'no users match the selection';
+      const chosen = rows(world, 'evs')
+        .filter(({ name }) => sameName(name, evs ?? name))
+        .flatMap((row) =>
+          storageGroup === undefined
+            ? computeClientUserCounts(world, row.id, countUnavailableMailboxes(world, row), from)
+            : clientsOfGroup(world, row, storageGroup, from),
+        )
+        .filter(({ client }) => client === (by ?? client));
+      const all = chosen.reduce((sum, { users }) => sum + users, 0);
+      if (all === 0) return 'no users match the selection';
+      const served = chosen.reduce((sum, { users, without }) => sum + users - without, 0);
+      const percent = Math.round((served * 100_000) / all) / 1_000;
+      return percent >= atLeast && percent <= atMost
+        ? null
+        : `${percent}% of the selected users can access their mailboxes`;
+    },
+  }),
+  /** An EVS's downtime since the start of the scenario, in user-minutes. */
+  lostUserMinutes: defineExpectation({
+    schema: z.strictObject({ evs: nameSchema }),
+    properties: { is: isSchema, ...boundFields },
+    check(world, { evs: name }, { is, atMost, atLeast }, { lostAtStart }) {
+      const evs = findEvsByName(world, name);
+      if (evs === undefined) return `EVS ${name} does not exist`;
+      const lost = (lostUserMsForEvs(world, evs.id) - (lostAtStart[evs.name] ?? 0)) / 60_000;
+      const wrong =
+        (typeof is === 'number' && Math.abs(lost - is) > 1e-9) ||
+        (atMost !== undefined && lost > atMost) ||
+        (atLeast !== undefined && lost < atLeast);
+      return wrong ? `${name} has ${lost} user-minutes of downtime` : null;
+    },
+  }),
+  /** Users have reported a problem to the help desk. */
+  complaint: defineExpectation({
+    schema: z.enum(complaints),
+    properties: { about: nameSchema, is: isSchema },
+    check(world, complaint, { about, is = true }, { helpDesk }) {
+      const isReported = helpDesk.hasReport(world, complaint, about);
+      return isReported === is ? null : `users are ${isReported ? '' : 'not '}reporting "${complaint}"`;
+    },
+  }),
+  /** A single point of failure or an overload risk exists. */
+  risk: defineExpectation({
+    schema: z.enum(['node', 'path', 'network', 'power', 'quorum', 'load']),
+    properties: { is: isSchema },
+    check(world, risk, { is = true }) {
+      const reasons = listCurrentRiskReasons(world);
+      return reasons.includes(risk) === is ? null : `current risks: ${reasons.join(', ') || 'none'}`;
+    },
+  }),
+};

@@ -1,0 +1,168 @@
+import { z } from 'zod';
+import {
+  type Command,
+  findBackupByNumber,
+  findEvsByName,
+  findNodeByName,
+  getBackupState,
+  sameName,
+  storeBackupTypes,
+  type World,
+} from '#domain';
+import {
+  defineExpectation,
+  defineStep,
+  type ExpectationCheckResult,
+  type PropertyValues,
+} from '../definitions.ts';
+import { clockSchema, countSchema, nameSchema, namesSchema } from '../fields.ts';
+import { omitUndefined } from '../properties.ts';
+import { compareState, stateFields } from '../states.ts';
+import { findWorkingNode, resolveStoreNames, storeSelectorSchema } from './databases.ts';
+
+const nodeBackupSchema = z.strictObject({
+  node: nameSchema,
+  kind: z.enum(['asr', 'systemState']),
+  media: nameSchema,
+});
+
+/** The form of the `backUp` step that backs up a server's stores. */
+const storeBackupSchema = z.strictObject({
+  evs: nameSchema,
+  kind: z.enum(storeBackupTypes).optional(),
+  storageGroup: nameSchema.optional(),
+  stores: namesSchema.min(1).optional(),
+  on: nameSchema.optional(),
+  media: nameSchema.optional(),
+  daily: clockSchema.optional(),
+});
+
+function storeBackupCommand(step: z.output<typeof storeBackupSchema>, world: World): Command {
+  const { evs: server, kind: backupType = 'normal', storageGroup, stores, on, media, daily } = step;
+  const storageGroups = storageGroup === undefined ? undefined : [storageGroup];
+  const fields = {
+    node: on ?? findWorkingNode(world, server),
+    server,
+    backupType,
+    ...omitUndefined({ storageGroups, stores, media }),
+  };
+  if (daily === undefined) return { type: 'backUpStores', ...fields };
+  const name = `Job ${(findEvsByName(world, server)?.backupSchedules?.length ?? 0) + 1}`;
+  return { type: 'scheduleBackup', ...fields, name, time: daily, followsServer: on === undefined };
+}
+
+/** The form of the `restore` step that restores a store. */
+const storeRestoreSchema = storeSelectorSchema.extend({
+  backup: z.number().int().min(1).optional(),
+  lastRestoreSet: z.boolean().optional(),
+  folder: nameSchema.optional(),
+  on: nameSchema.optional(),
+});
+
+function storeRestoreCommand(step: z.output<typeof storeRestoreSchema>, world: World): Command {
+  const { evs, backup, lastRestoreSet = true, on } = step;
+  const server = findEvsByName(world, evs);
+  const drive = server?.dataDirectory.slice(0, 2) ?? 'E:';
+  const names = resolveStoreNames(world, step);
+  // Backup lists a store under its original storage group, even if the restore is redirected (D-54).
+  const original =
+    names.storageGroup === server?.recoveryGroup?.name ? server.recoveryGroup.recovers : undefined;
+  return {
+    type: 'restoreStore',
+    node: on ?? findWorkingNode(world, evs),
+    ...names,
+    storageGroup: original ?? names.storageGroup,
+    ...omitUndefined({ backup }),
+    folder: step.folder ?? `${drive}\\Restore`,
+    lastRestoreSet,
+  };
+}
+
+/** The steps that back up and restore nodes and stores. */
+export const backupSteps = {
+  backUp: defineStep(
+    z.union([nodeBackupSchema, storeBackupSchema]),
+    (step, { world }) => ['evs' in step ? storeBackupCommand(step, world) : { type: 'backUpNode', ...step }],
+    { validate: (step, validator) => validator.requireNames('evs' in step ? step : {}, 'evs') },
+  ),
+  cancelBackup: defineStep(nameSchema, (node) => [{ type: 'cancelBackup', node }]),
+  floppy: defineStep(
+    z.union([nameSchema, z.strictObject({ node: nameSchema, computer: nameSchema, backup: countSchema })]),
+    (step) => [
+      typeof step === 'string'
+        ? { type: 'writeRecoveryFloppy', node: step }
+        : { type: 'recreateRecoveryFloppy', ...step },
+    ],
+  ),
+  restore: defineStep(
+    z.union([
+      nameSchema,
+      z.strictObject({ node: nameSchema, floppy: countSchema, media: countSchema }),
+      storeRestoreSchema,
+    ]),
+    (step, { world }) => {
+      if (typeof step === 'string') return [{ type: 'restoreNode', node: step, floppy: 1, media: 1 }];
+      return ['evs' in step ? storeRestoreCommand(step, world) : { type: 'restoreNode', ...step }];
+    },
+    {
+      validate(step, validator) {
+        if (typeof step === 'object' && 'evs' in step) validator.requireNames(step, 'evs');
+      },
+    },
+  ),
+  restoreState: defineStep(z.strictObject({ node: nameSchema, backup: countSchema }), (step) => [
+    { type: 'restoreSystemState', ...step },
+  ]),
+};
+
+const backupFields = { ...stateFields, holds: namesSchema, without: namesSchema };
+type ExpectedBackup = PropertyValues<typeof backupFields>;
+
+function checkNodeBackup(
+  world: World,
+  name: string,
+  number: number,
+  { holds = [], without = [] }: ExpectedBackup,
+): ExpectationCheckResult {
+  const node = findNodeByName(world, name);
+  const set = node === undefined ? undefined : findBackupByNumber(node, number);
+  if (set === undefined) return `backup ${number} of ${name} does not exist`;
+  const contents: readonly string[] = [...set.contents, ...(set.floppy ? ['floppy'] : [])];
+  const isSaved = (part: string) => contents.includes(part);
+  return holds.every(isSaved) && !without.some(isSaved) ? null : `the backup contains ${contents.join(', ')}`;
+}
+
+const backupStates = { running: 'Running', completed: 'Completed', errors: 'Errors' } as const;
+
+/** Checks an online backup. Defaults to the newest one. */
+function checkStoreBackup(
+  world: World,
+  evs: string,
+  number: number | undefined,
+  { holds = [], without = [], ...expected }: ExpectedBackup,
+): ExpectationCheckResult {
+  const backup = findEvsByName(world, evs)?.backups?.findLast((one) => one.number === (number ?? one.number));
+  if (backup === undefined)
+    return number === undefined ? `${evs} has no backup` : `backup ${number} of ${evs} does not exist`;
+  const wrongState = compareState(`backup ${backup.number}`, backupStates[getBackupState(backup)], expected);
+  if (wrongState !== null) return wrongState;
+  const saved = backup.stores.flatMap(({ store, saved: data }) => (data === undefined ? [] : [store]));
+  const isSaved = (name: string) => saved.some((store) => sameName(store, name));
+  return holds.every(isSaved) && !without.some(isSaved)
+    ? null
+    : `the backup contains ${saved.join(', ') || 'no store'}`;
+}
+
+export const backupExpectations = {
+  backup: defineExpectation({
+    schema: z.union([
+      z.strictObject({ node: nameSchema, number: countSchema }),
+      z.strictObject({ evs: nameSchema, number: countSchema.optional() }),
+    ]),
+    properties: backupFields,
+    check: (world, backup, expected) =>
+      'evs' in backup
+        ? checkStoreBackup(world, backup.evs, backup.number, expected)
+        : checkNodeBackup(world, backup.node, backup.number, expected),
+  }),
+};

@@ -1,0 +1,132 @@
+import { z } from 'zod';
+import {
+  domainAdministratorGroups,
+  exchangeGroups,
+  exchangeRoles,
+  findAccountByName,
+  findResourceByName,
+  localAdministratorsGroup,
+  normalizePrincipalName,
+  policyScopes,
+  simulatedUserRights,
+  type World,
+} from '#domain';
+import { defineStep } from '../definitions.ts';
+import { nameSchema } from '../fields.ts';
+import { servicePassword } from '../lab-builder.ts';
+import { omitUndefined } from '../properties.ts';
+
+/** Returns the password that an account has now. */
+export const getCurrentPassword = (world: World, account: string): string =>
+  findAccountByName(world, normalizePrincipalName(world, account))?.password ?? servicePassword;
+
+/** Returns the network name that a step refers to, either directly or through its resource. */
+export const toNetworkName = (world: World, name: string): string =>
+  findResourceByName(world, name)?.parameters.networkName ?? name;
+
+const userRight = { right: z.enum(simulatedUserRights), account: nameSchema, granted: z.boolean() };
+
+const isExchangeGroup = (name: string): name is (typeof exchangeGroups)[number] =>
+  exchangeGroups.some((one) => one === name);
+
+const defineMembershipStep = (type: 'addToGroup' | 'removeFromGroup') =>
+  defineStep(
+    z.strictObject({
+      account: nameSchema,
+      group: z.enum([...domainAdministratorGroups, localAdministratorsGroup, ...exchangeGroups]),
+      node: nameSchema.optional(),
+      from: nameSchema.optional(),
+    }),
+    ({ node, from, group, account }) => [
+      isExchangeGroup(group)
+        ? {
+            type: 'setExchangeGroupMembership',
+            group,
+            member: account,
+            isMember: type === 'addToGroup',
+            ...omitUndefined({ from }),
+          }
+        : { type, group, account, ...omitUndefined({ node, from }) },
+    ],
+  );
+
+const accountChanges = {
+  lock: { locked: true },
+  unlock: { locked: false },
+  disable: { disabled: true },
+  enable: { disabled: false },
+} as const;
+
+/** The steps for accounts, permissions and other Active Directory objects (E-35, L-47, L-48). */
+export const directorySteps = {
+  createAccount: defineStep(
+    z.union([nameSchema, z.strictObject({ name: nameSchema, mailbox: nameSchema.optional() })]),
+    (value) => {
+      const { name, mailbox } = typeof value === 'string' ? { name: value, mailbox: undefined } : value;
+      const options = {
+        passwordNeverExpires: true,
+        mustChangePassword: false,
+        ...omitUndefined({ mailbox }),
+      };
+      return [{ type: 'createUser', name, displayName: name, password: servicePassword, ...options }];
+    },
+  ),
+  /** Logs on to a computer, by default with the correct password. */
+  logOn: defineStep(
+    z.strictObject({ node: nameSchema, account: nameSchema, password: nameSchema.optional() }),
+    ({ node, account, password }, { world }) => [
+      { type: 'logOn', node, account, password: password ?? getCurrentPassword(world, account) },
+    ],
+  ),
+  logOff: defineStep(nameSchema, (node) => [{ type: 'logOff', node }]),
+  addToGroup: defineMembershipStep('addToGroup'),
+  removeFromGroup: defineMembershipStep('removeFromGroup'),
+  userRight: defineStep(
+    z.union([
+      z.strictObject({ node: nameSchema, ...userRight }),
+      z.strictObject({ policy: z.enum(policyScopes), ...userRight }),
+    ]),
+    (step) => [
+      'policy' in step ? { type: 'setPolicyUserRight', ...step } : { type: 'setUserRight', ...step },
+    ],
+  ),
+  account: defineStep(
+    z.union([
+      z.strictObject({ name: nameSchema, do: z.literal('setPassword'), password: nameSchema }),
+      z.strictObject({ name: nameSchema, do: z.enum(['lock', 'unlock', 'disable', 'enable']) }),
+    ]),
+    (step) => [
+      step.do === 'setPassword'
+        ? { type: 'resetPassword', name: step.name, password: step.password, mustChangePassword: false }
+        : { type: 'setUserProperties', name: step.name, ...accountChanges[step.do] },
+    ],
+  ),
+  computerObject: defineStep(
+    z.union([
+      z.strictObject({ do: z.literal('create'), of: nameSchema, rights: z.boolean().optional() }),
+      z.strictObject({
+        do: z.enum(['delete', 'restore', 'disable', 'enable', 'reset', 'grantPermissions']),
+        of: nameSchema,
+      }),
+      z.strictObject({ do: z.literal('allowCreation') }),
+    ]),
+    (step, { world }) => {
+      if (step.do === 'allowCreation') return [{ type: 'allowObjectCreation', granted: true }];
+      const name = toNetworkName(world, step.of);
+      return step.do === 'create'
+        ? [{ type: 'createComputerObject', name, grantsPermissions: step.rights ?? true }]
+        : [{ type: 'changeComputerObject', name, action: step.do }];
+    },
+  ),
+  policy: defineStep(z.strictObject({ noLmHash: z.boolean() }), (step) => [
+    { type: 'setDomainPolicy', ...step },
+  ]),
+  delegate: defineStep(
+    z.strictObject({
+      account: nameSchema,
+      role: z.enum([...exchangeRoles, 'none']),
+      from: nameSchema.optional(),
+    }),
+    ({ from, ...step }) => [{ type: 'delegateExchange', ...step, ...omitUndefined({ from }) }],
+  ),
+};

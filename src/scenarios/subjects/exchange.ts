@@ -1,0 +1,115 @@
+import { z } from 'zod';
+import {
+  type Command,
+  findEvsByName,
+  findNodeByName,
+  findSystemAttendant,
+  getEvsMonitoringStatus,
+  listExchangeVirtualServers,
+  type World,
+} from '#domain';
+import { defineExpectation, defineNodeStep, defineStep } from '../definitions.ts';
+import { isSchema, nameSchema, namesSchema } from '../fields.ts';
+import { installExchangeCommand } from '../lab-builder.ts';
+import { omitUndefined } from '../properties.ts';
+import { refersTo } from '../validator.ts';
+
+const setupSchema = z.union([
+  nameSchema,
+  z.strictObject({
+    node: nameSchema,
+    do: z.enum(['install', 'remove', 'forestPrep', 'domainPrep']),
+    administrator: nameSchema.optional(),
+    path: nameSchema.optional(),
+  }),
+  z.strictObject({ node: nameSchema, do: z.literal('servicePack'), number: z.literal([1, 2]) }),
+  z.strictObject({ node: nameSchema, do: z.literal('cancelServicePack') }),
+]);
+
+function setupCommand(step: z.output<typeof setupSchema>): Command {
+  if (typeof step === 'string') return installExchangeCommand(step);
+  const { node } = step;
+  switch (step.do) {
+    case 'install':
+      return { ...installExchangeCommand(node), ...omitUndefined({ path: step.path }) };
+    case 'remove':
+      return { type: 'removeExchange', node };
+    case 'forestPrep':
+      return { type: 'prepareForest', node, ...omitUndefined({ administrator: step.administrator }) };
+    case 'domainPrep':
+      return { type: 'prepareDomain', node };
+    case 'servicePack':
+      return { type: 'installExchangeServicePack', node, pack: step.number };
+    case 'cancelServicePack':
+      return { type: 'cancelExchangeServicePack', node };
+  }
+}
+
+/** Returns the name of an EVS's System Attendant resource, or the default name if it does not exist. */
+function attendantName(world: World, name: string): string {
+  const evs = findEvsByName(world, name);
+  const attendant = evs === undefined ? undefined : findSystemAttendant(world, evs);
+  return attendant?.name ?? `SA (${name})`;
+}
+
+/** The steps that install, update and remove Exchange. */
+export const exchangeSteps = {
+  setup: defineStep(setupSchema, (step) => [setupCommand(step)], {
+    validate: (step, validator) => validator.requireName('node', typeof step === 'string' ? step : step.node),
+  }),
+  removeEvs: defineStep(
+    nameSchema,
+    (evs, { world }) => [{ type: 'removeVirtualServer', resource: attendantName(world, evs) }],
+    { validate: refersTo('evs') },
+  ),
+  upgradeEvs: defineStep(
+    z.union([nameSchema, namesSchema.min(1).max(8)]),
+    (servers, { world }) => {
+      const [resource = '', ...together] = [servers].flat().map((evs) => attendantName(world, evs));
+      return [{ type: 'upgradeVirtualServer', resource, ...(together.length === 0 ? {} : { together }) }];
+    },
+    {
+      validate(servers, validator) {
+        for (const evs of [servers].flat()) validator.requireName('evs', evs);
+      },
+    },
+  ),
+  cancelUpgrade: defineStep(nameSchema, (server) => [{ type: 'cancelVirtualServerUpgrade', server }], {
+    validate: refersTo('evs'),
+  }),
+  certificate: defineNodeStep((node) => [{ type: 'installCertificate', node }]),
+};
+
+export const exchangeExpectations = {
+  /** The Servers list in Exchange System Manager. */
+  exchangeServers: defineExpectation({
+    schema: namesSchema,
+    properties: {},
+    check(world, wanted) {
+      const found = listExchangeVirtualServers(world).map((evs) => evs.name);
+      return found.join() === wanted.join() ? null : `the Exchange servers are ${found.join(', ')}`;
+    },
+  }),
+  monitoring: defineExpectation({
+    schema: z.strictObject({ evs: nameSchema }),
+    properties: { status: z.enum(['available', 'critical', 'unreachable']) },
+    check(world, { evs: name }, { status }) {
+      const evs = findEvsByName(world, name);
+      if (evs === undefined) return `EVS ${name} does not exist`;
+      const { state } = getEvsMonitoringStatus(world, evs);
+      return status === undefined || status === state ? null : `${evs.name} is ${state}`;
+    },
+  }),
+  /** The Exchange service pack of a node or an EVS. The original release is 0. */
+  servicePack: defineExpectation({
+    schema: z.union([z.strictObject({ node: nameSchema }), z.strictObject({ evs: nameSchema })]),
+    properties: { is: isSchema },
+    check(world, of, { is }) {
+      const name = 'node' in of ? of.node : of.evs;
+      const found = 'node' in of ? findNodeByName(world, name)?.exchange : findEvsByName(world, name);
+      if (found == null) return `${name} has no Exchange installation`;
+      const pack = found.servicePack ?? 0;
+      return pack === is ? null : `${name} has service pack ${pack}`;
+    },
+  }),
+};

@@ -1,0 +1,103 @@
+import { z } from 'zod';
+import { findResourceByName, isDiskVisible, type PortId, rows, type World } from '#domain';
+import { defineExpectation, defineStep } from '../definitions.ts';
+import { nameSchema, namesSchema, scenarioSizeToMb, sizeSchema } from '../fields.ts';
+import { FIRST_RACK_NAME } from '../lab-racks.ts';
+import { FC_SWITCH_NAMES, getNodeFibreCableEnds, STORAGE_ARRAY_NAME } from '../lab-setup.ts';
+import { haveSameNames } from '../states.ts';
+
+/** The name that scenarios use for the storage array. */
+const ARRAY_ALIAS = 'array';
+
+/** Returns the number of a Physical Disk resource's disk, or 0 if there is none. */
+function getDiskNumber(world: World, resource: string): number {
+  const id = findResourceByName(world, resource)?.parameters.disk;
+  return id === undefined ? 0 : (world.entities.disk[id]?.number ?? 0);
+}
+
+/** A LUN, identified by its disk number or by the name of its Physical Disk resource. */
+const lun = z.union([z.number().int().min(1), nameSchema]);
+
+/** The steps for the rack, its parts and the shared storage hardware. */
+export const hardwareSteps = {
+  /** Installs a device from the parts shelf, by default above the topmost device in the rack. */
+  place: defineStep(
+    z.strictObject({ model: nameSchema, name: nameSchema, unit: z.number().int().optional() }),
+    ({ model, name, unit }, { world }) => {
+      const placed = rows(world, 'device').filter(({ rack }) => rack === FIRST_RACK_NAME);
+      const tops = placed.map((device) => device.unit + device.heightUnits);
+      return [{ type: 'placeDevice', model, name, rack: FIRST_RACK_NAME, unit: unit ?? Math.max(...tops) }];
+    },
+  ),
+  takeOut: defineStep(
+    z.union([nameSchema, z.strictObject({ device: nameSchema, slot: z.number().int() })]),
+    (part) => [
+      typeof part === 'string' ? { type: 'removeDevice', device: part } : { type: 'removeCard', ...part },
+    ],
+  ),
+  fit: defineStep(
+    z.strictObject({ device: nameSchema, slot: z.number().int(), card: nameSchema }),
+    (card) => [{ type: 'fitCard', ...card }],
+  ),
+  /** Sets identical zones on both Fibre Channel switches. A zone contains its members' switch ports (T-17). */
+  zones: defineStep(z.record(nameSchema, namesSchema), (zones, { plan }) =>
+    FC_SWITCH_NAMES.map((device, index) => ({
+      type: 'setZones',
+      device,
+      zones: Object.entries(zones).map(([name, members]) => ({
+        name,
+        ports: members.flatMap((member) => {
+          const socket =
+            member === ARRAY_ALIAS ? `${device}/1` : getNodeFibreCableEnds(plan.nodes, member)[index]?.[1];
+          return socket === undefined ? [] : [socket.slice(socket.indexOf('/') + 1)];
+        }),
+      })),
+    })),
+  ),
+  /** Sets a disk's LUN mask. If `nodes` is omitted, the disk is visible to all computers (T-17). */
+  mask: defineStep(
+    z.strictObject({ disk: nameSchema, nodes: namesSchema.optional() }),
+    ({ disk, nodes = null }, { world }) => [{ type: 'setLunMask', disk: getDiskNumber(world, disk), nodes }],
+  ),
+  /** Sets the SCSI ID and termination of a controller or the storage array (T-15). */
+  scsi: defineStep(
+    z.strictObject({ of: nameSchema, id: z.number().int().optional(), terminated: z.boolean().optional() }),
+    ({ of, id, terminated }) => {
+      const port: PortId = of === ARRAY_ALIAS ? `${STORAGE_ARRAY_NAME}/a0` : `${of}/scsi1`;
+      return [
+        ...(id === undefined ? [] : [{ type: 'setScsiId', port, id } as const]),
+        ...(terminated === undefined ? [] : [{ type: 'setTermination', port, terminated } as const]),
+      ];
+    },
+  ),
+  array: defineStep(
+    z.discriminatedUnion('do', [
+      z.strictObject({ do: z.literal('grow'), disk: lun, by: sizeSchema }),
+      z.strictObject({ do: z.literal('replace'), disk: lun }),
+    ]),
+    (step, { world }) => {
+      const disk = typeof step.disk === 'number' ? step.disk : getDiskNumber(world, step.disk);
+      return step.do === 'grow'
+        ? [{ type: 'growArrayDisk', disk, byMb: scenarioSizeToMb(step.by) }]
+        : [{ type: 'replaceArrayDisk', disk }];
+    },
+  ),
+};
+
+export const hardwareExpectations = {
+  /** A resource's disk is visible to exactly the listed computers. */
+  disk: defineExpectation({
+    schema: nameSchema,
+    properties: { seenBy: namesSchema },
+    check(world, name, { seenBy = [] }) {
+      const disk = findResourceByName(world, name)?.parameters.disk;
+      if (disk === undefined) return `disk ${name} does not exist`;
+      const visibleTo = rows(world, 'node').flatMap((node) =>
+        isDiskVisible(world, node.id, disk) ? [node.name] : [],
+      );
+      return haveSameNames(visibleTo, seenBy)
+        ? null
+        : `${name} is visible to ${visibleTo.join(', ') || 'no node'}`;
+    },
+  }),
+};
