@@ -55,12 +55,7 @@ export {
 } from './cluster/connectivity.ts';
 export { /** @deprecated */ defaultFailoverPolicy as newGroupPolicy } from './cluster/groups/group-policy.ts';
 export { /** @deprecated */ shouldBeOnline as shallBeOnline } from './cluster/groups/persistent-state.ts';
-export {
-  /** @deprecated */
-  findClusterServiceAccount as serviceAccount,
-  /** @deprecated */
-  listClusterNodes as members,
-} from './cluster/members.ts';
+export { /** @deprecated */ listClusterNodes as members } from './cluster/members.ts';
 export { /** @deprecated */ listMissingClusterHardware as missingParts } from './cluster/missing-hardware.ts';
 export {
   /** @deprecated */ activeClusterName as clusterNetworkName,
@@ -246,3 +241,4 @@ export {
   /** @deprecated */
   listWeaknesses as weaknesses,
 } from './run/weaknesses/weaknesses.ts';
+export { /** @deprecated */ findClusterServiceAccount as serviceAccount } from './windows/accounts.ts';

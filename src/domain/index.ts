@@ -13,6 +13,7 @@ export type * from './core/command-spec.ts';
 export { defaultTiming } from './core/default-timing.ts';
 export type * from './core/domain-event.ts';
 export type * from './core/event-types.ts';
+export type { FaultKind, FaultTarget } from './core/faults.ts';
 export * from './core/ids.ts';
 export * from './core/reasons.ts';
 export type * from './core/timing.ts';
@@ -47,7 +48,6 @@ export type * from './exchange/databases/world.ts';
 export type * from './exchange/world.ts';
 export type * from './goexchange/world.ts';
 export type { DeviceSetup } from './hardware/device-setup.ts';
-export type * from './hardware/shelf.ts';
 export type * from './hardware/world.ts';
 export type * from './records/clue.ts';
 export { type FailoverTest, listFailoverTests } from './run/failover-tests.ts';
@@ -79,6 +79,7 @@ export {
   weaknessIds,
 } from './run/weaknesses/weaknesses.ts';
 export * from './selectors.ts';
+export type * from './shelf/world.ts';
 export type { InitialComputerConfig } from './windows/clean-install.ts';
 export type * from './windows/directory/world.ts';
 export type * from './windows/directory-roles.ts';

@@ -21,16 +21,10 @@ describe("a command field that is missing from the command's schema", () => {
 
 describe('a new fault kind', () => {
   const mutation = {
-    path: 'src/domain/run/faults/hardware-faults.ts',
-    find: 'readonly power: true;',
-    replace: 'readonly power: true; readonly flood: true;',
+    path: 'src/domain/hardware/faults.ts',
+    find: '  power: powerFault,',
+    replace: '  power: powerFault, flood: powerFault,',
   };
-
-  it('does not compile without a fault spec', () => {
-    const path = 'src/domain/run/faults/fault-specs.ts';
-    expect(getTypeErrors(path, ENGINE, mutation)).toContainEqual(expect.stringContaining("'flood'"));
-    expect(getTypeErrors(path, ENGINE)).toEqual([]);
-  });
 
   it('does not compile without its translation keys', () => {
     const path = 'src/content/values.ts';
@@ -39,6 +33,19 @@ describe('a new fault kind', () => {
       expect.stringContaining('faultKind.flood'),
     );
     expect(getTypeErrors(path, includedPaths)).toEqual([]);
+  });
+});
+
+describe('a job kind', () => {
+  it('does not compile unless a subject finishes it', () => {
+    const path = 'src/domain/engine/handlers.ts';
+    const mutation = {
+      path: 'src/domain/disks/subject.ts',
+      find: 'formatVolume: finishFormatVolume,',
+      replace: '',
+    };
+    expect(getTypeErrors(path, ENGINE, mutation)).toContainEqual(expect.stringContaining("'formatVolume'"));
+    expect(getTypeErrors(path, ENGINE)).toEqual([]);
   });
 });
 

@@ -2,7 +2,7 @@ import { hours, minutes, type QueuedEvent } from '#kernel';
 import { networkAddress } from '../core/addresses.ts';
 import type { NodeId } from '../core/ids.ts';
 import { areSeparated, type BrowserLocation, browserLocations } from '../core/network-environment.ts';
-import { sameName } from '../core/tables.ts';
+import { rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import type { NlbCluster, NlbMode } from './world.ts';
@@ -83,3 +83,7 @@ export function expireArpCache(tx: Tx, { from }: QueuedEvent): void {
   const { [from as BrowserLocation]: _expired, ...arpCaches } = nlb.arpCaches;
   tx.setNlb({ ...nlb, arpCaches });
 }
+
+/** Whether any users open Outlook Web Access. */
+export const hasBrowsers = (world: World): boolean =>
+  (world.clients?.owa ?? 0) > 0 && rows(world, 'evs').length > 0;

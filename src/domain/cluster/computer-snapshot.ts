@@ -1,9 +1,10 @@
 import { nicId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { findClusterServiceAccount } from '../windows/accounts.ts';
 import { nicsOf } from '../windows/computers.ts';
 import type { BackupContent, BackupKind, ComputerNode, SavedComputer } from '../windows/world.ts';
-import { findClusterServiceAccount, quorumResource } from './members.ts';
+import { quorumResource } from './members.ts';
 import { isRunningAsClusterMember } from './states.ts';
 
 /** Captures the computer's local state for a backup. Shared disks are excluded. */

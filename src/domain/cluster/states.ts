@@ -1,15 +1,16 @@
 import { chartStatePath, createChartIdLookup } from '../core/charts.ts';
 import type { GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
+import { resourceState } from '../core/resource-state.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { listGroupResources } from './resources/resources.ts';
 import type { Group, Resource } from './world.ts';
 
+// Windows also reads resource states, because a node has a cluster disk or address only while it is online.
+export * from '../core/resource-state.ts';
+
 /** Node states as shown in Cluster Administrator (N-1 to N-5). */
 export type NodeState = 'Up' | 'Down' | 'Paused' | 'Joining' | 'Unknown';
-
-/** Resource states as shown in Cluster Administrator. */
-export type ResourceState = 'Online' | 'Offline' | 'Failed' | 'Online Pending' | 'Offline Pending';
 
 /** Group states as shown in Cluster Administrator (G-1 to G-5). */
 export type GroupState = 'Online' | 'Offline' | 'Failed' | 'Partially Online' | 'Pending';
@@ -40,8 +41,6 @@ export function isRunningAsClusterMember(world: World, node: NodeId): boolean {
   return path === 'up' || path === 'paused' || path === 'hung' || path === 'stopping';
 }
 
-export const resourceChartId = createChartIdLookup<ResourceId>('resource');
-
 export function resourceIdFromChartId(chart: string): ResourceId {
   return chart.slice('resource:'.length) as ResourceId;
 }
@@ -50,25 +49,6 @@ export function resourceIdFromChartId(chart: string): ResourceId {
 export function listSteppedResources(tx: Tx): readonly Resource[] {
   const { resource } = tx.world.entities;
   return [...tx.chartsThatRan('resource')].flatMap((chart) => resource[resourceIdFromChartId(chart)] ?? []);
-}
-
-const resourceStates: Readonly<Record<string, ResourceState>> = {
-  online: 'Online',
-  offline: 'Offline',
-  failed: 'Failed',
-  onlinePending: 'Online Pending',
-  offlinePending: 'Offline Pending',
-};
-
-/** Converts a statechart path to the resource state shown in Cluster Administrator. */
-export function resourceStateFromStatePath(path: string): ResourceState {
-  const dot = path.indexOf('.');
-  return resourceStates[dot === -1 ? path : path.slice(0, dot)] ?? 'Offline';
-}
-
-/** Returns the resource state shown in Cluster Administrator. */
-export function resourceState(world: World, resource: ResourceId): ResourceState {
-  return resourceStateFromStatePath(chartStatePath(world, resourceChartId(resource)));
 }
 
 /**

@@ -9,8 +9,11 @@ import {
 import type { MachineSpec } from './machine-spec.ts';
 import type { Tx } from './tx.ts';
 
+/** The part of a spec that carries out a step. Only events need guard inputs. */
+type StepSpec = Omit<MachineSpec, 'facts'>;
+
 /** Resolves a named delay to milliseconds. Null means that the timer never fires. */
-function delayOf(tx: Tx, spec: MachineSpec, chartId: string, name: string): number | null {
+function delayOf(tx: Tx, spec: StepSpec, chartId: string, name: string): number | null {
   const override = spec.delays?.[name];
   if (override !== undefined) return override(tx, chartId);
   const value = (tx.world.timing as unknown as Record<string, unknown>)[name];
@@ -18,7 +21,7 @@ function delayOf(tx: Tx, spec: MachineSpec, chartId: string, name: string): numb
   return value;
 }
 
-function applyStep(tx: Tx, spec: MachineSpec, chartId: string, step: ChartStepResult, from: string): void {
+function applyStep(tx: Tx, spec: StepSpec, chartId: string, step: ChartStepResult, from: string): void {
   tx.setChart(chartId, step.state);
   for (const effect of step.effects) {
     if (effect.kind === 'cancelTimer') tx.cancel(chartId, effect.timerId);
@@ -36,7 +39,7 @@ function applyStep(tx: Tx, spec: MachineSpec, chartId: string, step: ChartStepRe
 }
 
 /** Creates a statechart instance in its initial state and runs its entry effects. */
-export function spawnStatechart(tx: Tx, chartId: string, spec: MachineSpec, input?: unknown): void {
+export function spawnStatechart(tx: Tx, chartId: string, spec: StepSpec, input?: unknown): void {
   applyStep(tx, spec, chartId, startChart(spec.machine, input), '');
 }
 

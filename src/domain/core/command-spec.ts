@@ -30,7 +30,7 @@ type FieldSchemas<C extends BaseCommand> = {
   readonly [K in Exclude<keyof C, 'type'>]-?: z.ZodMiniType<Parsed<C[K]> | OptionalOf<C, K>>;
 };
 
-/** The definition of a command. Each has its own file and is registered in `engine/command-specs.ts`. */
+/** The definition of a command. Each has its own file and is listed in its subject's `subject.ts`. */
 export interface CommandSpec<C extends BaseCommand> {
   readonly type: C['type'];
   /**

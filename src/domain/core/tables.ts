@@ -4,7 +4,8 @@ import type { Cable, Device, Disk, Port } from '../hardware/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import type { Entities, EntityKind, World } from './world.ts';
 
-type Row<K extends EntityKind> = Entities[K][keyof Entities[K]];
+/** A row of one of the world's tables. */
+export type Row<K extends EntityKind> = Entities[K][keyof Entities[K]];
 
 /** Memoizes a function of an immutable table. Each result is cached until its table is garbage-collected. */
 export function memoizeByIdentity<T extends object, R>(compute: (table: T) => R): (table: T) => R {

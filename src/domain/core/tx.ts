@@ -12,17 +12,17 @@ import {
 import type { NlbCluster } from '../balancing/world.ts';
 import type { Cluster } from '../cluster/world.ts';
 import type { IssuedLicense } from '../goexchange/world.ts';
-import type { Shelf } from '../hardware/shelf.ts';
 import type { Goal } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
+import type { Shelf } from '../shelf/world.ts';
 import type { Directory } from '../windows/directory/world.ts';
 import type { TransitionObserver } from './chart-transition.ts';
 import type { Cause, DomainEvent, Severity } from './domain-event.ts';
 import type { DomainEventDataByType, DomainEventType } from './event-types.ts';
 import type { NetworkEnvironment } from './network-environment.ts';
+import type { Row } from './tables.ts';
 import type { Entities, EntityKind, World } from './world.ts';
 
-type Row<K extends EntityKind> = Entities[K][keyof Entities[K]];
 type Key<K extends EntityKind> = keyof Entities[K] & string;
 
 /**

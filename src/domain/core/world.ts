@@ -4,10 +4,10 @@ import type { Cluster, ClusterNetwork, Group, Resource } from '../cluster/world.
 import type { ClientShares } from '../exchange/client-shares.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout } from '../exchange/world.ts';
 import type { IssuedLicense, PurchasedLicenses } from '../goexchange/world.ts';
-import type { Shelf } from '../hardware/shelf.ts';
 import type { Cable, Device, Disk, Port } from '../hardware/world.ts';
 import type { Goal, PlannedFault } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
+import type { Shelf } from '../shelf/world.ts';
 import type { Directory } from '../windows/directory/world.ts';
 import type { Account, ComputerNode, Job, Nic, ServicePack, WindowsEdition } from '../windows/world.ts';
 import type { DomainEvent } from './domain-event.ts';

@@ -6,9 +6,9 @@ import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
 import { openIncident } from '../run/incident/incident-state.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
+import { startMissingStatecharts } from '../shelf/hardware-lifecycle.ts';
 import { addComputer } from '../windows/clean-install.ts';
 import { advanceWorldTo, settleDerivedState, simVersion } from './engine.ts';
-import { startMissingStatecharts } from './hardware-lifecycle.ts';
 import type { WorldSetup } from './world-setup.ts';
 
 const noEntities: Entities = {

@@ -1,25 +1,14 @@
 import { type CommandLogEntry, invariant, type QueueItem, type SimTime } from '#kernel';
-import { convergeOnNlbMembershipChange } from '../balancing/convergence.ts';
-import { settleCluster } from '../cluster/settle-cluster.ts';
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
 import type { TransitionObserver } from '../core/chart-transition.ts';
 import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { settleBlockedUpgrades } from '../exchange/commands/upgrade-virtual-server.ts';
-import { settleComplaints } from '../exchange/complaints.ts';
-import { settleDatabases } from '../exchange/databases/settle-databases.ts';
-import { trackDirectoryOutages } from '../exchange/directory-outage.ts';
-import { runRecipientUpdateService } from '../exchange/recipient-updates.ts';
-import { settleGoExchange } from '../goexchange/settle-goexchange.ts';
-import { settleGoal } from '../run/settle-goal.ts';
-import { settleLedger } from '../run/settle-ledger.ts';
-import { settleReleasedDisks } from '../windows/disk-changes.ts';
-import { settleHardware } from '../windows/settle-hardware.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
 import { queuedEventHandlers } from './handlers.ts';
 import { getMachineSpec } from './machine-specs.ts';
+import { subjects } from './subjects.ts';
 import { validateCommand } from './validate-command.ts';
 
 /**
@@ -31,23 +20,14 @@ export const simVersion = 11;
 /** Delivering more events than this at one timestamp is treated as an infinite loop. */
 const MAX_DELIVERIES_PER_TIMESTAMP = 10_000;
 
+const settleSteps = subjects.flatMap(({ settle = [] }) => settle);
+
 /**
  * Recomputes derived state after a change, including links, power, cluster state, the ledger and objectives.
  */
 export function settleDerivedState(tx: Tx): void {
   if (!tx.touched) return;
-  settleHardware(tx);
-  settleReleasedDisks(tx);
-  settleCluster(tx);
-  convergeOnNlbMembershipChange(tx);
-  trackDirectoryOutages(tx);
-  runRecipientUpdateService(tx);
-  settleBlockedUpgrades(tx);
-  settleGoExchange(tx);
-  settleDatabases(tx);
-  settleComplaints(tx);
-  settleLedger(tx);
-  settleGoal(tx);
+  for (const settle of settleSteps) settle(tx);
 }
 
 function deliver(

@@ -9,14 +9,6 @@ import { canRunExchangeVersion, compareExchangeVersions } from './versions.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
 /**
- * Whether the resource belongs to an Exchange 2000 EVS, whose protocol resources depend on the Information
- * Store (Z-7).
- */
-export function isExchange2000Resource(world: World, { group }: Pick<Resource, 'group'>): boolean {
-  return findEvsInGroup(world, { id: group })?.version === '2000';
-}
-
-/**
  * Returns a failure code if the node's program files cannot run the EVS, or null otherwise (E-77, Y-18, Y-19,
  * Y-23).
  */

@@ -1,3 +1,5 @@
+import { runtimeFailures } from '../cluster/resources/failure-events.ts';
+import type { ResourceNames } from '../cluster/resources/resource-dll.ts';
 import type { Resource } from '../cluster/world.ts';
 import { findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -5,11 +7,7 @@ import { reportAccessDenied } from './directory-access.ts';
 import { findEvsInGroup } from './exchange-resources.ts';
 import { getExchangeBuild } from './versions.ts';
 
-type Report = (
-  tx: Tx,
-  resource: Resource,
-  names: Readonly<Record<'resource' | 'group' | 'node', string>>,
-) => void;
+type Report = (tx: Tx, resource: Resource, names: ResourceNames) => void;
 
 const reportVersionMismatch: Report = (tx, { id, group }, names) => {
   const evs = findEvsInGroup(tx.world, { id: group });
@@ -20,12 +18,22 @@ const reportVersionMismatch: Report = (tx, { id, group }, names) => {
 };
 
 /** The additional events that Exchange logs for each reason why the System Attendant cannot start. */
-export const exchangeFailureReports: Readonly<Record<string, Report>> = {
+const reports: Readonly<Record<string, Report>> = {
   exchangeOlder: reportVersionMismatch, // Y-18
   evsNotUpgraded: reportVersionMismatch, // Y-19
   directoryUnreachable: (tx, { id }, names) => tx.emit('exchange.noDirectory', id, { ...names }, 'error'),
   directoryAccessDenied: (tx, { id }, { resource, node }) =>
     reportAccessDenied(tx, id, { resource, node }, true),
+  serverRenamed: (tx, { id }, names) => tx.emit('exchange.serverNotInDirectory', id, { ...names }, 'error'),
   notInExchangeGroup: (tx, { id }, names) =>
     tx.emit('exchange.notInDomainServers', id, { ...names }, 'error'),
 };
+
+/** Logs the cause of an Exchange resource's failure, and the failure itself (V-51, V-73, V-74, V-85). */
+export function logExchangeFailure(tx: Tx, resource: Resource, reason: string, names: ResourceNames): void {
+  reports[reason]?.(tx, resource, names);
+  if (!resource.resourceType.startsWith('Microsoft Exchange')) return;
+  if (reason === 'crashed') tx.emit('exchange.serviceDied', resource.id, { ...names }, 'error');
+  if (runtimeFailures.includes(reason)) tx.emit('exchange.checkFailed', resource.id, { ...names }, 'error');
+  else tx.emit('exchange.onlineFailed', resource.id, { ...names }, 'error');
+}

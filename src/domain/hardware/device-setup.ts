@@ -1,7 +1,6 @@
 import { type DeviceId, deviceId, type PortId, portId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
-import type { PartPort } from './shelf.ts';
-import type { Device } from './world.ts';
+import type { Device, PartPort } from './world.ts';
 
 type SharedWithDevice =
   | ('name' | 'deviceKind' | 'model' | 'rack' | 'unit' | 'heightUnits')

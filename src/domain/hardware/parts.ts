@@ -7,8 +7,8 @@ import {
   type ScsiBusProblem,
   scsiIdOf,
 } from './scsi-bus.ts';
-import type { ShelfDevice } from './shelf.ts';
 import { getDerivedWiringState } from './wiring-graph.ts';
+import type { Device } from './world.ts';
 
 export type { ScsiBusProblem };
 
@@ -36,7 +36,7 @@ export function getScsiPortStatus(world: World, port: PortId): ScsiPortStatus | 
 /** Returns every rack position where a device of this height fits, from the top of each rack down. */
 export function listFreeRackPositions(
   world: World,
-  { heightUnits }: Pick<ShelfDevice, 'heightUnits'>,
+  { heightUnits }: Pick<Device, 'heightUnits'>,
 ): readonly { readonly rack: string; readonly unit: number }[] {
   const devices = rows(world, 'device');
   const racks = [...new Set(devices.map(({ rack }) => rack))].toSorted();

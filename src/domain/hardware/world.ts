@@ -147,3 +147,14 @@ export interface Zone {
  * as an individual component, or not at all (L-49).
  */
 export type HardwareCertification = 'cluster' | 'alone' | 'none';
+
+/** A port as defined by a hardware model. */
+export interface PartPort {
+  readonly name: string;
+  readonly portKind: PortKind;
+  readonly label: string;
+  /** Overrides the factory default ID of a SCSI port (T-15). */
+  readonly scsiId?: number;
+  readonly terminated?: boolean;
+  readonly needsPowerToTerminate?: true;
+}

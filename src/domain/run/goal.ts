@@ -1,7 +1,6 @@
 import type { SimTime } from '#kernel';
+import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
-import type { FirewallTraffic } from '../core/network-environment.ts';
-import type { FaultKindRegistry } from './faults/fault-kinds.ts';
 import type { Incident } from './incident/incident.ts';
 import type { Predicate } from './predicate.ts';
 
@@ -29,46 +28,6 @@ export interface Goal {
   /** The state of a case. Absent if the level declares no causes. */
   readonly incident?: Incident;
 }
-
-/** The fault kinds that the engine can inject. */
-export type FaultKind = keyof FaultKindRegistry & string;
-
-/** The target of a fault. `ownerOfEvs` and `ownerOfGroup` are resolved when the fault occurs. */
-export type FaultTarget =
-  | { readonly kind: 'node'; readonly node: string }
-  | { readonly kind: 'ownerOfEvs' }
-  | { readonly kind: 'ownerOfGroup'; readonly group: string }
-  | { readonly kind: 'port'; readonly port: string }
-  | { readonly kind: 'device'; readonly device: string }
-  | { readonly kind: 'disk'; readonly letter: string }
-  | {
-      readonly kind: 'resource';
-      readonly resource: string;
-      readonly seenBy?: 'looksAlive' | 'isAlive';
-      /** For the `dirty` fault, the time needed to check the volume. */
-      readonly takesMs?: number;
-      /** For the `letterTaken` fault, the node on which the letter is taken. */
-      readonly node?: string;
-    }
-  | { readonly kind: 'network'; readonly network: string; readonly between?: readonly (readonly string[])[] }
-  /** An EVS. Database faults affect its first mailbox store, unless `storageGroup` or `store` selects another. */
-  | {
-      readonly kind: 'evs';
-      readonly evs: string;
-      readonly storageGroup?: string;
-      readonly store?: string;
-      /** For the `replay` fault, the time needed to replay the transaction logs. */
-      readonly takesMs?: number;
-      /** For the `mailLoop` fault, the amount of logs that it writes. */
-      readonly writesMb?: number;
-    }
-  /** A cluster-wide target that needs no name: the quorum, DNS or Active Directory. */
-  | {
-      readonly kind: 'cluster';
-      /** For the `firewall` fault, the groups of nodes that it separates and the traffic that it blocks. */
-      readonly between?: readonly (readonly string[])[];
-      readonly blocks?: readonly FirewallTraffic[];
-    };
 
 /**
  * The trigger for a planned fault or action. When its condition becomes true, a seeded random delay starts.

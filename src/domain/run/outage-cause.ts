@@ -3,12 +3,12 @@ import { isNodeOperational } from '../cluster/connectivity.ts';
 import { quorumResource } from '../cluster/members.ts';
 import type { Group } from '../cluster/world.ts';
 import type { Cause, DomainEvent } from '../core/domain-event.ts';
+import type { FaultKind } from '../core/faults.ts';
 import type { EvsId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { getLossWeightedUserCount } from '../exchange/availability.ts';
 import { faultSpecs } from './faults/fault-specs.ts';
-import type { FaultKind } from './goal.ts';
 import type { DowntimeEntry, OngoingOutage } from './ledger.ts';
 
 const nodeFailures: readonly DomainEvent['type'][] = ['computer.died', 'computer.hung', 'service.stopped'];

@@ -6,7 +6,6 @@ import type { NodeId } from '../core/ids.ts';
 import { findEvsByName, findGroupByName, findNodeByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
-import { listComplaints } from '../exchange/complaints.ts';
 import {
   areBackupsScheduled,
   areStoresBackedUp,
@@ -29,6 +28,7 @@ import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
+import { listComplaints } from './complaints.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
 import {
   findOnlineGroup,

@@ -1,5 +1,6 @@
 import { isNodeOperational } from '../cluster/connectivity.ts';
 import { groupState, isRunningAsClusterMember, listSteppedResources } from '../cluster/states.ts';
+import { assertDefined } from '../core/checks.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -196,14 +197,15 @@ function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): 
   if (open.users > 0 && impact.users === 0) emitUsersRestored(tx, evs, open);
 }
 
+function closeOutage(tx: Tx, evs: EvsId): void {
+  const { ledger } = tx.world;
+  const { [evs]: open, ...rest } = ledger.open;
+  const entries = [...ledger.entries, ...closeInterval(evs, assertDefined(open), tx.world)];
+  tx.setLedger({ ...ledger, entries, open: rest });
+}
+
 function endOutage(tx: Tx, evs: EvsId, open: OngoingOutage): void {
-  const { world } = tx;
-  const { [evs]: _over, ...rest } = world.ledger.open;
-  tx.setLedger({
-    ...world.ledger,
-    entries: [...world.ledger.entries, ...closeInterval(evs, open, world)],
-    open: rest,
-  });
+  closeOutage(tx, evs);
   if (open.moving === true || (open.users === 0 && open.hasEmptyMailboxes === true)) return;
   if (open.counted !== undefined && open.users === 0)
     tx.emit('mail.flows', evs, { evs: tx.get('evs', evs).name });
@@ -215,16 +217,10 @@ function emitUsersRestored(tx: Tx, evs: EvsId, open: OngoingOutage): void {
   tx.emit('users.restored', evs, { evs: tx.get('evs', evs).name, users: open.users, minutes });
 }
 
-/** Closes any ongoing outage of an EVS that is about to be removed. Its downtime remains in the ledger. */
-export function closeEvsOutage(tx: Tx, evs: EvsId): void {
-  const { ledger } = tx.world;
-  const { [evs]: open, ...rest } = ledger.open;
-  if (open === undefined) return;
-  tx.setLedger({
-    ...ledger,
-    entries: [...ledger.entries, ...closeInterval(evs, open, tx.world)],
-    open: rest,
-  });
+/** Closes the ongoing outage of any EVS that has been removed. Its downtime remains in the ledger (E-69). */
+function closeOutagesOfRemovedEvss(tx: Tx): void {
+  for (const evs of Object.keys(tx.world.ledger.open) as EvsId[])
+    if (tx.find('evs', evs) === undefined) closeOutage(tx, evs);
 }
 
 function settleOutage(tx: Tx, evs: EvsId): void {
@@ -279,6 +275,7 @@ function settleRisk(tx: Tx): void {
  * risks that have started, changed or ended.
  */
 export function settleLedger(tx: Tx): void {
+  if (tx.changed('evs')) closeOutagesOfRemovedEvss(tx);
   for (const evs of rows(tx.world, 'evs')) {
     if (evs.inServiceSince !== null || mailServiceState(tx.world, evs.id) === 'down') continue;
     tx.patch('evs', evs.id, { inServiceSince: tx.world.now });

@@ -27,3 +27,8 @@ export function listDomainAccounts(world: World): readonly Account[] {
 /** Finds a domain account by its logon name. */
 export const findAccountByName = (world: World, name: string): Account | undefined =>
   listDomainAccounts(world).find((account) => sameName(account.name, name));
+
+/** Returns the Cluster service account, or undefined if there is no cluster. */
+export function findClusterServiceAccount(world: World): Account | undefined {
+  return world.cluster === null ? undefined : findAccountByName(world, world.cluster.serviceAccount);
+}

@@ -1,5 +1,5 @@
-import { resourceState } from '../cluster/states.ts';
 import type { NicId, PortId } from '../core/ids.ts';
+import { resourceState } from '../core/resource-state.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isDeviceOn } from '../hardware/devices.ts';

@@ -1,7 +1,7 @@
 import { chartStatePath, createChartIdLookup } from '../core/charts.ts';
 import type { DeviceId, NodeId } from '../core/ids.ts';
-import { rows } from '../core/tables.ts';
-import type { World } from '../core/world.ts';
+import { memoizeByIdentity, rows } from '../core/tables.ts';
+import type { Entities, World } from '../core/world.ts';
 import type { ComputerNode, Job, JobKind, JobOf, Nic } from './world.ts';
 
 /** A computer's power and boot state, independent of its cluster state. */
@@ -43,4 +43,15 @@ export function listJobsByKind<K extends JobKind>(world: World, kind: K): readon
 /** Finds the Windows computer installed on a device. Returns undefined if the device is not a server. */
 export function findComputerByDevice(world: World, device: DeviceId): ComputerNode | undefined {
   return rows(world, 'node').find((node) => node.device === device);
+}
+
+const membersOf = memoizeByIdentity((table: Entities['node']) =>
+  (Object.values(table) as ComputerNode[])
+    .filter((node) => node.clusterMember && node.nodeNumber !== null)
+    .toSorted((a, b) => (a.nodeNumber ?? 0) - (b.nodeNumber ?? 0)),
+);
+
+/** Returns all configured cluster nodes, ordered by node ID (N-31, P-13). */
+export function listClusterNodes(world: World): readonly ComputerNode[] {
+  return membersOf(world.entities.node);
 }

@@ -1,16 +1,17 @@
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
 import { chartStatePath } from '../core/charts.ts';
+import type { MachineSpec } from '../core/machine-spec.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { isDeviceOn, portLinkState } from '../hardware/devices.ts';
 import type { Port } from '../hardware/world.ts';
-import { linkMachineSpec, powerMachineSpec } from './computer-actions.ts';
+import { computerMachineSpec, linkMachineSpec, powerMachineSpec } from './computer-actions.ts';
 
 /** A statechart that the engine must start when it creates a world. */
 export interface InitialStatechart {
   readonly id: string;
-  readonly machineName: 'computer' | 'power' | 'link';
+  readonly spec: MachineSpec;
   readonly input: Readonly<Record<string, unknown>>;
 }
 
@@ -26,19 +27,19 @@ function isDataPort(port: Port): boolean {
 export function initialHardwareStatecharts(world: World): readonly InitialStatechart[] {
   const charts: InitialStatechart[] = [];
   for (const { id } of rows(world, 'device')) {
-    charts.push({ id: `device:${id}`, machineName: 'power', input: { live: isDeviceOn(world, id) } });
+    charts.push({ id: `device:${id}`, spec: powerMachineSpec, input: { live: isDeviceOn(world, id) } });
   }
   for (const { id } of rows(world, 'port').filter(isDataPort)) {
     charts.push({
       id: `port:${id}`,
-      machineName: 'link',
+      spec: linkMachineSpec,
       input: { live: portLinkState(world, id) === 'up' },
     });
   }
   for (const { id, device, edition } of rows(world, 'node')) {
     charts.push({
       id: `computer:${id}`,
-      machineName: 'computer',
+      spec: computerMachineSpec,
       input: { running: isDeviceOn(world, device), ...(edition === 'none' ? { bare: true } : {}) },
     });
   }

@@ -1,7 +1,6 @@
-import { resourceState } from '../cluster/states.ts';
-import type { Resource } from '../cluster/world.ts';
 import type { DeviceId, DiskId, NodeId, PortId } from '../core/ids.ts';
-import { rows } from '../core/tables.ts';
+import { resourceState } from '../core/resource-state.ts';
+import { type Row, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import type { ScsiBusProblem } from '../hardware/scsi-bus.ts';
@@ -84,7 +83,7 @@ export function visibleDisks(world: World, node: NodeId): readonly Disk[] {
 }
 
 /** Finds the disk's Physical Disk resource. The cluster does not manage a disk whose signature has changed. */
-export function findDiskResource(world: World, disk: DiskId): Resource | undefined {
+export function findDiskResource(world: World, disk: DiskId): Row<'resource'> | undefined {
   return rows(world, 'resource').find(
     ({ resourceType, parameters }) =>
       resourceType === 'Physical Disk' &&
@@ -119,7 +118,7 @@ export function canModifyDisk(world: World, node: NodeId, disk: DiskId): boolean
 }
 
 /** Finds a resource that depends on the disk and is running or starting, so that it can have files open. */
-export function findActiveDiskDependent(world: World, disk: Resource): Resource | undefined {
+export function findActiveDiskDependent(world: World, disk: Row<'resource'>): Row<'resource'> | undefined {
   return rows(world, 'resource').find(
     ({ id, dependsOn }) =>
       dependsOn.includes(disk.id) && !['Offline', 'Failed'].includes(resourceState(world, id)),

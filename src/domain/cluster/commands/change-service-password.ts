@@ -3,6 +3,7 @@ import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
+import { findClusterServiceAccount } from '../../windows/accounts.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   checkAccountUsable,
@@ -12,7 +13,7 @@ import {
 } from '../../windows/commands/directory-support.ts';
 import { checkLocalAdmin } from '../../windows/commands/permission-checks.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { findClusterServiceAccount, listClusterNodes } from '../members.ts';
+import { listClusterNodes } from '../members.ts';
 import { isRunningAsClusterMember } from '../states.ts';
 import { checkClusterReachable, checkNodeIsMember } from './cluster-checks.ts';
 

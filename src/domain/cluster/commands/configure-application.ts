@@ -7,12 +7,13 @@ import type { World } from '../../core/world.ts';
 import type { SourceComputerFields } from '../../windows/commands/directory-support.ts';
 import { sourceComputerSchemaFields } from '../../windows/commands/directory-support.ts';
 import { resourceParametersSchema } from '../resources/parameter-fields.ts';
+import type { ResourceDll } from '../resources/resource-dll.ts';
 import { isVirtualServer } from '../virtual-servers.ts';
 import { checkClusterReachable, checkGroupExists, getGroupByName } from './cluster-checks.ts';
 import type { CreateGroup } from './create-group.ts';
 import { createGroup } from './create-group.ts';
 import type { CreateResource } from './create-resource.ts';
-import { createResource, newResourceSchemaFields } from './create-resource.ts';
+import { defineCreateResource, newResourceSchemaFields } from './create-resource.ts';
 import type { RenameGroup } from './rename-group.ts';
 import { renameGroup } from './rename-group.ts';
 import type { SetGroupProperties } from './set-group-properties.ts';
@@ -50,7 +51,6 @@ export interface ConfigureApplication extends SourceComputerFields {
 }
 
 /** The commands to which the wizard delegates both validation and execution. */
-const subcommands = { createGroup, renameGroup, setGroupProperties, createResource };
 type Subcommand = CreateGroup | RenameGroup | SetGroupProperties | CreateResource;
 
 /** Identifies a wizard step. Rejections include it so that the wizard can return to the relevant page. */
@@ -58,8 +58,10 @@ type Part = 'group' | 'policy' | 'ipAddress' | 'networkName' | 'application';
 
 type Step = readonly [part: Part, command: Subcommand];
 
-const specOf = (command: Subcommand): CommandSpec<never> =>
-  subcommands[command.type] as unknown as CommandSpec<never>;
+function specOf({ type }: Subcommand, dll: ResourceDll): CommandSpec<never> {
+  const specs = { createGroup, renameGroup, setGroupProperties, createResource: defineCreateResource(dll) };
+  return specs[type] as unknown as CommandSpec<never>;
+}
 
 const partSchema = z.strictObject({
   resource: z.string(),
@@ -109,17 +111,17 @@ function stepsOf({ group, virtualServer, application, ...at }: ConfigureApplicat
 }
 
 /** Runs the steps in order in a transaction that is then discarded. */
-function dryRunSteps(world: World, steps: readonly Step[]): Verdict {
+function dryRunSteps(world: World, steps: readonly Step[], dll: ResourceDll): Verdict {
   const tx = new Tx(world, { kind: 'start' });
   for (const [part, command] of steps) {
-    const verdict = specOf(command).query(tx.world, command as never);
+    const verdict = specOf(command, dll).query(tx.world, command as never);
     if (!verdict.ok) return rejectedVerdict(verdict.reason, { ...verdict.params, part });
-    specOf(command).execute(tx, command as never);
+    specOf(command, dll).execute(tx, command as never);
   }
   return { ok: true, warnings: [] };
 }
 
-function query(world: World, command: ConfigureApplication): Verdict {
+function query(world: World, command: ConfigureApplication, dll: ResourceDll): Verdict {
   const { group, virtualServer, application } = command;
   const usesExistingServer = virtualServer === null;
   const used = usesExistingServer ? group : virtualServer.existingGroup;
@@ -136,14 +138,14 @@ function query(world: World, command: ConfigureApplication): Verdict {
       ),
     () => rejectIf(usesExistingServer && application === null, 'application.nothingToDo'),
   ]);
-  return verdict.ok ? dryRunSteps(world, stepsOf(command)) : verdict;
+  return verdict.ok ? dryRunSteps(world, stepsOf(command), dll) : verdict;
 }
 
 /**
  * Cluster Application wizard (U-25, A-53). Atomically creates the group and its IP Address, Network Name and
  * application resources.
  */
-export const configureApplication: CommandSpec<ConfigureApplication> = {
+export const defineConfigureApplication = (dll: ResourceDll): CommandSpec<ConfigureApplication> => ({
   type: 'configureApplication',
   writesDatabase: true,
   schema: () =>
@@ -162,8 +164,8 @@ export const configureApplication: CommandSpec<ConfigureApplication> = {
       ...sourceComputerSchemaFields,
     }),
   place: 'Cluster Administrator ▸ File ▸ Configure Application',
-  query,
+  query: (world, command) => query(world, command, dll),
   execute(tx, command) {
-    for (const [, step] of stepsOf(command)) specOf(step).execute(tx, step as never);
+    for (const [, step] of stepsOf(command)) specOf(step, dll).execute(tx, step as never);
   },
-};
+});

@@ -3,10 +3,8 @@ import { assertDefined, type CheckResult, checkNameValid, rejectIf, runChecks } 
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import { rejectedVerdict, type Verdict } from '../../core/reasons.ts';
-import { findEvsByName, findResourceByName, rows } from '../../core/tables.ts';
+import { findResourceByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { findSystemAttendant } from '../../exchange/exchange-resources.ts';
-import { provisionEvs } from '../../exchange/virtual-server-building.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   type SourceComputerFields,
@@ -18,6 +16,7 @@ import { findMissingRequirement } from '../resources/completeness.ts';
 import { type ResourceParameterFields, resourceParametersSchema } from '../resources/parameter-fields.ts';
 import { checkResourceParameters, toStoredParameters } from '../resources/parameters.ts';
 import { addCheckpoint, checkNewRegistryCheckpoint } from '../resources/registry-checkpoints.ts';
+import type { ResourceDll } from '../resources/resource-dll.ts';
 import { requirementsByResourceType } from '../resources/resource-type-rules.ts';
 import { isResourceTypeAtLimit, SYSTEM_ATTENDANT_TYPE } from '../resources/resource-types.ts';
 import { changeStoredProperties, type StoredPropertyChange } from '../stored-properties.ts';
@@ -108,20 +107,6 @@ function checkTypeCreatable(world: World, resourceType: ResourceTypeName): Check
   );
 }
 
-/**
- * Rejects a name that a virtual server in another group is using. An orphaned server object does not block
- * the name (A-17, E-70).
- */
-function checkServerNameAvailable(world: World, command: CreateResource): CheckResult {
-  if (command.resourceType !== SYSTEM_ATTENDANT_TYPE) return null;
-  const names = dependenciesOf(world, command).flatMap(({ parameters }) => parameters.networkName ?? []);
-  const taken = names.find((name) => {
-    const evs = findEvsByName(world, name);
-    return evs !== undefined && findSystemAttendant(world, evs) !== undefined;
-  });
-  return rejectIf(taken !== undefined, 'name.taken', { name: taken ?? '' });
-}
-
 function checkRegistryKeys(world: World, command: CreateResource): CheckResult {
   const { resource, group, checkpoints = [] } = command;
   const owner = assertDefined(world.entities.node[getGroupByName(world, group).owner]);
@@ -147,7 +132,7 @@ function checkAttendantPermissions(world: World, { resourceType, group, from }: 
   return checkCanManageEvs(world, from, owner);
 }
 
-function query(world: World, command: CreateResource): Verdict {
+function query(world: World, command: CreateResource, dll: ResourceDll): Verdict {
   const { resource, group, resourceType, parameters } = command;
   if (requirementsByResourceType[resourceType] === undefined)
     return rejectedVerdict('resource.typeUnknown', { resourceType });
@@ -169,7 +154,7 @@ function query(world: World, command: CreateResource): Verdict {
         parameters,
         self: null,
       }),
-    () => checkServerNameAvailable(world, command),
+    () => dll.checkNew(world, resourceType, dependenciesOf(world, command)),
     () => checkRegistryKeys(world, command),
   ]);
 }
@@ -179,7 +164,7 @@ function query(world: World, command: CreateResource): Verdict {
  * complete it with later commands (C-4). Creating a System Attendant also creates the other EVS resources
  * (E-12 to E-17).
  */
-export const createResource: CommandSpec<CreateResource> = {
+export const defineCreateResource = (dll: ResourceDll): CommandSpec<CreateResource> => ({
   type: 'createResource',
   writesDatabase: true,
   schema: () =>
@@ -192,7 +177,7 @@ export const createResource: CommandSpec<CreateResource> = {
     }),
   place: 'Cluster Administrator ▸ File ▸ New ▸ Resource',
   prompt: 'cluster res <resource> /create /group:<group> /type:"<type>"',
-  query,
+  query: (world, command) => query(world, command, dll),
   execute(tx, command) {
     const group = getGroupByName(tx.world, command.group);
     const dependsOn: ResourceId[] = command.dependsOn.map((name) => getResourceByName(tx.world, name).id);
@@ -208,10 +193,6 @@ export const createResource: CommandSpec<CreateResource> = {
     });
     for (const key of command.checkpoints ?? []) addCheckpoint(tx, id, key);
     changeStoredProperties(tx, { kind: 'resource', name: command.resource }, command.stored ?? []);
-    if (command.resourceType !== SYSTEM_ATTENDANT_TYPE) return;
-    const name = dependsOn
-      .map((dependency) => tx.get('resource', dependency).parameters.networkName)
-      .find((value) => value !== undefined);
-    provisionEvs(tx, tx.get('resource', id), group, assertDefined(name));
+    dll.onCreated(tx, tx.get('resource', id), group);
   },
-};
+});

@@ -1,6 +1,7 @@
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isCoreResource } from '../resources/core-resources.ts';
+import type { ResourceDll } from '../resources/resource-dll.ts';
 import { findResourceBlockingDeletion, removeWithDependents } from '../resources/resource-removal.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
@@ -13,7 +14,7 @@ export interface DeleteResource {
  * Deletes an offline resource and its dependents (R-27, R-28). A System Attendant's objects remain in Active
  * Directory (E-70).
  */
-export const deleteResource: CommandSpec<DeleteResource> = {
+export const defineDeleteResource = (dll: ResourceDll): CommandSpec<DeleteResource> => ({
   type: 'deleteResource',
   writesDatabase: true,
   schema: () => singleNameCommandSchema('resource'),
@@ -31,6 +32,6 @@ export const deleteResource: CommandSpec<DeleteResource> = {
       },
     ]),
   execute(tx, { resource }) {
-    removeWithDependents(tx, getResourceByName(tx.world, resource));
+    removeWithDependents(tx, getResourceByName(tx.world, resource), dll);
   },
-};
+});

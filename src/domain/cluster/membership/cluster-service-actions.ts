@@ -137,7 +137,7 @@ function hasLostSubnet(world: World, { resourceType, parameters }: Resource, nod
 /** Lists the problems that prevent the cluster IP address and name from coming online on a node (N-25). */
 function listCoreProblems(world: World, node: NodeId): readonly { resource: Resource; problem: string }[] {
   return listClusterIpAndNameResources(world).flatMap((resource) => {
-    const problem = findOnlineBlocker(world, resource, node);
+    const problem = findOnlineBlocker(world, resource, node, null);
     return problem === null || hasLostSubnet(world, resource, node) ? [] : [{ resource, problem }];
   });
 }
@@ -147,11 +147,8 @@ function coreUnusable(tx: Tx, chartId: string): void {
   const node = nodeOf(chartId);
   for (const { resource, problem } of listCoreProblems(tx.world, node)) {
     const group = tx.get('group', resource.group).name;
-    logResourceFailure(tx, resource, problem, {
-      resource: resource.name,
-      group,
-      node: nameOf(tx.world, node),
-    });
+    const names = { resource: resource.name, group, node: nameOf(tx.world, node) };
+    logResourceFailure(tx, resource, problem, names, null);
   }
   tx.ask('quorum', { type: 'RELEASE' });
   couldNotStart(tx, chartId);

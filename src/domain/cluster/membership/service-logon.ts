@@ -1,10 +1,10 @@
 import type { NodeId } from '../../core/ids.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { findClusterServiceAccount } from '../../windows/accounts.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import { isServiceAccountLocalAdmin, missingClusterServiceRights } from '../../windows/security.ts';
 import type { ComputerNode } from '../../windows/world.ts';
-import { findClusterServiceAccount } from '../members.ts';
 
 /**
  * Whether nodes cannot authenticate to the running cluster, because the account's short password has no LAN

@@ -1,11 +1,9 @@
-import { spawnStatechart } from '../../core/chart-runner.ts';
 import type { GroupId, NodeId, ResourceId } from '../../core/ids.ts';
 import { nextSerial, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import { listClusterNodes } from '../members.ts';
-import { resourceChartId } from '../states.ts';
 import type { ResourceParameters, ResourceTypeName } from '../world.ts';
-import { resourceMachineSpec } from './resource-actions.ts';
+import { spawnResourceStatechart } from './resource-actions.ts';
 
 /** The settings for a new resource. All others use the Windows Server 2003 defaults. */
 export interface NewResourceSettings {
@@ -51,7 +49,7 @@ export function addResource(tx: Tx, input: NewResourceSettings): ResourceId {
     ownMonitor: false,
     replayMs: 0,
   });
-  spawnStatechart(tx, resourceChartId(id), resourceMachineSpec);
+  spawnResourceStatechart(tx, id);
   const group = tx.get('group', input.group);
   tx.emit('resource.created', id, {
     resource: input.name,

@@ -1,6 +1,6 @@
 import type { Reason } from '../../core/reasons.ts';
+import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { isExchange2000Resource } from '../../exchange/exchange-upgrade.ts';
 import type { Resource, ResourceParameters, ResourceTypeName } from '../world.ts';
 import type { ResourceParameterFields } from './parameter-fields.ts';
 import { requirementsByResourceType } from './resource-type-rules.ts';
@@ -47,7 +47,7 @@ export function findMissingRequirement(config: ResourceConfig): Reason | null {
 export function getResourceConfig(world: World, resource: Resource): ResourceConfig {
   const { resourceType, dependsOn, parameters } = resource;
   return {
-    isOld: isExchange2000Resource(world, resource),
+    isOld: rows(world, 'evs').find(({ group }) => group === resource.group)?.version === '2000', // Z-7
     resourceType,
     dependsOn: dependsOn.flatMap((id) => world.entities.resource[id] ?? []),
     parameters,

@@ -1,20 +1,14 @@
 import type { NodeId, ResourceId } from '../../core/ids.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
-import { exchangeFailureReports } from '../../exchange/resource-failures.ts';
 import { getExpectedSignature } from '../../hardware/disk-signatures.ts';
 import { clockSkewErrorParams } from '../../windows/clock.ts';
 import { quorumResource } from '../members.ts';
 import type { Resource } from '../world.ts';
+import type { ResourceDll, ResourceNames } from './resource-dll.ts';
 import { findDiskProblem } from './volume-checks.ts';
 
-interface Names {
-  readonly resource: string;
-  readonly group: string;
-  readonly node: string;
-}
-
-type Report = (tx: Tx, resource: Resource, names: Names) => void;
+type Report = (tx: Tx, resource: Resource, names: ResourceNames) => void;
 
 /** Whether the resource has been online at any earlier time, according to the event log. */
 function wasOnline({ world }: Tx, id: ResourceId): boolean {
@@ -50,7 +44,6 @@ const reports: Readonly<Record<string, Report>> = {
     ),
   winsConflict: (tx, { id, parameters }, names) =>
     tx.emit('resource.winsConflict', id, { ...names, name: parameters.networkName ?? '' }, 'error'),
-  serverRenamed: (tx, { id }, names) => tx.emit('exchange.serverNotInDirectory', id, { ...names }, 'error'),
   noDirectory: (tx, { id }, names) =>
     tx.emit('resource.noComputerObject', id, { ...names, existed: wasOnline(tx, id) }, 'error'),
   kerberosMissing: (tx, { id, parameters }, names) =>
@@ -85,20 +78,25 @@ const reports: Readonly<Record<string, Report>> = {
   volumeUnreadable: (tx, { id }, names) => tx.emit('resource.volumeUnreadable', id, { ...names }, 'error'),
   driveLetterTaken: (tx, { id }, names) => tx.emit('exchange.drivePathMissing', id, { ...names }, 'error'),
   reservationLost: (tx, { id }, names) => tx.emit('resource.reservationLost', id, { ...names }, 'error'),
-  ...exchangeFailureReports,
 };
 
 /** Failure reasons that are logged as a failure to create the share (V-20). */
 const shareCreationFailures: readonly string[] = ['scripted', 'folderMissing', 'shareNameTaken'];
 
 /** Failure reasons that the health thread detects while the resource is online (E-40, E-45). */
-const runtimeFailures: readonly string[] = ['sick', 'hung', 'crashed'];
+export const runtimeFailures: readonly string[] = ['sick', 'hung', 'crashed'];
 
 /**
  * Logs a resource failure and its cause (V-9, V-10, V-12, V-15 to V-20, V-25, V-28, V-44 to V-48, V-51, V-73,
  * V-74, V-85).
  */
-export function logResourceFailure(tx: Tx, resource: Resource, reason: string, names: Names): void {
+export function logResourceFailure(
+  tx: Tx,
+  resource: Resource,
+  reason: string,
+  names: ResourceNames,
+  dll: ResourceDll | null,
+): void {
   reports[reason]?.(tx, resource, names);
   if (
     resource.resourceType === 'File Share' &&
@@ -107,11 +105,7 @@ export function logResourceFailure(tx: Tx, resource: Resource, reason: string, n
     const made = !shareCreationFailures.includes(reason);
     tx.emit('resource.shareFailed', resource.id, { ...names, made }, 'error');
   }
-  if (resource.resourceType.startsWith('Microsoft Exchange')) {
-    if (reason === 'crashed') tx.emit('exchange.serviceDied', resource.id, { ...names }, 'error');
-    if (runtimeFailures.includes(reason)) tx.emit('exchange.checkFailed', resource.id, { ...names }, 'error');
-    else tx.emit('exchange.onlineFailed', resource.id, { ...names }, 'error');
-  }
+  dll?.onFailed(tx, resource, reason, names);
   tx.emit('resource.failed', resource.id, { ...names, reason }, 'error');
 }
 

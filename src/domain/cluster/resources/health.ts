@@ -2,7 +2,6 @@ import { addDelay, ms, type SimTime } from '#kernel';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { exchangeOnlineChecks } from '../../exchange/resource-checks.ts';
 import { isAddressInUse } from '../../windows/address-conflicts.ts';
 import { exceedsKerberosSkew } from '../../windows/clock.ts';
 import { isServiceInstalled } from '../../windows/installed-services.ts';
@@ -16,17 +15,17 @@ import { portsOfNic } from '../../windows/nic-teams.ts';
 import { findVolumeLock } from '../../windows/volume-locks.ts';
 import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
 import { resourceChartId } from '../states.ts';
-import type { Resource, ResourceProcessFault, ResourceTypeName } from '../world.ts';
+import type { Resource, ResourceProcessFault } from '../world.ts';
 import { findMissingRequirement, getResourceConfig } from './completeness.ts';
 import { findComputerObject, findComputerObjectProblem } from './computer-objects.ts';
 import { findRegistrationProblem } from './name-registration.ts';
 import { findPathOrShareProblem } from './program-checks.ts';
+import type { ResourceDll } from './resource-dll.ts';
 import { getTypePollIntervals, isSystemAttendant } from './resource-types.ts';
 import { findDiskProblem } from './volume-checks.ts';
 
 /** A problem code, or null if the check passed. */
 type Problem = string | null;
-type Check = (world: World, resource: Resource, owner: NodeId) => Problem;
 
 function addressProblem(world: World, resource: Resource, owner: NodeId): Problem {
   const network =
@@ -83,7 +82,7 @@ function lockProblem(world: World, { parameters }: Resource): Problem {
   return findVolumeLock(world, parameters.disk) === undefined ? null : 'volumeLocked';
 }
 
-const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
+const onlineChecks: ResourceDll['onlineChecks'] = {
   'IP Address': addressProblem,
   'Network Name': nameProblem,
   'Physical Disk': (world, resource, owner) =>
@@ -93,15 +92,23 @@ const onlineChecks: Readonly<Partial<Record<ResourceTypeName, Check>>> = {
   'Generic Application': findPathOrShareProblem,
   'Generic Service': serviceProblem,
   'Generic Script': findPathOrShareProblem,
-  ...exchangeOnlineChecks,
 };
 
-/** Returns the problem that would prevent the resource from coming online on `owner`, or null. */
-export function findOnlineBlocker(world: World, resource: Resource, owner: NodeId): Problem {
+/**
+ * Returns the problem that would prevent the resource from coming online on `owner`, or null. `dll` can be null
+ * for the cluster's own resource types.
+ */
+export function findOnlineBlocker(
+  world: World,
+  resource: Resource,
+  owner: NodeId,
+  dll: ResourceDll | null,
+): Problem {
   const { behaviour } = resource;
   const name = world.entities.node[owner]?.name ?? '';
   if (behaviour?.online === 'fails' || behaviour?.onlineOn?.includes(name) === false) return 'scripted';
-  const problem = onlineChecks[resource.resourceType]?.(world, resource, owner) ?? null;
+  const check = onlineChecks[resource.resourceType] ?? dll?.onlineChecks[resource.resourceType];
+  const problem = check?.(world, resource, owner) ?? null;
   if (problem !== null) return problem;
   const missing = findMissingRequirement(getResourceConfig(world, resource));
   if (missing === null) return null;

@@ -1,11 +1,10 @@
 import { invariant } from '#kernel';
+import { spawnStatechart } from '../../core/chart-runner.ts';
 import { chartStatePath } from '../../core/charts.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { handleProtocolStarted } from '../../exchange/protocol-bindings.ts';
-import { mountStorageGroups } from '../../exchange/storage-groups.ts';
 import { canReachDomainController } from '../../windows/network.ts';
 import { breakVolumeLock } from '../../windows/volume-locks.ts';
 import { mountPath } from '../../windows/volumes.ts';
@@ -26,6 +25,7 @@ import { findOnlineBlocker, predictHealthFailure } from './health.ts';
 import { findMountPointProblem } from './mount-points.ts';
 import { registerName } from './name-registration.ts';
 import { restoreCheckpoints } from './registry-checkpoints.ts';
+import type { ResourceDll, ResourceNames } from './resource-dll.ts';
 import { type ResourceFacts, resourceMachine } from './resource-machine.ts';
 import {
   getStartTimeoutMs,
@@ -58,7 +58,7 @@ function dependenciesOf(world: World, resource: Resource): ResourceFacts['depend
   return states.every((state) => state === 'Online' || state === 'Online Pending') ? 'pending' : 'failed';
 }
 
-function facts(world: World, chartId: string): ResourceFacts & Record<string, unknown> {
+function facts(world: World, chartId: string, dll: ResourceDll): ResourceFacts & Record<string, unknown> {
   const { resource, group } = rowOf(world, chartId);
   const ownerUp = isRunningAsClusterMember(world, group.owner);
   const ownerAble = chartStatePath(world, `clussvc:${group.owner}`) === 'up';
@@ -70,7 +70,7 @@ function facts(world: World, chartId: string): ResourceFacts & Record<string, un
     dependentsOffline: listDirectDependents(world, resource.id).every((other) => stopped(world, other.id)),
     // These checks are expensive, and each has only one transition that reads it.
     get onlineProblem() {
-      return ownerUp ? findOnlineBlocker(world, resource, group.owner) : 'ownerDown';
+      return ownerUp ? findOnlineBlocker(world, resource, group.owner, dll) : 'ownerDown';
     },
     get healthProblem() {
       return ownerUp ? problemNow(world, resource, group) : null;
@@ -106,7 +106,7 @@ function offlineDependents(tx: Tx, chartId: string): void {
   tx.ask(chartId, { type: 'DEPENDENTS' });
 }
 
-function names(tx: Tx, chartId: string): { resource: string; group: string; node: string } {
+function names(tx: Tx, chartId: string): ResourceNames {
   const { resource, group } = rowOf(tx.world, chartId);
   return {
     resource: resource.name,
@@ -116,14 +116,13 @@ function names(tx: Tx, chartId: string): { resource: string; group: string; node
 }
 
 /** Records and logs a failure (R-30, V-25, V-16, V-73). */
-function fail(tx: Tx, chartId: string, params: Readonly<Record<string, unknown>>): void {
+function fail(tx: Tx, chartId: string, reason: string, dll: ResourceDll): void {
   const { resource } = rowOf(tx.world, chartId);
-  const reason = String(params.reason);
   const from = tx.world.now - resource.restartPeriodMs;
   tx.patch('resource', resource.id, {
     failures: [...resource.failures.filter((at) => at > from), tx.world.now],
   });
-  logResourceFailure(tx, resource, reason, names(tx, chartId));
+  logResourceFailure(tx, resource, reason, names(tx, chartId), dll);
 }
 
 /**
@@ -147,10 +146,9 @@ function updateOwnComputerObject(tx: Tx, chartId: string): void {
 }
 
 /** Applies the effects of coming online, and starts any dependents that should be online (R-22). */
-function cameOnline(tx: Tx, chartId: string): void {
+function cameOnline(tx: Tx, chartId: string, dll: ResourceDll): void {
   const { resource, group } = rowOf(tx.world, chartId);
-  mountStorageGroups(tx, resource, group);
-  handleProtocolStarted(tx, resource, group);
+  dll.onOnline(tx, resource, group);
   const hangLimitMs = resource.parameters.isAliveTimeoutMs ?? null;
   if (resource.replayMs > 0 || resource.hangLimitMs !== hangLimitMs)
     tx.patch('resource', resource.id, { replayMs: 0, hangLimitMs });
@@ -208,17 +206,22 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   if (isGroupBusy(tx.world, group.id)) tx.ask(`group:${group.id}`, { type: 'RESOURCES' });
 }
 
-/** The resource state machine, with its guard inputs and side effects. */
-export const resourceMachineSpec: MachineSpec = {
+/** Starts a new resource's statechart. It begins offline, which has no effects. */
+export function spawnResourceStatechart(tx: Tx, id: ResourceId): void {
+  spawnStatechart(tx, resourceChartId(id), { machine: resourceMachine, effects: {}, onChange });
+}
+
+/** Returns the resource state machine, with its guard inputs and side effects. */
+export const defineResourceMachine = (dll: ResourceDll): MachineSpec => ({
   machine: resourceMachine,
-  facts,
+  facts: (world, chartId) => facts(world, chartId, dll),
   effects: {
     onlineDependencies,
     offlineDependents,
-    fail,
+    fail: (tx, chartId, { reason }) => fail(tx, chartId, String(reason), dll),
     timeOut: (tx, chartId) =>
       tx.emit('resource.timedOut', resourceIdFromChartId(chartId), names(tx, chartId), 'error'),
-    cameOnline,
+    cameOnline: (tx, chartId) => cameOnline(tx, chartId, dll),
     moveGroup: (tx, chartId) => tx.ask(`group:${rowOf(tx.world, chartId).group.id}`, { type: 'FAILOVER' }),
   },
   delays: {
@@ -237,4 +240,4 @@ export const resourceMachineSpec: MachineSpec = {
         : rowOf(tx.world, chartId).resource.retryPeriodMs,
   },
   onChange,
-};
+});

@@ -1,9 +1,9 @@
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { orphanEvsDirectoryObject } from '../../exchange/virtual-server-building.ts';
 import { resourceChartId, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { deleteCheckpointCopies } from './registry-checkpoints.ts';
+import type { ResourceDll } from './resource-dll.ts';
 import { listDirectDependents } from './resources.ts';
 
 /** Returns all direct and indirect dependents, followed by the resource itself. */
@@ -22,15 +22,15 @@ export function findResourceBlockingDeletion(world: World, resource: Resource): 
 }
 
 /** Deletes the resource and all its dependents. */
-export function removeWithDependents(tx: Tx, resource: Resource): void {
-  for (const row of listResourceAndDependents(tx.world, resource)) removeOne(tx, row);
+export function removeWithDependents(tx: Tx, resource: Resource, dll: ResourceDll): void {
+  for (const row of listResourceAndDependents(tx.world, resource)) removeOne(tx, row, dll);
 }
 
-function removeOne(tx: Tx, resource: Resource): void {
+function removeOne(tx: Tx, resource: Resource, dll: ResourceDll): void {
   if (tx.find('resource', resource.id) === undefined) return;
   deleteCheckpointCopies(tx, resource, null);
   tx.remove('resource', resource.id);
   tx.setChart(resourceChartId(resource.id), null);
-  orphanEvsDirectoryObject(tx, resource);
+  dll.onDeleted(tx, resource);
   tx.emit('resource.deleted', resource.id, { resource: resource.name });
 }

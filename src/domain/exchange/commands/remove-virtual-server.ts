@@ -5,9 +5,9 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { ReasonCode } from '../../core/reasons.ts';
 import { sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { closeEvsOutage } from '../../run/settle-ledger.ts';
 import type { ServerRole } from '../../windows/directory-roles.ts';
 import { listNonOrphanedEvss, ownsMta } from '../exchange-resources.ts';
+import { exchangeResourceDll } from '../resource-dll.ts';
 import { clearServerRoles } from '../role-changes.ts';
 import {
   hasLastPublicStoreInAdminGroup,
@@ -96,10 +96,9 @@ export const removeVirtualServer: CommandSpec<RemoveVirtualServer> = {
   execute(tx, { resource }) {
     const { id, name, group } = getEvsByAttendant(tx.world, resource);
     const groupName = tx.get('group', group).name;
-    closeEvsOutage(tx, id);
     tx.remove('evs', id);
     clearServerRoles(tx, id);
-    removeWithDependents(tx, getResourceByName(tx.world, resource));
+    removeWithDependents(tx, getResourceByName(tx.world, resource), exchangeResourceDll);
     tx.emit('evs.removed', id, { evs: name, group: groupName });
   },
 };

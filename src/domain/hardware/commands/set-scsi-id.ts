@@ -3,7 +3,7 @@ import { assertDefined, portIdSchema, rejectIf, runChecks } from '../../core/che
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import { getPortHoldingScsiSettings } from '../scsi-bus.ts';
-import { checkScsiConfigurable } from './shelf-support.ts';
+import { checkScsiConfigurable } from './device-checks.ts';
 
 /** Sets the SCSI ID of the controller or storage array that `port` belongs to (T-15). */
 export interface SetScsiId {

@@ -3,7 +3,7 @@ import { assertDefined, portIdSchema, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import { getPortHoldingScsiSettings } from '../scsi-bus.ts';
-import { checkScsiConfigurable } from './shelf-support.ts';
+import { checkScsiConfigurable } from './device-checks.ts';
 
 export interface SetTermination {
   readonly type: 'setTermination';

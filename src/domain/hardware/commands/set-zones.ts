@@ -5,7 +5,7 @@ import { portId } from '../../core/ids.ts';
 import { findDeviceByName, sameName } from '../../core/tables.ts';
 import { isDeviceOn } from '../devices.ts';
 import type { Device, Zone } from '../world.ts';
-import { checkDeviceExists } from './shelf-support.ts';
+import { checkDeviceExists } from './device-checks.ts';
 
 /**
  * Replaces a Fibre Channel switch's zones. Port names omit the device prefix. An empty `zones` list disables

@@ -1,11 +1,11 @@
 import type { QueuedEvent } from '#kernel';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import { faultTargetNeedsRepair, repairFault } from '../faults/flapping.ts';
-import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultOnTargetSchema } from './inject-fault.ts';
 
 /** The command to call a technician for a suspected fault at `target`. */

@@ -1,8 +1,8 @@
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import { faultTargetNeedsRepair, repairFault } from '../faults/flapping.ts';
-import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultOnTargetSchema } from './inject-fault.ts';
 
 export interface HealFault {

@@ -2,11 +2,11 @@ import { z } from 'zod/mini';
 import type { QueuedEvent } from '#kernel';
 import { assertDefined } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import { firewallTrafficKinds } from '../../core/network-environment.ts';
 import { rejectedVerdict } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
-import type { FaultKind, FaultTarget } from '../goal.ts';
 
 /** The command to inject a fault at `target`. Only instructors and scripts can issue it. */
 export interface InjectFault {

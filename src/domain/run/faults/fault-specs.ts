@@ -1,35 +1,32 @@
+import { balancingFaults } from '../../balancing/faults.ts';
+import { clusterFaults } from '../../cluster/faults.ts';
+import type { FaultSpec } from '../../core/fault-spec.ts';
+import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultKind, FaultTarget } from '../goal.ts';
-import { computerFaults } from './computer-faults.ts';
-import { databaseFaults } from './database-faults.ts';
-import { directoryFaults } from './directory-faults.ts';
-import { diskFaults } from './disk-faults.ts';
-import type { FaultSpec } from './fault-spec.ts';
-import { hardwareFaults } from './hardware-faults.ts';
-import { nameFaults } from './name-faults.ts';
-import { networkFaults } from './network-faults.ts';
-import { quorumFaults } from './quorum-faults.ts';
-import { resourceFaults } from './resource-faults.ts';
-import { softwareFaults } from './software-faults.ts';
-import { storeFaults } from './store-faults.ts';
+import { diskFaults } from '../../disks/faults.ts';
+import { databaseFaults } from '../../exchange/databases/faults.ts';
+import { exchangeFaults } from '../../exchange/faults.ts';
+import { hardwareFaults } from '../../hardware/faults.ts';
+import { windowsFaults } from '../../windows/faults.ts';
 import { resolveTargetToObjectName } from './targets.ts';
-import { webAccessFaults } from './web-access-faults.ts';
+
+/** The faults of all subjects. Dialogs offer them, and seeded tests draw them, in this order. */
+const allFaults = {
+  ...hardwareFaults,
+  ...windowsFaults,
+  ...diskFaults,
+  ...clusterFaults,
+  ...databaseFaults,
+  ...exchangeFaults,
+  ...balancingFaults,
+};
+
+declare module '../../core/faults.ts' {
+  interface FaultKindRegistry extends Record<keyof typeof allFaults, true> {}
+}
 
 /** The specs of all faults, keyed by kind. */
-export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = {
-  ...hardwareFaults,
-  ...computerFaults,
-  ...diskFaults,
-  ...networkFaults,
-  ...resourceFaults,
-  ...directoryFaults,
-  ...databaseFaults,
-  ...storeFaults,
-  ...quorumFaults,
-  ...softwareFaults,
-  ...nameFaults,
-  ...webAccessFaults,
-};
+export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = allFaults;
 
 /**
  * Returns the name of the object that the fault would affect now, or null if the target is unsupported or

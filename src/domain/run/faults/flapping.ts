@@ -1,9 +1,10 @@
 import type { QueuedEvent } from '#kernel';
+import type { FaultKind } from '../../core/faults.ts';
 import type { FaultId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultKind, PlannedFault } from '../goal.ts';
+import type { PlannedFault } from '../goal.ts';
 import { faultSpecs } from './fault-specs.ts';
 
 /** A queued event that switches an intermittent fault on or off. */

@@ -1,8 +1,8 @@
 import type { SimTime } from '#kernel';
+import type { FaultTarget } from '../../core/faults.ts';
 import { rows } from '../../core/tables.ts';
 import { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultTarget } from '../goal.ts';
 
 /** Records when a fault occurred in a run and which target it affected. */
 export interface FaultOccurrence {

@@ -1,6 +1,6 @@
+import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import { findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import type { FaultKind, FaultTarget } from '../goal.ts';
 import { faultSpecs, findAffectedObjectName } from './fault-specs.ts';
 import { faultTargetSets } from './target-sets.ts';
 

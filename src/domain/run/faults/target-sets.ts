@@ -1,8 +1,8 @@
 import { listClusterNodes } from '../../cluster/members.ts';
+import type { FaultTarget } from '../../core/faults.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { getControllerName, listDomainControllers } from '../../windows/directory/controllers.ts';
-import type { FaultTarget } from '../goal.ts';
 
 type TargetSet = (world: World) => readonly FaultTarget[];
 

@@ -1,6 +1,7 @@
 import type { Group } from '../../cluster/world.ts';
+import type { FaultTarget } from '../../core/faults.ts';
 import type { PortId } from '../../core/ids.ts';
-import { type NodeId, nodeId } from '../../core/ids.ts';
+import { nodeId } from '../../core/ids.ts';
 import {
   findDeviceByName,
   findDiskByLetter,
@@ -9,20 +10,10 @@ import {
   findNetworkByName,
   findNodeByName,
   findResourceByName,
-  sameName,
 } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
-import { type StoreWithStorageGroup, storesOf } from '../../exchange/stores.ts';
-import type { ExchangeVirtualServer } from '../../exchange/world.ts';
-import type { FaultTarget } from '../goal.ts';
-
-/** Returns the node ID for a resolved target name. */
-export const nodeIdFromTargetName = (world: World, hit: string): NodeId =>
-  findNodeByName(world, hit)?.id ?? nodeId(hit);
-
-/** The target kinds that identify a computer, either by name or as the current owner of an EVS or group. */
-export const computerTargetKinds = ['node', 'ownerOfEvs', 'ownerOfGroup'] as const;
+import { listTargetStores } from '../../exchange/target-stores.ts';
 
 type TargetKind = FaultTarget['kind'];
 type Named = { readonly name: string } | null | undefined;
@@ -33,19 +24,6 @@ const ownerOf = (world: World, group: Group | undefined): Named =>
 function ownerOfFirstEvs(world: World): Named {
   const [evs] = listScoredEvss(world);
   return evs === undefined ? null : ownerOf(world, world.entities.group[evs.group]);
-}
-
-/** Lists the stores that match a target's `storageGroup` and `store`. */
-export function listTargetStores(
-  evs: ExchangeVirtualServer,
-  target: FaultTarget,
-): readonly StoreWithStorageGroup[] {
-  if (target.kind !== 'evs') return [];
-  return storesOf(evs).filter(
-    ({ group, store }) =>
-      sameName(group.name, target.storageGroup ?? group.name) &&
-      sameName(store.name, target.store ?? store.name),
-  );
 }
 
 /**

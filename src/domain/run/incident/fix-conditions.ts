@@ -5,6 +5,7 @@ import { listGroupResources } from '../../cluster/resources/resources.ts';
 import { nodeState } from '../../cluster/states.ts';
 import { findGroupByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { exchangeResourceDll } from '../../exchange/resource-dll.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { evaluatePredicate } from '../predicates.ts';
 import { hasWeakness } from '../weaknesses/weaknesses.ts';
@@ -22,7 +23,9 @@ function isNodeReady(world: World, name: string): boolean {
 function canHost(world: World, groupName: string, nodeName: string): boolean {
   const [group, node] = [findGroupByName(world, groupName), findNodeByName(world, nodeName)];
   if (group === undefined || node === undefined) return false;
-  return listGroupResources(world, group).every((one) => findOnlineBlocker(world, one, node.id) === null);
+  return listGroupResources(world, group).every(
+    (one) => findOnlineBlocker(world, one, node.id, exchangeResourceDll) === null,
+  );
 }
 
 function hasHeartbeatPath(world: World, name: string): boolean {

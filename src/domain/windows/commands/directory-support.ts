@@ -1,11 +1,11 @@
 import { z } from 'zod/mini';
-import { findClusterServiceAccount, listClusterNodes } from '../../cluster/members.ts';
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
-import { findAccountByName } from '../accounts.ts';
+import { findAccountByName, findClusterServiceAccount } from '../accounts.ts';
+import { listClusterNodes } from '../computers.ts';
 import { isControllerRestarting, listDomainControllers } from '../directory/controllers.ts';
 import { exchangeDelegations } from '../security.ts';
 import type { Account, ComputerNode } from '../world.ts';

@@ -1,0 +1,33 @@
+import { chartStatePath } from '../../core/charts.ts';
+import type { FaultSpec } from '../../core/fault-spec.ts';
+import { computerTargetKinds, nodeIdFromTargetName } from '../../core/fault-spec.ts';
+import { isRunningAsClusterMember } from '../states.ts';
+
+/**
+ * The Cluster service on a node terminates unexpectedly. The Service Control Manager restarts it after one
+ * minute (W-25, V-51).
+ */
+const serviceCrashFault: FaultSpec = {
+  hits: computerTargetKinds,
+  targets: 'computers',
+  inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'CRASH' }),
+  healed: (world, hit) => isRunningAsClusterMember(world, nodeIdFromTargetName(world, hit)),
+};
+
+/**
+ * The Cluster service on a node stops responding until the cluster driver's watchdog terminates it (N-34 to
+ * N-36, F-8).
+ */
+const serviceHangFault: FaultSpec = {
+  hits: computerTargetKinds,
+  targets: 'computers',
+  inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
+  heal: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'RECOVER' }),
+  healed: (world, hit) => chartStatePath(world, `clussvc:${nodeIdFromTargetName(world, hit)}`) !== 'hung',
+};
+
+/** Faults in the Cluster service. */
+export const serviceFaults = {
+  serviceCrash: serviceCrashFault,
+  serviceHang: serviceHangFault,
+};

@@ -1,0 +1,58 @@
+import { z } from 'zod/mini';
+import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
+import type { CommandSpec } from '../../core/command-spec.ts';
+import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
+import { getNodeByName } from '../../windows/commands/computer-checks.ts';
+import {
+  checkDiskManageable,
+  checkDriveLetterAvailable,
+  checkLetterFreeLocally,
+  concurrentAccessWarnings,
+  getDiskByNumber,
+  listExchangeFilesOnDriveWarnings,
+  normalizeDriveLetter,
+} from '../../windows/commands/disk-support.ts';
+import { mountAndWriteVolume } from '../shared-volumes.ts';
+
+export interface ChangeDriveLetter {
+  readonly type: 'changeDriveLetter';
+  readonly node: string;
+  readonly disk: number;
+  readonly letter: string;
+}
+
+/**
+ * Assigns a drive letter. The simulation stores one letter per disk, so the change applies to all computers
+ * (L-44). This is also how a computer mounts a volume that was formatted elsewhere (L-57).
+ */
+export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
+  type: 'changeDriveLetter',
+  schema: () =>
+    z.strictObject({
+      node: z.string().check(z.minLength(1)),
+      disk: z.int().check(z.nonnegative()),
+      letter: z.string(),
+    }),
+  place: 'Disk Management ▸ volume ▸ Change Drive Letter and Paths',
+  prompt: 'diskpart: assign letter=<letter>',
+  query(world, { node, disk, letter }) {
+    const verdict = runChecks([
+      () => checkDiskManageable(world, node, disk),
+      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkLetterFreeLocally(world, node, letter),
+      () => checkDriveLetterAvailable(world, letter, disk),
+    ]);
+    if (!verdict.ok) return verdict;
+    const letterChanges = getDiskByNumber(world, disk).volume?.letter !== normalizeDriveLetter(letter);
+    const exchangeWarnings = letterChanges ? listExchangeFilesOnDriveWarnings(world, disk) : [];
+    return { ...verdict, warnings: [...concurrentAccessWarnings(world, node, disk), ...exchangeWarnings] };
+  },
+  execute(tx, { node, disk, letter }) {
+    const { id, volume } = getDiskByNumber(tx.world, disk);
+    tx.patch('disk', id, {
+      volume: { ...assertDefined(volume ?? undefined), letter: normalizeDriveLetter(letter) },
+    });
+    mountAndWriteVolume(tx, getNodeByName(tx.world, node).id, id);
+    dismountStoresWithMissingPaths(tx);
+  },
+};

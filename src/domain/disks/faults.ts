@@ -1,0 +1,185 @@
+import { minutes } from '#kernel';
+import { listClusterNodes } from '../cluster/members.ts';
+import type { FaultSpec } from '../core/fault-spec.ts';
+import {
+  findDeviceByName,
+  findDiskByLetter,
+  findNodeByName,
+  findResourceByName,
+  rows,
+} from '../core/tables.ts';
+import type { Tx } from '../core/tx.ts';
+import type { World } from '../core/world.ts';
+import { getDiskSignature, getExpectedSignature } from '../hardware/disk-signatures.ts';
+import type { Disk } from '../hardware/world.ts';
+import { findDiskResource, listNodesWithDiskMounted } from '../windows/storage.ts';
+import { createSignature, eraseDisk, replaceWithEmptyDisk, writeSignature } from './disk-changes.ts';
+
+/** Repairs a failed disk. A disk whose RAID set is destroyed can only be replaced with an empty one. */
+function repairDisk(tx: Tx, letter: string): void {
+  const disk = findDiskByLetter(tx.world, letter);
+  if (disk?.destroyed === true) replaceWithEmptyDisk(tx, disk.id);
+  else if (disk !== undefined) tx.patch('disk', disk.id, { broken: false });
+}
+
+const failedDisk = {
+  hits: ['disk'],
+  targets: 'disks',
+  heal: repairDisk,
+  healed: (world, hit) => findDiskByLetter(world, hit)?.broken !== true,
+} satisfies Partial<FaultSpec>;
+
+/** A shared disk fails (F-16, F-17). */
+const diskFault: FaultSpec = {
+  ...failedDisk,
+  visitMs: minutes(30),
+  inject(tx, hit) {
+    const disk = findDiskByLetter(tx.world, hit);
+    if (disk !== undefined) tx.patch('disk', disk.id, { broken: true });
+  },
+};
+
+/** A second drive of a RAID 5 set fails during the rebuild, which destroys the LUN and its data (H-42). */
+const raidFailureFault: FaultSpec = {
+  ...failedDisk,
+  inject(tx, hit) {
+    const disk = findDiskByLetter(tx.world, hit);
+    if (disk === undefined) return;
+    tx.patch('disk', disk.id, { broken: true, destroyed: true });
+    tx.emit(
+      'array.raidFailed',
+      disk.id,
+      { array: tx.get('device', disk.array).name, disk: disk.number },
+      'error',
+    );
+    eraseDisk(tx, disk.id);
+  },
+};
+
+const findDisk = (world: World, resource: string): Disk | undefined =>
+  world.entities.disk[findResourceByName(world, resource)?.parameters.disk ?? 'disk:'];
+
+const onDiskResource = {
+  hits: ['resource'],
+  targets: 'resources',
+  resourceType: 'Physical Disk',
+  appliesTo: (world, hit) => findDisk(world, hit)?.volume != null,
+} satisfies Partial<FaultSpec>;
+
+/** An Exchange volume has few files, so its check takes only minutes (H-5) [SIM]. */
+const DEFAULT_CHECK_MS = minutes(4);
+
+/** A volume's dirty bit is set. The next node that brings the disk online runs `chkdsk` first (F2-47). */
+const dirtyFault: FaultSpec = {
+  ...onDiskResource,
+  latentFailure: 'volume.checkStarted',
+  inject(tx, hit, target) {
+    const disk = findDisk(tx.world, hit);
+    const dirtyCheckMs = Math.max(
+      1,
+      (target.kind === 'resource' ? target.takesMs : undefined) ?? DEFAULT_CHECK_MS,
+    );
+    if (disk?.volume != null) tx.patch('disk', disk.id, { volume: { ...disk.volume, dirtyCheckMs } });
+  },
+  heal(tx, hit) {
+    const disk = findDisk(tx.world, hit);
+    if (disk?.volume == null) return;
+    const { dirtyCheckMs: _dirty, ...volume } = disk.volume;
+    tx.patch('disk', disk.id, { volume });
+  },
+  healed: (world, hit) => findDisk(world, hit)?.volume?.dirtyCheckMs === undefined,
+};
+
+const expectedSignatureOf = (world: World, resource: string): string =>
+  getExpectedSignature(world, findResourceByName(world, resource)?.parameters ?? {});
+
+/** A disk gets a new signature. Its data is intact, but no node recognizes it at the next start (F2-50). */
+const signatureFault: FaultSpec = {
+  ...onDiskResource,
+  latentFailure: 'signatureChanged',
+  inject(tx, hit) {
+    const disk = findDisk(tx.world, hit);
+    if (disk !== undefined) writeSignature(tx, disk.id, createSignature(tx));
+  },
+  heal(tx, hit) {
+    const disk = findDisk(tx.world, hit);
+    if (disk !== undefined && !signatureFault.healed(tx.world, hit))
+      writeSignature(tx, disk.id, expectedSignatureOf(tx.world, hit));
+  },
+  healed(world, hit) {
+    const disk = findDisk(world, hit);
+    if (disk === undefined) return true;
+    // Another resource may have taken over the disk under its new signature.
+    return (
+      getDiskSignature(disk) === expectedSignatureOf(world, findDiskResource(world, disk.id)?.name ?? hit)
+    );
+  },
+};
+
+const letterOf = (world: World, resource: string): string => findDisk(world, resource)?.volume?.letter ?? '';
+
+/** A USB disk takes a cluster disk's letter on one node, or by default on every passive node (F2-49). */
+const letterTakenFault: FaultSpec = {
+  ...onDiskResource,
+  appliesTo: (world, hit) => letterOf(world, hit) !== '' && listClusterNodes(world).length > 1,
+  latentFailure: 'driveLetterTaken',
+  inject(tx, hit, target) {
+    const [disk, letter] = [findDisk(tx.world, hit), letterOf(tx.world, hit)];
+    if (disk === undefined || letter === '') return;
+    const owner = tx.world.entities.group[findResourceByName(tx.world, hit)?.group ?? 'grp:']?.owner;
+    const named = target.kind === 'resource' ? target.node : undefined;
+    const nodes =
+      named === undefined
+        ? listClusterNodes(tx.world).filter(({ id }) => id !== owner)
+        : (findNodeByName(tx.world, named) ?? []);
+    for (const { id, name, localDrives = [] } of [nodes].flat()) {
+      if (localDrives.some((drive) => drive.letter === letter)) continue;
+      const isMounted = listNodesWithDiskMounted(tx.world, disk.id).includes(id);
+      tx.patch('node', id, {
+        localDrives: [...localDrives, isMounted ? { letter, isWaiting: true } : { letter }],
+      });
+      tx.emit('localDrive.attached', id, { node: name }, 'debug');
+    }
+  },
+  heal(tx, hit) {
+    const letter = letterOf(tx.world, hit);
+    for (const { id, localDrives } of rows(tx.world, 'node'))
+      if (localDrives !== undefined)
+        tx.patch('node', id, { localDrives: localDrives.filter((drive) => drive.letter !== letter) });
+  },
+  healed: (world, hit) =>
+    rows(world, 'node').every(({ localDrives = [] }) =>
+      localDrives.every(({ letter }) => letter === '' || letter !== letterOf(world, hit)),
+    ),
+};
+
+/** The array's cache battery fails. Exchange becomes slow on every node, but nothing fails (F2-52). */
+const cacheBatteryFault: FaultSpec = {
+  visitMs: minutes(45),
+  hits: ['device'],
+  targets: 'storageArrays',
+  inject(tx, hit) {
+    const array = findDeviceByName(tx.world, hit);
+    if (array?.deviceKind !== 'storageArray' || array.cacheDisabled === true) return;
+    tx.patch('device', array.id, { cacheDisabled: true });
+    tx.emit('array.cacheDisabled', array.id, { array: array.name }, 'warning');
+  },
+  heal(tx, hit) {
+    const found = findDeviceByName(tx.world, hit);
+    if (found?.cacheDisabled === undefined) return;
+    const { cacheDisabled: _disabled, ...array } = found;
+    tx.put('device', array.id, array);
+    tx.emit('array.cacheEnabled', array.id, { array: array.name });
+  },
+  healed: (world, hit) => findDeviceByName(world, hit)?.cacheDisabled !== true,
+};
+
+/** Shared disk faults. */
+export const diskFaults = {
+  disk: diskFault,
+  raidFailure: raidFailureFault,
+  dirty: dirtyFault,
+  signature: signatureFault,
+  letterTaken: letterTakenFault,
+  cacheBattery: cacheBatteryFault,
+};

@@ -1,0 +1,46 @@
+/** `node` is the node that hosts the server. */
+type ServerEvent = { server: string; node: string };
+type GroupEvent = ServerEvent & { storageGroup: string };
+type StoreEvent = GroupEvent & { store: string };
+/** `on` is the computer that runs Backup. */
+type BackupEvent = ServerEvent & { on: string; backupType: string };
+type LogFilesEvent = { server: string; storageGroup: string; logs: number; path: string };
+
+/** The payload of each event that this subject logs. */
+export interface DatabaseEvents {
+  /** A full log drive took a storage group's databases offline: V-82 (428), V-77 (9519). */
+  'exchange.logDriveFull': { evs: string; node: string };
+  'exchange.remounted': { evs: string; node: string };
+  'storeBackup.started': BackupEvent;
+  'storeBackup.completed': BackupEvent;
+  'storeBackup.failed': BackupEvent;
+  'storeBackup.storeFailed': BackupEvent & { store: string; backupProblem: string };
+  /** A scheduled backup did not start because its computer was down or another backup was active. */
+  'storeBackup.missed': { server: string; on: string; job: string };
+  'logs.truncated': GroupEvent & { logs: number };
+  'logs.notTruncated': GroupEvent;
+  'logs.replayed': StoreEvent & { logs: number };
+  'logs.missing': StoreEvent & { file: string };
+  /** A virus scanner moved a log file from `path` to `folder` (K-7). */
+  'logs.quarantined': StoreEvent & { file: string; path: string; folder: string };
+  /** Recovery stopped because these generations are missing (D-42). */
+  'logs.gapFound': StoreEvent & { first: number; last: number };
+  'logs.deleted': LogFilesEvent;
+  'logs.transferred': LogFilesEvent;
+  'database.badPage': StoreEvent & { path: string };
+  'database.damaged': StoreEvent & { path: string };
+  'database.driveFull': StoreEvent & { path: string };
+  /** The Information Store started, but the files of this store prevented it from being mounted. */
+  'database.notMounted': StoreEvent;
+  'database.createdEmpty': StoreEvent;
+  'database.restored': StoreEvent & { on: string };
+  'database.merged': StoreEvent;
+  'database.toolFinished': StoreEvent & { job: string; tool: string; errors: number };
+  'database.defragStarted': StoreEvent;
+  'database.defragFinished': StoreEvent & { megabytes: number };
+  /** Users found their mailboxes empty (D-61). */
+  'users.mailMissing': { evs: string; users: number };
+  'file.deleted': { path: string };
+  'file.moved': { path: string; destination: string };
+  'volume.nearlyFull': { node: string; volume: string };
+}

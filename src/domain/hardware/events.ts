@@ -1,0 +1,13 @@
+/** The payload of each event that this subject logs. */
+export interface HardwareEvents {
+  'cable.connected': { from: string; to: string; cableKind: string };
+  'cable.disconnected': { from: string; to: string; cableKind: string };
+  'scsi.idSet': { port: string; id: number };
+  'scsi.terminated': { port: string };
+  'scsi.notTerminated': { port: string };
+  /** A Fibre Channel switch's zones were replaced (T-17). */
+  'zones.set': { device: string; count: number };
+  /** A device joined or left the Fibre Channel loop, which pauses all traffic on it (T-16). */
+  'loop.initialising': { device: string };
+  'loop.ready': { device: string };
+}

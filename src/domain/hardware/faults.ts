@@ -1,0 +1,94 @@
+import { minutes } from '#kernel';
+import type { FaultSpec } from '../core/fault-spec.ts';
+import { computerTargetKinds } from '../core/fault-spec.ts';
+import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../core/tables.ts';
+import type { Tx } from '../core/tx.ts';
+import type { World } from '../core/world.ts';
+import { hasPower } from './devices.ts';
+import type { Device } from './world.ts';
+
+/** Resolves a node name or device name to its device. */
+function findTargetDevice(world: World, hit: string): Device | undefined {
+  const node = findNodeByName(world, hit);
+  return node === undefined ? findDeviceByName(world, hit) : world.entities.device[node.device];
+}
+
+/**
+ * All power cords of a device are unplugged (F-7). The device stops immediately and stays off until it is
+ * reconnected and powered on.
+ */
+const powerFault: FaultSpec = {
+  hits: [...computerTargetKinds, 'device'],
+  targets: 'computers',
+  inject(tx: Tx, hit: string) {
+    const device = findTargetDevice(tx.world, hit);
+    if (device === undefined) return;
+    for (const port of listDevicePorts(tx.world, device).filter((row) => row.portKind === 'inlet')) {
+      const cable = findCableAtPort(tx.world, port.id);
+      if (cable === undefined) continue;
+      tx.remove('cable', cable.id);
+      tx.emit(
+        'cable.disconnected',
+        cable.id,
+        { from: cable.from, to: cable.to, cableKind: cable.cableKind },
+        'debug',
+      );
+    }
+  },
+  healed(world, hit) {
+    const device = findTargetDevice(world, hit);
+    return device !== undefined && hasPower(world, device.id);
+  },
+};
+
+/** A cable is unplugged (F-1, F-3). */
+const cableFault: FaultSpec = {
+  hits: ['port'],
+  targets: 'cableEnds',
+  inject(tx, hit) {
+    const cable = findCableAtPort(tx.world, hit);
+    if (cable === undefined) return;
+    tx.remove('cable', cable.id);
+    tx.emit(
+      'cable.disconnected',
+      cable.id,
+      { from: cable.from, to: cable.to, cableKind: cable.cableKind },
+      'debug',
+    );
+  },
+  healed: (world, hit) => findCableAtPort(world, hit) !== undefined,
+};
+
+/** A port fails. The cable stays connected, but the link goes down (F-3, F-4). */
+const nicFault: FaultSpec = {
+  visitMs: minutes(20),
+  hits: ['port'],
+  targets: 'connectedPorts',
+  inject: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: true }),
+  heal: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: false }),
+  healed: (world, hit) => world.entities.port[hit as `${string}/${string}`]?.broken === false,
+};
+
+/** An entire device fails, such as a switch or storage array (F-5, F-18). */
+const switchFault: FaultSpec = {
+  visitMs: minutes(20),
+  hits: ['device'],
+  targets: 'infrastructure',
+  inject(tx, hit) {
+    const device = findDeviceByName(tx.world, hit);
+    if (device !== undefined) tx.patch('device', device.id, { broken: true });
+  },
+  heal(tx, hit) {
+    const device = findDeviceByName(tx.world, hit);
+    if (device !== undefined) tx.patch('device', device.id, { broken: false });
+  },
+  healed: (world, hit) => findDeviceByName(world, hit)?.broken === false,
+};
+
+/** Power, cable, port and device faults. */
+export const hardwareFaults = {
+  power: powerFault,
+  cable: cableFault,
+  nic: nicFault,
+  switch: switchFault,
+};

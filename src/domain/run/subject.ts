@@ -1,0 +1,47 @@
+import { assertDefined } from '../core/checks.ts';
+import type { FaultId } from '../core/ids.ts';
+import type { QueuedEventHandler, Subject } from '../core/subject.ts';
+import { callTechnician, finishTechnicianVisit } from './commands/call-technician.ts';
+import { healFault } from './commands/heal-fault.ts';
+import { applyInjectedFault, injectFault } from './commands/inject-fault.ts';
+import { settleComplaints } from './complaints.ts';
+import { toggleFlappingFault } from './faults/flapping.ts';
+import { incidentCommands } from './incident/incident-commands.ts';
+import { settleCauses } from './incident/incident-state.ts';
+import {
+  endRun,
+  handleDeadline,
+  markFaultTakenEffect,
+  settleGoal,
+  triggerPlannedFault,
+} from './settle-goal.ts';
+import { settleLedger } from './settle-ledger.ts';
+
+const onFault: Readonly<Record<string, QueuedEventHandler>> = {
+  STRIKE: (tx, event) => triggerPlannedFault(tx, event.fault as FaultId),
+  FELT: (tx, event) => markFaultTakenEffect(tx, event.fault as FaultId),
+  TURN: toggleFlappingFault,
+  INJECT: applyInjectedFault,
+  VISIT: finishTechnicianVisit,
+};
+
+const onGoal: Readonly<Record<string, QueuedEventHandler>> = {
+  DEADLINE: handleDeadline,
+  CHECK_CAUSES: settleCauses,
+  WRAP_UP_OVER: (tx) => endRun(tx, 'won'),
+};
+
+/** Fault injection, the impact on users, and the objectives. */
+export const runSubject = {
+  commands: {
+    injectFault,
+    healFault,
+    callTechnician,
+    ...incidentCommands,
+  },
+  handlers: {
+    faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
+    goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
+  },
+  settle: [settleComplaints, settleLedger, settleGoal],
+} satisfies Subject;

@@ -1,0 +1,67 @@
+import { clusterServiceMachineSpec } from '../cluster/membership/cluster-service-actions.ts';
+import { spawnStatechart } from '../core/chart-runner.ts';
+import { type DeviceId, nicId, type PortId } from '../core/ids.ts';
+import { rows } from '../core/tables.ts';
+import type { Tx } from '../core/tx.ts';
+import { addPort } from '../hardware/device-setup.ts';
+import type { PartPort } from '../hardware/world.ts';
+import { addNic } from '../windows/clean-install.ts';
+import { dissolveNicTeam, removeNic } from '../windows/nic-team-changes.ts';
+import { findTeamByPort } from '../windows/nic-teams.ts';
+import { initialHardwareStatecharts } from '../windows/settle-hardware.ts';
+
+/**
+ * Adds a card's port to an existing device. An Ethernet port on a computer also gets a Windows network
+ * connection.
+ */
+export function addCardPort(tx: Tx, device: DeviceId, port: PartPort): PortId {
+  const id = addPort(tx, device, port);
+  tx.patch('device', device, { ports: [...tx.get('device', device).ports, id] });
+  const computer = rows(tx.world, 'node').find((node) => node.device === device);
+  if (computer === undefined || port.portKind !== 'rj45') return id;
+  addNic(tx, computer.name, id);
+  if (computer.bindingOrder !== undefined)
+    tx.patch('node', computer.id, { bindingOrder: [...computer.bindingOrder, nicId(id)] });
+  return id;
+}
+
+/** Starts the statecharts of all hardware and nodes that do not have one yet. */
+export function startMissingStatecharts(tx: Tx): void {
+  for (const { id, spec, input } of initialHardwareStatecharts(tx.world))
+    if (tx.world.charts[id] === undefined) spawnStatechart(tx, id, spec, input);
+  for (const { id } of rows(tx.world, 'node'))
+    if (tx.world.charts[`clussvc:${id}`] === undefined)
+      spawnStatechart(tx, `clussvc:${id}`, clusterServiceMachineSpec);
+}
+
+/** Deletes a port and its Windows network connection. */
+export function deletePort(tx: Tx, port: PortId): void {
+  const team = findTeamByPort(tx.world, port);
+  if (team !== undefined) dissolveNicTeam(tx, team.id);
+  if (tx.find('nic', nicId(port)) !== undefined) removeNic(tx, nicId(port));
+  tx.setChart(`port:${port}`, null);
+  tx.remove('port', port);
+}
+
+/**
+ * Deletes a device with its ports, disks, computer and related state. The device must already be uncabled.
+ */
+export function deleteDevice(tx: Tx, id: DeviceId): void {
+  for (const port of tx.get('device', id).ports) deletePort(tx, port);
+  for (const disk of rows(tx.world, 'disk').filter(({ array }) => array === id)) tx.remove('disk', disk.id);
+  for (const { id: node, iscsi } of rows(tx.world, 'node')) {
+    const targets = iscsi?.targets.filter(({ array }) => array !== id) ?? [];
+    if (iscsi !== undefined && targets.length < iscsi.targets.length)
+      tx.patch('node', node, { iscsi: { ...iscsi, targets } });
+  }
+  const computer = rows(tx.world, 'node').find(({ device }) => device === id);
+  if (computer !== undefined) {
+    for (const job of rows(tx.world, 'job').filter(({ node }) => node === computer.id))
+      tx.remove('job', job.id);
+    tx.setChart(`computer:${computer.id}`, null);
+    tx.setChart(`clussvc:${computer.id}`, null);
+    tx.remove('node', computer.id);
+  }
+  tx.setChart(`device:${id}`, null);
+  tx.remove('device', id);
+}

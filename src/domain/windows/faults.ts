@@ -1,0 +1,53 @@
+import { assertDefined } from '../core/checks.ts';
+import type { FaultSpec } from '../core/fault-spec.ts';
+import { computerTargetKinds, nodeIdFromTargetName } from '../core/fault-spec.ts';
+import { nodeId } from '../core/ids.ts';
+import { findNodeByName } from '../core/tables.ts';
+import { computerState } from './computers.ts';
+
+/** The operating system hangs or shows a blue screen (F-8). */
+const hangFault: FaultSpec = {
+  hits: computerTargetKinds,
+  targets: 'computers',
+  inject: (tx, hit) => tx.ask(`computer:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
+  healed: (world, hit) => computerState(world, nodeIdFromTargetName(world, hit)) === 'running',
+};
+
+/**
+ * The system disk fails, so Windows halts and cannot start again. The trainee must replace the disk and then
+ * use Automated System Recovery or reinstall Windows (A-7, A-15).
+ */
+const systemDiskFault: FaultSpec = {
+  hits: computerTargetKinds,
+  targets: 'computers',
+  inject(tx, hit) {
+    const { id, name } = assertDefined(findNodeByName(tx.world, hit));
+    tx.patch('node', id, { systemDisk: 'dead' });
+    tx.emit('computer.systemDiskFailed', id, { node: name }, 'error');
+    tx.ask(`computer:${id}`, { type: 'SYSTEM_LOST' });
+  },
+  healed: (world, hit) => world.entities.node[nodeId(hit)]?.systemDisk === undefined,
+};
+
+/**
+ * The web service stops responding while Windows and the network adapters stay healthy, so NLB does not
+ * detect the failure (B-21, F-41). A restart fixes it.
+ */
+const webHangFault: FaultSpec = {
+  hits: computerTargetKinds,
+  targets: 'computers',
+  inject(tx, hit) {
+    const { id, name } = assertDefined(findNodeByName(tx.world, hit));
+    tx.patch('node', id, { webHung: true });
+    tx.emit('computer.webHung', id, { node: name }, 'error');
+  },
+  healed: (world, hit) => world.entities.node[nodeId(hit)]?.webHung !== true,
+  heal: (tx, hit) => tx.patch('node', nodeId(hit), { webHung: false }),
+};
+
+/** Faults in Windows and its services. */
+export const windowsFaults = {
+  hang: hangFault,
+  systemDisk: systemDiskFault,
+  webHang: webHangFault,
+};
