@@ -11,7 +11,7 @@ export {
   SAMPLE_MAILBOXES,
   sendTestMessage,
 } from './network/mailboxes.ts';
-export { listDnsRecords } from './network/names.ts';
+export { listZoneRecords } from './network/names.ts';
 export { workstationName } from './network/reachability.ts';
 export { listProgramDescriptions } from './program-descriptions.ts';
 export { progressDots } from './progress.ts';

@@ -1,6 +1,6 @@
 import type { CommandOf, World } from '#domain';
 import { listClusterDnsRecords, listStaticWinsMappings, rows, sameName } from '#domain/selectors';
-import { listDnsRecords } from '#prompt';
+import { listZoneRecords } from '#prompt';
 
 /** A host record in the domain's zone, or a static WINS mapping. */
 export interface NameRecord {
@@ -26,8 +26,7 @@ function getOwner(world: World, name: string): string | null {
 /** Lists the host records in the domain's forward lookup zone. */
 export function listHostRecords(world: World): readonly NameRecord[] {
   const zone = world.directory.domain.toLowerCase();
-  return listDnsRecords(world)
-    .filter(({ name }) => name === zone || name.endsWith(`.${zone}`))
+  return listZoneRecords(world)
     .map(({ name: qualified, address }): NameRecord => {
       const name = qualified === zone ? '' : qualified.slice(0, -zone.length - 1);
       return { id: `${qualified}/${address}`, kind: 'host', name, address, owner: getOwner(world, name) };

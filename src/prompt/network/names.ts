@@ -93,6 +93,13 @@ export function listDnsRecords(world: World): readonly DnsRecord[] {
   ].map(({ name, address }) => ({ name: qualifyName(world, name), address }));
 }
 
+/** Returns the name of the domain's forward lookup zone. */
+export const getZoneName = ({ directory }: World): string => directory.domain.toLowerCase();
+
+/** Lists the records in that zone. An NLB cluster can have a name outside it. */
+export const listZoneRecords = (world: World): readonly DnsRecord[] =>
+  listDnsRecords(world).filter(({ name }) => `.${name}`.endsWith(`.${getZoneName(world)}`));
+
 /** Lists the sender's DNS servers in the order in which it tries them. */
 export function listDnsServers(world: World, from: Sender): readonly string[] {
   if (from.kind === 'workstation') return listDomainControllers(world).map(({ address }) => address);

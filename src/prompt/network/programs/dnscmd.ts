@@ -5,8 +5,9 @@ import { blankLine, commandResponse, outputResponse, preformatted } from '../../
 import { listControllerNames } from '../domain-controller.ts';
 import {
   type DnsRecord,
-  listDnsRecords,
+  getZoneName,
   listDnsServers,
+  listZoneRecords,
   qualifyName,
   queryDnsServer,
   resolveHostName,
@@ -26,16 +27,11 @@ const fail = (code: keyof typeof statusNames): ProgramResponse =>
 
 const succeeded = line('dnscmd.done');
 
-const getZoneName = ({ directory }: World): string => directory.domain.toLowerCase();
-
 /** Returns a record's name within the zone. `@` is the zone itself. */
 function getNodeName(world: World, name: string): string {
   const zone = getZoneName(world);
   return name === zone ? '@' : name.replace(`.${zone}`, '');
 }
-
-const listZoneRecords = (world: World): readonly DnsRecord[] =>
-  listDnsRecords(world).filter(({ name }) => `.${name}`.endsWith(`.${getZoneName(world)}`));
 
 const findRecords = (world: World, typed: string): readonly DnsRecord[] =>
   listZoneRecords(world).filter(({ name }) => name === qualifyName(world, typed));
