@@ -102,6 +102,7 @@ export { predictMaintenanceRunStatus } from './goexchange/readiness.ts';
 export * from './goexchange/scripts.ts';
 export * from './hardware/devices.ts';
 export { getDiskSignature, getExpectedSignature, isSignatureRecognized } from './hardware/disk-signatures.ts';
+export { findTargetDevice } from './hardware/faults.ts';
 export * from './hardware/fibre-channel-loops.ts';
 export * from './hardware/parts.ts';
 export * from './records/cluster-log.ts';

@@ -1,23 +1,14 @@
-import type { FaultKind, FaultOnTarget, World } from '#domain';
+import type { FaultOnTarget, World } from '#domain';
+import { faultSpecs } from '#domain';
 import { findEvsByName, listNlbHostNodes, storesOf } from '#domain/selectors';
-
-/** The part of a server that each database fault affects. */
-const scopes: Partial<Record<FaultKind, 'storageGroup' | 'store'>> = {
-  logDriveFull: 'storageGroup',
-  logMissing: 'storageGroup',
-  mailLoop: 'storageGroup',
-  badPage: 'store',
-  storeDamaged: 'store',
-  dataDriveFull: 'store',
-  storeLeftDismounted: 'store',
-};
 
 /** Narrows a fault on a server to each of its storage groups or stores. Empty if there is nothing to choose. */
 export function listScopedFaults(world: World, { fault, target }: FaultOnTarget): readonly FaultOnTarget[] {
   const evs = target.kind === 'evs' ? findEvsByName(world, target.evs) : undefined;
-  if (evs === undefined || scopes[fault] === undefined) return [];
+  const { scope } = faultSpecs[fault];
+  if (evs === undefined || scope === undefined) return [];
   const parts =
-    scopes[fault] === 'store'
+    scope === 'store'
       ? storesOf(evs).map(({ group, store }) => ({ storageGroup: group.name, store: store.name }))
       : evs.storageGroups.map(({ name }) => ({ storageGroup: name }));
   return parts.length < 2

@@ -9,37 +9,17 @@ import { type ConditionOrFaultTarget, createConditionOrFaultTarget } from './con
 
 const forms = getFaultTargetFormFields();
 
-const databaseFaults: readonly FaultKind[] = [
-  'logDriveFull',
-  'dataDriveFull',
-  'mailLoop',
-  'badPage',
-  'storeDamaged',
-  'logMissing',
-  'storeLeftDismounted',
-];
-
-/** The fault kinds that use each optional target field. */
-const faultsByOptionalField: Readonly<Record<string, readonly FaultKind[]>> = {
-  between: ['cut', 'firewall'],
-  blocks: ['firewall'],
-  seenBy: ['sick'],
-  takes: ['replay', 'dirty'],
-  node: ['letterTaken'],
-  storageGroup: databaseFaults,
-  store: databaseFaults,
-  writesMb: ['mailLoop'],
-};
-
 /** Returns the target fields that a fault kind uses, and any others that `current` already has. */
 export function getTargetForms(kind: FaultKind, current: object = {}): FormFieldsByKind {
+  const { optionalFields = [], scope } = faultSpecs[kind];
+  const used: readonly string[] = [
+    ...optionalFields,
+    ...(scope === undefined ? [] : ['storageGroup', 'store']),
+  ];
   return Object.fromEntries(
     Object.entries(forms).map(([targetKind, fields]) => [
       targetKind,
-      fields.filter(
-        ({ name, optional }) =>
-          !optional || name in current || (faultsByOptionalField[name]?.includes(kind) ?? true),
-      ),
+      fields.filter(({ name, optional }) => !optional || name in current || used.includes(name)),
     ]),
   );
 }
@@ -52,7 +32,8 @@ export function adaptTarget(
 ): ConditionOrFaultTarget {
   if (faultSpecs[kind].resourceType === 'Network Name')
     return { kind: 'resource', resource: 'EVS1 Network Name' };
-  if (kind === 'controllerRestart') return { kind: 'device', device: directory.controller };
+  if (faultSpecs[kind].targets === 'domainControllers')
+    return { kind: 'device', device: directory.controller };
   const kinds = getFaultTargetKinds(kind);
   const target = kinds.includes(current.kind)
     ? current

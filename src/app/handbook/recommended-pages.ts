@@ -1,65 +1,12 @@
-import type { CauseKind, DomainEvent, FaultKind, WeaknessId, World } from '#domain';
+import type { CauseKind, DomainEvent, WeaknessId, World } from '#domain';
+import { findFaultSpec } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
-import type { PageId } from './pages.ts';
+import { handbookPages, type PageId } from './pages.ts';
 
-const pageByFault: Readonly<Record<string, PageId>> = {
-  power: 'failover',
-  cable: 'hardware',
-  switch: 'hardware',
-  nic: 'networks',
-  gateway: 'networks',
-  hang: 'heartbeat',
-  cut: 'regroup',
-  systemDisk: 'asr',
-  webHang: 'balancing',
-  serviceCrash: 'cluster-service',
-  serviceHang: 'cluster-service',
-  disk: 'requirements-storage',
-  sick: 'resource-monitor',
-  monitorCrash: 'resource-monitor',
-  crash: 'restart',
-  hangs: 'evs-checks',
-  duplicateAddress: 'name-and-address',
-  duplicateName: 'name-and-address',
-  dns: 'name-and-address',
-  passwordChanged: 'service-account',
-  logDriveFull: 'log-drive',
-  badPage: 'database-repair',
-  storeDamaged: 'store-restore',
-  logMissing: 'database-repair',
-  mailLoop: 'log-drive',
-  dataDriveFull: 'log-drive',
-  storeLeftDismounted: 'store-backup',
-  tapeDrive: 'store-backup',
-  switchFlooding: 'nlb-switches',
-  multicastArp: 'nlb-switches',
-  backEndSsl: 'host-headers',
-  newOwaName: 'host-headers',
-  mtaAlert: 'node-software',
-  memoryFragmented: 'node-software',
-  offloading: 'node-software',
-  filterDriver: 'node-software',
-  maskChanged: 'dns-and-wins',
-  firewall: 'node-software',
-  oldServer: 'dns-and-wins',
-  staticWins: 'dns-and-wins',
-  staleRecord: 'dns-and-wins',
-  foreignRecord: 'dns-and-wins',
-  dnsServer: 'dns-and-wins',
-  cacheBattery: 'extending-volumes',
-  letterTaken: 'disk-signatures',
-  signature: 'disk-signatures',
-  dirty: 'dirty-volumes',
-  raidFailure: 'disk-signatures',
-  controllerRestart: 'directory-access',
-  objectDeleted: 'computer-objects',
-  auditRightRemoved: 'group-policy',
-  partialUpdate: 'service-packs',
-  replay: 'transaction-logs',
-  quorumFull: 'rescue',
-  quorumLogCorrupt: 'rescue',
-  quorumLogMissing: 'rescue',
-} satisfies Record<FaultKind, PageId>;
+function findPageForFault(kind: string): PageId | undefined {
+  const page = findFaultSpec(kind)?.handbookPage;
+  return handbookPages.find(({ id }) => id === page)?.id;
+}
 
 const pageByCause: Readonly<Record<CauseKind, PageId>> = {
   powerLoss: 'failover',
@@ -206,7 +153,7 @@ export function recommendPagesForRun(world: World, weaknesses: readonly Weakness
       ...causes.flatMap(({ kind, occurredAt }) => (occurredAt === null ? [] : pageByCause[kind])),
       ...weaknesses.map((weakness) => pageByWeakness[weakness]),
       ...events.flatMap((event) =>
-        event.type === 'fault.struck' ? (pageByFault[event.data.faultKind] ?? []) : [],
+        event.type === 'fault.struck' ? (findPageForFault(event.data.faultKind) ?? []) : [],
       ),
       ...events.flatMap(({ type }) => pageByEvent[type] ?? []),
       'best-practice',

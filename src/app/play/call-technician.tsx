@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { faultTargetName } from '#content';
 import type { FaultKind, PortId, World } from '#domain';
 import { listTechnicianCallOptions } from '#domain/selectors';
+import type { Resources } from '#i18n';
 import type { Session } from '#session';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
@@ -90,20 +91,5 @@ function CallDialog({ session, onClose }: { readonly session: Session; readonly 
   );
 }
 
-type RepairableFaultKind =
-  | 'nic'
-  | 'switch'
-  | 'disk'
-  | 'cut'
-  | 'gateway'
-  | 'duplicateAddress'
-  | 'duplicateName'
-  | 'dns'
-  | 'passwordChanged'
-  | 'logDriveFull'
-  | 'tapeDrive'
-  | 'quorumFull'
-  | 'cacheBattery'
-  | 'dnsServer'
-  | 'staticWins'
-  | 'firewall';
+/** The faults that can be reported. A test checks that the locale files label exactly these. */
+type RepairableFaultKind = keyof Resources['room']['call']['kind'];

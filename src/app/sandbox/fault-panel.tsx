@@ -1,8 +1,9 @@
-import { type FormEvent, useId, useMemo, useRef, useState } from 'react';
+import { type FormEvent, memo, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isSameSelection, type Selection } from '#cluster-view';
 import { describeReason } from '#content';
-import type { FaultKind, Verdict, World } from '#domain';
+import type { Verdict, World } from '#domain';
+import { faultSpecs } from '#domain';
 import { translate } from '#i18n';
 import type { Session } from '#session';
 import type { Game } from '../game/game.ts';
@@ -17,18 +18,6 @@ import { injectFaults, repairFault } from './faults/fault-commands.ts';
 import { type FaultOffer, listFaultOffers } from './faults/fault-offers.ts';
 import { listSelectableTargets, type SelectableTarget } from './faults/fault-targets.ts';
 
-/** The notices for repairs that leave further work to the user. */
-const repairNotices: Partial<
-  Record<FaultKind, 'diskReplaced' | 'lunReplaced' | 'restartNode' | 'recordDeleted'>
-> = {
-  filterDriver: 'restartNode',
-  offloading: 'restartNode',
-  foreignRecord: 'recordDeleted',
-  staleRecord: 'recordDeleted',
-  systemDisk: 'diskReplaced',
-  raidFailure: 'lunReplaced',
-};
-
 /** Injects faults on the selected object, and lists the active faults for repair. */
 export function FaultPanel({ game }: { readonly game: Game }) {
   const { t } = useTranslation('sandbox');
@@ -39,7 +28,7 @@ export function FaultPanel({ game }: { readonly game: Game }) {
   const repair = (fault: ActiveFault) => {
     // The button is about to disappear, so keep the keyboard focus in the panel.
     heading.current?.focus();
-    const done = `faults.${repairNotices[fault.fault] ?? 'repaired'}` as const;
+    const done = `faults.${faultSpecs[fault.fault].repairResult ?? 'repaired'}` as const;
     report(repairFault(game.session, fault), t(done, { fault: formatFault(world, fault) }));
   };
   return (
@@ -111,7 +100,12 @@ interface Choice {
   readonly offer: FaultOffer | undefined;
 }
 
-function InjectForm(props: { readonly session: Session; readonly world: World; readonly isPaused: boolean }) {
+/** Memoized because the panel renders every second, and the form can have hundreds of options. */
+const InjectForm = memo(function InjectForm(props: {
+  readonly session: Session;
+  readonly world: World;
+  readonly isPaused: boolean;
+}) {
   const { t } = useTranslation('sandbox');
   const { session, world } = props;
   const id = useId();
@@ -168,7 +162,7 @@ function InjectForm(props: { readonly session: Session; readonly world: World; r
       </button>
     </form>
   );
-}
+});
 
 const keyOf = (target: SelectableTarget | undefined): string =>
   target === undefined ? '' : `${target.selection.kind}/${target.selection.id}`;

@@ -1,6 +1,7 @@
-import type { FaultKind, World } from '#domain';
+import type { World } from '#domain';
+import { findFaultSpec } from '#domain';
 import { findNodeByName, hasSystemManager, memoizeByIdentity } from '#domain/selectors';
-import type { ConsoleId } from '#levels';
+import { type ConsoleId, consoleIds } from '#levels';
 
 /** The conditions for the consoles that are not installed on every server. */
 const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node: string) => boolean>>> = {
@@ -12,44 +13,14 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
-const clusterTools = ['cluster-administrator', 'event-viewer', 'command-prompt'] as const;
-const diskTools = [...clusterTools, 'disk-management'] as const;
-const nameTools = [...clusterTools, 'dns'] as const;
-const nlbTools = ['nlb-manager', 'switch-and-router', 'command-prompt'] as const;
-
-/** The consoles that the trainee needs to repair a fault, which an instructor can inject in any level. */
-const consolesByFault: Readonly<Record<string, readonly ConsoleId[]>> = {
-  partialUpdate: ['exchange-service-pack'],
-  objectDeleted: [...clusterTools, 'users-and-computers'],
-  auditRightRemoved: [...clusterTools, 'group-policy'],
-  passwordChanged: ['event-viewer', 'services', 'command-prompt', 'users-and-computers'],
-  dirty: [...diskTools, 'task-manager'],
-  signature: [...diskTools, 'cluster-recovery'],
-  letterTaken: diskTools,
-  raidFailure: [...diskTools, 'cluster-recovery', 'backup', 'exchange-system-manager'],
-  cacheBattery: ['event-viewer'],
-  dnsServer: nameTools,
-  foreignRecord: nameTools,
-  staleRecord: nameTools,
-  staticWins: nameTools,
-  oldServer: clusterTools,
-  firewall: clusterTools,
-  maskChanged: [...clusterTools, 'network-connections'],
-  filterDriver: [...clusterTools, 'services', 'add-remove-programs'],
-  offloading: [...clusterTools, 'network-connections', 'add-remove-programs'],
-  memoryFragmented: [...clusterTools, 'task-manager'],
-  mtaAlert: ['cluster-administrator', 'services'],
-  newOwaName: ['exchange-system-manager', 'iis-manager'],
-  backEndSsl: ['exchange-system-manager', 'iis-manager', 'event-viewer'],
-  multicastArp: nlbTools,
-  switchFlooding: nlbTools,
-} satisfies Partial<Record<FaultKind, readonly ConsoleId[]>>;
+const isConsoleId = (id: string): id is ConsoleId => consoleIds.some((known) => known === id);
 
 /** The desktop asks on every frame, so the events are searched only when they have changed. */
 const listRepairConsoles = memoizeByIdentity((events: World['events']) =>
   events
     .filter((event) => event.type === 'fault.struck')
-    .flatMap(({ data }) => consolesByFault[data.faultKind] ?? []),
+    .flatMap(({ data }) => findFaultSpec(data.faultKind)?.consoles ?? [])
+    .filter(isConsoleId),
 );
 
 /** Lists the consoles on a server: those of the level that are installed, and any that a fault requires. */

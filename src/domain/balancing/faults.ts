@@ -3,6 +3,8 @@ import { rows } from '../core/tables.ts';
 import { startConvergence } from './convergence.ts';
 import { floodsTrafficOf, hasBrowsers, resolvesClusterAddress } from './lan.ts';
 
+const nlbConsoles = ['nlb-manager', 'switch-and-router', 'command-prompt'];
+
 /**
  * The NLB cluster was switched to multicast mode, and the router has no static ARP entry for it (F2-57). Unless
  * the level says where browsers are, half of them are behind the router [SIM].
@@ -10,6 +12,9 @@ import { floodsTrafficOf, hasBrowsers, resolvesClusterAddress } from './lan.ts';
 const multicastArpFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'nlb-switches',
+  consoles: nlbConsoles,
+  alsoOfferedOn: 'nlb',
   appliesTo: (world) => world.nlb !== undefined && world.frontEnds !== undefined && hasBrowsers(world),
   inject(tx) {
     if (tx.world.nlb === undefined) return;
@@ -31,6 +36,9 @@ const multicastArpFault: FaultSpec = {
 const switchFloodingFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'nlb-switches',
+  consoles: nlbConsoles,
+  alsoOfferedOn: 'nlb',
   appliesTo: ({ nlb }) => nlb !== undefined && nlb.mode !== 'igmp',
   inject: (tx) => tx.setSurroundings({ nlbPlug: 'switch' }),
   heal: (tx) => tx.setSurroundings({ nlbPlug: 'vlan' }),

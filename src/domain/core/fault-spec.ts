@@ -5,7 +5,18 @@ import { findNodeByName } from './tables.ts';
 import type { Tx } from './tx.ts';
 import type { World } from './world.ts';
 
-/** Defines a fault kind: its valid targets, its effect, and how it is repaired. */
+/** Work that only the user can do to remove a fault. Each value is a key under `faults` in `sandbox.json`. */
+export type ManualRepair =
+  | 'recoverDatabase'
+  | 'finishUpdate'
+  | 'diskReplaced'
+  | 'restartNode'
+  | 'restartNodes';
+
+/**
+ * Defines a fault kind: its valid targets, its effect, how it is repaired, and how it is presented. Levels, test
+ * scenarios, the level editor, the sandbox and classes all derive their support for a fault from its spec.
+ */
 export interface FaultSpec {
   /**
    * The supported target kinds, with the default first. Levels can use any of them; test scenarios use the
@@ -28,6 +39,10 @@ export interface FaultSpec {
   readonly appliesTo?: (world: World, hit: string) => boolean;
   /** Target fields that are normally optional but that this fault requires. */
   readonly needs?: readonly 'between'[];
+  /** The optional target fields that this fault reads, as level files spell them. */
+  readonly optionalFields?: readonly ('between' | 'blocks' | 'seenBy' | 'takes' | 'node' | 'writesMb')[];
+  /** The part of an EVS that the fault affects, which a target can select. Absent if it affects the whole EVS. */
+  readonly scope?: 'storageGroup' | 'store';
   /**
    * Applies the fault. `hit` is the name of the resolved target, such as a node, device, port or resource.
    */
@@ -37,6 +52,8 @@ export interface FaultSpec {
    * failover exposes it. The downtime from then on is attributed to this fault.
    */
   readonly latentFailure?: string;
+  /** The fault moves with the EVS, so its downtime is never attributed to a failover (J-36). */
+  readonly survivesFailover?: true;
   /** Whether the damage is repaired. */
   readonly healed: (world: World, hit: string) => boolean;
   /** Repairs the fault, for example by replacing a part. Absent if the trainee must repair it manually. */
@@ -50,7 +67,33 @@ export interface FaultSpec {
    * explains the report. Such a fault has no call option of its own, because that would reveal the cause.
    */
   readonly findByReport?: (world: World, reported: FaultKind, hit: string) => string | undefined;
+
+  /** The ID of the handbook page that the debrief recommends. */
+  readonly handbookPage: string;
+  /** The IDs of the consoles that the repair requires. They appear in any level in which the fault occurs. */
+  readonly consoles?: readonly string[];
+
+  /** The sandbox does not offer the fault on computers outside the cluster. */
+  readonly isForMembersOnly?: true;
+  /** For a cluster-wide fault, the object on which the sandbox also offers it. */
+  readonly alsoOfferedOn?: 'nlb' | 'quorum';
+  /** Whether the target is in a state in which the fault takes effect. The sandbox offers it only then. */
+  readonly isTargetReady?: (world: World, hit: string) => boolean;
+  /**
+   * Whether the target shows this fault's own effect. Define it if `healed` is also false while the target is
+   * down for another reason.
+   */
+  readonly isPresent?: (world: World, hit: string) => boolean;
+  /** Returns the work that the sandbox asks the user to do, instead of offering to repair the fault. */
+  readonly findManualRepair?: (world: World, hit: string) => ManualRepair | undefined;
+  /** The key under `faults` in `sandbox.json` that reports a repair which leaves further work to the user. */
+  readonly repairResult?: 'diskReplaced' | 'lunReplaced' | 'restartNode' | 'recordDeleted';
+  /** Stores stay dismounted after the cause is removed, so a repair in the sandbox also mounts them. */
+  readonly leavesStoresDismounted?: true;
 }
+
+/** The consoles in which most cluster faults are diagnosed. */
+export const clusterConsoles = ['cluster-administrator', 'event-viewer', 'command-prompt'];
 
 /** Returns the node ID for a resolved target name. */
 export const nodeIdFromTargetName = (world: World, hit: string): NodeId =>

@@ -1,6 +1,7 @@
 import { minutes } from '#kernel';
 import { listClusterNodes } from '../cluster/members.ts';
 import type { FaultSpec } from '../core/fault-spec.ts';
+import { clusterConsoles } from '../core/fault-spec.ts';
 import {
   findDeviceByName,
   findDiskByLetter,
@@ -14,6 +15,8 @@ import { getDiskSignature, getExpectedSignature } from '../hardware/disk-signatu
 import type { Disk } from '../hardware/world.ts';
 import { findDiskResource, listNodesWithDiskMounted } from '../windows/storage.ts';
 import { createSignature, eraseDisk, replaceWithEmptyDisk, writeSignature } from './disk-changes.ts';
+
+const diskConsoles = [...clusterConsoles, 'disk-management'];
 
 /** Repairs a failed disk. A disk whose RAID set is destroyed can only be replaced with an empty one. */
 function repairDisk(tx: Tx, letter: string): void {
@@ -33,6 +36,7 @@ const failedDisk = {
 const diskFault: FaultSpec = {
   ...failedDisk,
   visitMs: minutes(30),
+  handbookPage: 'requirements-storage',
   inject(tx, hit) {
     const disk = findDiskByLetter(tx.world, hit);
     if (disk !== undefined) tx.patch('disk', disk.id, { broken: true });
@@ -42,6 +46,9 @@ const diskFault: FaultSpec = {
 /** A second drive of a RAID 5 set fails during the rebuild, which destroys the LUN and its data (H-42). */
 const raidFailureFault: FaultSpec = {
   ...failedDisk,
+  handbookPage: 'disk-signatures',
+  consoles: [...diskConsoles, 'cluster-recovery', 'backup', 'exchange-system-manager'],
+  repairResult: 'lunReplaced',
   inject(tx, hit) {
     const disk = findDiskByLetter(tx.world, hit);
     if (disk === undefined) return;
@@ -54,6 +61,7 @@ const raidFailureFault: FaultSpec = {
     );
     eraseDisk(tx, disk.id);
   },
+  isPresent: (world, hit) => findDiskByLetter(world, hit)?.destroyed === true,
 };
 
 const findDisk = (world: World, resource: string): Disk | undefined =>
@@ -72,6 +80,9 @@ const DEFAULT_CHECK_MS = minutes(4);
 /** A volume's dirty bit is set. The next node that brings the disk online runs `chkdsk` first (F2-47). */
 const dirtyFault: FaultSpec = {
   ...onDiskResource,
+  handbookPage: 'dirty-volumes',
+  consoles: [...diskConsoles, 'task-manager'],
+  optionalFields: ['takes'],
   latentFailure: 'volume.checkStarted',
   inject(tx, hit, target) {
     const disk = findDisk(tx.world, hit);
@@ -96,6 +107,8 @@ const expectedSignatureOf = (world: World, resource: string): string =>
 /** A disk gets a new signature. Its data is intact, but no node recognizes it at the next start (F2-50). */
 const signatureFault: FaultSpec = {
   ...onDiskResource,
+  handbookPage: 'disk-signatures',
+  consoles: [...diskConsoles, 'cluster-recovery'],
   latentFailure: 'signatureChanged',
   inject(tx, hit) {
     const disk = findDisk(tx.world, hit);
@@ -121,6 +134,9 @@ const letterOf = (world: World, resource: string): string => findDisk(world, res
 /** A USB disk takes a cluster disk's letter on one node, or by default on every passive node (F2-49). */
 const letterTakenFault: FaultSpec = {
   ...onDiskResource,
+  handbookPage: 'disk-signatures',
+  consoles: diskConsoles,
+  optionalFields: ['node'],
   appliesTo: (world, hit) => letterOf(world, hit) !== '' && listClusterNodes(world).length > 1,
   latentFailure: 'driveLetterTaken',
   inject(tx, hit, target) {
@@ -158,6 +174,8 @@ const cacheBatteryFault: FaultSpec = {
   visitMs: minutes(45),
   hits: ['device'],
   targets: 'storageArrays',
+  handbookPage: 'extending-volumes',
+  consoles: ['event-viewer'],
   inject(tx, hit) {
     const array = findDeviceByName(tx.world, hit);
     if (array?.deviceKind !== 'storageArray' || array.cacheDisabled === true) return;

@@ -8,7 +8,7 @@ import { hasPower } from './devices.ts';
 import type { Device } from './world.ts';
 
 /** Resolves a node name or device name to its device. */
-function findTargetDevice(world: World, hit: string): Device | undefined {
+export function findTargetDevice(world: World, hit: string): Device | undefined {
   const node = findNodeByName(world, hit);
   return node === undefined ? findDeviceByName(world, hit) : world.entities.device[node.device];
 }
@@ -20,6 +20,7 @@ function findTargetDevice(world: World, hit: string): Device | undefined {
 const powerFault: FaultSpec = {
   hits: [...computerTargetKinds, 'device'],
   targets: 'computers',
+  handbookPage: 'failover',
   inject(tx: Tx, hit: string) {
     const device = findTargetDevice(tx.world, hit);
     if (device === undefined) return;
@@ -39,12 +40,20 @@ const powerFault: FaultSpec = {
     const device = findTargetDevice(world, hit);
     return device !== undefined && hasPower(world, device.id);
   },
+  isPresent(world, hit) {
+    const device = findTargetDevice(world, hit);
+    const ports = device === undefined ? [] : listDevicePorts(world, device);
+    return ports.every(
+      ({ id, portKind }) => portKind !== 'inlet' || findCableAtPort(world, id) === undefined,
+    );
+  },
 };
 
 /** A cable is unplugged (F-1, F-3). */
 const cableFault: FaultSpec = {
   hits: ['port'],
   targets: 'cableEnds',
+  handbookPage: 'hardware',
   inject(tx, hit) {
     const cable = findCableAtPort(tx.world, hit);
     if (cable === undefined) return;
@@ -64,6 +73,7 @@ const nicFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['port'],
   targets: 'connectedPorts',
+  handbookPage: 'networks',
   inject: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: true }),
   heal: (tx, hit) => tx.patch('port', hit as `${string}/${string}`, { broken: false }),
   healed: (world, hit) => world.entities.port[hit as `${string}/${string}`]?.broken === false,
@@ -74,6 +84,7 @@ const switchFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['device'],
   targets: 'infrastructure',
+  handbookPage: 'hardware',
   inject(tx, hit) {
     const device = findDeviceByName(tx.world, hit);
     if (device !== undefined) tx.patch('device', device.id, { broken: true });

@@ -17,6 +17,7 @@ import { mailServiceState } from '../exchange/mail-state.ts';
 import { listAllStores } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { isTechnicianBusy } from './commands/call-technician.ts';
+import { findFaultSpec } from './faults/fault-specs.ts';
 import type { DowntimeEntry, DowntimeKind, Ledger, OngoingOutage } from './ledger.ts';
 import {
   findEvsGroup,
@@ -73,12 +74,12 @@ function isRepairRunning(world: World, evs: EvsId): boolean {
   );
 }
 
-/** Whether an HTTP setting caused the outage. The setting moves with the EVS, so no failover helps (J-36). */
-function isHttpSettingFault({ events }: World, { cause }: OngoingOutage): boolean {
+/** Whether the cause of the outage moves with the EVS, as an HTTP setting does, so that no failover helps (J-36). */
+function survivesFailover({ events }: World, { cause }: OngoingOutage): boolean {
   if (cause.kind !== 'fault') return false;
   // The event is recent, and a long run has tens of thousands of earlier ones.
   const struck = events.findLast(({ type, data }) => type === 'fault.struck' && data.fault === cause.fault);
-  return struck?.type === 'fault.struck' && ['backEndSsl', 'newOwaName'].includes(struck.data.faultKind);
+  return struck?.type === 'fault.struck' && findFaultSpec(struck.data.faultKind)?.survivesFailover === true;
 }
 
 /**
@@ -86,7 +87,7 @@ function isHttpSettingFault({ events }: World, { cause }: OngoingOutage): boolea
  */
 function nextKind(tx: Tx, evs: EvsId, open: OngoingOutage): DowntimeKind {
   if (open.kind === 'ownAction' || open.kind === 'repair') return open.kind;
-  if (isClusterRecovering(tx.world, evs) && !isHttpSettingFault(tx.world, open)) return 'failover';
+  if (isClusterRecovering(tx.world, evs) && !survivesFailover(tx.world, open)) return 'failover';
   if (open.kind === 'detection' && isUndetected(tx.world)) return 'detection';
   // Recovery can look idle for an instant between two steps, which does not make the rest of it a repair.
   const isWaiting = tx.cause.kind === 'command' || (open.kind === 'diagnosis' && open.from < tx.world.now);

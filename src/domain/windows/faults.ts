@@ -3,14 +3,21 @@ import type { FaultSpec } from '../core/fault-spec.ts';
 import { computerTargetKinds, nodeIdFromTargetName } from '../core/fault-spec.ts';
 import { nodeId } from '../core/ids.ts';
 import { findNodeByName } from '../core/tables.ts';
-import { computerState } from './computers.ts';
+import type { World } from '../core/world.ts';
+import { computerState, isWindowsRunning } from './computers.ts';
+
+const isTargetRunning = (world: World, hit: string): boolean =>
+  isWindowsRunning(world, nodeIdFromTargetName(world, hit));
 
 /** The operating system hangs or shows a blue screen (F-8). */
 const hangFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'heartbeat',
+  isTargetReady: isTargetRunning,
   inject: (tx, hit) => tx.ask(`computer:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
   healed: (world, hit) => computerState(world, nodeIdFromTargetName(world, hit)) === 'running',
+  isPresent: (world, hit) => computerState(world, nodeIdFromTargetName(world, hit)) === 'hung',
 };
 
 /**
@@ -20,6 +27,8 @@ const hangFault: FaultSpec = {
 const systemDiskFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'asr',
+  repairResult: 'diskReplaced',
   inject(tx, hit) {
     const { id, name } = assertDefined(findNodeByName(tx.world, hit));
     tx.patch('node', id, { systemDisk: 'dead' });
@@ -27,6 +36,8 @@ const systemDiskFault: FaultSpec = {
     tx.ask(`computer:${id}`, { type: 'SYSTEM_LOST' });
   },
   healed: (world, hit) => world.entities.node[nodeId(hit)]?.systemDisk === undefined,
+  findManualRepair: (world, hit) =>
+    findNodeByName(world, hit)?.systemDisk === 'blank' ? 'diskReplaced' : undefined,
 };
 
 /**
@@ -36,6 +47,8 @@ const systemDiskFault: FaultSpec = {
 const webHangFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'balancing',
+  isTargetReady: isTargetRunning,
   inject(tx, hit) {
     const { id, name } = assertDefined(findNodeByName(tx.world, hit));
     tx.patch('node', id, { webHung: true });

@@ -23,7 +23,6 @@ import { createDesignSession } from '../../../src/app/sandbox/designs/design-lev
 import {
   type ActiveFault,
   findManualRepair,
-  isAwaitingWindows,
   listActiveFaults,
 } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
@@ -126,7 +125,7 @@ describe.each(designIds)('faults in the %s design', (id) => {
       repairAll(session);
       for (const fault of listActiveFaults(worldOf(session))) {
         // The panel tells the user to reinstall Windows, so that must clear the fault.
-        expect(isAwaitingWindows(worldOf(session), fault), name).toBe(true);
+        expect(findManualRepair(worldOf(session), fault), name).toBe('diskReplaced');
         const node = fault.target.kind === 'node' ? fault.target.node : '';
         wait(session, 600);
         expect(session.submit({ type: 'reinstallWindows', node }), name).toMatchObject({ ok: true });

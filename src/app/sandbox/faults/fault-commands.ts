@@ -1,6 +1,7 @@
-import { type Command, type FaultKind, faultSpecs, findAffectedObjectName, type Verdict } from '#domain';
+import { type Command, faultSpecs, findAffectedObjectName, type Verdict } from '#domain';
 import {
   findEvsByName,
+  findTargetDevice,
   getHostName,
   hasPower,
   hasPowerButton,
@@ -8,13 +9,10 @@ import {
   storesOf,
 } from '#domain/selectors';
 import type { Session } from '#session';
-import { type ActiveFault, findTargetDevice } from './active-faults.ts';
+import type { ActiveFault } from './active-faults.ts';
 import type { FaultOffer } from './fault-offers.ts';
 
 const accepted: Verdict = { ok: true, warnings: [] };
-
-/** The faults that leave stores dismounted, even after their cause has been removed. */
-const dismountingFaults: readonly FaultKind[] = ['logMissing', 'dataDriveFull', 'storeLeftDismounted'];
 
 /** Submits commands until one is rejected. A rejected command is not logged, so Undo never offers it. */
 function submitAll(session: Session, commands: readonly Command[]): Verdict {
@@ -38,7 +36,7 @@ export function injectFaults(session: Session, offer: FaultOffer): Verdict {
 export function repairFault(session: Session, { id, fault, target }: ActiveFault): Verdict {
   const heal: readonly Command[] =
     faultSpecs[fault].heal === undefined ? [] : [{ type: 'healFault', fault, target }];
-  if (target.kind === 'evs' && dismountingFaults.includes(fault)) {
+  if (target.kind === 'evs' && faultSpecs[fault].leavesStoresDismounted) {
     const verdict = submitAll(session, heal);
     return verdict.ok ? mountStores(session, target.evs) : verdict;
   }

@@ -1,8 +1,8 @@
 import type { Selection } from '#cluster-view';
 import {
-  type FaultKind,
   type FaultOnTarget,
   type FaultTarget,
+  faultKinds,
   faultSpecs,
   findAffectedObjectName,
   listInjectableFaults,
@@ -12,13 +12,9 @@ import {
 import {
   findComputerByDevice,
   findDiskResource,
-  findNodeByName,
-  isRunningAsClusterMember,
-  isWindowsRunning,
   listClusterNodes,
   listGroupResources,
   quorumResource,
-  resourceState,
   rows,
 } from '#domain/selectors';
 import { isFaultPresent } from './active-faults.ts';
@@ -26,22 +22,11 @@ import { isFaultPresent } from './active-faults.ts';
 /** One choice in the fault panel. A partition of all networks consists of one fault per network. */
 export type FaultOffer = readonly [FaultOnTarget, ...FaultOnTarget[]];
 
-/** Faults that have an effect only while Windows is running. */
-const windowsFaults: readonly FaultKind[] = ['hang', 'webHang'];
-/** Faults that have an effect only while the Cluster service is running. */
-const clusterServiceFaults: readonly FaultKind[] = ['serviceCrash', 'serviceHang', 'monitorCrash'];
-/** Faults that have an effect only on a resource that is online. */
-const processFaults: readonly FaultKind[] = ['sick', 'crash', 'hangs'];
-
-/** Faults that affect only the quorum disk or Exchange, and therefore only cluster nodes. */
-const clusterNodeFaults: readonly FaultKind[] = ['filterDriver', 'offloading'];
-/** Faults on the whole environment that are also offered on the NLB cluster. */
-const nlbFaults: readonly FaultKind[] = ['multicastArp', 'switchFlooding', 'newOwaName'];
-
 /** Lists the faults that can be injected on the selection. Null selects the cluster and its environment. */
 export function listFaultOffers(world: World, selection: Selection | null): readonly FaultOffer[] {
   const isRelated = createTargetFilter(world, selection);
-  const faults = listAllFaults(world);
+  // A full partition combines the cuts of all networks, whatever is selected.
+  const faults = listAllFaults(world, (one) => isRelated(one) || one.fault === 'cut');
   const single = faults
     .filter((one) => isRelated(one) && canTakeEffect(world, one))
     .flatMap((one) => expandVariants(world, one))
@@ -54,10 +39,10 @@ export function listFaultOffers(world: World, selection: Selection | null): read
  * Extends the instructor's list with the remaining targets that the engine supports: computers outside the
  * cluster, the failure of a whole server, and power loss on other devices.
  */
-function listAllFaults(world: World): readonly FaultOnTarget[] {
+function listAllFaults(world: World, isWanted: (one: FaultOnTarget) => boolean): readonly FaultOnTarget[] {
   const members = listClusterNodes(world);
-  const computerFaults = (Object.keys(faultSpecs) as FaultKind[]).filter(
-    (fault) => faultSpecs[fault].targets === 'computers' && !clusterNodeFaults.includes(fault),
+  const computerFaults = faultKinds.filter(
+    (fault) => faultSpecs[fault].targets === 'computers' && !faultSpecs[fault].isForMembersOnly,
   );
   const standalone = rows(world, 'node').filter((node) => members.length > 0 && !members.includes(node));
   const onStandalone = standalone.flatMap(({ name }) =>
@@ -69,7 +54,7 @@ function listAllFaults(world: World): readonly FaultOnTarget[] {
       target: { kind: 'device', device: name },
     }),
   );
-  const all = [...listInjectableFaults(world), ...onStandalone, ...onDevices];
+  const all = [...listInjectableFaults(world, isWanted), ...onStandalone, ...onDevices];
   const isOnPort = ({ target }: FaultOnTarget) => Number(target.kind === 'port');
   return all.toSorted((a, b) => isOnPort(a) - isOnPort(b));
 }
@@ -77,15 +62,8 @@ function listAllFaults(world: World): readonly FaultOnTarget[] {
 function canTakeEffect(world: World, { fault, target }: FaultOnTarget): boolean {
   const hit = findAffectedObjectName(world, fault, target);
   if (hit === null || isFaultPresent(world, fault, hit)) return false;
-  if (faultSpecs[fault].appliesTo?.(world, hit) === false) return false;
-  const node = findNodeByName(world, hit);
-  if (node !== undefined && clusterServiceFaults.includes(fault))
-    return isRunningAsClusterMember(world, node.id);
-  if (node !== undefined && windowsFaults.includes(fault)) return isWindowsRunning(world, node.id);
-  if (!processFaults.includes(fault)) return true;
-  return rows(world, 'resource').some(
-    ({ id, name }) => name === hit && resourceState(world, id) === 'Online',
-  );
+  const { appliesTo, isTargetReady } = faultSpecs[fault];
+  return appliesTo?.(world, hit) !== false && isTargetReady?.(world, hit) !== false;
 }
 
 /** Returns a test for whether a fault affects the selected object or one of its parts. */
@@ -94,8 +72,7 @@ function createTargetFilter(world: World, selection: Selection | null): (one: Fa
   const keys = new Set(listRelatedTargets(world, selection).map(keyOf));
   const diskResource = findSelectedDiskResource(world, selection);
   return ({ fault, target }) => {
-    if (target.kind === 'cluster' && selection.kind === 'nlb') return nlbFaults.includes(fault);
-    if (target.kind === 'cluster') return selection.kind === 'quorum' && fault.startsWith('quorum');
+    if (target.kind === 'cluster') return faultSpecs[fault].alsoOfferedOn === selection.kind;
     const isVolumeFault = target.kind === 'resource' && faultSpecs[fault].resourceType === 'Physical Disk';
     return keys.has(keyOf(target)) || (isVolumeFault && target.resource === diskResource?.name);
   };

@@ -1,5 +1,6 @@
 import { minutes } from '#kernel';
 import type { FaultSpec } from '../../core/fault-spec.ts';
+import { clusterConsoles } from '../../core/fault-spec.ts';
 import { findResourceByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -23,6 +24,7 @@ const dnsFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'name-and-address',
   inject: (tx) => tx.setSurroundings({ dnsDown: true }),
   heal: (tx) => tx.setSurroundings({ dnsDown: false }),
   healed: (world) => !world.surroundings.dnsDown,
@@ -36,6 +38,8 @@ const passwordChangedFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'service-account',
+  consoles: ['event-viewer', 'services', 'command-prompt', 'users-and-computers'],
   inject: invalidateServicePasswords,
   heal(tx) {
     const password = findClusterServiceAccount(tx.world)?.password;
@@ -64,6 +68,8 @@ const objectDeletedFault: FaultSpec = {
   hits: ['resource'],
   targets: 'resources',
   resourceType: 'Network Name',
+  handbookPage: 'computer-objects',
+  consoles: [...clusterConsoles, 'users-and-computers'],
   appliesTo: (world, hit) => findObject(world, hit) !== undefined,
   latentFailure: 'objectDeleted',
   inject: (tx, hit) => setDeleted(tx, hit, true),
@@ -75,6 +81,8 @@ const objectDeletedFault: FaultSpec = {
 const auditRightRemovedFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'group-policy',
+  consoles: [...clusterConsoles, 'group-policy'],
   latentFailure: 'directoryAccessDenied',
   inject: (tx) => setExchangeAuditing(tx, false),
   heal: (tx) => setExchangeAuditing(tx, true),
@@ -85,6 +93,7 @@ const auditRightRemovedFault: FaultSpec = {
 const controllerRestartFault: FaultSpec = {
   hits: ['device'],
   targets: 'domainControllers',
+  handbookPage: 'directory-access',
   inject(tx, hit) {
     const controller = findControllerByName(tx.world, hit);
     if (controller !== undefined) restartController(tx, controller.device);

@@ -1,5 +1,6 @@
 import { hours, minutes } from '#kernel';
 import type { FaultSpec } from '../../core/fault-spec.ts';
+import { clusterConsoles } from '../../core/fault-spec.ts';
 import type { DnsRecord } from '../../core/network-environment.ts';
 import { findResourceByName, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -39,6 +40,9 @@ const SCAVENGING_MS = hours(14 * 24);
 /** Another account owns the name's DNS record. That is harmless until the address changes (F2-38). */
 const foreignRecordFault: FaultSpec = {
   ...onNetworkName,
+  handbookPage: 'dns-and-wins',
+  consoles: [...clusterConsoles, 'dns'],
+  repairResult: 'recordDeleted',
   ...deleteRecordUnless((world, hit) => findRecord(world, hit)?.isForeign !== true),
   latentFailure: 'dnsRecordForeign',
   inject(tx, hit) {
@@ -54,6 +58,9 @@ const foreignRecordFault: FaultSpec = {
 /** Someone points the name's DNS record to an unused address. The name corrects it when it registers (I-15). */
 const staleRecordFault: FaultSpec = {
   ...onNetworkName,
+  handbookPage: 'dns-and-wins',
+  consoles: [...clusterConsoles, 'dns'],
+  repairResult: 'recordDeleted',
   ...deleteRecordUnless((world, hit) => {
     const [resource, address = ''] = [findResourceByName(world, hit), findRecord(world, hit)?.address];
     return resource === undefined || address === '' || listNameAddresses(world, resource).includes(address);
@@ -81,6 +88,8 @@ const listOtherStaticNames = (world: World, hit: string): readonly string[] =>
 const staticWinsFault: FaultSpec = {
   ...onNetworkName,
   visitMs: minutes(10),
+  handbookPage: 'dns-and-wins',
+  consoles: [...clusterConsoles, 'dns'],
   latentFailure: 'winsConflict',
   inject(tx, hit) {
     const name = findRecord(tx.world, hit)?.name;

@@ -2,6 +2,7 @@ import { minutes } from '#kernel';
 import { listNlbHostNodes } from '../../balancing/hosts.ts';
 import { isValidMask, networkAddress, sameSubnet } from '../../core/addresses.ts';
 import type { FaultSpec } from '../../core/fault-spec.ts';
+import { clusterConsoles } from '../../core/fault-spec.ts';
 import type { FaultTarget } from '../../core/faults.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { findNetworkByName, findNodeByName, rows } from '../../core/tables.ts';
@@ -37,6 +38,8 @@ const cutFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['network'],
   targets: 'networksAndNlb',
+  handbookPage: 'regroup',
+  optionalFields: ['between'],
   targetFields: (world, target) => ({ between: listMembers(world, target).map(({ name }) => [name]) }),
   needs: ['between'],
   inject(tx, hit, target) {
@@ -60,6 +63,7 @@ const gatewayFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['network'],
   targets: 'networks',
+  handbookPage: 'networks',
   inject: (tx, hit) =>
     tx.setSurroundings({
       silentSubnets: [...tx.world.surroundings.silentSubnets, subnetOf(tx.world, hit)],
@@ -78,6 +82,9 @@ const firewallFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'node-software',
+  consoles: clusterConsoles,
+  optionalFields: ['between', 'blocks'],
   inject(tx, _hit, target) {
     const sides = toSides(tx.world, target);
     const between = sides.length > 0 ? sides : listClusterNodes(tx.world).map(({ id }) => [id]);
@@ -96,6 +103,8 @@ const listAddressResources = (world: World) =>
 const maskChangedFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'dns-and-wins',
+  consoles: [...clusterConsoles, 'network-connections'],
   inject(tx) {
     const { world } = tx;
     const network = world.entities.network[listAddressResources(world)[0]?.parameters.network ?? 'net:'];

@@ -19,6 +19,8 @@ const quorumFullFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'rescue',
+  alsoOfferedOn: 'quorum',
   inject(tx) {
     patchLog(tx, { diskFull: true });
     const owner = quorumOwner(tx.world);
@@ -38,6 +40,8 @@ function logFault(state: QuorumLog['state']): FaultSpec {
   return {
     hits: ['cluster'],
     targets: 'cluster',
+    handbookPage: 'rescue',
+    alsoOfferedOn: 'quorum',
     inject: (tx) => setLogState(tx, state),
     heal: (tx) => setLogState(tx, 'good'),
     healed: (world) => world.cluster?.quorumLog.state !== state,

@@ -6,6 +6,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isRunningAsClusterMember, resourceChartId, resourceState } from '../states.ts';
 import type { Resource, ResourceProcessFault } from '../world.ts';
+import { isTargetMember } from './service-faults.ts';
 
 /** Applies a health problem to a resource. Has no effect unless the resource is online. */
 function markUnhealthy(tx: Tx, name: string, ailment: ResourceProcessFault): void {
@@ -16,10 +17,14 @@ function markUnhealthy(tx: Tx, name: string, ailment: ResourceProcessFault): voi
 
 function healthFaultBase(
   kind: ResourceProcessFault['kind'],
-): Pick<FaultSpec, 'hits' | 'targets' | 'heal' | 'healed'> {
+): Pick<FaultSpec, 'hits' | 'targets' | 'isTargetReady' | 'heal' | 'healed'> {
   return {
     hits: ['resource'],
     targets: 'resources',
+    isTargetReady(world, hit) {
+      const resource = findResourceByName(world, hit);
+      return resource !== undefined && resourceState(world, resource.id) === 'Online';
+    },
     heal(tx, hit) {
       const resource = findResourceByName(tx.world, hit);
       if (resource?.ailment?.kind === kind) tx.patch('resource', resource.id, { ailment: null });
@@ -34,6 +39,8 @@ function healthFaultBase(
  */
 const sickFault: FaultSpec = {
   ...healthFaultBase('sick'),
+  handbookPage: 'resource-monitor',
+  optionalFields: ['seenBy'],
   inject: (tx, hit, target) =>
     markUnhealthy(tx, hit, {
       kind: 'sick',
@@ -44,12 +51,14 @@ const sickFault: FaultSpec = {
 /** The resource's process terminates (F-9, E-45). */
 const crashFault: FaultSpec = {
   ...healthFaultBase('crashed'),
+  handbookPage: 'restart',
   inject: (tx, hit) => markUnhealthy(tx, hit, { kind: 'crashed' }),
 };
 
 /** The resource's process stops responding (F-10, E-42). */
 const hangsFault: FaultSpec = {
   ...healthFaultBase('hung'),
+  handbookPage: 'evs-checks',
   inject: (tx, hit) => markUnhealthy(tx, hit, { kind: 'hung', since: tx.world.now }),
 };
 
@@ -69,6 +78,8 @@ function sharedResources(world: World, node: string): readonly Resource[] {
 const monitorCrashFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'resource-monitor',
+  isTargetReady: isTargetMember,
   inject(tx, hit) {
     const node = findNodeByName(tx.world, hit);
     if (node === undefined || !isRunningAsClusterMember(tx.world, node.id)) return;
@@ -87,6 +98,7 @@ const duplicateAddressFault: FaultSpec = {
   hits: ['resource'],
   targets: 'resources',
   resourceType: 'IP Address',
+  handbookPage: 'name-and-address',
   inject: (tx, hit) =>
     tx.setSurroundings({
       foreignAddresses: [...tx.world.surroundings.foreignAddresses, addressOf(tx.world, hit)],
@@ -105,6 +117,7 @@ const duplicateNameFault: FaultSpec = {
   hits: ['resource'],
   targets: 'resources',
   resourceType: 'Network Name',
+  handbookPage: 'name-and-address',
   inject: (tx, hit) =>
     tx.setSurroundings({
       foreignNames: [...tx.world.surroundings.foreignNames, networkNameOf(tx.world, hit)],

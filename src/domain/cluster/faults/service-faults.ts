@@ -1,7 +1,12 @@
 import { chartStatePath } from '../../core/charts.ts';
 import type { FaultSpec } from '../../core/fault-spec.ts';
 import { computerTargetKinds, nodeIdFromTargetName } from '../../core/fault-spec.ts';
+import type { World } from '../../core/world.ts';
 import { isRunningAsClusterMember } from '../states.ts';
+
+/** Whether the Cluster service is running on the node that a fault targets. */
+export const isTargetMember = (world: World, hit: string): boolean =>
+  isRunningAsClusterMember(world, nodeIdFromTargetName(world, hit));
 
 /**
  * The Cluster service on a node terminates unexpectedly. The Service Control Manager restarts it after one
@@ -10,8 +15,12 @@ import { isRunningAsClusterMember } from '../states.ts';
 const serviceCrashFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'cluster-service',
+  isTargetReady: isTargetMember,
   inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'CRASH' }),
-  healed: (world, hit) => isRunningAsClusterMember(world, nodeIdFromTargetName(world, hit)),
+  healed: isTargetMember,
+  // Windows restarts the service automatically, so there is nothing to repair.
+  isPresent: () => false,
 };
 
 /**
@@ -21,6 +30,8 @@ const serviceCrashFault: FaultSpec = {
 const serviceHangFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'cluster-service',
+  isTargetReady: isTargetMember,
   inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
   heal: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'RECOVER' }),
   healed: (world, hit) => chartStatePath(world, `clussvc:${nodeIdFromTargetName(world, hit)}`) !== 'hung',

@@ -7,7 +7,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { findInformationStore } from '../exchange-resources.ts';
 import { freeSpaceAtPathMb } from '../free-space.ts';
-import { folderOfPath, storesOf } from '../stores.ts';
+import { folderOfPath, getStoreDismountReason, storesOf } from '../stores.ts';
 import { listTargetStores } from '../target-stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../world.ts';
 import { isDatabaseOpen, listMissingLogs } from './database-files.ts';
@@ -68,6 +68,8 @@ const withServer =
 const logDriveFull: FaultSpec = {
   ...onServer,
   visitMs: minutes(10),
+  handbookPage: 'log-drive',
+  scope: 'storageGroup',
   inject(tx, hit, target) {
     const evs = findEvsByName(tx.world, hit);
     if (evs === undefined) return;
@@ -95,17 +97,22 @@ const logDriveFull: FaultSpec = {
 /** A database page fails its checksum. Users hardly notice, but every full backup of the store fails (D-93). */
 const badPage: FaultSpec = {
   ...onServer,
+  handbookPage: 'database-repair',
+  scope: 'store',
   inject: injectIntoStore((tx, located) =>
     updateStore(tx, located.evs.id, located, (store) =>
       store.file === undefined ? store : { ...store, file: { ...store.file, badPage: true } },
     ),
   ),
   healed: noStore(({ store }) => store.file?.badPage === true),
+  findManualRepair: () => 'recoverDatabase',
 };
 
 /** A database becomes unusable, although its files remain (D-60). */
 const storeDamaged: FaultSpec = {
   ...onServer,
+  handbookPage: 'store-restore',
+  scope: 'store',
   inject: injectIntoStore((tx, located) => {
     const { evs } = located;
     closeDatabase(tx, evs, located, 'clean');
@@ -114,11 +121,15 @@ const storeDamaged: FaultSpec = {
     tx.emit('database.damaged', evs.id, data, 'error');
   }),
   healed: noStore(({ store }) => store.damaged === true),
+  findManualRepair: () => 'recoverDatabase',
 };
 
 /** A virus scanner quarantines the current log, which stops all stores in the group while they are dirty (K-7). */
 const logMissing: FaultSpec = {
   ...onServer,
+  handbookPage: 'database-repair',
+  scope: 'storageGroup',
+  leavesStoresDismounted: true,
   inject: injectIntoStore((tx, located) => {
     const { evs, group } = located;
     for (const store of group.stores.filter(isDatabaseOpen))
@@ -153,6 +164,9 @@ const logMissing: FaultSpec = {
 /** A mail loop writes a large amount of logs within an hour (D-7). */
 const mailLoop: FaultSpec = {
   ...onServer,
+  handbookPage: 'log-drive',
+  scope: 'storageGroup',
+  optionalFields: ['writesMb'],
   inject: injectIntoStore((tx, { evs, group }, target) => {
     const mb = (target.kind === 'evs' ? target.writesMb : undefined) ?? MAIL_LOOP_MB;
     const flood = { kbPerHour: mb * 1024, until: addDelay(tx.world.now, hours(1)), cause: tx.cause };
@@ -175,6 +189,9 @@ const FILLER_NAME = 'Backup.bkf';
  */
 const dataDriveFull: FaultSpec = {
   ...onServer,
+  handbookPage: 'log-drive',
+  scope: 'store',
+  leavesStoresDismounted: true,
   inject: injectIntoStore((tx, located) => {
     const { evs, store } = located;
     const path = `${folderOfPath(store.database)}\\${FILLER_NAME}`;
@@ -202,6 +219,9 @@ const dataDriveFull: FaultSpec = {
 /** A store that few users would miss is dismounted, so backups no longer delete any logs (D-18, F2-2). */
 const storeLeftDismounted: FaultSpec = {
   ...onServer,
+  handbookPage: 'store-backup',
+  scope: 'store',
+  leavesStoresDismounted: true,
   inject: injectIntoStore(
     (tx, located) => {
       const { evs, group, store } = located;
@@ -211,12 +231,23 @@ const storeLeftDismounted: FaultSpec = {
     ({ mailboxes }) => mailboxes === 0,
   ),
   healed: noStore(({ store }) => store.dismounted === true),
+  isPresent(world, hit) {
+    const evs = findEvsByName(world, hit);
+    if (evs === undefined) return false;
+    return storesOf(evs).some(
+      (placed) =>
+        getStoreDismountReason(world, evs, placed) === 'dismounted' &&
+        placed.store.filesMissing !== true &&
+        findFileProblem(world, evs, placed) === null,
+    );
+  },
 };
 
 /** The tape drive fails, so backups to tape fail and the logs accumulate (F2-1). */
 const tapeDrive: FaultSpec = {
   ...onServer,
   visitMs: minutes(30),
+  handbookPage: 'store-backup',
   inject: withServer((tx, { id }) => tx.patch('evs', id, { tapeFailed: true })),
   heal: withServer((tx, { tapeFailed: _failed, ...evs }) => tx.put('evs', evs.id, evs)),
   healed: (world, hit) => findEvsByName(world, hit)?.tapeFailed !== true,
@@ -225,6 +256,8 @@ const tapeDrive: FaultSpec = {
 /** The store has uncommitted transaction logs, which it must replay the next time it starts (E-49). */
 const replay: FaultSpec = {
   ...onServer,
+  handbookPage: 'transaction-logs',
+  optionalFields: ['takes'],
   targetFields: () => ({ takesMs: 60_000 }),
   inject(tx, hit, target) {
     const evs = findEvsByName(tx.world, hit);

@@ -1,6 +1,7 @@
 import { minutes } from '#kernel';
 import { findNameResource, listNameAddresses } from '../../cluster/resources/name-registration.ts';
 import type { FaultSpec } from '../../core/fault-spec.ts';
+import { clusterConsoles } from '../../core/fault-spec.ts';
 import { findResourceByName, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 
@@ -9,6 +10,8 @@ const dnsServerFault: FaultSpec = {
   visitMs: minutes(10),
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'dns-and-wins',
+  consoles: [...clusterConsoles, 'dns'],
   latentFailure: 'directoryUnreachable',
   inject: (tx) => tx.setSurroundings({ dnsServerDown: true }),
   heal: (tx) => tx.setSurroundings({ dnsServerDown: false }),
@@ -23,6 +26,8 @@ const oldServerFault: FaultSpec = {
   visitMs: minutes(20),
   hits: ['evs'],
   targets: 'virtualServers',
+  handbookPage: 'dns-and-wins',
+  consoles: clusterConsoles,
   latentFailure: 'duplicateAddress',
   findByReport(world, reported, hit) {
     const parameters = findResourceByName(world, hit)?.parameters;

@@ -1,6 +1,6 @@
 import { listClusterNodes } from '../../cluster/members.ts';
 import type { FaultSpec } from '../../core/fault-spec.ts';
-import { computerTargetKinds, nodeIdFromTargetName } from '../../core/fault-spec.ts';
+import { clusterConsoles, computerTargetKinds, nodeIdFromTargetName } from '../../core/fault-spec.ts';
 import { findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
@@ -21,6 +21,8 @@ const canStartSetup = (world: World, node: string): boolean =>
 const partialUpdateFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'service-packs',
+  consoles: ['exchange-service-pack'],
   appliesTo: canStartSetup,
   inject(tx, node) {
     if (canStartSetup(tx.world, node)) installExchangeServicePack.execute(tx, setupCommand(node));
@@ -30,12 +32,17 @@ const partialUpdateFault: FaultSpec = {
       (node) =>
         node.exchange === null || listNonOrphanedEvss(world).every((evs) => canRunExchangeVersion(node, evs)),
     ),
+  findManualRepair: () => 'finishUpdate',
 };
 
 /** A virus scanner that is not cluster-aware is installed. The quorum disk can no longer leave the node (F2-25). */
 const filterDriverFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'node-software',
+  consoles: [...clusterConsoles, 'services', 'add-remove-programs'],
+  isForMembersOnly: true,
+  repairResult: 'restartNode',
   inject(tx, hit) {
     const id = nodeIdFromTargetName(tx.world, hit);
     tx.patch('node', id, { virusScanner: 'running' });
@@ -46,12 +53,18 @@ const filterDriverFault: FaultSpec = {
     if (node?.virusScanner !== undefined) tx.patch('node', node.id, { virusScanner: 'uninstalled' });
   },
   healed: (world, hit) => findNodeByName(world, hit)?.virusScanner === undefined,
+  findManualRepair: (world, hit) =>
+    findNodeByName(world, hit)?.virusScanner === 'uninstalled' ? 'restartNode' : undefined,
 };
 
 /** A node has received Windows SP2, whose offloading the network driver of these servers mishandles (F2-26). */
 const offloadingFault: FaultSpec = {
   hits: computerTargetKinds,
   targets: 'computers',
+  handbookPage: 'node-software',
+  consoles: [...clusterConsoles, 'network-connections', 'add-remove-programs'],
+  isForMembersOnly: true,
+  repairResult: 'restartNode',
   inject(tx, hit) {
     const {
       offloading: _off,
@@ -68,6 +81,8 @@ const offloadingFault: FaultSpec = {
     if (node !== undefined) tx.patch('node', node.id, { offloading: node.offloading ?? 'offAfterRestart' });
   },
   healed: (world, hit) => !hasOffloadingProblem(world, nodeIdFromTargetName(world, hit)),
+  findManualRepair: (world, hit) =>
+    findNodeByName(world, hit)?.offloading === 'offAfterRestart' ? 'restartNode' : undefined,
 };
 
 const listExchangeNodes = (world: World) =>
@@ -77,6 +92,8 @@ const listExchangeNodes = (world: World) =>
 const memoryFragmentedFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'node-software',
+  consoles: [...clusterConsoles, 'task-manager'],
   appliesTo: (world) => listNonOrphanedEvss(world).length > 0,
   latentFailure: 'store.outOfMemory',
   inject(tx) {
@@ -88,6 +105,7 @@ const memoryFragmentedFault: FaultSpec = {
     }
   },
   healed: (world) => listClusterNodes(world).every(({ memoryFragmented }) => memoryFragmented !== true),
+  findManualRepair: () => 'restartNodes',
 };
 
 function listNodesWithoutMta(world: World) {
@@ -103,6 +121,8 @@ function listNodesWithoutMta(world: World) {
 const mtaAlertFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'node-software',
+  consoles: ['cluster-administrator', 'services'],
   appliesTo: (world) => listNodesWithoutMta(world).length > 0,
   inject(tx) {
     const [node] = listNodesWithoutMta(tx.world);

@@ -18,6 +18,10 @@ function hasLastingHostHeader(world: World, evs: ExchangeVirtualServer): boolean
 const newOwaNameFault: FaultSpec = {
   hits: ['cluster'],
   targets: 'cluster',
+  handbookPage: 'host-headers',
+  consoles: ['exchange-system-manager', 'iis-manager'],
+  alsoOfferedOn: 'nlb',
+  survivesFailover: true,
   appliesTo: hasBrowsers,
   latentFailure: 'protocol.metabaseOverwritten',
   inject(tx) {
@@ -48,6 +52,9 @@ function setSslRequired(tx: Tx, name: string, isRequired: boolean): void {
 const backEndSslFault: FaultSpec = {
   hits: ['evs'],
   targets: 'virtualServers',
+  handbookPage: 'host-headers',
+  consoles: ['exchange-system-manager', 'iis-manager', 'event-viewer'],
+  survivesFailover: true,
   appliesTo: hasBrowsers,
   inject: (tx, hit) => setSslRequired(tx, hit, true),
   heal: (tx, hit) => setSslRequired(tx, hit, false),

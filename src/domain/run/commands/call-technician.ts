@@ -4,7 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
+import { faultKinds, faultSpecs, findAffectedObjectName } from '../faults/fault-specs.ts';
 import { faultTargetNeedsRepair, repairFault } from '../faults/flapping.ts';
 import { faultOnTargetSchema } from './inject-fault.ts';
 
@@ -55,7 +55,7 @@ export const callTechnician: CommandSpec<CallTechnician> = {
 /** Ends a technician's visit and repairs the reported fault, and any fault with the same symptom. */
 export function finishTechnicianVisit(tx: Tx, event: QueuedEvent): void {
   const { faultKind, hit } = event as VisitEvent;
-  const found = (Object.keys(faultSpecs) as FaultKind[]).flatMap((kind) => {
+  const found = faultKinds.flatMap((kind) => {
     const target = kind === faultKind ? hit : faultSpecs[kind].findByReport?.(tx.world, faultKind, hit);
     return target !== undefined && faultTargetNeedsRepair(tx.world, kind, target) ? [{ kind, target }] : [];
   });

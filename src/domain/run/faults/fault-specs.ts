@@ -28,6 +28,14 @@ declare module '../../core/faults.ts' {
 /** The specs of all faults, keyed by kind. */
 export const faultSpecs: Readonly<Record<FaultKind, FaultSpec>> = allFaults;
 
+const specsByName = new Map(Object.entries(faultSpecs));
+
+/** All fault kinds, in the order of their specs. */
+export const faultKinds = Object.keys(faultSpecs) as readonly FaultKind[];
+
+/** Returns the spec for the fault kind that an event names. */
+export const findFaultSpec = (kind: string): FaultSpec | undefined => specsByName.get(kind);
+
 /**
  * Returns the name of the object that the fault would affect now, or null if the target is unsupported or
  * does not exist.

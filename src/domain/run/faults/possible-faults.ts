@@ -1,7 +1,7 @@
 import type { FaultKind, FaultTarget } from '../../core/faults.ts';
 import { findResourceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { faultSpecs, findAffectedObjectName } from './fault-specs.ts';
+import { faultKinds, faultSpecs, findAffectedObjectName } from './fault-specs.ts';
 import { faultTargetSets } from './target-sets.ts';
 
 /** A fault kind paired with a target. */
@@ -10,16 +10,21 @@ export interface FaultOnTarget {
   readonly target: FaultTarget;
 }
 
-/** Lists the faults that can be injected now, each with its target. */
-export function listInjectableFaults(world: World): readonly FaultOnTarget[] {
-  return listAllFaultTargetPairs(world).filter(({ fault, target }) => {
-    const hit = findAffectedObjectName(world, fault, target);
-    return (
-      hit !== null &&
-      suitsResourceType(world, fault, target) &&
-      faultSpecs[fault].appliesTo?.(world, hit) !== false
-    );
-  });
+/** Lists the faults that can be injected now, each with its target. Validation is costly, so `isWanted` runs first. */
+export function listInjectableFaults(
+  world: World,
+  isWanted: (one: FaultOnTarget) => boolean = () => true,
+): readonly FaultOnTarget[] {
+  return listAllFaultTargetPairs(world)
+    .filter(isWanted)
+    .filter(({ fault, target }) => {
+      const hit = findAffectedObjectName(world, fault, target);
+      return (
+        hit !== null &&
+        suitsResourceType(world, fault, target) &&
+        faultSpecs[fault].appliesTo?.(world, hit) !== false
+      );
+    });
 }
 
 function suitsResourceType(world: World, fault: FaultKind, target: FaultTarget): boolean {
@@ -30,9 +35,8 @@ function suitsResourceType(world: World, fault: FaultKind, target: FaultTarget):
 
 /** Pairs every fault kind with each target in its target set, without checking that the target resolves. */
 export function listAllFaultTargetPairs(world: World): readonly FaultOnTarget[] {
-  const kinds = Object.keys(faultSpecs) as FaultKind[];
   return Object.entries(faultTargetSets).flatMap(([set, listTargets]) => {
-    const faults = kinds.filter((kind) => faultSpecs[kind].targets === set);
+    const faults = faultKinds.filter((kind) => faultSpecs[kind].targets === set);
     return listTargets(world).flatMap((target) =>
       faults.map((fault) => ({
         fault,
