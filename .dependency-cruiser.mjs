@@ -116,6 +116,7 @@ export const FOLDERS = {
   cli: {
     imports: [
       'courseware',
+      'courseware/errors',
       'server',
       'server/verifier',
       'exam',
@@ -140,11 +141,13 @@ export const FOLDERS = {
 };
 
 /**
- * Entry points other than `index.ts`: engine selectors for views, English text for programs that run without
+ * Entry points other than `index.ts`: engine selectors for views, error formatting without the engine,
+ * English text for programs that run without
  * a bundler, message types for the prompt, and the verifier process.
  */
 const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',
+  'courseware/errors': 'src/courseware/errors.ts',
   'i18n/english': 'src/i18n/english.ts',
   'i18n/resources': 'src/i18n/resources.ts',
   'server/verifier': 'src/server/verifier/verifier-worker.ts',

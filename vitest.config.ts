@@ -1,15 +1,13 @@
 import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { fastExportsPlugin } from './scripts/vite/fast-exports-plugin.ts';
-import { levelFilesPlugin } from './scripts/vite/level-files-plugin.ts';
-import { levelsPlugin } from './scripts/vite/levels-plugin.ts';
-import { performanceTasksPlugin } from './scripts/vite/performance-tasks-plugin.ts';
 import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 import { ClosingLineReporter } from './test/support/closing-line-reporter.ts';
 import { LongestFirstSequencer } from './test/support/longest-first.ts';
 import { SummaryReporter } from './test/support/summary-reporter.ts';
 
-const root = fileURLToPath(new URL('.', import.meta.url));
+const _root = fileURLToPath(new URL('.', import.meta.url));
 const exclude = [...configDefaults.exclude, 'test/arch/planted/**'];
 const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
 const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
@@ -112,14 +110,7 @@ const SOAK = [nodeProject('soak', SOAK_TESTS), browserProject('soak-browser', SO
 );
 
 export default defineConfig(({ mode }) => ({
-  plugins: [
-    fastExportsPlugin(),
-    levelsPlugin({ root }),
-    levelFilesPlugin({ root }),
-    performanceTasksPlugin({ root }),
-    translationsPlugin(),
-  ],
-  resolve: { alias: { 'virtual:items': `${root}test/support/virtual-items.ts` } },
+  plugins: [fastExportsPlugin(), contentPlugin(), translationsPlugin()],
   test: {
     reporters: ['default', new SummaryReporter(), new ClosingLineReporter()],
     sequence: { sequencer: LongestFirstSequencer },

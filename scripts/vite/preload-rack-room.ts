@@ -134,7 +134,7 @@ function preloadRackRoom(
   Promise.all([run(files.drawings), run(level)]).then(
     // Skip devices with slots: their images depend on the installed cards, which are not known until the
     // world exists.
-    ([{ prepareDrawings }, { level: built }]) =>
+    ([{ prepareDrawings }, { value: built }]) =>
       prepareDrawings(built.setup.devices.filter((device: { slots?: number }) => device.slots === undefined)),
     ignoreError,
   );

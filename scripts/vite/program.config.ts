@@ -1,6 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { defineConfig } from 'vite';
-import { prebuiltBankPlugin } from './questions-plugin.ts';
+import { codeHash } from '../../src/courseware/cache/code-hash.ts';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -9,7 +9,8 @@ const root = fileURLToPath(new URL('../..', import.meta.url));
  */
 export default defineConfig({
   root,
-  plugins: [prebuiltBankPlugin({ root })],
+  // The package includes the content cache, whose keys contain this hash.
+  define: { BUNDLED_CODE_HASH: JSON.stringify(codeHash) },
   publicDir: false,
   // Native modules cannot be bundled.
   ssr: { noExternal: true, external: ['libsql'] },

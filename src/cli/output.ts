@@ -1,4 +1,4 @@
-import { formatLevelError, type UsageError } from '#courseware';
+import { formatLevelError, type UsageError } from '#courseware/errors';
 import type { LevelError } from '#levels';
 
 /**

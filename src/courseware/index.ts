@@ -1,5 +1,5 @@
 export { customLevelFoldersByName } from './custom-levels.ts';
-export { formatLevelError, type UsageError } from './errors.ts';
+export type { UsageError } from './errors.ts';
 export {
   allFacts,
   CONFIDENCE_LABELS,
@@ -24,6 +24,7 @@ export {
   readCustomExamContent,
   readCustomObjectives,
   readCustomQuestionBank,
+  rereadOnContentChange,
   selectBankForExam,
 } from './questions/custom-content.ts';
 export { renderBankExhibits } from './questions/deliver-exhibits.ts';

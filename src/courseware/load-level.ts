@@ -9,10 +9,11 @@ import {
   type LevelWithFaultyRuns,
   type SourceLocator,
 } from '#levels';
+import { compileOnce } from './cache/content-cache.ts';
 import type { UsageError } from './errors.ts';
 import { joinIgnoringCase } from './folders.ts';
-import { levelsRoot } from './levels-root.ts';
 import { listTaskIds, loadTask } from './load-task.ts';
+import { levelsRoot } from './product-root.ts';
 import { readLevelFolder } from './yaml-source.ts';
 
 /** A failure to load a level, caused by either an invalid argument or invalid level files. */
@@ -41,19 +42,27 @@ export function resolveLevelFolder(idOrFolder: string): Result<string, UsageErro
   });
 }
 
-/** Loads, checks and compiles a level. */
+/** Loads, checks and compiles a level. Built-in levels come from the cache while their files are unchanged. */
 export function loadLevel(idOrFolder: string): Result<LevelWithFaultyRuns, LoadError> {
   const folder = resolveLevelFolder(idOrFolder);
   if (!folder.ok) return err({ kind: 'usage', error: folder.error });
-  const parsed = readLevelFolder(folder.value, [
-    joinIgnoringCase(dirname(folder.value), 'presets'),
+  const id = basename(folder.value);
+  const level =
+    dirname(folder.value) === levelsRoot
+      ? compileOnce(`levels/${id}`, [`levels/${id}`, 'levels/presets'], () => compileFolder(folder.value))
+      : compileFolder(folder.value);
+  return level.ok ? level : err({ kind: 'level', errors: level.error });
+}
+
+function compileFolder(folder: string): Result<LevelWithFaultyRuns, readonly LevelError[]> {
+  const parsed = readLevelFolder(folder, [
+    joinIgnoringCase(dirname(folder), 'presets'),
     join(levelsRoot, 'presets'),
   ]);
   const compiled = compileParsedLevel(parsed);
-  if (!compiled.ok) return err({ kind: 'level', errors: compiled.error });
-  if (dirname(folder.value) !== levelsRoot) return compiled;
-  const errors = findBuiltInLevelErrors(compiled.value, basename(folder.value), parsed.locate);
-  return errors.length === 0 ? compiled : err({ kind: 'level', errors });
+  if (!compiled.ok || dirname(folder) !== levelsRoot) return compiled;
+  const errors = findBuiltInLevelErrors(compiled.value, basename(folder), parsed.locate);
+  return errors.length === 0 ? compiled : err(errors);
 }
 
 /** Loads a built-in level or performance task. Returns null if it does not exist or is invalid. */

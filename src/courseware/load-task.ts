@@ -4,8 +4,9 @@ import type { YamlFile } from '#authoring';
 import { type ExamLab, PERFORMANCE_TASK_PREFIX } from '#exam';
 import { err, type Result } from '#kernel';
 import { type CompiledTask, compileTask, type LevelError, type TaskFile } from '#levels';
+import { compileOnce } from './cache/content-cache.ts';
 import { listYamlFiles } from './folders.ts';
-import { levelsRoot } from './levels-root.ts';
+import { levelsRoot } from './product-root.ts';
 import { readYamlFile } from './yaml-source.ts';
 
 const tasksRoot = join(levelsRoot, 'tasks');
@@ -26,7 +27,10 @@ export const listExamPerformanceTasks = (): readonly ExamLab[] =>
   });
 
 /** Loads, checks and compiles a performance task. */
-export function loadTask(id: string): Result<CompiledTask, readonly LevelError[]> {
+export const loadTask = (id: string): Result<CompiledTask, readonly LevelError[]> =>
+  compileOnce(`tasks/${id}`, ['levels/tasks', 'levels/presets'], () => compileTaskFile(id));
+
+function compileTaskFile(id: string): Result<CompiledTask, readonly LevelError[]> {
   const task = readYamlFile(pathOf(id));
   if (task.problems.length > 0) return err(task.problems);
   const files = new Map<string, YamlFile>();

@@ -2,7 +2,7 @@ import { fileURLToPath } from 'node:url';
 import type { Browser, Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { levelsPlugin } from '../../scripts/vite/levels-plugin.ts';
+import { contentPlugin } from '../../scripts/vite/content-plugin.ts';
 import { getFirstLevel } from '../levels/support.ts';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { recordSolution } from '../support/determinism/record.ts';
@@ -17,7 +17,7 @@ async function bundleForBrowser(): Promise<string> {
     configFile: false,
     publicDir: false,
     logLevel: 'warn',
-    plugins: [levelsPlugin({ root: fileURLToPath(new URL('../..', import.meta.url)) })],
+    plugins: [contentPlugin()],
     build: {
       write: false,
       lib: {

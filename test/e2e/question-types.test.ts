@@ -1,8 +1,10 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import type { ExamQuestion } from '#exam';
-import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
-import { readQuestionSimulations } from '../../src/courseware/questions/read-question-simulations.ts';
+import {
+  readCompiledQuestions,
+  readQuestionBank,
+} from '../../src/courseware/questions/read-question-bank.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
 import { enterCorrectAnswer } from '../support/question-page.ts';
@@ -53,7 +55,7 @@ it('a case study stays in view next to the answer options', async () => {
 
 it('the correct option of a hot area question can be tried in the simulator', async () => {
   // Undo shows that the action survived the reload, so the action must be a property change.
-  const simulations = readQuestionSimulations();
+  const simulations = readCompiledQuestions().simulations;
   const setsProperties = (id: string) =>
     simulations[id]?.options.some(
       ({ right, do: steps }) => right && steps?.every((step) => 'set' in step),

@@ -13,7 +13,8 @@ import {
 import { findArchivedQuestionBank } from '#released';
 import { readCustomExamContent, selectBankForExam } from '../../src/courseware/questions/custom-content.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
-import { findSuccessors, readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
+import { readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
+import { findSuccessors } from '../../src/courseware/questions/successors.ts';
 import { createDataFolder, runSim } from '../support/questions.ts';
 
 const released = (await findArchivedQuestionBank(() => true)) ?? expect.fail();

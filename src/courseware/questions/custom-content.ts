@@ -4,6 +4,7 @@ import type { QuestionBank } from '#exam';
 import { isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, SourceLocation } from '#levels';
+import { rereadOnChange } from '../cache/hash-files.ts';
 import { customLevelFoldersByName } from '../custom-levels.ts';
 import { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries, listYamlFiles } from '../folders.ts';
 import { listBuiltInLevelIds } from '../load-level.ts';
@@ -18,6 +19,14 @@ type ReadResult<T> = Result<T, readonly LevelError[]>;
 /** Lists the custom question files in a class server's data folder. */
 export const listCustomQuestionFiles = (folder: string): readonly string[] =>
   listYamlFiles(joinIgnoringCase(folder, 'items'));
+
+/** Returns a function that calls `read` again only if a data folder's levels, questions or exams have changed. */
+export const rereadOnContentChange = <T>(folder: string, read: () => T): (() => T) =>
+  rereadOnChange(
+    folder,
+    () => listFolderEntries(folder).filter((name) => /^(?:levels|items|exams)$/i.test(name)),
+    read,
+  );
 
 /** Reads the custom exam objectives in a data folder. */
 export function readCustomObjectives(folder: string): ReturnType<typeof readExamObjectives> {
@@ -49,11 +58,8 @@ export function readCustomExamContent(builtIn: QuestionBank, folder: string): Cu
   const errors = files.flatMap((file) => (file.ok ? [] : file.error));
   if (errors.length > 0) return { stock: null, errors, skipped };
   const examFiles = listExamFiles(joinIgnoringCase(folder, 'exams'));
-  // Most data folders have no custom content, and reading the retired questions takes about a second. They
-  // are still active in the bank of an earlier release.
-  const retired = (files.length + examFiles.length === 0 ? [] : readRetiredQuestions()).filter(
-    ({ id }) => !builtIn.items.some((item) => item.id === id),
-  );
+  // The retired questions are still active in the bank of an earlier release.
+  const retired = readRetiredQuestions().filter(({ id }) => !builtIn.items.some((item) => item.id === id));
   const claimItemId = idRegistry([...builtIn.items, ...retired], skipped);
   const items = files
     .flatMap((file) => (file.ok ? file.value : []))

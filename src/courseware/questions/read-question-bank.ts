@@ -1,15 +1,18 @@
-import type { ExamQuestion, QuestionBank, QuestionDefinition } from '#exam';
+import type { ExamQuestion, QuestionBank, QuestionDefinition, QuestionSimulation } from '#exam';
 import type { Result } from '#kernel';
 import type { LevelError } from '#levels';
+import { openCacheEntry } from '../cache/content-cache.ts';
 import { formatLevelError } from '../errors.ts';
-import { toQuestionExhibit } from './deliver-exhibits.ts';
+import { renderBankExhibits, toQuestionExhibit } from './deliver-exhibits.ts';
 import { listBuiltInLabs, readBuiltInExams } from './read-exams.ts';
 import {
   type LocatedQuestion,
   listBuiltInQuestionFiles,
+  listRetiredQuestionFiles,
   readObjectivesAndExclusions,
   readQuestionFile,
 } from './read-questions.ts';
+import { findSuccessors } from './successors.ts';
 
 /** Converts a question to the form that the browser uses, without the steps that validate its answer key. */
 export function toExamQuestion({ item }: LocatedQuestion): ExamQuestion {
@@ -58,13 +61,53 @@ const withCaseStudy = (
   );
 
 /**
- * Reads the built-in questions, labs and exams in the form that the browser uses. Throws if any are invalid.
+ * Reads the built-in questions, labs and exams exactly as the browser receives them. A release archives the same
+ * data, because an exam in progress finds its bank by hash. Throws if any are invalid.
  */
 export function readQuestionBank(): QuestionBank {
+  return readCompiledQuestions().bank;
+}
+
+interface CompiledQuestions {
+  readonly bank: QuestionBank;
+  readonly retired: readonly ExamQuestion[];
+  /** The simulation of each active or retired question, by question ID. */
+  readonly simulations: Readonly<Record<string, QuestionSimulation>>;
+}
+
+let compiled: CompiledQuestions | undefined;
+
+/** Reads the built-in questions once per process, from the cache if their files are unchanged. */
+export function readCompiledQuestions(): CompiledQuestions {
+  if (compiled === undefined) {
+    const entry = openCacheEntry<CompiledQuestions>('questions', ['items', 'exams', 'levels']);
+    compiled = entry.read() ?? entry.write(compileQuestions());
+  }
+  return compiled;
+}
+
+function compileQuestions(): CompiledQuestions {
   const { objectives, outside } = unwrapOrThrow(readObjectivesAndExclusions());
-  const items = readBuiltInQuestions(listBuiltInQuestionFiles()).map(toExamQuestion);
-  const questionBank = { objectives, outside, items, rooms: listBuiltInLabs() };
-  return { ...questionBank, exams: unwrapOrThrow(readBuiltInExams(questionBank)) };
+  const activeQuestions = readBuiltInQuestions(listBuiltInQuestionFiles());
+  const retiredQuestions = readBuiltInQuestions(listRetiredQuestionFiles());
+  const content = {
+    objectives,
+    outside,
+    items: activeQuestions.map(toExamQuestion),
+    rooms: listBuiltInLabs(),
+  };
+  const bank = renderBankExhibits({ ...content, exams: unwrapOrThrow(readBuiltInExams(content)) });
+  if (!bank.ok) throw new Error(bank.error.join('\n'));
+  const retired = retiredQuestions.map(toExamQuestion);
+  const simulations = [...activeQuestions, ...retiredQuestions].map(
+    ({ item: { id, kind, given, steps, goal, combined, options } }) =>
+      [id, { kind, given, steps, goal, combined, options }] as const,
+  );
+  return {
+    bank: { ...bank.value, successors: findSuccessors(retired, bank.value.items) },
+    retired,
+    simulations: Object.fromEntries(simulations),
+  };
 }
 
 /** Reads built-in question files. Throws if any are invalid. */

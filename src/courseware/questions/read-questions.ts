@@ -1,4 +1,4 @@
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import {
   type ExamObjective,
   type QuestionDefinition,
@@ -15,14 +15,11 @@ import {
   type SourceLocator,
 } from '#levels';
 import { joinIgnoringCase, listYamlFiles } from '../folders.ts';
-import { levelsRoot } from '../load-level.ts';
+import { productRoot } from '../product-root.ts';
 import { readYamlFile } from '../yaml-source.ts';
 
-/** The parent of the `levels`, `items` and `exams` folders, both in the repository and in the package. */
-const root = dirname(levelsRoot);
-
 /** The folder that contains the built-in exams and their objectives. */
-export const examsRoot = join(root, 'exams');
+export const examsRoot = join(productRoot, 'exams');
 
 export const OBJECTIVES_FILE = 'objectives.yaml';
 
@@ -35,10 +32,10 @@ export interface LocatedQuestion {
 type ReadResult<T> = Result<T, readonly LevelError[]>;
 
 /** Lists the files that contain the active built-in questions. */
-export const listBuiltInQuestionFiles = (): readonly string[] => listYamlFiles(join(root, 'items'));
+export const listBuiltInQuestionFiles = (): readonly string[] => listYamlFiles(join(productRoot, 'items'));
 
 export const listRetiredQuestionFiles = (): readonly string[] =>
-  listYamlFiles(join(root, 'items', 'retired'));
+  listYamlFiles(join(productRoot, 'items', 'retired'));
 
 /** Reads the exam objectives. */
 export function readExamObjectives(folder = examsRoot): ReadResult<readonly ExamObjective[]> {

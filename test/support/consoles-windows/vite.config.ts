@@ -1,7 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import react from '@vitejs/plugin-react';
 import { defineConfig } from 'vite';
-import { levelsPlugin } from '../../../scripts/vite/levels-plugin.ts';
+import { contentPlugin } from '../../../scripts/vite/content-plugin.ts';
 import { translationsPlugin } from '../../../scripts/vite/translations-plugin.ts';
 
 const here = fileURLToPath(new URL('.', import.meta.url));
@@ -13,7 +13,7 @@ const project = fileURLToPath(new URL('../../..', import.meta.url));
  */
 export default defineConfig({
   root: here,
-  plugins: [react(), levelsPlugin({ root: project }), translationsPlugin()],
+  plugins: [react(), contentPlugin(), translationsPlugin()],
   cacheDir: `${project}/node_modules/.vite-consoles-windows`,
   server: { host: '127.0.0.1', port: 5206, strictPort: true, fs: { allow: [project] } },
 });

@@ -11,12 +11,17 @@ import {
 import { sessionToScriptTarget } from '#session';
 import { recordTrial } from '../../../src/app/questions/review/record-trial.ts';
 import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
-import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
-import { readQuestionSimulations } from '../../../src/courseware/questions/read-question-simulations.ts';
+import {
+  readCompiledQuestions,
+  readQuestionBank,
+} from '../../../src/courseware/questions/read-question-bank.ts';
 
 const questions = readQuestionBank().items;
 // Serialize the data as it would be for the browser.
-const rooms = JSON.parse(JSON.stringify(readQuestionSimulations())) as Record<string, QuestionSimulation>;
+const rooms = JSON.parse(JSON.stringify(readCompiledQuestions().simulations)) as Record<
+  string,
+  QuestionSimulation
+>;
 const simulationOf = (id: string) => rooms[id] ?? expect.fail(id);
 
 function enter(id: string) {

@@ -3,7 +3,7 @@ import { type Disclosure, fullDisclosure, getLevelDisclosure, type Selection } f
 import type { World } from '#domain';
 import { isRunningAsClusterMember, rows } from '#domain/selectors';
 import { createSession, instantiateLevel, listTransitions, runScript } from '#session';
-import { readTransitions } from '../../../scripts/vite/statechart-definition.ts';
+import { readTransitions } from '../../../scripts/content/statechart-definition.ts';
 import { inspect } from '../../../src/app/inspector/inspect.ts';
 import { findDefinitions } from '../../../src/app/inspector/statechart.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';

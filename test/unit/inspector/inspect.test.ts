@@ -3,7 +3,7 @@ import { type Disclosure, fullDisclosure, getClusterSnapshot, type Selection } f
 import { type Command, chartStatePath, findNodeByName, rows, type World } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
-import { layOutStatechart } from '../../../scripts/vite/statechart-layout.ts';
+import { layOutStatechart } from '../../../scripts/content/statechart-layout.ts';
 import {
   describeLastTransition,
   describeTimers,

@@ -1,8 +1,8 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { describe, expect, it } from 'vitest';
 import { type AnyStateMachine, createMachine } from 'xstate';
-import { layOutStatechart } from '../../../scripts/vite/statechart-layout.ts';
-import { createTextLookup } from '../../../scripts/vite/statecharts-plugin.ts';
+import { layOutStatechart } from '../../../scripts/content/statechart-layout.ts';
+import { createTextLookup } from '../../../scripts/content/statechart-modules.ts';
 import { createChartLabels, estimateTextWidth } from '../../../src/app/inspector/chart-labels.ts';
 import { isWithinState, SIDEBAR_WIDTH, type StateBox } from '../../../src/app/inspector/statechart.ts';
 import { StatechartDiagram } from '../../../src/app/inspector/statechart-diagram.tsx';

@@ -1,0 +1,51 @@
+import { join, sep } from 'node:path';
+import type { Plugin } from 'vite';
+import { productRoot } from '../../src/courseware/product-root.ts';
+import { createContentCompiler } from '../content/compile-content.ts';
+import type { ContentPart } from '../content/worker.ts';
+
+/** The part of the content that provides each `virtual:` module and its submodules. */
+const PARTS: Readonly<Record<string, ContentPart>> = {
+  levels: 'levels',
+  'level-files': 'levels',
+  'performance-tasks': 'levels',
+  items: 'questions',
+  'retired-items': 'questions',
+  rooms: 'questions',
+  facts: 'questions',
+  statecharts: 'statecharts',
+};
+const MODULE_ID = new RegExp(`^\\0?virtual:(${Object.keys(PARTS).join('|')})(?:/|$)`);
+
+/** A change in one of these folders reloads the content in the development server. */
+const CONTENT_FOLDERS = ['levels', 'items', 'exams', 'src/courseware/facts'].map((path) =>
+  join(productRoot, path),
+);
+const STATECHART_LABELS = `${sep}inspector.json`;
+
+/** Provides the compiled levels, questions and statecharts. They are declared in `virtual-modules.d.ts`. */
+export function contentPlugin(compiler = createContentCompiler()): Plugin {
+  let compile = compiler;
+  return {
+    name: 'cluster-room-content',
+    // The filters prevent the bundler from calling these hooks for thousands of unrelated modules.
+    resolveId: { filter: { id: MODULE_ID }, handler: (id) => (id.startsWith('\0') ? id : `\0${id}`) },
+    load: {
+      filter: { id: MODULE_ID },
+      async handler(id) {
+        const part = PARTS[MODULE_ID.exec(id)?.[1] ?? ''];
+        return part && (await compile(part))[id.slice(1)];
+      },
+    },
+    configureServer({ watcher, moduleGraph, ws }) {
+      watcher.add(CONTENT_FOLDERS).on('all', (_event, path) => {
+        const isContent = CONTENT_FOLDERS.some((folder) => path.startsWith(folder + sep));
+        if (!isContent && !path.endsWith(STATECHART_LABELS)) return;
+        compile = createContentCompiler();
+        for (const [id, module] of moduleGraph.idToModuleMap)
+          if (MODULE_ID.test(id)) moduleGraph.invalidateModule(module);
+        ws.send({ type: 'full-reload' });
+      });
+    },
+  };
+}

@@ -1,0 +1,26 @@
+import type { ExamQuestion } from '#exam';
+
+/** Rates how well a question replaces a retired one. A shared fact outweighs all other similarities. */
+function rateSimilarity(retired: ExamQuestion, active: ExamQuestion): number {
+  const [before = [], now = []] = [retired.reference?.facts, active.reference?.facts];
+  const sharedFacts = before.filter((fact) => now.includes(fact)).length;
+  const subjectOf = (fact = '') => fact.split('-')[0];
+  return (
+    sharedFacts * 8 +
+    (retired.objective === active.objective ? 4 : 0) +
+    (subjectOf(before[0]) === subjectOf(now[0]) ? 2 : 0) +
+    (active.study === undefined ? 1 : 0)
+  );
+}
+
+/** Maps the ID of each retired question to the ID of the most similar active question. */
+export function findSuccessors(
+  retired: readonly ExamQuestion[],
+  active: readonly ExamQuestion[],
+): Readonly<Record<string, string>> {
+  const closestTo = (question: ExamQuestion) =>
+    active.reduce((best, one) =>
+      rateSimilarity(question, one) > rateSimilarity(question, best) ? one : best,
+    );
+  return Object.fromEntries(retired.map((question) => [question.id, closestTo(question).id]));
+}
