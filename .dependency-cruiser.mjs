@@ -1,5 +1,5 @@
 // The allowed dependencies between folders. The rules below are generated from this table.
-// `test/arch/boundaries.test.ts` checks that a deliberate violation of each rule is detected.
+// `test/arch/boundaries.slow.test.ts` checks that a deliberate violation of each rule is detected.
 
 /**
  * `imports`: folders whose entry points can be imported for values and types.
@@ -162,7 +162,9 @@ export const SUBJECTS = [
   'windows',
   'balancing',
   'cluster',
+  'shelf',
   'exchange',
+  'disks',
   'records',
   'goexchange',
   'run',

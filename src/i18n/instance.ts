@@ -1,8 +1,16 @@
 import i18next, { type i18n as I18n, type TFunction } from 'i18next';
 import { getLanguageById, type Language, type LanguageId } from './languages.ts';
 import { loadTranslationChunk } from './load-language.ts';
-import type { Namespace } from './resources.ts';
+import type { Namespace, Resources } from './resources.ts';
 import { requiredChunks, type TranslationChunkName } from './text-parts.ts';
+
+declare module 'i18next' {
+  interface CustomTypeOptions {
+    defaultNS: 'common';
+    resources: Resources;
+    returnNull: false;
+  }
+}
 
 /** The shared i18next instance. The app passes it to react-i18next's `setI18n` before the first render. */
 export const i18n: I18n = i18next;

@@ -107,11 +107,3 @@ export interface MessageTree {
 
 /** A language's messages by namespace. Namespaces that have not been loaded are absent. */
 export type MessageBundle = { readonly [N in Namespace]?: MessageTree };
-
-declare module 'i18next' {
-  interface CustomTypeOptions {
-    defaultNS: 'common';
-    resources: Resources;
-    returnNull: false;
-  }
-}

@@ -5,10 +5,6 @@ import { ENGINE_FOLDERS, findNondeterministicCode } from '../../scripts/checks/d
 import { findPhaserGlobal } from '../../scripts/checks/phaser-global.ts';
 import { findSizeViolations } from '../../scripts/checks/size-limits.ts';
 import { formatFinding, readSources } from '../../scripts/checks/source-files.ts';
-import sizeDebt from './size-debt.json' with { type: 'json' };
-
-/** Line limits for components that exceed the maximum function length. Do not add entries to this list. */
-const SIZE_DEBT: Readonly<Record<string, number>> = sizeDebt;
 
 const FIXTURES = 'test/arch/planted';
 const allSources = readSources('.', ['src', 'scripts', 'test'], /^test\/arch\/planted\//);
@@ -78,19 +74,11 @@ describe('the Phaser global', () => {
 });
 
 describe('size limits', () => {
-  const violations = findSizeViolations(allSources);
-
-  it('are met by all files except those in size-debt.json', () => {
-    const unknown = violations.filter(({ path, lines }) => lines > (SIZE_DEBT[path] ?? 0));
-    expect(unknown.map(formatFinding)).toEqual([]);
+  it('are met by all files', () => {
+    expect(findSizeViolations(allSources).map(formatFinding)).toEqual([]);
   });
 
-  it('have no obsolete exceptions in size-debt.json', () => {
-    const oversizedPaths = new Set(violations.map(({ path }) => path));
-    expect(Object.keys(SIZE_DEBT).filter((path) => !oversizedPaths.has(path))).toEqual([]);
-  });
-
-  it('reject a file and a function that are too long', () => {
+  it('reject a file and a function that are too long, but not a long registry or long JSX', () => {
     expect(findSizeViolations(readSources(`${FIXTURES}/size`, ['src'])).map(formatFinding)).toEqual([
       'src/long-file.ts:401: file has 401 lines; the limit is 400',
       'src/long-function.ts:1: function has 74 lines; the limit is 70',
