@@ -59,7 +59,7 @@ const group: Describe = (world, name) => {
     other !== row && other.antiAffinityClasses.some((one) => classes.includes(one));
   return {
     state: select.groupState(world, row),
-    owner: nameOf(world.entities.node, row.owner),
+    owner: select.getGroupOwnerName(world, row),
     preferredOwners,
     firstPreferredOwner: preferredOwners[0] ?? '',
     possibleOwners: namesOf(world.entities.node, select.listGroupPossibleOwners(world, row)),
