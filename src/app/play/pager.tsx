@@ -142,7 +142,7 @@ const Message = memo(function Message({ game, message, startsAtMs }: MessageProp
     <Card
       as="li"
       tone={tones[message.tone]}
-      title={message.title}
+      title={<span lang={lang}>{message.title}</span>}
       aside={formatClock(startsAtMs + message.at)}
     >
       <p>
