@@ -1,13 +1,11 @@
-import { createHash } from 'node:crypto';
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { build, type Plugin } from 'vite';
-import { removeUnusedMethods } from './remove-unused-methods.ts';
+import { readCacheFile, writeCacheFile } from '../../src/courseware/cache/cache-file.ts';
+import { hashFiles } from '../../src/courseware/cache/hash-files.ts';
+import { productRoot } from '../../src/courseware/product-root.ts';
 
-const ENTRY = fileURLToPath(new URL('./phaser-slim-entry.js', import.meta.url));
-const SCENE_FOLDER = fileURLToPath(new URL('../../src/rack/scene', import.meta.url));
+const ENTRY = 'scripts/vite/phaser-slim-entry.js';
 export const PHASER_SLIM_MODULE_ID = '\0phaser-slim';
 
 /** Phaser's build flags, which its source code tests with `typeof FLAG`. */
@@ -101,54 +99,32 @@ const PATCHES: Readonly<Record<string, readonly Patch[]>> = {
 
 /**
  * Resolves `phaser` to a bundle with only the parts that the rack room uses. The standard bundle is 357 kB
- * gzipped and cannot be tree-shaken. This one is built from `phaser/src` once per process, for both `vite`
- * and `vite build`. A build also omits the methods that neither the scene nor the `callers` folders mention.
+ * gzipped and cannot be tree-shaken. This one is built from `phaser/src` for both `vite` and
+ * `vite build`.
  */
-export function phaserSlimPlugin(callers: readonly string[] = []): Plugin {
-  let bundled: Promise<string> | null = null;
-  const code = () => {
-    bundled ??= cachedBundle();
-    return bundled;
-  };
+export function phaserSlimPlugin(): Plugin {
   return {
     name: 'phaser-slim',
     enforce: 'pre',
     config: () => ({ optimizeDeps: { exclude: ['phaser'] } }),
-    resolveId: (id) => (id === 'phaser' ? PHASER_SLIM_MODULE_ID : null),
-    async load(id) {
-      if (id !== PHASER_SLIM_MODULE_ID) return null;
-      if (this.environment.mode !== 'build') return code();
-      return removeUnusedMethods(await code(), [SCENE_FOLDER, ...callers].flatMap(readSources).join('\n'));
-    },
+    resolveId: { filter: { id: /^phaser$/ }, handler: () => PHASER_SLIM_MODULE_ID },
+    load: { filter: { id: new RegExp(`^${PHASER_SLIM_MODULE_ID}$`) }, handler: cachedBundle },
   };
-}
-
-function readSources(folder: string): readonly string[] {
-  return readdirSync(folder, { recursive: true, encoding: 'utf8' })
-    .filter((file) => file.endsWith('.ts'))
-    .map((file) => readFileSync(join(folder, file), 'utf8'));
 }
 
 /** Reuses the cached bundle if its inputs are unchanged, because bundling takes several seconds. */
 async function cachedBundle(): Promise<string> {
-  const require = createRequire(import.meta.url);
-  const packageFile = require.resolve('phaser/package.json');
-  const hash = createHash('sha256');
-  for (const file of [packageFile, ENTRY, fileURLToPath(import.meta.url)]) hash.update(readFileSync(file));
-  const folder = join(dirname(packageFile), '..', '.cache', 'cluster-room');
-  const file = join(folder, `phaser-slim-${hash.digest('hex').slice(0, 16)}.js`);
-  try {
-    return readFileSync(file, 'utf8');
-  } catch {
-    const code = await bundlePhaser();
-    mkdirSync(folder, { recursive: true });
-    writeFileSync(file, code);
-    return code;
-  }
+  const file = join(productRoot, '.cache/build/phaser');
+  const key = hashFiles(productRoot, ['package-lock.json', ENTRY, 'scripts/vite/phaser-slim.ts']);
+  const cached = readCacheFile<string>(file, key);
+  if (cached !== undefined) return cached;
+  const code = await bundlePhaser();
+  writeCacheFile(file, key, code);
+  return code;
 }
 
 /** Builds the slim bundle as a single ES module. */
-export async function bundlePhaser(): Promise<string> {
+async function bundlePhaser(): Promise<string> {
   const require = createRequire(import.meta.url);
   const source = join(dirname(require.resolve('phaser/package.json')), 'src');
   const result = await build({
@@ -160,7 +136,7 @@ export async function bundlePhaser(): Promise<string> {
       write: false,
       minify: false,
       target: 'es2023',
-      lib: { entry: ENTRY, formats: ['es'], fileName: 'phaser-slim' },
+      lib: { entry: join(productRoot, ENTRY), formats: ['es'], fileName: 'phaser-slim' },
       rolldownOptions: { external: [] },
     },
   });

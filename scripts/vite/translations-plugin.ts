@@ -1,9 +1,7 @@
-import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { Plugin } from 'vite';
 import { translatedLanguageIds } from '../../src/i18n/languages.ts';
 import { chunkByNamespace, type TranslationChunkName } from '../../src/i18n/text-parts.ts';
-import { pickMessages, roomExcerpts } from './room-excerpts.ts';
 
 const MODULE = 'virtual:texts';
 const RESOLVED = '\0';
@@ -24,21 +22,11 @@ export function translationsPlugin(): Plugin {
     load: {
       filter: { id: /^\0virtual:texts(?:\/|$)/ },
       handler(id) {
-        const place = parseTranslationModuleId(id);
-        if (place?.part === 'room')
-          for (const name of Object.keys(roomExcerpts)) this.addWatchFile(fileOf(place.language, name));
-        return place === null ? indexModule() : partModule(place.language, place.part);
+        const [, language, part] = PART_MODULE.exec(id) ?? [];
+        return language === undefined || part === undefined ? indexModule() : partModule(language, part);
       },
     },
   };
-}
-
-/** Returns the language and part of a translation module, or null for any other module. */
-export function parseTranslationModuleId(
-  moduleId: string,
-): { readonly language: string; readonly part: string } | null {
-  const [, language, part] = PART_MODULE.exec(moduleId) ?? [];
-  return language === undefined || part === undefined ? null : { language, part };
 }
 
 function indexModule(): string {
@@ -55,11 +43,7 @@ function partModule(language: string, part: string): string {
     itsPart === part ? [name] : [],
   );
   const files = names.map((name) => fileOf(language, name));
-  const excerpts = Object.entries(part === 'room' ? roomExcerpts : {}).map(([name, paths]) => {
-    const messages = pickMessages(JSON.parse(readFileSync(fileOf(language, name), 'utf8')), paths);
-    return `'${name}': ${JSON.stringify(messages)}`;
-  });
-  const fields = [...names.map((name, index) => `'${name}': texts${index}`), ...excerpts];
+  const fields = names.map((name, index) => `'${name}': texts${index}`);
   return [
     ...files.map((file, index) => `import texts${index} from ${JSON.stringify(file)};`),
     `export const texts = { ${fields.join(', ')} };`,

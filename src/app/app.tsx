@@ -26,10 +26,7 @@ const SettingsScreen = lazyView(
 const BriefingScreen = lazyWithTexts(
   async () => (await import('./briefing/briefing-screen.tsx')).BriefingScreen,
 );
-const PlayScreen = lazyView(async () => {
-  const [screen] = await Promise.all([import('./play/play-screen.tsx'), loadTranslations('room')]);
-  return screen.PlayScreen;
-});
+const PlayScreen = lazyWithTexts(async () => (await import('./play/play-screen.tsx')).PlayScreen);
 const DebriefScreen = lazyWithTexts(async () => (await import('./debrief/debrief-screen.tsx')).DebriefScreen);
 
 const PracticeScreen = lazyWithTexts(

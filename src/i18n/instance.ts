@@ -93,8 +93,6 @@ async function fetchParts(language: LanguageId): Promise<void> {
     const key = `${language}:${parts[index]}`;
     if (addedChunks.has(key)) return;
     addedChunks.add(key);
-    // Merge deeply, because the `room` chunk holds excerpts of namespaces that arrive later.
-    for (const [namespace, tree] of Object.entries(bundle))
-      i18next.addResourceBundle(tag, namespace, tree, true);
+    for (const [namespace, tree] of Object.entries(bundle)) i18next.addResourceBundle(tag, namespace, tree);
   });
 }

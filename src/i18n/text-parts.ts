@@ -1,15 +1,13 @@
 import type { Namespace } from './resources.ts';
 
 /**
- * A group of namespaces that load together: `shell` (title screen and course map), `room` (racks and top bar),
- * `panels` (side panels), `consoles` (server screens), `practice` (questions and exams), `class` (classes and
- * LMS), `editor` (level editor), `handbook`, `inspector`, `sandbox`, and `game` (everything else).
+ * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
+ * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
+ * `editor` (level editor), `handbook`, `inspector` and `sandbox`.
  */
 export type TranslationChunkName =
   | 'practice'
   | 'shell'
-  | 'room'
-  | 'panels'
   | 'game'
   | 'consoles'
   | 'class'
@@ -22,20 +20,20 @@ export const chunkByNamespace = {
   common: 'shell',
   ui: 'shell',
   app: 'shell',
-  audio: 'room',
-  'cluster-view': 'room',
-  coach: 'room',
+  audio: 'game',
+  'cluster-view': 'game',
+  coach: 'game',
   'case-coach': 'game',
-  commands: 'room',
+  commands: 'game',
   debrief: 'game',
   editor: 'editor',
   events: 'game',
-  incident: 'panels',
+  incident: 'game',
   'levels-schema': 'game',
-  rack: 'room',
+  rack: 'game',
   reasons: 'game',
-  room: 'room',
-  values: 'room',
+  room: 'game',
+  values: 'game',
   class: 'class',
   courses: 'class',
   'exam-session': 'class',
@@ -70,8 +68,6 @@ export const chunkByNamespace = {
 
 /** The chunks that load along with a chunk. */
 export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
-  panels: ['room'],
-  game: ['room', 'panels'],
-  consoles: ['room', 'panels', 'game'],
-  inspector: ['room', 'panels', 'game'],
+  consoles: ['game'],
+  inspector: ['game'],
 };

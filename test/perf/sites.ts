@@ -40,7 +40,7 @@ export async function servePages(name: 'room' | 'pages', phaser: 'slim' | 'whole
     base: './',
     publicDir: resolve('public'),
     logLevel: 'warn',
-    plugins: phaser === 'slim' ? [phaserSlimPlugin([resolve('test/perf', name)])] : [],
+    plugins: phaser === 'slim' ? [phaserSlimPlugin()] : [],
     build: {
       outDir: folder,
       emptyOutDir: true,

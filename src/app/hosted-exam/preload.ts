@@ -21,7 +21,7 @@ export async function preloadTaskModules({ sitting, items, levels }: CandidatePa
     hasClusterView && import('../questions/exhibit/cluster-exhibit.tsx'),
     hasLabs && import('../exam/exam-lab-screen.tsx'),
     hasLabs && loadSceneModule(),
-    loadTranslations('room', 'game'),
+    loadTranslations('game'),
   ]);
   const { preloadConsoles } = await loadConsoles();
   const pictured = consoleIds.filter((id) => screens.some((screen) => screen.console === id));

@@ -1,11 +1,8 @@
-import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 
 /** Loads the dialogs and the wiring list, which the room does not show until the trainee opens one. */
 async function loadDialogs() {
-  const text = loadTranslations('game');
   const { BriefingDialog, HelpDialog, PartsShelfDialog, WiringPanel } = await import('./dialogs.ts');
-  await text;
   return { BriefingDialog, HelpDialog, PartsShelfDialog, WiringPanel };
 }
 

@@ -1,5 +1,4 @@
 import { useCallback, useEffect, useState } from 'react';
-import { loadTranslations } from '#i18n';
 import { closeAndArchiveRun, findActiveSoloGame, openGame, tabHandoverCount } from '../game/active-game.ts';
 import { navigate } from '../routes/use-route.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
@@ -24,11 +23,7 @@ export function PlayScreen({ levelId, seed, realTime }: PlayScreenProps) {
   const [attempt, setAttempt] = useState(0);
   const handovers = useStore(tabHandoverCount);
   const entry = useResolvedValue(
-    async () => {
-      const result = await openGame(services, levelId, seed);
-      if (result.kind === 'saveProblem') await loadTranslations('game');
-      return result;
-    },
+    () => openGame(services, levelId, seed),
     `${levelId}?${seed ?? 'any'}#${attempt}/${handovers}`,
   );
   // Adding a generated seed to the URL triggers another load. Keep showing the active game meanwhile.

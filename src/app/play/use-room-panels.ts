@@ -1,9 +1,7 @@
-import { loadTranslations } from '#i18n';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 
 async function loadRoomPanels() {
-  const [panels] = await Promise.all([import('./room-panels.tsx'), loadTranslations('panels')]);
-  const { CurrentObjectiveBar, Dialogs, Overlays, Sidebar } = panels;
+  const { CurrentObjectiveBar, Dialogs, Overlays, Sidebar } = await import('./room-panels.tsx');
   return { CurrentObjectiveBar, Dialogs, Overlays, Sidebar };
 }
 

@@ -17,10 +17,7 @@ const References = lazyView(async () => {
 });
 
 const AnswerPlayback = lazyView(async () => {
-  const [code] = await Promise.all([
-    import('./review/answer-playback.tsx'),
-    loadTranslations('room', 'game'),
-  ]);
+  const [code] = await Promise.all([import('./review/answer-playback.tsx'), loadTranslations('game')]);
   return code.AnswerPlayback;
 });
 

@@ -1,4 +1,4 @@
-import { describeReason, reasonMessageKey } from '#content';
+import { describeReason } from '#content';
 import type { Command, DeviceId, PortId, Reason, Verdict, World } from '#domain';
 import {
   deviceOperatingStatus,
@@ -7,18 +7,16 @@ import {
   portLinkState,
   recommendCableKind,
 } from '#domain/selectors';
-import { i18n, loadTranslations, t, translate } from '#i18n';
+import { t, translate } from '#i18n';
 import type { SelectedCableKind } from '#rack/model';
 import type { Session } from '#session';
 import { showNotice } from './notices.ts';
 import { formatPortName } from './port-text.ts';
 
-/** Shows a rejection or warning. The room starts with only the messages about hardware, and loads the rest here. */
+/** Shows a rejection or warning. */
 function showReason(kind: 'refused' | 'warning', reason: Reason): void {
   const key = kind === 'refused' ? 'room:play.refused' : 'room:play.warned';
-  const show = () => showNotice(kind, t(key, { reason: describeReason(reason, translate) }));
-  if (i18n.exists(reasonMessageKey(reason.reason), reason.params)) show();
-  else void loadTranslations('game').then(show, show);
+  showNotice(kind, t(key, { reason: describeReason(reason, translate) }));
 }
 
 /** Submits a command and shows its rejection, its first warning, or an optional success message. */

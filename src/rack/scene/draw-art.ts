@@ -4,7 +4,6 @@ import {
   getDeviceDrawingKey,
   getRoomFixtureDrawing,
   type RackSide,
-  ROOM_FIXTURE_NAMES,
   type RoomFixtureName,
   type SvgDrawing,
 } from '#rack/model';
@@ -29,12 +28,6 @@ export function paintDeviceDrawing(
   y: number,
 ): void {
   drawAt(context, devicePainter(device, side), x, y);
-}
-
-/** Precompiles the room fixtures and these devices' rear views. It can run before the application loads. */
-export function prepareDrawings(devices: readonly DrawableDevice[]): void {
-  for (const name of ROOM_FIXTURE_NAMES) fixturePainter(name);
-  for (const device of devices) devicePainter(device, 'rear');
 }
 
 /** Runs a painter at (x, y). It draws vectors, because a cached bitmap would blur between whole pixels. */

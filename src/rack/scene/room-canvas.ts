@@ -4,33 +4,14 @@ export interface CanvasWithWebGlContext {
   readonly context: WebGLRenderingContext;
 }
 
-declare global {
-  interface Window {
-    /** The canvas that `scripts/vite/preload-rack-room.ts` creates for the first scene. */
-    clusterRoomCanvas?: CanvasWithWebGlContext | null;
-  }
-}
-
-/** Returns the preloaded canvas or creates a new one. Returns null if WebGL is unavailable. */
-export function acquireWebGlCanvas(): CanvasWithWebGlContext | null {
-  const preloaded = window.clusterRoomCanvas;
-  delete window.clusterRoomCanvas;
-  return preloaded ?? createWebGlCanvas(getClampedPixelRatio());
-}
-
-/**
- * Returns the device pixel ratio, clamped to the range 1 to 2. This function is serialized into the preload
- * script, so keep it self-contained.
- */
+/** Returns the device pixel ratio, clamped to the range 1 to 2. */
 export function getClampedPixelRatio(): number {
   return Math.min(2, Math.max(1, window.devicePixelRatio || 1));
 }
 
-/**
- * Creates a canvas as large as the window, which is the maximum size of a scene. This function is serialized
- * into the preload script, so it cannot refer to anything else in this module.
- */
-export function createWebGlCanvas(ratio: number): CanvasWithWebGlContext | null {
+/** Creates a canvas as large as the window, the maximum size of a scene. Returns null without WebGL. */
+export function createWebGlCanvas(): CanvasWithWebGlContext | null {
+  const ratio = getClampedPixelRatio();
   const canvas = document.createElement('canvas');
   canvas.width = Math.round(window.innerWidth * ratio);
   canvas.height = Math.round(window.innerHeight * ratio);

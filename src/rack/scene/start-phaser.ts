@@ -1,5 +1,5 @@
 import { Game, Scene } from 'phaser';
-import { acquireWebGlCanvas, type CanvasWithWebGlContext } from './room-canvas.ts';
+import { type CanvasWithWebGlContext, createWebGlCanvas } from './room-canvas.ts';
 
 /** A booted Phaser game with a detached canvas and a stopped render loop. */
 export interface PhaserInstance {
@@ -23,7 +23,7 @@ export function acquirePhaser(): Promise<PhaserInstance> {
 }
 
 async function startPhaser(): Promise<PhaserInstance> {
-  const opened = acquireWebGlCanvas();
+  const opened = createWebGlCanvas();
   if (opened === null) throw new Error('Cannot create a WebGL context');
   await waitForDom();
   const started = await bootPhaser(opened);

@@ -9,7 +9,7 @@ export default defineConfig({
   root: here('.'),
   base: './',
   publicDir: here('../../../public'),
-  plugins: [phaserSlimPlugin([import.meta.dirname])],
+  plugins: [phaserSlimPlugin()],
   server: { host: '127.0.0.1', port: 5202, strictPort: true, fs: { allow: [here('../../..')] } },
   preview: { host: '127.0.0.1', port: 5202, strictPort: true },
   build: {

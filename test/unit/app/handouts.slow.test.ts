@@ -43,7 +43,7 @@ const listSecrets = ({ twists = {}, causes = {}, tempting = {}, objectives }: Le
 
 async function selectLanguage(language: 'en' | 'de'): Promise<void> {
   await initI18n(language);
-  await loadTranslations('room', 'game', 'class');
+  await loadTranslations('game', 'class');
 }
 
 describe.each(['en', 'de'] as const)('the handouts in %s', (language) => {

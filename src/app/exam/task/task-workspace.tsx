@@ -16,7 +16,7 @@ const SKIP_MS = 60_000;
 
 /** Loads the consoles and the texts that they share with the rack room. */
 async function loadTaskConsoles() {
-  const [consoles] = await Promise.all([loadConsoles(), loadTranslations('room', 'game')]);
+  const [consoles] = await Promise.all([loadConsoles(), loadTranslations('game')]);
   return consoles;
 }
 

@@ -1,0 +1,44 @@
+import { StrictMode } from 'react';
+import { flushSync } from 'react-dom';
+import { createRoot } from 'react-dom/client';
+import { setI18n } from 'react-i18next';
+import { i18n, initI18n } from '#i18n';
+import { App, preloadPlayScreen } from './app.tsx';
+import { preloadPlayRoute } from './play/preload-play-route.ts';
+import {
+  bindSettingsToPage,
+  getEffectiveLanguage,
+  openServices,
+  ServicesProvider,
+} from './services/services.ts';
+import { suppressKeysDuringComposition } from './shell/ime-composition.ts';
+import { watchForNewBuild } from './updates/new-build.ts';
+import { registerOfflineWorker } from './updates/offline.ts';
+
+/** Opens the browser's storage, loads the text for the first screen and renders the application. */
+export async function startApp(): Promise<void> {
+  const container = document.getElementById('app');
+  if (container === null) throw new Error('The page has no #app element');
+
+  suppressKeysDuringComposition();
+  const finishPreload = preloadPlayRoute();
+  const services = await openServices();
+  setI18n(i18n);
+  const i18nReady = initI18n(getEffectiveLanguage(services.settings.get()));
+  await Promise.all([i18nReady, finishPreload(services, () => i18nReady.then(preloadPlayScreen))]);
+  bindSettingsToPage(services.settings);
+  watchForNewBuild(services.storage.isPersistent);
+
+  const root = createRoot(container);
+  // Render synchronously. Everything is loaded, and time slicing would only delay the first screen.
+  flushSync(() =>
+    root.render(
+      <StrictMode>
+        <ServicesProvider value={services}>
+          <App />
+        </ServicesProvider>
+      </StrictMode>,
+    ),
+  );
+  registerOfflineWorker();
+}
