@@ -79,14 +79,13 @@ async function findReleasedBank(
   evidenceFile: ExamEvidence,
   folder: string | undefined,
 ): Promise<QuestionBank | null> {
-  const withCustomContent = (released: QuestionBank) => {
+  let candidate: QuestionBank | null = null;
+  const found = await findArchivedQuestionBank((released) => {
     const custom = folder === undefined ? null : readCustomQuestionBank(released, folder);
-    return selectBankForExam(evidenceFile.exam.id, released, custom?.ok === true ? custom.value : null);
-  };
-  const found = await findArchivedQuestionBank((bank) =>
-    canRegradeWithBank(evidenceFile, withCustomContent(bank)),
-  );
-  return found === null ? null : withCustomContent(found);
+    candidate = selectBankForExam(evidenceFile.exam.id, released, custom?.ok === true ? custom.value : null);
+    return canRegradeWithBank(evidenceFile, candidate);
+  });
+  return found === null ? null : candidate;
 }
 
 /** Reads an evidence file. If it is invalid, reports the error and returns null. */
