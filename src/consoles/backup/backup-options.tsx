@@ -37,9 +37,7 @@ export function BackupOptions({ nodes, draft, onChange, hasStores, verdict }: Ba
             options={storeBackupTypes.map((id) => ({ id, label: t(`type.${id}`) }))}
             value={draft.backupType}
             description={t(`type.${draft.backupType}Hint`)}
-            onChange={(id) =>
-              onChange({ ...draft, backupType: storeBackupTypes.find((one) => one === id) ?? 'normal' })
-            }
+            onChange={(backupType) => onChange({ ...draft, backupType })}
           />
         ) : null}
         <DestinationFields

@@ -22,7 +22,7 @@ export function DestinationFields({ destination, onChange, verdict }: Destinatio
       <RadioGroup
         label={t('destination.type')}
         value={mediaType}
-        onChange={(id) => onChange({ ...destination, mediaType: id === 'file' ? 'file' : 'tape' })}
+        onChange={(id) => onChange({ ...destination, mediaType: id })}
         options={[
           { id: 'tape', label: t('destination.tape') },
           { id: 'file', label: t('destination.file') },

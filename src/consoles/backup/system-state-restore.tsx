@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, World } from '#domain';
@@ -27,10 +28,7 @@ export function SystemStateRestore({
   const columns = useColumns(world);
   const rows = listBackupSetRows(computer);
   const chosen = rows.find(({ id }) => id === selected);
-  const contentsText = ({ set }: BackupSetRow) =>
-    getBackupContents(set)
-      .map((part) => t(`content.${part}`))
-      .join(', ');
+
   const command: Command = {
     type: 'restoreSystemState',
     node: computer.name,
@@ -51,7 +49,7 @@ export function SystemStateRestore({
           onSelect={setSelected}
         />
       </div>
-      {chosen === undefined ? null : <p>{t('restore.holds', { contents: contentsText(chosen) })}</p>}
+      {chosen === undefined ? null : <p>{t('restore.holds', { contents: formatContents(t, chosen) })}</p>}
       <p className="k-note">{t('restore.note')}</p>
       <div className="k-end">
         <Button
@@ -64,6 +62,12 @@ export function SystemStateRestore({
       </div>
     </div>
   );
+}
+
+function formatContents(t: TFunction<'consoles-backup'>, { set }: BackupSetRow): string {
+  return getBackupContents(set)
+    .map((part) => t(`content.${part}`))
+    .join(', ');
 }
 
 function useColumns(world: World): readonly ListColumn<BackupSetRow>[] {
@@ -80,10 +84,7 @@ function useColumns(world: World): readonly ListColumn<BackupSetRow>[] {
     {
       id: 'contents',
       label: t('restore.contents'),
-      text: ({ set }) =>
-        getBackupContents(set)
-          .map((part) => t(`content.${part}`))
-          .join(', '),
+      text: (row) => formatContents(t, row),
       width: 270,
     },
     {

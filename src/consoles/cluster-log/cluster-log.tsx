@@ -69,7 +69,12 @@ export function ClusterLogViewer({ session, node, world }: ConsoleProps): ReactN
         <HiddenLineBanners log={log} />
         <LogLines log={log} node={node} startsAtMs={startsAtMs} onChosen={clearCopyStatus} />
         <LineExplanation log={log} />
-        <PinLine session={session} node={node} log={log} />
+        {log.selected && (
+          <PinButton
+            session={session}
+            evidence={{ source: 'clusterLog', node, at: log.selected.at, id: log.selected.id }}
+          />
+        )}
       </div>
       {isFinding ? (
         <FindDialog
@@ -84,22 +89,6 @@ export function ClusterLogViewer({ session, node, world }: ConsoleProps): ReactN
       ) : null}
       {isGoToOpen ? <GoToDialog log={log} onClose={() => setGoToOpen(false)} /> : null}
     </ConsoleFrame>
-  );
-}
-
-function PinLine(props: Pick<ConsoleProps, 'session' | 'node'> & { log: ClusterLogState }): ReactNode {
-  const {
-    session,
-    node,
-    log: { selected },
-  } = props;
-  return (
-    selected && (
-      <PinButton
-        session={session}
-        evidence={{ source: 'clusterLog', node, at: selected.at, id: selected.id }}
-      />
-    )
   );
 }
 

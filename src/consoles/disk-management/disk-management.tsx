@@ -60,9 +60,6 @@ export function DiskManagement({ session, node }: ConsoleProps): ReactNode {
     <ConsoleFrame
       menuBar={
         <ActionMenuBar
-          id="action"
-          label={t('common.action')}
-          exitLabel={t('common.exit')}
           entries={[
             { id: 'rescan', label: t('disk.rescan'), onAction: rescan },
             ...(chosen.length === 0 ? [] : [{ id: 'line', kind: 'separator' } as const, ...chosen]),

@@ -27,7 +27,7 @@ export function DriveLetterOrPathFields(props: DriveLetterOrPathFieldsProps): Re
         label={t('disk.place.label')}
         labelPlacement="hidden"
         value={kind}
-        onChange={(id) => props.onKind(id as DriveLetterOrPathAction)}
+        onChange={props.onKind}
         options={props.kinds.map((id) => ({ id, label: t(`disk.place.${id}`) }))}
       />
       {kind === 'letter' ? (

@@ -72,7 +72,22 @@ export function EventViewer({ session, node, world }: ConsoleProps): ReactNode {
         firstLabel={t('viewer.tree')}
         initialShare={0.2}
         secondLabel={log.place === 'root' ? t('viewer.title') : t(`viewer.log.${log.place}`)}
-        first={<LogTree node={node} log={log} />}
+        first={
+          <TreeView
+            label={t('viewer.tree')}
+            nodes={[
+              {
+                id: 'root',
+                label: t('viewer.root', { node }),
+                icon: 'events',
+                children: logNames.map((id) => ({ id, label: t(`viewer.log.${id}`), icon: 'book' as const })),
+              },
+            ]}
+            defaultExpandedIds={['root']}
+            selectedId={log.place}
+            onSelect={(id) => log.selectLog(id as LogTreeSelection)}
+          />
+        }
         second={<LogPane node={node} log={log} columns={columns} actions={actions} onOpen={openEvent} />}
       />
       {dialog === 'filter' ? (
@@ -85,7 +100,15 @@ export function EventViewer({ session, node, world }: ConsoleProps): ReactNode {
         />
       ) : null}
       {dialog === 'find' ? (
-        <FindEvent log={log} search={search} onSearch={setSearch} onClose={close} />
+        <FindDialog
+          title={t('viewer.find.title')}
+          help={t('viewer.find.help')}
+          notFoundText={t('viewer.find.nothing')}
+          onFind={(wanted) => findNext(log, wanted)}
+          search={search}
+          onSearch={setSearch}
+          onClose={close}
+        />
       ) : null}
       {dialog === 'details' && selected !== null ? (
         <EventDetailsDialog
@@ -103,51 +126,12 @@ export function EventViewer({ session, node, world }: ConsoleProps): ReactNode {
   );
 }
 
-function FindEvent(props: {
-  readonly log: EventViewerState;
-  readonly search: SearchQuery;
-  readonly onSearch: (search: SearchQuery) => void;
-  readonly onClose: () => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  const { log, ...dialog } = props;
-  return (
-    <FindDialog
-      title={t('viewer.find.title')}
-      help={t('viewer.find.help')}
-      notFoundText={t('viewer.find.nothing')}
-      onFind={(wanted) => findNext(log, wanted)}
-      {...dialog}
-    />
-  );
-}
-
 /** Selects the next match and returns its label, or null if there is none. */
 function findNext(log: EventViewerState, search: SearchQuery): string | null {
   const found = findNextMatch(log.shown, log.selected, search, getSearchableText);
   if (found === null) return null;
   log.select(found.id);
   return `${found.eventId} ${getEventTitle(found)}`;
-}
-
-function LogTree({ node, log }: { node: string; log: EventViewerState }): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <TreeView
-      label={t('viewer.tree')}
-      nodes={[
-        {
-          id: 'root',
-          label: t('viewer.root', { node }),
-          icon: 'events',
-          children: logNames.map((id) => ({ id, label: t(`viewer.log.${id}`), icon: 'book' as const })),
-        },
-      ]}
-      defaultExpandedIds={['root']}
-      selectedId={log.place}
-      onSelect={(id) => log.selectLog(id as LogTreeSelection)}
-    />
-  );
 }
 
 function Count({ log }: { log: EventViewerState }): ReactNode {

@@ -1,10 +1,9 @@
 import { type ReactNode, useCallback, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { WindowsEvent } from '#domain/selectors';
-import { type ListColumn, ListView } from '#ui';
-import type { WindowsTranslator } from './event-columns.ts';
+import { Button, type ListColumn, ListView } from '#ui';
 import { emptyEventFilter, isFilterActive } from './event-filter.ts';
-import { ActiveFilterBanner, EventList, LoadMoreBanner } from './event-list.tsx';
+import { EventList } from './event-list.tsx';
 import { type LogName, logNames } from './event-rows.ts';
 import type { EventViewerState } from './use-event-log.ts';
 import { buildPropertiesMenuItem, type ViewerMenuContext } from './viewer-menus.ts';
@@ -36,11 +35,10 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
   return (
     <div className="k-log">
       {isFiltered ? (
-        <ActiveFilterBanner
-          matchCount={log.shown.length}
-          totalCount={log.all.length}
-          onClear={() => log.setFilter(emptyEventFilter)}
-        />
+        <div className="k-strip">
+          <span>{t('viewer.filter.on', { shown: log.shown.length, all: log.all.length })}</span>
+          <Button onPress={() => log.setFilter(emptyEventFilter)}>{t('viewer.filter.clear')}</Button>
+        </div>
       ) : null}
       <EventList
         label={t('viewer.list', { log: t(`viewer.log.${place}`), node })}
@@ -52,21 +50,16 @@ export function LogPane({ node, log, columns, actions, onOpen }: LogPaneProps): 
         onSelect={log.select}
         onOpen={onOpen}
         contextMenu={contextMenu}
-        emptyText={emptyText(t, log)}
+        emptyText={t(log.all.length > 0 ? 'viewer.emptyFilter' : 'viewer.empty')}
       />
       {log.drawn.length < log.shown.length ? (
-        <LoadMoreBanner
-          renderedCount={log.drawn.length}
-          matchCount={log.shown.length}
-          onLoadMore={log.drawMore}
-        />
+        <div className="k-strip">
+          <span>{t('viewer.more.text', { drawn: log.drawn.length, shown: log.shown.length })}</span>
+          <Button onPress={log.drawMore}>{t('viewer.more.button')}</Button>
+        </div>
       ) : null}
     </div>
   );
-}
-
-function emptyText(t: WindowsTranslator, log: EventViewerState): string {
-  return log.all.length > 0 ? t('viewer.emptyFilter') : t('viewer.empty');
 }
 
 type LogRow = { readonly id: LogName };

@@ -1,17 +1,18 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ServicePack } from '#domain';
-import { findNodeByName } from '#domain/selectors';
+import { findNodeByName, getExchangeBuild } from '#domain/selectors';
 import { formatDuration } from '#i18n';
-import { useCloseWindow, Wizard, type WizardPage } from '#ui';
+import { RadioGroup, useCloseWindow, Wizard, type WizardPage } from '#ui';
 import { PrerequisiteCheckPage } from '../shared/check-page.tsx';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { ExchangeProgressPage } from '../shared/exchange-progress-page.tsx';
+import { describeExchangeVersion } from '../shared/exchange-version.ts';
 import { getRejectionMessage, warningTexts } from '../shared/reason-text.ts';
 import { findLatestJob } from '../shared/setup-progress.ts';
 import { useCommands } from '../shared/use-commands.tsx';
-import { SelectionPage, SummaryPage, WelcomePage } from './update-pages.tsx';
+import { WarningList } from '../shared/warning-list.tsx';
 import '../shared/windows-consoles.css';
 
 /**
@@ -33,6 +34,7 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
   const install = { type: 'installExchangeServicePack', node, pack } as const;
   const cancel = { type: 'cancelExchangeServicePack', node } as const;
   if (computer === undefined) return null;
+  const { exchange } = computer;
   const verdict = commands.query(install);
   const guard = { canNext: verdict.ok, nextDisabledReason: getRejectionMessage(verdict) };
   const duration = formatDuration(((verdict.ok ? verdict.simSeconds : undefined) ?? 0) * 1000);
@@ -42,13 +44,42 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
       id: 'welcome',
       kind: 'welcome',
       title: t('update.welcome'),
-      content: <WelcomePage computer={computer} />,
+      content: (
+        <div className="k-stack">
+          <p>{t('update.welcomeText', { node })}</p>
+          <p>
+            <b>
+              {exchange === null
+                ? t('update.notInstalled')
+                : t('update.installed', { version: describeExchangeVersion(exchange) })}
+            </b>
+          </p>
+          {exchange?.partlyUpdated === true ? (
+            <WarningList texts={[t('update.interrupted', { node })]} />
+          ) : (
+            <p>{t('update.welcomeHint')}</p>
+          )}
+        </div>
+      ),
     },
     {
       id: 'selection',
       title: t('update.selection'),
       subtitle: t('update.selectionSub'),
-      content: <SelectionPage pack={pack} onPack={setPack} />,
+      content: (
+        <div className="k-stack">
+          <RadioGroup
+            label={t('update.packs')}
+            value={String(pack)}
+            onChange={(id) => setPack(id === '2' ? 2 : 1)}
+            options={([1, 2] as const).map((each) => ({
+              id: String(each),
+              label: t('update.pack', { pack: each, build: getExchangeBuild({ servicePack: each }) }),
+            }))}
+          />
+          <p>{t('update.cumulative')}</p>
+        </div>
+      ),
     },
     {
       id: 'checks',
@@ -62,7 +93,12 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
       title: t('setup.summary'),
       subtitle: t('setup.summarySub'),
       content: verdict.ok ? (
-        <SummaryPage node={node} pack={pack} duration={duration} warnings={warningTexts(verdict)} />
+        <div className="k-stack">
+          <WarningList texts={warningTexts(verdict)} />
+          <p>{t('update.summaryText', { node, version: describeExchangeVersion({ servicePack: pack }) })}</p>
+          <p>{t('update.restart', { node, duration })}</p>
+          <p>{t('update.next')}</p>
+        </div>
       ) : (
         <PrerequisiteCheckPage verdict={verdict} action="update" />
       ),

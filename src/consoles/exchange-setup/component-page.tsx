@@ -8,7 +8,6 @@ import {
   getComponentActionLabelKey,
   isInstallAction,
   listSetupActions,
-  type SetupAction,
   type SetupForm,
   setupComponents,
   withComponentSelection,
@@ -51,7 +50,7 @@ export function ComponentPage({ form, onChange, rejection, computer }: Component
                 label={t('setup.actionFor', { component: t('setup.root') })}
                 labelPlacement="hidden"
                 value={form.action}
-                onChange={(action) => onChange(withSetupAction(form, action as SetupAction))}
+                onChange={(action) => onChange(withSetupAction(form, action))}
                 options={listSetupActions(computer).map((id) => ({
                   id,
                   label: t(`setup.action.${getActionLabelKey(id, computer)}`),

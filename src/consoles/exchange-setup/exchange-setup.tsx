@@ -55,7 +55,22 @@ export function ExchangeSetup({ session, node, world }: ConsoleProps): ReactNode
   const verdict = commands.query(buildExchangeSetupCommand(fields, node));
   const content: Readonly<Record<ExchangeSetupPageId, ReactNode>> = {
     welcome: <WelcomePage node={node} installed={computer?.exchange ?? null} />,
-    licence: <LicensePage agreed={fields.agreed} onChange={(agreed) => change({ agreed })} />,
+    licence: (
+      <div className="k-stack">
+        <p className="k-paper c-sunken">{t('setup.licenceText')}</p>
+        <RadioGroup
+          label={t('setup.agreement')}
+          labelPlacement="hidden"
+          value={fields.agreed ? 'agree' : 'disagree'}
+          onChange={(answer) => change({ agreed: answer === 'agree' })}
+          options={[
+            { id: 'agree', label: t('setup.agree') },
+            { id: 'disagree', label: t('setup.disagree') },
+          ]}
+        />
+        <WizardError reason={fields.agreed ? undefined : t('setup.mustAgree')} />
+      </div>
+    ),
     components: (
       <ComponentPage
         form={fields}
@@ -146,32 +161,6 @@ function WelcomePage({ node, installed }: { node: string; installed: ComputerNod
     <div className="k-stack">
       <p>{t('setup.welcomeText', { node })}</p>
       <p>{t(`setup.${installed === null ? 'welcomeHint' : hint}`)}</p>
-    </div>
-  );
-}
-
-function LicensePage({
-  agreed,
-  onChange,
-}: {
-  agreed: boolean;
-  onChange: (agreed: boolean) => void;
-}): ReactNode {
-  const { t } = useTranslation('consoles-exchange');
-  return (
-    <div className="k-stack">
-      <p className="k-paper c-sunken">{t('setup.licenceText')}</p>
-      <RadioGroup
-        label={t('setup.agreement')}
-        labelPlacement="hidden"
-        value={agreed ? 'agree' : 'disagree'}
-        onChange={(answer) => onChange(answer === 'agree')}
-        options={[
-          { id: 'agree', label: t('setup.agree') },
-          { id: 'disagree', label: t('setup.disagree') },
-        ]}
-      />
-      <WizardError reason={agreed ? undefined : t('setup.mustAgree')} />
     </div>
   );
 }

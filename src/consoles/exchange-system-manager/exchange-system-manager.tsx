@@ -54,7 +54,14 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
   const count = place.kind === 'mailboxes' ? '' : t('objects', { count: rows.length });
   return (
     <ConsoleFrame
-      menuBar={<ManagerMenuBar entries={menuOf(menuTarget)} />}
+      menuBar={
+        <ActionMenuBar
+          id="action"
+          label={t('menu.action')}
+          exitLabel={t('menu.exit')}
+          entries={menuOf(menuTarget)}
+        />
+      }
       statusBar={<StatusBar parts={[count]} />}
     >
       <SplitPane
@@ -73,16 +80,27 @@ function Organization({ session, node, world }: ConsoleProps): ReactNode {
           />
         }
         second={
-          <DetailsPane
-            world={world}
-            place={place}
-            rows={rows}
-            selected={selected}
-            menuOf={menuOf}
-            open={setDialog}
-            onSelect={setSelected}
-            onOpen={navigate}
-          />
+          place.kind === 'mailboxes' ? (
+            <MailboxSummaryPane
+              world={world}
+              place={place}
+              open={setDialog}
+              mergeReason={getMergeReason(menuOf({ ...place, kind: 'store' }))}
+            />
+          ) : (
+            <ListView
+              key={place.kind === 'servers' ? place.kind : getDetailColumnKind(place)}
+              fitsColumns={place.kind === 'servers'}
+              label={t('list', { place: texts.place(place) })}
+              rows={rows}
+              columns={columnsOf(place, t)}
+              icon={(row) => ({ name: row.icon, state: row.mark })}
+              selectedId={selected}
+              onSelect={setSelected}
+              onOpen={navigate}
+              contextMenu={(id) => menuOf(id === null ? place : parseTreeNodeId(id))}
+            />
+          )
         }
       />
       {dialog?.kind === 'organization' ? (
@@ -142,44 +160,10 @@ const symmetricDifference = (a: readonly string[], b: readonly string[]): readon
   ...b.filter((id) => !a.includes(id)),
 ];
 
-function ManagerMenuBar({ entries }: { entries: readonly MenuEntry[] }): ReactNode {
-  const { t } = useTranslation('consoles-esm');
-  return <ActionMenuBar id="action" label={t('menu.action')} exitLabel={t('menu.exit')} entries={entries} />;
-}
-
-interface DetailsPaneProps {
-  readonly world: World;
-  readonly open: (dialog: ManagerDialogRequest) => void;
-  readonly place: TreeLocation;
-  readonly rows: readonly ManagerRow[];
-  readonly selected: string | null;
-  readonly onSelect: (id: string | null) => void;
-  readonly onOpen: (id: string) => void;
-  readonly menuOf: (place: TreeLocation) => readonly MenuEntry[];
-}
-
-function DetailsPane(props: DetailsPaneProps): ReactNode {
-  const { t } = useTranslation('consoles-esm');
-  const { world, place, open, rows, selected, onSelect, onOpen, menuOf } = props;
-  if (place.kind === 'mailboxes') {
-    const merge = menuOf({ ...place, kind: 'store' }).find(({ id }) => id === 'merge');
-    const reason = merge !== undefined && 'reason' in merge ? merge.reason : undefined;
-    return <MailboxSummaryPane world={world} place={place} open={open} mergeReason={reason ?? ''} />;
-  }
-  return (
-    <ListView
-      key={place.kind === 'servers' ? place.kind : getDetailColumnKind(place)}
-      fitsColumns={place.kind === 'servers'}
-      label={t('list', { place: createManagerFormatters(t).place(place) })}
-      rows={rows}
-      columns={columnsOf(place, t)}
-      icon={(row) => ({ name: row.icon, state: row.mark })}
-      selectedId={selected}
-      onSelect={onSelect}
-      onOpen={onOpen}
-      contextMenu={(id) => menuOf(id === null ? place : parseTreeNodeId(id))}
-    />
-  );
+/** Returns why Recover Mailbox Data is unavailable on a store's menu, or an empty string. */
+function getMergeReason(storeMenu: readonly MenuEntry[]): string {
+  const merge = storeMenu.find(({ id }) => id === 'merge');
+  return merge !== undefined && 'reason' in merge ? (merge.reason ?? '') : '';
 }
 
 type Translate = TFunction<'consoles-esm'>;

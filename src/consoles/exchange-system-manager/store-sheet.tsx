@@ -1,28 +1,47 @@
-import type { ReactNode } from 'react';
+import type { TFunction } from 'i18next';
+import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Command } from '#domain';
+import type { Command, ExchangeVirtualServer, MessageStore, StorageGroup, World } from '#domain';
 import {
   databaseMb,
   findDefaultPublicStoreServer,
+  findLastBackupTime,
   getDismountReason,
+  hasServerRole,
   isRecoveryGroup,
+  listExchangeVirtualServers,
+  listJobsByKind,
+  logsShareDatabaseDisk,
+  publicStoreOf,
 } from '#domain/selectors';
-import { formatNumber } from '#i18n';
-import { TextField } from '#ui';
-import { CommandSheet } from '../shared/command-dialogs.tsx';
+import { currentLanguage, formatClock, formatDuration, formatNumber } from '#i18n';
+import { CheckBox, Select, TextField } from '#ui';
+import { formatDate } from '../shared/calendar.ts';
+import { CommandSheet, type ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { useDraft } from '../shared/draft.ts';
 import { getRejectionMessage } from '../shared/reason-text.ts';
-import { DatabasePage } from './database-page.tsx';
+import { findLastFullBackupTime } from './backup-times.ts';
 import { useManagerFormatters } from './manager-labels.ts';
-import { PublicStoreOrReplicasField } from './public-store-or-replicas-field.tsx';
-import { getMoveConfirmation } from './storage-group-sheet.tsx';
+import { formatDataDriveLetters, getMoveConfirmation } from './storage-group-sheet.tsx';
 import {
   buildCreateMailboxStoreCommand,
   buildCreatePublicStoreCommand,
   defaultDatabasePath,
+  getStreamingFilePath,
 } from './store-forms.ts';
-import type { StoreSheetProps } from './store-sheet-props.ts';
 import { RejectionOrWarnings } from './warning-notes.tsx';
+
+export interface StoreSheetProps extends ConsoleDialogProps {
+  readonly evs: ExchangeVirtualServer;
+  readonly group: StorageGroup;
+  /** The store to edit, or null to create one. */
+  readonly store: MessageStore | null;
+  readonly storeKind: MessageStore['storeKind'];
+  readonly world: World;
+  readonly node: string;
+  /** Called after a store is created. The store is not mounted yet. */
+  readonly onCreated: (name: string) => void;
+}
 
 /** Creates or edits a store on the General and Database tabs (L-7, E-4, A-37). */
 export function StoreSheet(props: StoreSheetProps): ReactNode {
@@ -54,7 +73,9 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
   if (canBeOverwritten !== savedOverwrite)
     changes.push({ type: 'setStoreProperties', ...names, canBeOverwritten });
   if (isChanged) changes.push(command);
-  const general = (
+  const isRecovered = isRecoveryGroup(evs, group);
+  const sharesDisk = store !== null && !isRecovered && logsShareDatabaseDisk(group);
+  const generalPage = (
     <div className="k-stack">
       <TextField
         label={t('store.name')}
@@ -64,11 +85,33 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
         shouldFocus={store === null}
       />
       <StoreDetails {...props} />
-      {isRecoveryGroup(evs, group) ? (
+      {isRecovered ? (
         <p className="k-note">{t('recovery.noLogon')}</p>
       ) : (
         <PublicStoreOrReplicasField {...props} {...bind('publicServer')} />
       )}
+    </div>
+  );
+  const databasePage = (
+    <div className="k-stack">
+      <TextField label={t('store.databasePath')} {...bind('database')} isReadOnly={isRecovered} />
+      <TextField label={t('store.streamingPath')} value={getStreamingFilePath(database)} isReadOnly />
+      {isRecovered ? null : (
+        <>
+          <p className="k-note">{t('path.letters', { letters: formatDataDriveLetters(world, evs) })}</p>
+          <BackupTimes {...props} />
+        </>
+      )}
+      {store === null ? null : (
+        <CheckBox
+          isChecked={canBeOverwritten}
+          onChange={(isChecked) => change({ canBeOverwritten: isChecked })}
+        >
+          {t('store.overwrite')}
+        </CheckBox>
+      )}
+      {sharesDisk ? <p className="k-note">{t('group.beside')}</p> : null}
+      <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
     </div>
   );
   const newTitle = storeKind === 'public' ? t('store.newPublic') : t('store.new');
@@ -87,22 +130,8 @@ export function StoreSheet(props: StoreSheetProps): ReactNode {
       }}
       onClose={onClose}
       tabs={[
-        { id: 'general', label: t('general'), content: general },
-        {
-          id: 'database',
-          label: t('store.database'),
-          content: (
-            <DatabasePage
-              {...props}
-              database={fields.database}
-              onChange={(path) => change({ database: path })}
-              canBeOverwritten={canBeOverwritten}
-              onOverwriteChange={(isChecked) => change({ canBeOverwritten: isChecked })}
-            >
-              <RejectionOrWarnings verdict={verdict} isShown={isChanged} />
-            </DatabasePage>
-          ),
-        },
+        { id: 'general', label: t('general'), content: generalPage },
+        { id: 'database', label: t('store.database'), content: databasePage },
       ]}
     />
   );
@@ -157,4 +186,66 @@ function StoreDetails({ world, evs, group, store }: StoreSheetProps): ReactNode 
       />
     </>
   );
+}
+
+function BackupTimes({ world, evs, group, store }: StoreSheetProps): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  // Reading the event logs is too slow to repeat on every frame, so the time is read when the sheet opens.
+  const [earlier] = useState(() =>
+    store === null ? null : findLastFullBackupTime(world, evs, { group, store }),
+  );
+  if (store === null) return null;
+  const times = {
+    lastFull: findLastBackupTime(evs, { group, store }) ?? earlier,
+    lastIncremental: findLastBackupTime(evs, { group, store }, 'incremental'),
+  };
+  const format = (at: number | null) =>
+    at === null
+      ? t('store.never')
+      : `${formatDate(world.startsAtMs, at, currentLanguage().tag)} ${formatClock(world.startsAtMs + at)}`;
+  return (['lastFull', 'lastIncremental'] as const).map((key) => (
+    <TextField key={key} label={t(`store.${key}`)} value={format(times[key])} isReadOnly />
+  ));
+}
+
+/** Selects a mailbox store's default public folder store, or shows a public folder store's replica status. */
+function PublicStoreOrReplicasField({
+  evs,
+  store,
+  world,
+  value,
+  onChange,
+}: StoreSheetProps & { readonly value: string; readonly onChange: (server: string) => void }): ReactNode {
+  const { t } = useTranslation('consoles-esm');
+  if (store === null) return null;
+  if (store.storeKind === 'public') {
+    const hasReplicas = hasServerRole(world, evs, 'publicFolders');
+    return (
+      <TextField
+        label={t('replicas.label')}
+        labelPlacement="side"
+        value={hasReplicas ? (describeReplicaMove(world, t) ?? t('replicas.here')) : t('replicas.none')}
+        isReadOnly
+      />
+    );
+  }
+  return (
+    <Select
+      label={t('store.defaultPublic')}
+      value={value}
+      onChange={onChange}
+      options={listExchangeVirtualServers(world).flatMap((server) => {
+        const placed = publicStoreOf(server);
+        return placed === undefined ? [] : [{ id: server.name, label: placed.store.name }];
+      })}
+    />
+  );
+}
+
+/** Describes the replica move in progress, or returns null if there is none. */
+function describeReplicaMove(world: World, t: TFunction<'consoles-esm'>): string | null {
+  const job = listJobsByKind(world, 'moveReplicas').find(({ state }) => state === 'running');
+  if (job === undefined) return null;
+  const time = formatDuration(Math.max(0, job.endsAt - world.now));
+  return t('replicas.moving', { server: job.payload.toServer, time });
 }

@@ -16,14 +16,9 @@ import { ActionMenuBar } from '../shared/action-menu-bar.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
 import { useWorldValue } from '../shared/use-world.ts';
-import {
-  buildGoExchangeTree,
-  fixedBranchIds,
-  type GoExchangeTreeLocation,
-  resolveTreeLocation,
-} from './console-tree.ts';
+import { buildGoExchangeTree, fixedBranchIds, resolveTreeLocation } from './console-tree.ts';
 import { formatServerState } from './formatters.ts';
-import { type DetailsRow, getListColumns, listDetailsRows } from './lists.ts';
+import { getListColumns, listDetailsRows } from './lists.ts';
 import { buildActionMenu, type ServerDialogRequest } from './menus.ts';
 import { ServerActionDialog } from './server-action-dialog.tsx';
 import { ServerPage } from './server-page.tsx';
@@ -72,9 +67,36 @@ export function GoExchangeConsole(props: ConsoleProps): ReactNode {
   const computer = findNodeByName(world, dialog?.node ?? '');
   const tree = buildGoExchangeTree(world, servers, t);
   const status = server === undefined ? '' : `${server.id}: ${formatServerState(world, server, t)}`;
+  const renderDetails = () => {
+    if (selection.id === fixedBranchIds.recovery) return <p className="k-hint">{t('empty.recovery')}</p>;
+    if (server !== undefined && view === undefined) return <ServerPage world={world} server={server} />;
+    const kind = view ?? 'maintenance';
+    return (
+      <ListView
+        key={kind}
+        label={t(`view.${kind}`)}
+        rows={lines}
+        columns={getListColumns(kind, t)}
+        fitsColumns
+        icon={({ icon }) => icon}
+        selectedId={chosen}
+        onSelect={onSelect}
+        onOpen={onOpen}
+        contextMenu={menuOf}
+        emptyText={t(`empty.${kind}`)}
+      />
+    );
+  };
   return (
     <ConsoleFrame
-      menuBar={<GoExchangeMenuBar entries={menuOf(chosen)} />}
+      menuBar={
+        <ActionMenuBar
+          id="action"
+          label={t('menu.action')}
+          exitLabel={t('menu.exit')}
+          entries={menuOf(chosen)}
+        />
+      }
       statusBar={<StatusBar parts={[status]} />}
     >
       <SplitPane
@@ -82,18 +104,7 @@ export function GoExchangeConsole(props: ConsoleProps): ReactNode {
         secondLabel={t('details')}
         initialShare={0.28}
         first={<Tree nodes={tree} selectedId={selection.id} onSelect={navigate} contextMenu={menuOfBranch} />}
-        second={
-          <Details
-            id={selection.id}
-            world={world}
-            place={place}
-            lines={lines}
-            chosen={chosen}
-            menuOf={menuOf}
-            onOpen={onOpen}
-            onSelect={onSelect}
-          />
-        }
+        second={renderDetails()}
       />
       {dialog === null || computer === undefined ? null : (
         <ServerActionDialog
@@ -107,11 +118,6 @@ export function GoExchangeConsole(props: ConsoleProps): ReactNode {
       )}
     </ConsoleFrame>
   );
-}
-
-function GoExchangeMenuBar({ entries }: { entries: readonly MenuEntry[] }): ReactNode {
-  const { t } = useTranslation('consoles-goexchange');
-  return <ActionMenuBar id="action" label={t('menu.action')} exitLabel={t('menu.exit')} entries={entries} />;
 }
 
 /** The console tree. It tracks only collapsed branches, so that a newly installed agent appears expanded. */
@@ -130,39 +136,6 @@ function Tree(props: {
       label={t('tree')}
       expandedIds={allBut(closed)}
       onExpandedChange={(ids) => setClosed(allBut(ids))}
-    />
-  );
-}
-
-interface DetailsProps {
-  readonly id: string;
-  readonly world: World;
-  readonly place: GoExchangeTreeLocation;
-  readonly lines: readonly DetailsRow[];
-  readonly chosen: string | null;
-  readonly menuOf: (row: string | null) => readonly MenuEntry[];
-  readonly onOpen: (row: string) => void;
-  readonly onSelect: (row: string | null) => void;
-}
-
-function Details({ id, world, place: { server, view }, ...list }: DetailsProps): ReactNode {
-  const { t } = useTranslation('consoles-goexchange');
-  if (id === fixedBranchIds.recovery) return <p className="k-hint">{t('empty.recovery')}</p>;
-  if (server !== undefined && view === undefined) return <ServerPage world={world} server={server} />;
-  const kind = view ?? 'maintenance';
-  return (
-    <ListView
-      key={kind}
-      label={t(`view.${kind}`)}
-      rows={list.lines}
-      columns={getListColumns(kind, t)}
-      fitsColumns
-      icon={({ icon }) => icon}
-      selectedId={list.chosen}
-      onSelect={list.onSelect}
-      onOpen={list.onOpen}
-      contextMenu={list.menuOf}
-      emptyText={t(`empty.${kind}`)}
     />
   );
 }

@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
@@ -11,7 +12,7 @@ import { listPolicyRightRows, type PolicyId, policyIds } from './policy-settings
 import { LmHashSheet, PolicyRightSheet } from './policy-sheets.tsx';
 import '../shared/windows-consoles.css';
 
-type Translate = ReturnType<typeof useTranslation<['consoles-windows', 'values']>>['t'];
+type Translate = TFunction<['consoles-windows', 'values']>;
 
 /** A tree item: a Group Policy object, or the folder with its settings. */
 interface TreeLocation {

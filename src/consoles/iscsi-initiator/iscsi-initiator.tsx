@@ -4,7 +4,6 @@ import { findNodeByName, initiatorIqn } from '#domain/selectors';
 import { Button, TabPages, TextField, useCloseWindow, useSetWindowTitle } from '#ui';
 import type { ConsoleProps } from '../shared/console-props.ts';
 import { useCommands } from '../shared/use-commands.tsx';
-import type { PageProps } from './page-props.ts';
 import { PersistentTargetsPage } from './persistent-page.tsx';
 import { PortalsPage } from './portals-page.tsx';
 import { TargetsPage } from './targets-page.tsx';
@@ -26,7 +25,16 @@ export function IscsiInitiatorConsole({ session, node, world }: ConsoleProps): R
         <TabPages
           label={t('iscsi.tabs')}
           tabs={[
-            { id: 'general', label: t('iscsi.general'), content: <GeneralPage {...page} /> },
+            {
+              id: 'general',
+              label: t('iscsi.general'),
+              content: (
+                <div className="ii-page">
+                  <p>{t('iscsi.intro')}</p>
+                  <TextField label={t('iscsi.nodeName')} value={initiatorIqn(computer)} isReadOnly />
+                </div>
+              ),
+            },
             { id: 'portals', label: t('iscsi.portals'), content: <PortalsPage {...page} /> },
             { id: 'targets', label: t('iscsi.targets'), content: <TargetsPage {...page} /> },
             { id: 'persistent', label: t('iscsi.persistent'), content: <PersistentTargetsPage {...page} /> },
@@ -38,16 +46,6 @@ export function IscsiInitiatorConsole({ session, node, world }: ConsoleProps): R
           {t('ui:button.ok')}
         </Button>
       </div>
-    </div>
-  );
-}
-
-function GeneralPage({ computer }: PageProps): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  return (
-    <div className="ii-page">
-      <p>{t('iscsi.intro')}</p>
-      <TextField label={t('iscsi.nodeName')} value={initiatorIqn(computer)} isReadOnly />
     </div>
   );
 }

@@ -1,3 +1,4 @@
+import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { UserRight } from '#domain';
@@ -11,7 +12,7 @@ import { createUserRightCommandFactory, listUserRightRows, type UserRightRow } f
 import '../shared/windows-consoles.css';
 
 type TreeLocation = 'root' | 'local' | 'rights';
-type Translate = ReturnType<typeof useTranslation<['consoles-windows', 'values']>>['t'];
+type Translate = TFunction<['consoles-windows', 'values']>;
 
 interface ListRow {
   readonly id: string;

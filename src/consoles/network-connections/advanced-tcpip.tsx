@@ -1,10 +1,15 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Verdict } from '#domain';
-import { CheckBox, ListBox, PropertySheet, RadioGroup } from '#ui';
+import { CheckBox, GroupBox, IpAddressField, ListBox, PropertySheet, RadioGroup } from '#ui';
+import { IpAddressListEditor } from '../shared/address-list.tsx';
 import { useDraft } from '../shared/draft.ts';
-import { IpSettingsTab } from './ip-settings.tsx';
-import { buildConfigureConnectionCommand, type TcpipForm } from './tcpip-form.ts';
+import {
+  buildConfigureConnectionCommand,
+  listStaticAddresses,
+  type TcpipForm,
+  withAddresses,
+} from './tcpip-form.ts';
 import { WinsServerEditor } from './wins-servers.tsx';
 
 export interface AdvancedTcpipDialogProps {
@@ -37,7 +42,26 @@ export function AdvancedTcpipDialog({
         {
           id: 'ip',
           label: t('network.ipSettings.tab'),
-          content: <IpSettingsTab form={draft} validate={validate} onChange={change} />,
+          content: (
+            <div className="k-stack">
+              <GroupBox label={t('network.ipSettings.addresses')}>
+                <IpAddressListEditor
+                  label={t('network.ipSettings.list')}
+                  addresses={listStaticAddresses(draft)}
+                  validate={(addresses) => validate(withAddresses(draft, addresses))}
+                  onChange={(addresses) => change(withAddresses(draft, addresses))}
+                  blocked={draft.isAutomatic ? t('network.ipSettings.automatic') : undefined}
+                />
+              </GroupBox>
+              <IpAddressField
+                label={t('network.tcpip.gateway')}
+                labelPlacement="side"
+                value={draft.isAutomatic ? '' : draft.gateway}
+                onChange={(gateway) => change({ gateway })}
+                isDisabled={draft.isAutomatic}
+              />
+            </div>
+          ),
         },
         {
           id: 'dns',

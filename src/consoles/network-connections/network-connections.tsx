@@ -52,7 +52,6 @@ export function NetworkConnections({ session, node, world }: ConsoleProps): Reac
         <ActionMenuBar
           id="file"
           label={t('common.file')}
-          exitLabel={t('common.exit')}
           entries={actionsFor(selected)}
           others={[advancedMenu(t, rows.length === 0, (kind) => setDialog({ kind }))]}
         />

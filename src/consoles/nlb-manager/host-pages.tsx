@@ -60,7 +60,7 @@ export function ConnectPage({ world, fields, change }: HostPageProps): ReactNode
 const states = ['started', 'stopped', 'suspended'] as const;
 
 /** The Host Parameters page: unique priority (B-11), dedicated IP address and initial host state (B-19). */
-export function HostParametersPage({ world, fields, change, bind, bindCheckBox }: HostPageProps): ReactNode {
+export function HostParametersPage({ world, fields, bind, bindCheckBox }: HostPageProps): ReactNode {
   const { t } = useTranslation('consoles-nlb');
   const adapter = listHostAdapters(world, fields.node).find(({ id }) => id === fields.adapter);
   return (
@@ -68,10 +68,9 @@ export function HostParametersPage({ world, fields, change, bind, bindCheckBox }
       <NumberField
         label={t('host.priority')}
         labelPlacement="side"
-        value={fields.priority}
+        {...bind('priority')}
         min={1}
         max={32}
-        onChange={(priority) => change({ priority })}
         shouldFocus
       />
       <TextField

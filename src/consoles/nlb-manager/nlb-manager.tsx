@@ -36,6 +36,7 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
   const commands = useCommands(session);
   const [dialog, setDialog] = useState<NlbDialogRequest | null>(null);
   const [selected, setSelected] = useState<string | null>(null);
+  const [expanded, setExpanded] = useState<readonly string[]>(['root', 'cluster']);
   const [isRemoved, setRemoved] = useState(false);
   const [answers, setAnswers] = useState<readonly NlbQueryResult[]>([]);
   const nlb = isRemoved ? undefined : world.nlb;
@@ -59,6 +60,10 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
     { id: 'line-refresh', kind: 'separator' },
     { id: 'refresh', label: t('menu.refresh'), onAction: useRefreshFlash() },
   ];
+  const selectedHost = findRow(selected)?.id ?? null;
+  // The clicked row is not selected yet when its menu opens.
+  const contextMenu = (id: string | null) =>
+    findRow(id) === undefined ? clusterContextMenu : menuForHost(id);
   return (
     <ConsoleFrame
       menuBar={
@@ -79,15 +84,36 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
         secondLabel={t('log.title')}
         second={<NlbLogPane world={world} answers={answers} />}
         first={
-          <Hosts
-            nlb={nlb}
-            hosts={hosts}
-            selected={findRow(selected)?.id ?? null}
-            onSelect={setSelected}
-            contextMenu={(id) => (findRow(id) === undefined ? clusterContextMenu : menuForHost(id))}
-            emptyText={t(
-              world.nlb === undefined ? 'empty' : nlb === undefined ? 'reason.notInView' : 'noHosts',
-            )}
+          <SplitPane
+            firstLabel={t('tree')}
+            secondLabel={t('hosts')}
+            initialShare={0.36}
+            first={
+              <TreeView
+                label={t('tree')}
+                nodes={treeOf(nlb, hosts, t)}
+                expandedIds={expanded}
+                onExpandedChange={setExpanded}
+                selectedId={selectedHost ?? (nlb === undefined ? 'root' : 'cluster')}
+                onSelect={setSelected}
+                contextMenu={contextMenu}
+              />
+            }
+            second={
+              <ListView
+                label={t('hosts')}
+                rows={hosts}
+                columns={columnsOf(t, nlb?.isSplit === true)}
+                fitsColumns
+                icon={() => ({ name: 'computer' })}
+                selectedId={selectedHost}
+                onSelect={setSelected}
+                contextMenu={contextMenu}
+                emptyText={t(
+                  world.nlb === undefined ? 'empty' : nlb === undefined ? 'reason.notInView' : 'noHosts',
+                )}
+              />
+            }
           />
         }
       />
@@ -99,52 +125,6 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
         onClose={() => setDialog(null)}
       />
     </ConsoleFrame>
-  );
-}
-
-/** The cluster and its hosts, as a tree and as a list. */
-function Hosts(props: {
-  readonly nlb: NlbCluster | undefined;
-  readonly hosts: readonly HostRow[];
-  readonly selected: string | null;
-  readonly onSelect: (id: string | null) => void;
-  /** Builds the menu for the clicked row, which is not selected yet when the menu opens. */
-  readonly contextMenu: (id: string | null) => readonly MenuEntry[];
-  readonly emptyText: string;
-}): ReactNode {
-  const { t } = useTranslation('consoles-nlb');
-  const [expanded, setExpanded] = useState<readonly string[]>(['root', 'cluster']);
-  const { nlb, hosts, selected, onSelect, contextMenu, emptyText } = props;
-  return (
-    <SplitPane
-      firstLabel={t('tree')}
-      secondLabel={t('hosts')}
-      initialShare={0.36}
-      first={
-        <TreeView
-          label={t('tree')}
-          nodes={treeOf(nlb, hosts, t)}
-          expandedIds={expanded}
-          onExpandedChange={setExpanded}
-          selectedId={selected ?? (nlb === undefined ? 'root' : 'cluster')}
-          onSelect={onSelect}
-          contextMenu={contextMenu}
-        />
-      }
-      second={
-        <ListView
-          label={t('hosts')}
-          rows={hosts}
-          columns={columnsOf(t, nlb?.isSplit === true)}
-          fitsColumns
-          icon={() => ({ name: 'computer' })}
-          selectedId={selected}
-          onSelect={onSelect}
-          contextMenu={contextMenu}
-          emptyText={emptyText}
-        />
-      }
-    />
   );
 }
 

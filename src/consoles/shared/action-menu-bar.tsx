@@ -4,9 +4,10 @@ import { MenuBar, type MenuEntry, useCloseWindow, useRefreshFlash } from '#ui';
 import { assignMenuAccessKeys } from './access-keys.ts';
 
 export interface ActionMenuBarProps {
-  readonly id: string;
-  readonly label: string;
-  readonly exitLabel: string;
+  /** The ID and label of the first menu, if it is not the Action menu. */
+  readonly id?: string;
+  readonly label?: string;
+  readonly exitLabel?: string;
   /** The commands for the current selection. Refresh and Exit are appended after separators. */
   readonly entries: readonly MenuEntry[];
   /** Additional menus to the right of the Action menu. */
@@ -20,8 +21,15 @@ export interface AdditionalMenu {
 }
 
 /** A console's menu bar: a first menu (usually Action) that ends with Refresh and Exit, and any others. */
-export function ActionMenuBar({ id, label, exitLabel, entries, others = [] }: ActionMenuBarProps): ReactNode {
+export function ActionMenuBar(props: ActionMenuBarProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
+  const {
+    id = 'action',
+    label = t('common.action'),
+    exitLabel = t('common.exit'),
+    entries,
+    others = [],
+  } = props;
   const close = useCloseWindow();
   const refresh = useRefreshFlash();
   const [key, ...otherKeys] = assignMenuAccessKeys([label, ...others.map((menu) => menu.label)]);

@@ -63,14 +63,7 @@ export function TreeListConsole<Row extends { readonly id: string; readonly icon
   };
   return (
     <ConsoleFrame
-      menuBar={
-        <ActionMenuBar
-          id="action"
-          label={t('common.action')}
-          exitLabel={t('common.exit')}
-          entries={menuOf(chosen)}
-        />
-      }
+      menuBar={<ActionMenuBar entries={menuOf(chosen)} />}
       statusBar={
         <StatusBar
           parts={[t('common.objects', { count: rows.length }), ...(status === undefined ? [] : [status])]}

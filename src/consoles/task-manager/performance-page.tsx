@@ -1,16 +1,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ComputerLoad, EvsUserCounts, MemoryLoad, StoreMemoryCounters } from '#domain/selectors';
+import type { ComputerLoad, EvsUserCounts, StoreMemoryCounters } from '#domain/selectors';
 import { formatNumber } from '#i18n';
 import { GroupBox } from '#ui';
 import { PropertyGroup } from '../shared/property-list.tsx';
-import {
-  describeGraph,
-  formatAsMegabytes,
-  formatKilobytes,
-  formatUsagePercent,
-  type TaskManagerTranslator,
-} from './formatters.ts';
+import { describeGraph, formatAsMegabytes, formatKilobytes, formatUsagePercent } from './formatters.ts';
 import { UsageGraph, UsageMeter } from './load-graph.tsx';
 import { HISTORY_SPAN_MS, type LoadSample, toGraphPoints } from './load-history.ts';
 
@@ -67,8 +61,34 @@ export function PerformancePage({ load, users, store, history, now }: Performanc
       <GroupBox label={t('performance.users')}>
         <Users users={users} />
       </GroupBox>
-      <Totals memory={memory} t={t} />
-      {store === null ? null : <StoreCounters store={store} t={t} />}
+      <div className="tm-totals">
+        <PropertyGroup
+          className="tm-facts"
+          label={t('totals.physical')}
+          entries={[
+            [t('totals.total'), formatKilobytes(t, memory.physicalTotal)],
+            [t('totals.available'), formatKilobytes(t, memory.physicalAvailable)],
+          ]}
+        />
+        <PropertyGroup
+          className="tm-facts"
+          label={t('totals.commit')}
+          entries={[
+            [t('totals.total'), formatKilobytes(t, memory.commitTotal)],
+            [t('totals.limit'), formatKilobytes(t, memory.commitLimit)],
+          ]}
+        />
+      </div>
+      {store === null ? null : (
+        <PropertyGroup
+          className="tm-facts"
+          label={t('store.counters')}
+          entries={[
+            [t('store.largestBlock'), formatAsMegabytes(t, store.largestBlockKb)],
+            [t('store.largeFreeBlocks'), formatNumber(store.largeFreeBlocks)],
+          ]}
+        />
+      )}
     </div>
   );
 }
@@ -87,41 +107,5 @@ function Users({ users }: { users: readonly EvsUserCounts[] }): ReactNode {
         </div>
       ))}
     </dl>
-  );
-}
-
-function Totals({ memory, t }: { memory: MemoryLoad; t: TaskManagerTranslator }): ReactNode {
-  return (
-    <div className="tm-totals">
-      <PropertyGroup
-        className="tm-facts"
-        label={t('totals.physical')}
-        entries={[
-          [t('totals.total'), formatKilobytes(t, memory.physicalTotal)],
-          [t('totals.available'), formatKilobytes(t, memory.physicalAvailable)],
-        ]}
-      />
-      <PropertyGroup
-        className="tm-facts"
-        label={t('totals.commit')}
-        entries={[
-          [t('totals.total'), formatKilobytes(t, memory.commitTotal)],
-          [t('totals.limit'), formatKilobytes(t, memory.commitLimit)],
-        ]}
-      />
-    </div>
-  );
-}
-
-function StoreCounters({ store, t }: { store: StoreMemoryCounters; t: TaskManagerTranslator }): ReactNode {
-  return (
-    <PropertyGroup
-      className="tm-facts"
-      label={t('store.counters')}
-      entries={[
-        [t('store.largestBlock'), formatAsMegabytes(t, store.largestBlockKb)],
-        [t('store.largeFreeBlocks'), formatNumber(store.largeFreeBlocks)],
-      ]}
-    />
   );
 }

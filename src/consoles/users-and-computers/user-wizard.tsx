@@ -2,12 +2,11 @@ import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { rows } from '#domain/selectors';
-import { MessageBox, PasswordField, TextField, Wizard, type WizardPage } from '#ui';
+import { CheckBox, MessageBox, PasswordField, Select, TextField, Wizard, type WizardPage } from '#ui';
 import type { ConsoleDialogProps } from '../shared/command-dialogs.tsx';
 import { createDraft, type Draft } from '../shared/draft.ts';
 import { translateReason } from '../shared/reason-text.ts';
 import { useCommandWizard } from '../shared/use-command-wizard.tsx';
-import { MailboxPage } from './mailbox-page.tsx';
 import { PasswordOptionFields } from './password-options.tsx';
 import {
   changeUserForm,
@@ -27,11 +26,12 @@ export interface UserWizardProps extends ConsoleDialogProps {
 export function UserWizard({ world, commands, onClose }: UserWizardProps): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const servers = rows(world, 'evs').map(({ name }) => name);
+  const firstServer = servers[0] ?? null;
   const wizard = useCommandWizard(
     newUserWizardSpec,
     () => ({
       ...initialUserWizardState,
-      fields: { ...initialUserWizardState.fields, mailbox: servers[0] ?? null },
+      fields: { ...initialUserWizardState.fields, mailbox: firstServer },
     }),
     () => 'password',
     commands,
@@ -63,17 +63,33 @@ export function UserWizard({ world, commands, onClose }: UserWizardProps): React
       content: <PasswordPage {...draft} />,
       onNext: validateOnNext('password', validatePasswordPage(fields)),
     },
+    // Exchange adds this page to the wizard (O-63).
     {
       id: 'mailbox',
       title: t('users.mailbox.page'),
       isSkipped: servers.length === 0,
       content: (
-        <MailboxPage
-          alias={fields.logonName.trim()}
-          servers={servers}
-          server={fields.mailbox}
-          onChange={(mailbox) => draft.change({ mailbox })}
-        />
+        <div className="k-stack">
+          <CheckBox
+            isChecked={fields.mailbox !== null}
+            onChange={(isOn) => draft.change({ mailbox: isOn ? firstServer : null })}
+          >
+            {t('users.mailbox.create')}
+          </CheckBox>
+          <TextField
+            label={t('users.mailbox.alias')}
+            value={fields.logonName.trim()}
+            isReadOnly
+            isDisabled={fields.mailbox === null}
+          />
+          <Select
+            label={t('users.mailbox.server')}
+            options={servers.map((name) => ({ id: name, label: name }))}
+            value={fields.mailbox ?? firstServer}
+            onChange={(mailbox) => draft.change({ mailbox })}
+            isDisabled={fields.mailbox === null}
+          />
+        </div>
       ),
     },
     {
@@ -153,7 +169,7 @@ function PasswordPage({ bind, bindCheckBox }: Draft<UserForm>): ReactNode {
   );
 }
 
-function SummaryPage({ domain, fields }: { fields: UserForm; domain: string }): ReactNode {
+function SummaryPage({ fields, domain }: { fields: UserForm; domain: string }): ReactNode {
   const { t } = useTranslation('consoles-windows');
   const name = fields.logonName.trim();
   return (

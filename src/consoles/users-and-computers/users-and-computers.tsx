@@ -55,12 +55,7 @@ export function UsersAndComputers({ session, node, world }: ConsoleProps): React
   return (
     <ConsoleFrame
       menuBar={
-        <ActionMenuBar
-          id="action"
-          label={t('common.action')}
-          exitLabel={t('common.exit')}
-          entries={[...containers.menuEntriesFor(place), ...entriesFor(rowOf(selected))]}
-        />
+        <ActionMenuBar entries={[...containers.menuEntriesFor(place), ...entriesFor(rowOf(selected))]} />
       }
       statusBar={<StatusBar parts={[t('common.objects', { count: list.length })]} />}
     >

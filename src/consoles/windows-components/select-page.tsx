@@ -13,8 +13,8 @@ export interface ComponentSelectionPageProps {
 
 /** Lists the components by group, with descriptions. Installed components are selected and disabled. */
 export function ComponentSelectionPage({ node, chosen, onChange }: ComponentSelectionPageProps): ReactNode {
-  const { t } = useTranslation('consoles-windows');
-  const { exchange } = node;
+  const { t } = useTranslation(['consoles-windows', 'values']);
+  const { exchange, windowsComponents: installed } = node;
   return (
     <div className="k-stack">
       {exchange === null ? null : (
@@ -34,45 +34,22 @@ export function ComponentSelectionPage({ node, chosen, onChange }: ComponentSele
           <fieldset className="k-ticks" key={id}>
             <legend>{t(`components.group.${id}`)}</legend>
             {components.map((component) => (
-              <ComponentBox
-                key={component}
-                component={component}
-                isInstalled={node.windowsComponents.includes(component)}
-                isSelected={chosen.includes(component)}
-                onChange={(isSelected) => onChange(toggleComponent(chosen, component, isSelected))}
-              />
+              <div key={component} className="k-component">
+                <CheckBox
+                  isChecked={installed.includes(component) || chosen.includes(component)}
+                  isDisabled={installed.includes(component)}
+                  reason={t('components.installed')}
+                  onChange={(isSelected) => onChange(toggleComponent(chosen, component, isSelected))}
+                >
+                  {t(`values:windowsComponent.${component}`)}
+                </CheckBox>
+                <p className="k-note">{t(`components.description.${component}`)}</p>
+              </div>
             ))}
           </fieldset>
         ))}
       </div>
       <p className="k-note">{t('components.keep')}</p>
-    </div>
-  );
-}
-
-function ComponentBox({
-  component,
-  isInstalled,
-  isSelected,
-  onChange,
-}: {
-  component: WindowsComponent;
-  isInstalled: boolean;
-  isSelected: boolean;
-  onChange: (isSelected: boolean) => void;
-}): ReactNode {
-  const { t } = useTranslation(['consoles-windows', 'values']);
-  return (
-    <div className="k-component">
-      <CheckBox
-        isChecked={isInstalled || isSelected}
-        isDisabled={isInstalled}
-        reason={isInstalled ? t('components.installed') : undefined}
-        onChange={onChange}
-      >
-        {t(`values:windowsComponent.${component}`)}
-      </CheckBox>
-      <p className="k-note">{t(`components.description.${component}`)}</p>
     </div>
   );
 }

@@ -51,7 +51,7 @@ export function MailClient({ session, mailboxes, mailbox, onSelectUser }: MailCl
           label={t('client')}
           value={client}
           options={clients.map((id) => ({ id, label: t(`room:ways.kind.${id}`) }))}
-          onChange={(id) => setClient(clients.find((kind) => kind === id) ?? client)}
+          onChange={setClient}
         />
       </div>
       <div className="mail-actions">

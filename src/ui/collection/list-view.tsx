@@ -87,7 +87,17 @@ export function ListView<Row extends { readonly id: string }>(props: ListViewPro
           }}
           {...(props.onOpen ? { onRowAction: (key: Key) => props.onOpen?.(String(key)) } : {})}
         >
-          <ListHeader columns={props.columns} sizes={sizes} isResizable={rows.length > 0} />
+          <TableHeader className="c-list-head">
+            {props.columns.map((column, index) => (
+              <HeaderCell
+                key={column.id}
+                column={column}
+                isFirst={index === 0}
+                isResizable={rows.length > 0}
+                size={sizes.of(column)}
+              />
+            ))}
+          </TableHeader>
           <TableBody
             renderEmptyState={() => <span className="c-empty">{props.emptyText ?? t('ui:list.empty')}</span>}
           >
@@ -147,26 +157,6 @@ function cellContent<Row>(
         {column.cell ? column.cell(row) : column.text(row)}
       </span>
     </span>
-  );
-}
-
-function ListHeader<Row>(props: {
-  readonly columns: readonly ListColumn<Row>[];
-  readonly sizes: { readonly of: (column: ListColumn<Row>) => ColumnSizeProps };
-  readonly isResizable: boolean;
-}): ReactNode {
-  return (
-    <TableHeader className="c-list-head">
-      {props.columns.map((column, index) => (
-        <HeaderCell
-          key={column.id}
-          column={column}
-          isFirst={index === 0}
-          isResizable={props.isResizable}
-          size={props.sizes.of(column)}
-        />
-      ))}
-    </TableHeader>
   );
 }
 

@@ -50,15 +50,13 @@ export function AdvancedPage({ world, resource, fields, change, bind }: Resource
       </div>
       <PollIntervalField
         label={t('properties.looksAlive')}
-        value={fields.looksAliveMs}
+        {...bind('looksAliveMs')}
         typeValue={typeIntervals.looksAliveMs}
-        onChange={(looksAliveMs) => change({ looksAliveMs })}
       />
       <PollIntervalField
         label={t('properties.isAlive')}
-        value={fields.isAliveMs}
+        {...bind('isAliveMs')}
         typeValue={typeIntervals.isAliveMs}
-        onChange={(isAliveMs) => change({ isAliveMs })}
       />
       <NumberField
         label={t('properties.pendingTimeout')}

@@ -26,10 +26,10 @@ import {
 } from '../model/add-nodes.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
 import { formatAnalysisLogLines } from './analysis-text.ts';
+import { Paragraphs } from './paragraphs.tsx';
 import { NodeJobsProgressPage } from './progress-page.tsx';
 import { ProposedConfigurationPage } from './proposed-page.tsx';
 import { useAddNodeJobs } from './use-node-jobs.ts';
-import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
 /** The Add Nodes wizard (U-22). It submits an `addNode` command for each selected computer in turn. */
 export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => void }): ReactNode {
@@ -65,7 +65,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
       id: 'welcome',
       title: t('addNodes.page.welcome.title'),
       kind: 'welcome',
-      content: <WelcomePage lines={t('addNodes.welcome')} />,
+      content: <Paragraphs lines={t('addNodes.welcome')} />,
     },
     {
       ...text('computers'),
@@ -123,7 +123,7 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
       kind: 'finish',
       canBack: false,
       canCancel: false,
-      content: <CompletingPage lines={t(jobs.hasFailed ? 'addNodes.failed' : 'addNodes.done')} />,
+      content: <Paragraphs lines={t(jobs.hasFailed ? 'addNodes.failed' : 'addNodes.done')} />,
     },
   ];
   return (

@@ -24,8 +24,8 @@ import {
   SummaryPage,
   VirtualServerPage,
 } from './application-pages.tsx';
+import { Paragraphs } from './paragraphs.tsx';
 import { resourcePageComponents } from './resource-pages.tsx';
-import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
 type OwnPage = Exclude<ApplicationWizardPageId, TypePageId | 'welcome' | 'completing'>;
 
@@ -63,15 +63,16 @@ export function ApplicationWizard({
   const buildPage = (id: ApplicationWizardPageId): WizardPage<ApplicationWizardPageId> => {
     if (id === 'welcome') {
       const title = t('application.page.welcome.title');
-      return { id, kind: 'welcome', title, content: <WelcomePage lines={t('application.welcome')} /> };
+      return { id, kind: 'welcome', title, content: <Paragraphs lines={t('application.welcome')} /> };
     }
     if (id === 'completing') {
       const gate = wizard.gate(id);
       const content = (
-        <CompletingPage lines={t('application.completing')}>
+        <>
+          <Paragraphs lines={t('application.completing')} />
           <SummaryPage {...props} />
           <WizardError reason={gate.nextDisabledReason} />
-        </CompletingPage>
+        </>
       );
       return { id, kind: 'finish', title: t('application.page.completing.title'), ...gate, content };
     }

@@ -26,9 +26,9 @@ import {
 } from '../model/new-cluster.ts';
 import { AnalysisPage, useAnalysis } from './analysis-page.tsx';
 import { formatAnalysisLogLines } from './analysis-text.ts';
+import { Paragraphs } from './paragraphs.tsx';
 import { NodeJobsProgressPage } from './progress-page.tsx';
 import { ProposedConfigurationPage } from './proposed-page.tsx';
-import { CompletingPage, WelcomePage } from './wizard-text-pages.tsx';
 
 /** The New Server Cluster wizard (U-21). It submits a single `createCluster` command. */
 export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () => void }): ReactNode {
@@ -66,7 +66,7 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
       id: 'welcome',
       title: t('newCluster.page.welcome.title'),
       kind: 'welcome',
-      content: <WelcomePage lines={t('newCluster.welcome')} />,
+      content: <Paragraphs lines={t('newCluster.welcome')} />,
     },
     wizard.withValidation({
       ...text('name'),
@@ -142,7 +142,7 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
       canBack: false,
       canCancel: false,
       content: (
-        <CompletingPage
+        <Paragraphs
           lines={t(progress?.state === 'failed' ? 'newCluster.failed' : 'newCluster.done', {
             name: fields.cluster,
           })}
