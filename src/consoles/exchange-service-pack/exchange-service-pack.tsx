@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { ServicePack } from '#domain';
 import { findNodeByName, getExchangeBuild } from '#domain/selectors';
 import { formatDuration } from '#i18n';
-import { RadioGroup, useCloseWindow, Wizard, type WizardPage } from '#ui';
+import { RadioGroup, useCloseWindow, Wizard } from '#ui';
 import { PrerequisiteCheckPage } from '../shared/check-page.tsx';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import type { ConsoleProps } from '../shared/console-props.ts';
@@ -39,99 +39,100 @@ export function ExchangeServicePackSetup({ session, node, world }: ConsoleProps)
   const guard = { canNext: verdict.ok, nextDisabledReason: getRejectionMessage(verdict) };
   const duration = formatDuration(((verdict.ok ? verdict.simSeconds : undefined) ?? 0) * 1000);
   const isDone = job?.state === 'done';
-  const pages: readonly WizardPage[] = [
-    {
-      id: 'welcome',
-      kind: 'welcome',
-      title: t('update.welcome'),
-      content: (
-        <div className="k-stack">
-          <p>{t('update.welcomeText', { node })}</p>
-          <p>
-            <b>
-              {exchange === null
-                ? t('update.notInstalled')
-                : t('update.installed', { version: describeExchangeVersion(exchange) })}
-            </b>
-          </p>
-          {exchange?.partlyUpdated === true ? (
-            <WarningList texts={[t('update.interrupted', { node })]} />
-          ) : (
-            <p>{t('update.welcomeHint')}</p>
-          )}
-        </div>
-      ),
-    },
-    {
-      id: 'selection',
-      title: t('update.selection'),
-      subtitle: t('update.selectionSub'),
-      content: (
-        <div className="k-stack">
-          <RadioGroup
-            label={t('update.packs')}
-            value={String(pack)}
-            onChange={(id) => setPack(id === '2' ? 2 : 1)}
-            options={([1, 2] as const).map((each) => ({
-              id: String(each),
-              label: t('update.pack', { pack: each, build: getExchangeBuild({ servicePack: each }) }),
-            }))}
-          />
-          <p>{t('update.cumulative')}</p>
-        </div>
-      ),
-    },
-    {
-      id: 'checks',
-      title: t('setup.checks'),
-      subtitle: t('setup.checksSub'),
-      content: <PrerequisiteCheckPage verdict={verdict} action="update" />,
-      ...guard,
-    },
-    {
-      id: 'summary',
-      title: t('setup.summary'),
-      subtitle: t('setup.summarySub'),
-      content: verdict.ok ? (
-        <div className="k-stack">
-          <WarningList texts={warningTexts(verdict)} />
-          <p>{t('update.summaryText', { node, version: describeExchangeVersion({ servicePack: pack }) })}</p>
-          <p>{t('update.restart', { node, duration })}</p>
-          <p>{t('update.next')}</p>
-        </div>
-      ) : (
-        <PrerequisiteCheckPage verdict={verdict} action="update" />
-      ),
-      ...guard,
-      onNext: () => {
-        commands.submit(install);
-        return false;
-      },
-    },
-    {
-      id: 'progress',
-      title: t('setup.progress'),
-      subtitle: t('update.progressSub', { node }),
-      content: job === null ? null : <ExchangeProgressPage node={node} job={job} now={world.now} />,
-      canNext: false,
-      nextDisabledReason: t('setup.working'),
-      canBack: false,
-    },
-    {
-      id: 'completion',
-      kind: 'finish',
-      title: isDone ? t('setup.completion') : t('setup.failed'),
-      content: <p>{isDone ? t('update.done', { node }) : t('update.interrupted', { node })}</p>,
-      canBack: false,
-      canCancel: false,
-    },
-  ];
   return (
     <>
       <Wizard
         title={t('update.title')}
         presentation="window"
-        pages={pages}
+        pages={[
+          {
+            id: 'welcome',
+            kind: 'welcome',
+            title: t('update.welcome'),
+            content: (
+              <div className="k-stack">
+                <p>{t('update.welcomeText', { node })}</p>
+                <p>
+                  <b>
+                    {exchange === null
+                      ? t('update.notInstalled')
+                      : t('update.installed', { version: describeExchangeVersion(exchange) })}
+                  </b>
+                </p>
+                {exchange?.partlyUpdated === true ? (
+                  <WarningList texts={[t('update.interrupted', { node })]} />
+                ) : (
+                  <p>{t('update.welcomeHint')}</p>
+                )}
+              </div>
+            ),
+          },
+          {
+            id: 'selection',
+            title: t('update.selection'),
+            subtitle: t('update.selectionSub'),
+            content: (
+              <div className="k-stack">
+                <RadioGroup
+                  label={t('update.packs')}
+                  value={String(pack)}
+                  onChange={(id) => setPack(id === '2' ? 2 : 1)}
+                  options={([1, 2] as const).map((each) => ({
+                    id: String(each),
+                    label: t('update.pack', { pack: each, build: getExchangeBuild({ servicePack: each }) }),
+                  }))}
+                />
+                <p>{t('update.cumulative')}</p>
+              </div>
+            ),
+          },
+          {
+            id: 'checks',
+            title: t('setup.checks'),
+            subtitle: t('setup.checksSub'),
+            content: <PrerequisiteCheckPage verdict={verdict} action="update" />,
+            ...guard,
+          },
+          {
+            id: 'summary',
+            title: t('setup.summary'),
+            subtitle: t('setup.summarySub'),
+            content: verdict.ok ? (
+              <div className="k-stack">
+                <WarningList texts={warningTexts(verdict)} />
+                <p>
+                  {t('update.summaryText', { node, version: describeExchangeVersion({ servicePack: pack }) })}
+                </p>
+                <p>{t('update.restart', { node, duration })}</p>
+                <p>{t('update.next')}</p>
+              </div>
+            ) : (
+              <PrerequisiteCheckPage verdict={verdict} action="update" />
+            ),
+            ...guard,
+            onNext: () => {
+              commands.submit(install);
+              return false;
+            },
+          },
+          {
+            id: 'progress',
+            title: t('setup.progress'),
+            subtitle: t('update.progressSub', { node }),
+            content: job === null ? null : <ExchangeProgressPage node={node} job={job} now={world.now} />,
+            canNext: false,
+            nextDisabledReason: t('setup.working'),
+            canBack: false,
+          },
+          {
+            id: 'completion',
+            kind: 'finish',
+            title: isDone ? t('setup.completion') : t('setup.failed'),
+            content: <p>{isDone ? t('update.done', { node }) : t('update.interrupted', { node })}</p>,
+            canBack: false,
+            canCancel: false,
+          },
+        ]}
         pageId={page === 'progress' && !isRunning ? 'completion' : page}
         onPageChange={setPage}
         onFinish={close}

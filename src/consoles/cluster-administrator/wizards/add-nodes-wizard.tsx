@@ -1,16 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { analyzeConfiguration, rows } from '#domain/selectors';
-import {
-  Button,
-  ComboBox,
-  ListBox,
-  PasswordField,
-  TextField,
-  Wizard,
-  WizardError,
-  type WizardPage,
-} from '#ui';
+import { Button, ComboBox, ListBox, PasswordField, TextField, Wizard, WizardError } from '#ui';
 import { useDraft } from '../../shared/draft.ts';
 import { translateReason } from '../../shared/reason-text.ts';
 import type { ClusterDialogProps } from '../cluster-dialog-props.ts';
@@ -60,76 +51,75 @@ export function AddNodesWizard(props: ClusterDialogProps & { onFinished: () => v
     subtitle: t(`addNodes.page.${id}.subtitle`),
   });
   const gate = { canNext: rejection === null, nextDisabledReason: reason };
-  const pages: readonly WizardPage<AddNodesPageId>[] = [
-    {
-      id: 'welcome',
-      title: t('addNodes.page.welcome.title'),
-      kind: 'welcome',
-      content: <Paragraphs lines={t('addNodes.welcome')} />,
-    },
-    {
-      ...text('computers'),
-      ...gate,
-      content: <ComputersPage {...props} fields={fields} setFields={change} reason={reason} />,
-    },
-    {
-      ...text('analyzing'),
-      canNext: analysis.isDone && rejection === null,
-      nextDisabledReason: analysis.isDone ? reason : t('analysis.running'),
-      content: <AnalysisPage run={analysis} />,
-    },
-    {
-      ...text('account'),
-      ...gate,
-      content: (
-        <>
-          <TextField label={t('field.userName')} value={world.cluster?.serviceAccount ?? ''} isReadOnly />
-          <PasswordField label={t('field.password')} {...bind('password')} shouldFocus />
-          <TextField label={t('field.domain')} value={world.cluster?.domain ?? ''} isReadOnly />
-          <WizardError reason={reason} />
-        </>
-      ),
-    },
-    {
-      ...text('proposed'),
-      ...gate,
-      content: (
-        <>
-          <ProposedConfigurationPage
-            world={world}
-            nodes={fields.nodes}
-            cluster={world.cluster?.name ?? ''}
-            domain={world.cluster?.domain ?? ''}
-            address=""
-            account={world.cluster?.serviceAccount ?? ''}
-            quorumDisk=""
-            log={log}
-          />
-          <WizardError reason={reason} />
-        </>
-      ),
-    },
-    {
-      ...text('adding'),
-      canBack: false,
-      canCancel: false,
-      canNext: jobs.isOver,
-      nextDisabledReason: jobs.isOver ? undefined : t('progress.notDone'),
-      content: <NodeJobsProgressPage parts={jobs.parts} isFinished={jobs.isOver} log={log} />,
-    },
-    {
-      id: 'completing',
-      title: t('addNodes.page.completing.title'),
-      kind: 'finish',
-      canBack: false,
-      canCancel: false,
-      content: <Paragraphs lines={t(jobs.hasFailed ? 'addNodes.failed' : 'addNodes.done')} />,
-    },
-  ];
   return (
     <Wizard
       title={t('addNodes.title')}
-      pages={pages}
+      pages={[
+        {
+          id: 'welcome',
+          title: t('addNodes.page.welcome.title'),
+          kind: 'welcome',
+          content: <Paragraphs lines={t('addNodes.welcome')} />,
+        },
+        {
+          ...text('computers'),
+          ...gate,
+          content: <ComputersPage {...props} fields={fields} setFields={change} reason={reason} />,
+        },
+        {
+          ...text('analyzing'),
+          canNext: analysis.isDone && rejection === null,
+          nextDisabledReason: analysis.isDone ? reason : t('analysis.running'),
+          content: <AnalysisPage run={analysis} />,
+        },
+        {
+          ...text('account'),
+          ...gate,
+          content: (
+            <>
+              <TextField label={t('field.userName')} value={world.cluster?.serviceAccount ?? ''} isReadOnly />
+              <PasswordField label={t('field.password')} {...bind('password')} shouldFocus />
+              <TextField label={t('field.domain')} value={world.cluster?.domain ?? ''} isReadOnly />
+              <WizardError reason={reason} />
+            </>
+          ),
+        },
+        {
+          ...text('proposed'),
+          ...gate,
+          content: (
+            <>
+              <ProposedConfigurationPage
+                world={world}
+                nodes={fields.nodes}
+                cluster={world.cluster?.name ?? ''}
+                domain={world.cluster?.domain ?? ''}
+                address=""
+                account={world.cluster?.serviceAccount ?? ''}
+                quorumDisk=""
+                log={log}
+              />
+              <WizardError reason={reason} />
+            </>
+          ),
+        },
+        {
+          ...text('adding'),
+          canBack: false,
+          canCancel: false,
+          canNext: jobs.isOver,
+          nextDisabledReason: jobs.isOver ? undefined : t('progress.notDone'),
+          content: <NodeJobsProgressPage parts={jobs.parts} isFinished={jobs.isOver} log={log} />,
+        },
+        {
+          id: 'completing',
+          title: t('addNodes.page.completing.title'),
+          kind: 'finish',
+          canBack: false,
+          canCancel: false,
+          content: <Paragraphs lines={t(jobs.hasFailed ? 'addNodes.failed' : 'addNodes.done')} />,
+        },
+      ]}
       pageId={page}
       onPageChange={setPage}
       onCancel={onClose}

@@ -12,7 +12,6 @@ import {
   Select,
   TextField,
   Wizard,
-  type WizardPage,
 } from '#ui';
 import type { Draft } from '../../shared/draft.ts';
 import { useCommandWizard } from '../../shared/use-command-wizard.tsx';
@@ -61,99 +60,102 @@ export function NewClusterWizard(props: ClusterDialogProps & { onFinished: () =>
     subtitle: t(`newCluster.page.${id}.subtitle`),
   });
   const analysisGate = wizard.gate('analyzing');
-  const pages: readonly WizardPage<NewClusterPageId>[] = [
-    {
-      id: 'welcome',
-      title: t('newCluster.page.welcome.title'),
-      kind: 'welcome',
-      content: <Paragraphs lines={t('newCluster.welcome')} />,
-    },
-    wizard.withValidation({
-      ...text('name'),
-      content: (
-        <>
-          <ComboBox label={t('field.domain')} {...bind('domain')} options={[{ id: domain, label: domain }]} />
-          <TextField label={t('field.clusterName')} {...bind('cluster')} shouldFocus />
-        </>
-      ),
-    }),
-    wizard.withValidation({ ...text('computer'), content: <ComputerPage world={world} {...draft} /> }),
-    {
-      ...text('analyzing'),
-      canNext: analysis.isDone && analysisGate.canNext,
-      nextDisabledReason: analysis.isDone ? analysisGate.nextDisabledReason : t('analysis.running'),
-      content: <AnalysisPage run={analysis} />,
-    },
-    wizard.withValidation({
-      ...text('address'),
-      content: <IpAddressField label={t('field.ipAddress')} {...bind('address')} shouldFocus />,
-    }),
-    wizard.withValidation({
-      ...text('account'),
-      content: (
-        <>
-          <TextField label={t('field.userName')} {...bind('account')} shouldFocus />
-          <PasswordField label={t('field.password')} {...bind('password')} />
-          <Select
-            label={t('field.domain')}
-            value={domain}
-            onChange={() => undefined}
-            options={[{ id: domain, label: domain }]}
-          />
-        </>
-      ),
-    }),
-    wizard.withValidation({
-      ...text('proposed'),
-      onNext: create,
-      content: (
-        <ProposedConfigurationPage
-          world={world}
-          nodes={[fields.node.trim()]}
-          cluster={fields.cluster}
-          domain={fields.domain}
-          address={fields.address}
-          account={fields.account}
-          quorumDisk={fields.quorumDisk}
-          minimum={fields.minimum}
-          onQuorum={(quorumDisk) => change({ quorumDisk })}
-          log={log}
-        />
-      ),
-    }),
-    {
-      ...text('creating'),
-      canBack: false,
-      canCancel: false,
-      canNext: isDone,
-      nextDisabledReason: isDone ? undefined : t('progress.notDone'),
-      content: (
-        <NodeJobsProgressPage
-          parts={[{ node: fields.node, progress, problem: null }]}
-          isFinished={isDone}
-          log={log}
-        />
-      ),
-    },
-    {
-      id: 'completing',
-      title: t('newCluster.page.completing.title'),
-      kind: 'finish',
-      canBack: false,
-      canCancel: false,
-      content: (
-        <Paragraphs
-          lines={t(progress?.state === 'failed' ? 'newCluster.failed' : 'newCluster.done', {
-            name: fields.cluster,
-          })}
-        />
-      ),
-    },
-  ];
   return (
     <Wizard
       title={t('newCluster.title')}
-      pages={pages}
+      pages={[
+        {
+          id: 'welcome',
+          title: t('newCluster.page.welcome.title'),
+          kind: 'welcome',
+          content: <Paragraphs lines={t('newCluster.welcome')} />,
+        },
+        wizard.withValidation({
+          ...text('name'),
+          content: (
+            <>
+              <ComboBox
+                label={t('field.domain')}
+                {...bind('domain')}
+                options={[{ id: domain, label: domain }]}
+              />
+              <TextField label={t('field.clusterName')} {...bind('cluster')} shouldFocus />
+            </>
+          ),
+        }),
+        wizard.withValidation({ ...text('computer'), content: <ComputerPage world={world} {...draft} /> }),
+        {
+          ...text('analyzing'),
+          canNext: analysis.isDone && analysisGate.canNext,
+          nextDisabledReason: analysis.isDone ? analysisGate.nextDisabledReason : t('analysis.running'),
+          content: <AnalysisPage run={analysis} />,
+        },
+        wizard.withValidation({
+          ...text('address'),
+          content: <IpAddressField label={t('field.ipAddress')} {...bind('address')} shouldFocus />,
+        }),
+        wizard.withValidation({
+          ...text('account'),
+          content: (
+            <>
+              <TextField label={t('field.userName')} {...bind('account')} shouldFocus />
+              <PasswordField label={t('field.password')} {...bind('password')} />
+              <Select
+                label={t('field.domain')}
+                value={domain}
+                onChange={() => undefined}
+                options={[{ id: domain, label: domain }]}
+              />
+            </>
+          ),
+        }),
+        wizard.withValidation({
+          ...text('proposed'),
+          onNext: create,
+          content: (
+            <ProposedConfigurationPage
+              world={world}
+              nodes={[fields.node.trim()]}
+              cluster={fields.cluster}
+              domain={fields.domain}
+              address={fields.address}
+              account={fields.account}
+              quorumDisk={fields.quorumDisk}
+              minimum={fields.minimum}
+              onQuorum={(quorumDisk) => change({ quorumDisk })}
+              log={log}
+            />
+          ),
+        }),
+        {
+          ...text('creating'),
+          canBack: false,
+          canCancel: false,
+          canNext: isDone,
+          nextDisabledReason: isDone ? undefined : t('progress.notDone'),
+          content: (
+            <NodeJobsProgressPage
+              parts={[{ node: fields.node, progress, problem: null }]}
+              isFinished={isDone}
+              log={log}
+            />
+          ),
+        },
+        {
+          id: 'completing',
+          title: t('newCluster.page.completing.title'),
+          kind: 'finish',
+          canBack: false,
+          canCancel: false,
+          content: (
+            <Paragraphs
+              lines={t(progress?.state === 'failed' ? 'newCluster.failed' : 'newCluster.done', {
+                name: fields.cluster,
+              })}
+            />
+          ),
+        },
+      ]}
       pageId={page}
       onPageChange={wizard.goTo}
       onCancel={onClose}
