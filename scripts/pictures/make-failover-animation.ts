@@ -24,7 +24,7 @@ async function main(): Promise<void> {
   const server = await servePreview();
   const browser = await launchBrowser();
   try {
-    const page = await newPage(browser);
+    const page = await newPage(browser, { reducedMotion: false });
     await page.goto(getPreviewUrl(server));
     const [healthy] = playStory('power-loss');
     if (healthy === undefined) throw new Error('The story has no scenes');

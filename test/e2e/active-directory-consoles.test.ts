@@ -73,7 +73,6 @@ const users = desktopTour('Users and groups', brokenDirectorySession, 'NODE1', a
   await driver.row('Cluster Service').dblclick();
   await driver.tab('Account');
   expect(await checkBox(page, 'Account is disabled').isChecked()).toBe(false);
-  await check('locked account');
   await checkBox(page, 'Account is locked out').press('Space');
   await driver.press('Apply');
   expect(await checkBox(page, 'Account is locked out').isDisabled()).toBe(true);
@@ -94,7 +93,6 @@ const users = desktopTour('Users and groups', brokenDirectorySession, 'NODE1', a
   await driver.press('Finish');
   await driver.row('Ada King').dblclick();
   await expect.poll(() => page.getByLabel('E-mail:').inputValue()).toBe('ada@corp.example');
-  await check('mail address');
 });
 
 const policies = desktopTour('Group Policy', brokenDirectorySession, 'NODE1', async (driver, check) => {
@@ -112,11 +110,9 @@ const policies = desktopTour('Group Policy', brokenDirectorySession, 'NODE1', as
   await addMember(driver, 'exchange enterprise servers');
   await driver.press('OK');
   await driver.row(auditing).getByText('CORP\\Exchange Enterprise Servers').waitFor();
-  await check('domain controller rights');
   await treeItem(page, 'User Rights Assignment').last().click();
   await driver.row('Log on as a service').getByText('Not Defined').dblclick();
   await addMember(driver, 'domain admins');
-  await check('node right');
   await driver.press('OK');
   await driver.press('Close Group Policy');
   await driver.start(TOOLS, 'Local Security Policy');

@@ -14,7 +14,7 @@ it('the review shows the source and handbook page, and plays both answers by key
   const [wrong = '', right = ''] = [false, true].map(
     (key) => options.find(({ isRight }) => isRight === key)?.id,
   );
-  const page = await newPage(await workerBrowser());
+  const page = await newPage(await workerBrowser(), { reducedMotion: false });
   await page.goto(`${inject('baseUrl')}#/practice/question/${id}/1/${wrong}`);
   const [source = ''] = allFacts[reference?.facts[0] ?? '']?.sources ?? [];
   await page.getByText(formatShortCitation(source), { exact: true }).first().waitFor();

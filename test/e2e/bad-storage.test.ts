@@ -51,7 +51,7 @@ describe('browser storage failures', () => {
   const go = (hash: string) => page.evaluate(`location.hash = ${JSON.stringify(hash)}`);
 
   it.each(STORAGE_FAILURES)('the game can be played and exported when storage $kind', async ({ script }) => {
-    page = await newPage(browser, { reducedMotion: true });
+    page = await newPage(browser);
     await blockRackScene(page);
     await page.addInitScript(script);
     await page.goto(inject('baseUrl'));
@@ -77,7 +77,7 @@ describe('browser storage failures', () => {
   });
 
   it('a save that was temporarily unreadable is not overwritten', async () => {
-    page = await newPage(browser, { reducedMotion: true });
+    page = await newPage(browser);
     await blockRackScene(page);
     await page.goto(inject('baseUrl'));
     await page.getByRole('main').waitFor();

@@ -34,7 +34,7 @@ afterAll(async () => {
 const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name });
 
 async function openPage(): Promise<Page> {
-  const page = await newPage(browser, { reducedMotion: true });
+  const page = await newPage(browser);
   onTestFinished(() => page.context().close());
   return page;
 }

@@ -2,9 +2,9 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Locator, Page } from 'playwright-core';
-import { afterAll, beforeAll, expect, inject, it } from 'vitest';
+import { afterAll, afterEach, beforeAll, expect, inject, it } from 'vitest';
 import type { DeskOverview, LogEntry } from '#classroom';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { closePages, launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -45,6 +45,7 @@ beforeAll(async () => {
   ]);
 });
 
+afterEach(() => closePages(browser));
 afterAll(async () => {
   await browser.close();
   await server.kill();
@@ -62,7 +63,6 @@ async function createClassAsInstructor(address: string): Promise<Page> {
   await page.getByLabel('Password').fill(server.password);
   await page.keyboard.press('Enter');
   await page.getByLabel('Level').selectOption('06-somebody-elses-cluster');
-  expect(await findScreenProblems(page, 'classes')).toEqual([]);
   await button(page, 'Create class').click();
   await page.getByText('No one has joined yet').waitFor();
   return page;
@@ -281,7 +281,6 @@ it('an instructor watches a desk, requests control and withdraws a scheduled fau
     .getByRole('row', { name: /at minute 30/ })
     .getByRole('button', { name: /^Withdraw/ })
     .click();
-  expect(await findScreenProblems(page, 'withdraw command')).toEqual([]);
   await button(page, 'Withdraw').last().click();
   await page.getByRole('row', { name: /at minute 30.*withdrawn/ }).waitFor();
   expect(await findScreenProblems(page, 'lesson plan')).toEqual([]);

@@ -2,7 +2,6 @@ import type { Page } from 'playwright-core';
 import UPNG from 'upng-js';
 import { expect, inject, it } from 'vitest';
 import { ms } from '#kernel';
-import type { Size } from '#rack/model';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
@@ -37,18 +36,6 @@ async function openRun(session: Session): Promise<Page> {
   return page;
 }
 
-/** Runs axe at each size, and returns the layout problems. */
-async function checkSizes(page: Page, sizes: readonly Size[]): Promise<readonly string[]> {
-  const problems: string[] = [];
-  for (const size of sizes) {
-    await page.setViewportSize(size);
-    await page.locator('.cluster-hotspots').waitFor();
-    await expect.poll(() => axeViolations(page, '.room')).toEqual([]);
-    problems.push(...(await layoutProblems(page)));
-  }
-  return problems;
-}
-
 /** Whether an object's bottom edge is visible without scrolling the display. */
 const isInView = (page: Page, selection: string) =>
   page.locator(`[data-selection="${selection}"]`).evaluate((button) => {
@@ -56,20 +43,13 @@ const isInView = (page: Page, selection: string) =>
     return button.getBoundingClientRect().bottom <= (display?.bottom ?? 0);
   });
 
-it.each(Object.keys(clusterStories) as StoryName[])(
-  'shows the story %s at every size and in both languages',
-  async (name) => {
-    const page = await openRun(sceneOf(name, 1));
-    await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
-    const problems = [...(await findScreenProblems(page, `cluster view, ${name}`, '.room'))];
-    // That check ends in English at laptop size, where it has already run axe.
-    problems.push(...(await checkSizes(page, [VIEWPORTS.small, VIEWPORTS.phone])));
-    await switchPageLanguage(page, 'de');
-    problems.push(...(await checkSizes(page, Object.values(VIEWPORTS))));
-    expect([...problems, ...pageProblems(page)]).toEqual([]);
-    await page.context().close();
-  },
-);
+it.each(Object.keys(clusterStories) as StoryName[])('shows the story %s at every size', async (name) => {
+  const page = await openRun(sceneOf(name, 1));
+  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
+  expect(await findScreenProblems(page, `cluster view, ${name}`, '.room')).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
 
 it('shows 32 NLB hosts at once, and names the array of each disk', async () => {
   const page = await openRun(createNlbFarmSession());
@@ -95,7 +75,7 @@ it("shows a two-node cluster without scrolling in Moodle's frame", async () => {
     await switchPageLanguage(page, language);
     await expect.poll(() => isInView(page, 'quorum:quorum')).toBe(true);
     expect(await page.locator('.cluster-display').evaluate((d) => d.scrollHeight - d.clientHeight)).toBe(0);
-    expect(await checkSizes(page, [MOODLE_FRAME])).toEqual([]);
+    expect(await layoutProblems(page)).toEqual([]);
   }
   await page.context().close();
 });
@@ -135,7 +115,7 @@ it('paints the same picture after an animated failover as after a reload with re
     const png = new Uint8Array(Buffer.from(url.split(',')[1] ?? '', 'base64'));
     return new Uint8Array(UPNG.toRGBA8(UPNG.decode(png.buffer))[0] ?? []);
   };
-  const page = await newPage(await workerBrowser());
+  const page = await newPage(await workerBrowser(), { reducedMotion: false });
   await page.goto(inject('baseUrl'));
   await importRun(page, sceneOf('power-loss', 2));
   await view(page).waitFor();

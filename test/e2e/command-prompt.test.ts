@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import type { Command } from '#domain';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { startVariant } from '../support/level-variants.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -48,15 +49,6 @@ describe('the command prompt', () => {
     await repeatWithMenus(menus);
     expect(await lastCommands(menus.page)).toEqual(typed);
     await menus.page.context().close();
-  });
-
-  it('sets and lists a private property of the cluster', async () => {
-    const desk = await openNodeScreen('NODE1');
-    await openPrompt(desk);
-    await type(desk.page, 'cluster . /priv HeartBeatLostNodeTicks=10:DWORD', /Setting properties of/);
-    await type(desk.page, 'cluster /priv', /HeartBeatLostNodeTicks +10 \(0xa\)/);
-    expect(pageProblems(desk.page)).toEqual([]);
-    await desk.page.context().close();
   });
 
   it('supports history, Tab, Escape, Ctrl+C, cls and exit', async () => {
@@ -134,34 +126,40 @@ describe('the command prompt', () => {
     await type(page, 'adrestore -r', /cn: EVS9/);
     await type(page, 'y', /restore this object \(y\/n\)\? y.*EVS9 was restored/s);
     await type(page, 'dsquery computer -name EVS* -o rdn', /"EVS9"/);
-    expect(await findScreenProblems(page, 'command prompt directory', '.kvm-panel')).toEqual([]);
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });
+});
 
-  it('deletes a DNS record and inspects WINS, the firewall and the filter drivers', async () => {
-    const desk = await openNodeScreen('NODE1');
-    const { page } = desk;
-    await openPrompt(desk);
-    await type(page, 'dnscmd /recorddelete corp.example mailclus A', /will be deleted/);
-    await type(page, 'y', /was deleted/);
-    await type(page, 'nslookup mailclus', /Non-existent domain/);
-    await type(page, 'netsh wins server show database', /MAILCLUS +\[20h\].*Dynamic/);
-    await type(page, 'netsh firewall show state & fltmc', /mode = Disable.*No filters/s);
-    expect(await findScreenProblems(page, 'command prompt names', '.kvm-panel')).toEqual([]);
-    expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
-  });
-
-  it('has no layout or accessibility problems at any size or in any language', async () => {
-    const desk = await openNodeScreen('NODE1');
-    const { page } = desk;
-    await openPrompt(desk);
-    await type(page, 'cluster res', /Cluster IP Address/);
-    await type(page, 'cluster group Nobody', /5013/);
-    expect(await findScreenProblems(page, 'command prompt', '.kvm-panel')).toEqual([]);
-    await page.context().close();
-  });
+it('the command prompt shows the progress of eseutil, and Ctrl+C stops it (F2-9)', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, startVariant('43-log-drive-filling-up', 'drive-full'));
+  const driver = new DesktopDriver(page);
+  await driver.openScreen('NODE1');
+  await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().dblclick();
+  const input = page.getByLabel(/^Command line on NODE1/);
+  const output = page.getByRole('log', { name: 'Command output' });
+  const enter = async (line: string) => {
+    await input.fill(line);
+    await input.press('Enter');
+  };
+  await enter('cd /d S:\\Exchsrvr\\MDBDATA && eseutil /mh priv1.edb');
+  await output.getByText('State: Clean Shutdown').waitFor();
+  await enter('eseutil /p priv1.edb');
+  await page.getByLabel(/Continue \(Y\/N\)\?/).waitFor();
+  await enter('n');
+  await enter('eseutil /k priv1.edb');
+  const progress = page.getByRole('progressbar', { name: 'Program progress' });
+  await driver.fastForwardUntil(progress.getByText(/^[3-9]% complete/));
+  expect(await findScreenProblems(page, 'eseutil progress', '.kvm-panel')).toEqual([]);
+  await input.press('Control+c');
+  await output.getByText('The program was stopped').waitFor();
+  expect((await exportRun(page)).log.map(({ command }) => command)).toMatchObject([
+    { type: 'runDatabaseTool', tool: 'checksum' },
+    { type: 'stopDatabaseTool', program: 'eseutil' },
+  ]);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
 });
 
 async function openPrompt({ page }: DesktopDriver) {

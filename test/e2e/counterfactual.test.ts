@@ -3,6 +3,7 @@ import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { playNeedlessRestart } from '../support/timed-run.ts';
 
 it('the debrief of a case explains the cause, the clues, the mistake and the fix before the score', async () => {
@@ -22,6 +23,7 @@ it('the debrief of a case explains the cause, the clues, the mistake and the fix
   expect(causes).toContain('Clock skew (NODE2)');
   expect(causes).toContain('You named the right cause but the wrong component.');
   expect(causes).toContain('Windows stopped responding (NODE2)');
+  expect(await findScreenProblems(page, 'debrief of a case')).toEqual([]);
   await mistake.getByRole('button', { name: 'Show on timeline' }).press('Enter');
   expect(await page.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuenow')).toBe('0');
   expect(pageProblems(page)).toEqual([]);

@@ -64,7 +64,7 @@ async function createCourse(): Promise<Page> {
 }
 
 async function enterName(pin: string): Promise<Page> {
-  const page = await newPage(fixture.browser, { reducedMotion: true });
+  const page = await newPage(fixture.browser);
   await page.goto(`${fixture.server.url}/#/class/${pin}`);
   await page.getByLabel('Your name').fill(NAME);
   await page.keyboard.press('Enter');
@@ -96,7 +96,6 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   await button(trainee, /^Enter lab: Lab 1/).click();
   await trainee.locator('.top-ended a').click();
   await trainee.getByRole('heading', { name: 'Level complete' }).waitFor();
-  await expectClean(trainee, 'debrief of a lab');
   await press(instructor, /^Start next: Lab 2/);
   await trainee.getByRole('dialog', { name: 'A node is down after a restart' }).waitFor();
   await press(instructor, /^Start next: Quiz/);

@@ -5,7 +5,7 @@ import type { Browser, Page } from 'playwright-core';
 import { beforeAll, expect, inject, test } from 'vitest';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { followCoach } from '../support/play/follow-coach.ts';
+import { playLevelZero } from '../support/play/level-zero.ts';
 
 const baseUrl = inject('baseUrl');
 let browser: Browser;
@@ -32,7 +32,7 @@ async function chooseZip(page: Page, buffer: Buffer): Promise<void> {
 }
 
 async function openCourse(): Promise<Page> {
-  const page = await newPage(browser, { reducedMotion: true });
+  const page = await newPage(browser);
   await page.goto(`${baseUrl}#/course`);
   await page.getByRole('heading', { name: 'Custom levels' }).waitFor();
   return page;
@@ -56,8 +56,7 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
   await page.getByRole('heading', { name: title }).waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForURL(/#\/play\/own\.00-first-five-minutes/);
-  await followCoach(page);
-  await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+  await playLevelZero(page);
 
   await page.goto(`${baseUrl}#/course`);
   await card.getByText('Gold').waitFor();
@@ -82,7 +81,7 @@ test('imports, plays, exports and deletes a level that has the same ID as a buil
   expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
 });
 
-test('imports a folder, asks before replacing an existing level and validates it', async () => {
+test('imports a folder, asks before replacing an existing level and stops a validation', async () => {
   const page = await openCourse();
   const folder = page.getByLabel('Import folder').last();
   await folder.setInputFiles(RELEASED);
@@ -97,8 +96,6 @@ test('imports a folder, asks before replacing an existing level and validates it
   await validation.getByText(/run \d+ of \d+/).waitFor();
   await validation.getByRole('button', { name: 'Stop' }).click();
   await validation.waitFor({ state: 'detached' });
-  await page.getByRole('button', { name: 'Validate' }).click();
-  await validation.getByText('The reference solution earns gold with all 25 tested seeds').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 

@@ -14,7 +14,7 @@ it('gives everyone the same daily challenge and includes its link in a shared re
   await page.getByText(/^Situation:/).waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForURL(/#\/play\/\d\d-[a-z-]+\?seed=\d{8}$/);
-  const other = await newPage(browser, { reducedMotion: true });
+  const other = await newPage(browser);
   await other.goto(page.url());
   const [mine, theirs] = [await exportRun(page), await exportRun(other)];
   expect(theirs.levelHash).toBe(mine.levelHash);

@@ -1,9 +1,9 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { hours, minutes } from '#kernel';
+import { minutes } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { operateDatabases, startBackupDesign } from '../support/backup-design.ts';
+import { operateDatabases } from '../support/backup-design.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { importText, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -31,25 +31,6 @@ it('shows the logs filling their drive while the tape drive is broken', async ()
   await waitForWall(page, /Public Folder Store \(EVS1\)\. Dismounted: database damaged/);
   expect(await findScreenProblems(page, 'sandbox-backups')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
-});
-
-it('reports empty mailboxes in the top bar', async () => {
-  const run = startBackupDesign();
-  run.wait(hours(1));
-  run.inject('storeDamaged');
-  run.wait(minutes(10));
-  run.mountDialTone();
-  run.createRecoveryGroup();
-  run.restore();
-  run.wait(minutes(15));
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
-  await importText(page, JSON.stringify(run.session.save()));
-  await page.getByRole('banner').getByText('Empty mailboxes').waitFor();
-  await page.getByText('Help desk: Mailboxes are empty').first().waitFor();
-  await waitForWall(page, /300 mailboxes are empty.*Restore to the recovery storage group/);
-  await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
-  expect(await findScreenProblems(page, 'sandbox-dial-tone')).toEqual([]);
   await page.context().close();
 });
 

@@ -4,7 +4,7 @@ import { build, type Rolldown } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { contentPlugin } from '../../scripts/vite/content-plugin.ts';
 import { getFirstLevel } from '../levels/support.ts';
-import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
+import { launchWithGpuCompositing, newPage, pageProblems } from '../support/browser.ts';
 import { recordSolution } from '../support/determinism/record.ts';
 import { replayStrategyNames } from '../support/determinism/replay-strategies.ts';
 
@@ -41,7 +41,8 @@ describe('a log recorded in Node.js produces the same hash in Chromium', () => {
   let page: Page;
 
   beforeAll(async () => {
-    const [code, started] = await Promise.all([bundleForBrowser(), launchBrowser()]);
+    // Unlike `launchBrowser`, this leaves all of V8's compilers enabled.
+    const [code, started] = await Promise.all([bundleForBrowser(), launchWithGpuCompositing()]);
     browser = started;
     page = await newPage(browser);
     await page.addScriptTag({ content: code });

@@ -36,7 +36,6 @@ const servicePassword = desktopTour(
       .getByRole('button', { name: 'Start', exact: true });
     await start.press('Enter');
     await page.getByText(/^Error 1069/).waitFor();
-    await check('services, error 1069');
     await driver.press('OK');
     await driver.tab('Log On');
     await page.getByLabel(/^Password/).fill(SHORT_PASSWORD);
@@ -87,7 +86,6 @@ const directoryAccess = desktopTour(
     await name.blur();
     await driver.press('OK');
     await page.getByText(/^Access is denied/).waitFor();
-    await check('open connection, denied');
     await driver.press('OK');
     await name.fill('.');
     await name.blur();

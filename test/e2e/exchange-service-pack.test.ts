@@ -31,7 +31,6 @@ const blockedUpgrade = desktopTour(
     await driver.pick('Upgrade Exchange Virtual Server');
     await page.getByText(/Upgrades that run at the same time block each other/).waitFor();
     await page.getByText(/^EVS2 will be upgraded .* 6944\.4.* 7638\.2: Service Pack 2/).waitFor();
-    await check('upgrade, confirmation');
     await driver.press('Yes');
     await page.getByText(/^The upgrade of EVS2 is not responding/).waitFor();
     await check('upgrade, blocked');
@@ -54,11 +53,9 @@ const canceledSetup = desktopTour('Canceled Setup', partialUpdateSession, 'NODE1
   await page.getByText('All prerequisites are met.').waitFor();
   await check('update, prerequisites');
   await driver.next('Installation Summary');
-  await check('update, summary');
   await driver.next('Component Progress');
   await driver.press('Cancel');
   await page.getByText(/If you end Setup now, NODE1 has a mix of old and new files/).waitFor();
-  await check('update, cancel');
   await driver.press('Yes');
   await page.getByRole('heading', { name: 'Setup did not complete' }).waitFor();
   await driver.press('Finish');

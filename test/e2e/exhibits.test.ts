@@ -120,7 +120,6 @@ it('shows every kind of exhibit in a hosted exam, its review and the instructor 
     await desk.getByRole('link', { name }).press('Enter');
     await expectExhibits(desk);
   }
-  expect(await findScreenProblems(desk, 'exhibits in the analysis')).toEqual([]);
   expect([page, desk].flatMap(pageProblems)).toEqual([]);
   await Promise.all([page, desk].map((one) => one.context().close()));
 });

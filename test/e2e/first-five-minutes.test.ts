@@ -16,7 +16,7 @@ it.runIf(hasBrowser())(
     timeout: 240_000,
   },
   async () => {
-    const page = await newPage(await workerBrowser(), { reducedMotion: true });
+    const page = await newPage(await workerBrowser());
     await page.goto(inject('baseUrl'));
     const start = page.getByRole('link', { name: 'Start now' });
     await start.waitFor();

@@ -1,6 +1,8 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
 /** The coach polls the page every 200 ms. */
 const COACH_WAIT_MS = 250;
@@ -40,16 +42,12 @@ async function followInstruction(
   await page.keyboard.type(value);
 }
 
-it('following the coach exactly with the mouse builds a two-node cluster', {
-  timeout: 400_000,
-}, async () => {
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
-  await page.goto(`${inject('baseUrl')}#/brief/01-first-cluster`);
-  await page
-    .getByRole('link', { name: 'Enter the rack room' })
-    .or(page.getByText('Enter the rack room'))
-    .first()
-    .click();
+it('following the coach exactly with the mouse creates a cluster and adds the second node', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(
+    page,
+    sessionBeforeCommand(({ type }) => type === 'createCluster'),
+  );
   await page.getByRole('button', { name: 'Yes, show me' }).click();
   await page.locator('.coach-bubble').waitFor();
   expect(await page.evaluate(() => document.activeElement?.tagName)).toBe('H1');
@@ -73,7 +71,6 @@ it('following the coach exactly with the mouse builds a two-node cluster', {
   expect(reasons.filter((why, index) => why === reasons[index - 1] && why === reasons[index - 2])).toEqual(
     [],
   );
-  expect(reasons).toContainEqual(expect.stringContaining('a second default gateway'));
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

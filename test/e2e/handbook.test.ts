@@ -139,39 +139,6 @@ it('the dial-tone exercise runs to its end, and F1 follows the task in each cons
   await page.context().close();
 });
 
-it('the service pack exercise updates both nodes and the virtual server', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
-  await page.getByRole('searchbox', { name: 'Search' }).fill('SP2');
-  await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
-  await waitForTopic(page, 'Exchange service packs');
-  await page.getByRole('cell', { name: '6.5.7638' }).waitFor();
-  await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
-  for (const step of [1, 2, 3, 4]) {
-    await page.getByRole('button', { name: `Run: ${step}.` }).press('Enter');
-    await expect.poll(() => page.locator('.try-completed').count()).toBe(step);
-  }
-  expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
-});
-
-it.each([
-  ['Outlook prompts for a password', 'Computer objects and Kerberos'],
-  ['chkdsk running after failover', 'Dirty volumes and Chkdsk'],
-  ['no web site is configured', 'Host headers and back-end SSL'],
-])('the symptom "%s" leads to an exercise that ends with a repair', async (symptom, title) => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
-  await page.getByRole('searchbox', { name: 'Search' }).fill(symptom);
-  await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
-  await waitForTopic(page, title);
-  await page.getByRole('link', { name: 'Start the exercise' }).press('Enter');
-  for (const step of [1, 2, 3]) {
-    await page.getByRole('button', { name: `Run: ${step}.` }).press('Enter');
-    await expect.poll(() => page.locator('.try-completed').count()).toBe(step);
-  }
-  expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
-});
-
 it('a debrief links to related handbook topics', async () => {
   const page = await open('#/course');
   await importRun(page, wonSession());

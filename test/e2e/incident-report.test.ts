@@ -35,13 +35,11 @@ async function pinFromEachConsole(page: Page, node: string): Promise<void> {
   await driver.start('Administrative Tools', 'Event Viewer');
   await page.getByRole('row').filter({ hasText: 'ClusSvc' }).first().dblclick();
   await button(page, 'Pin as evidence').click();
-  expect(await findScreenProblems(page, 'pinned event', SERVER_SCREEN)).toEqual([]);
   await button(page, 'OK').click();
 
   await driver.start('All Programs', 'Accessories', 'cluster.log - Notepad');
   await page.locator('.k-log').getByRole('option').last().click();
   await button(page, 'Pin as evidence').click();
-  expect(await findScreenProblems(page, 'pinned line', SERVER_SCREEN)).toEqual([]);
   await button(page, 'Back to rack room').click();
 }
 

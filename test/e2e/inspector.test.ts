@@ -79,7 +79,6 @@ it("switches between a node's statecharts and fits every screen size", async () 
   await inspector.getByRole('img', { name: 'Cluster service statechart' }).waitFor();
   await inspector.getByRole('radio', { name: 'Cluster service' }).press('ArrowRight');
   await inspector.getByRole('img', { name: 'Windows statechart. Current state: Running' }).waitFor();
-  expect(await findScreenProblems(page, 'inspector of a node', '.inspector')).toEqual([]);
 
   await objectIn(page, 'resource:').press('Enter');
   await inspector.getByRole('img', { name: 'Resource statechart' }).waitFor();

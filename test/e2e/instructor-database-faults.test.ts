@@ -19,7 +19,7 @@ it('lets the instructor choose a store for a fault, and repair a full log drive'
   await instructor.getByLabel('Level').selectOption('42-set-up-backups');
   await instructor.getByRole('button', { name: 'Create class' }).click();
   const pin = await readDisplayedPin(instructor);
-  const trainee = await joinClass(await newPage(browser, { reducedMotion: true }), server, pin, 'Ada');
+  const trainee = await joinClass(await newPage(browser), server, pin, 'Ada');
   await closeBriefing(trainee);
   const dialog = instructor.getByRole('dialog');
   const choose = async (label: string) => {

@@ -22,7 +22,7 @@ describe('interface edge cases', () => {
 
   /** Opens the NODE1 screen. */
   async function screenOfNode(setup: PageOptions): Promise<Page> {
-    const page = await newPage(browser, { reducedMotion: true, ...setup });
+    const page = await newPage(browser, setup);
     await blockRackScene(page);
     await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
     await page.getByRole('radiogroup').first().waitFor();
@@ -90,7 +90,7 @@ describe('interface edge cases', () => {
   });
 
   it('reentering the rack room reuses the audio player', async () => {
-    const page = await newPage(browser, { reducedMotion: true });
+    const page = await newPage(browser);
     await blockRackScene(page);
     const players = 'window.Howler?._howls.length ?? 0';
     for (let visits = 1; visits <= 3; visits++) {
@@ -108,7 +108,7 @@ describe('interface edge cases', () => {
   });
 
   it('a failed download of the rack room is not reported as a WebGL problem', async () => {
-    const page = await newPage(browser, { reducedMotion: true });
+    const page = await newPage(browser);
     await blockRackScene(page);
     await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
     await page.getByText('The rack room could not be loaded').waitFor();

@@ -4,7 +4,7 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 async function createLevel(template?: string): Promise<Page> {
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  const page = await newPage(await workerBrowser());
   await page.goto(`${inject('baseUrl')}#/course`);
   if (template !== undefined)
     await page.locator('select', { has: page.getByText('Blank level') }).selectOption(template);
@@ -99,6 +99,7 @@ test('a level with only German text can be played in English', async () => {
   await page.getByRole('button', { name: 'Undo' }).click();
   await page.getByRole('link', { name: 'Preview' }).click();
   expect(await page.getByRole('heading', { name: title, exact: true }).getAttribute('lang')).toBe('de');
-  await page.getByRole('button', { name: 'Enter the rack room' }).waitFor();
+  await page.getByRole('button', { name: 'Enter the rack room' }).click();
+  expect(await page.locator('.top-level').getAttribute('lang')).toBe('de');
   expect(pageProblems(page)).toEqual([]);
 });

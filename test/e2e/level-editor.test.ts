@@ -65,7 +65,7 @@ async function win(page: Page): Promise<void> {
 }
 
 test('a new level is created, validated, exported and completed in another browser', async () => {
-  const page = await newPage(browser, { reducedMotion: true });
+  const page = await newPage(browser);
   await page.goto(`${baseUrl}#/course`);
   await press(page, 'Create level');
   await page.getByRole('heading', { name: 'Level editor: 30-my-level' }).waitFor();
@@ -104,7 +104,7 @@ test('a new level is created, validated, exported and completed in another brows
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 
-  const other = await newPage(browser, { reducedMotion: true });
+  const other = await newPage(browser);
   await other.goto(`${baseUrl}#/course`);
   const file = { name: '30-my-level.zip', mimeType: 'application/zip', buffer: zip };
   await other.getByLabel('Import ZIP file').last().setInputFiles(file);
@@ -118,7 +118,7 @@ test('a new level is created, validated, exported and completed in another brows
 });
 
 test('the Active Directory faults start with a target that they can affect', async () => {
-  const page = await newPage(browser, { reducedMotion: true });
+  const page = await newPage(browser);
   await page.goto(`${baseUrl}#/course`);
   await press(page, 'Create level');
   await press(page, 'Add fault');
@@ -132,7 +132,7 @@ test('the Active Directory faults start with a target that they can affect', asy
 });
 
 test('client access and firewall settings are edited in a copy of level 50', async () => {
-  const page = await newPage(browser, { reducedMotion: true });
+  const page = await newPage(browser);
   await page.goto(`${baseUrl}#/course`);
   await page.locator('select', { has: page.getByText('Blank level') }).selectOption('50-webmail-tickets');
   await press(page, 'Create level');

@@ -21,7 +21,7 @@ async function buildScormZip(...args: readonly string[]): Promise<Uint8Array> {
 
 /** Opens the LMS in a new browser context, as if on a different computer. */
 async function openLms(url: string): Promise<{ readonly page: Page; readonly game: FrameLocator }> {
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  const page = await newPage(await workerBrowser());
   await page.goto(url);
   return { page, game: page.frameLocator('iframe') };
 }

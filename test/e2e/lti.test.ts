@@ -1,5 +1,5 @@
-import { afterAll, expect, it, onTestFinished } from 'vitest';
-import { newPage, pageProblems } from '../support/browser.ts';
+import { afterAll, afterEach, expect, it, onTestFinished } from 'vitest';
+import { closePages, newPage, pageProblems } from '../support/browser.ts';
 import { startLtiSite } from '../support/class/lti-browser.ts';
 import { closeBriefing } from '../support/class/pages.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
@@ -12,6 +12,7 @@ const { server, platform, browser, close } = await startLtiSite(
   `--host-resolver-rules=MAP ${HOST} 127.0.0.1`,
   '--test-third-party-cookie-phaseout',
 );
+afterEach(() => closePages(browser));
 afterAll(close);
 
 it('an anonymous learner plays in a course frame, chooses a name and keeps their seat after a reload', async () => {
@@ -131,7 +132,6 @@ it("an instructor's launch opens the course's gradebook, after any problem with 
   await page.goto(address);
   await page.getByText('This link has no grade column').waitFor();
   expect(page.url()).not.toContain('signIn');
-  expect(await findScreenProblems(page, 'instructor launch in a course')).toEqual([]);
   await page.getByRole('link', { name: 'Open gradebook' }).press('Enter');
   await page.getByRole('heading', { name: 'Clustering 101' }).waitFor();
   expect(pageProblems(page)).toEqual([]);

@@ -23,7 +23,7 @@ describe('a majority node set', () => {
   it('is configured in Cluster Administrator and survives the disk failure without downtime (T-3, Q-5)', {
     timeout: 180_000,
   }, async () => {
-    const page = await newPage(browser, { reducedMotion: true, viewport: VIEWPORTS.phone });
+    const page = await newPage(browser, { viewport: VIEWPORTS.phone });
     const driver = createPointerDriver(page);
     await page.goto(`${inject('baseUrl')}#/course`);
     await page.getByRole('region', { name: 'Row C: Cluster design' }).waitFor();

@@ -66,6 +66,7 @@ it('the navigation bar is hidden in the rack room and during an exam attempt', a
 it('the class page explains what to do without a class server and links to the instructor sign-in', async () => {
   const page = await open('#/class');
   await page.getByText('This page is not hosted on a class server.').waitFor();
+  expect(await page.locator('.class-join').textContent()).toMatch(/show it to the class.*certificate/);
   await page.getByLabel('PIN', { exact: true }).fill('123456');
   await page.getByLabel('Your name').fill('Anna');
   await page.keyboard.press('Enter');

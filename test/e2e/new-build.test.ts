@@ -1,9 +1,9 @@
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
-import { launchBrowser, pageProblems } from '../support/browser.ts';
+import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
 import { type DeploymentProxy, startDeploymentProxy } from '../support/deployment-proxy.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { DEFAULT_LEVEL_ID, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { DEFAULT_LEVEL_ID, importRun } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
 
 /** An insecure LAN origin has no service worker, which would otherwise serve the old files from its cache. */
@@ -20,7 +20,10 @@ describe('an open page after a new build is deployed', () => {
   });
   beforeEach(async () => {
     address = await startDeploymentProxy(inject('baseUrl'));
-    page = await openGamePage(browser, `http://${LAN}:${address.port}/`);
+    page = await newPage(browser);
+    await page.clock.install();
+    await page.goto(`http://${LAN}:${address.port}/`);
+    await page.getByRole('main').waitFor();
   });
   afterEach(async () => {
     await page.context().close();
@@ -33,12 +36,9 @@ describe('an open page after a new build is deployed', () => {
     page.waitForFunction(() =>
       document.querySelector<HTMLScriptElement>('script[type=module][src]')?.src.includes('.next.'),
     );
-  const settle = () => page.waitForFunction((ms) => performance.now() > ms, SETTLED_MS);
+  const settle = () => page.clock.fastForward(SETTLED_MS);
 
   it('offers the update when the player returns to the tab', async () => {
-    await page.clock.install();
-    await page.reload();
-    await page.getByRole('main').waitFor();
     address.deploy();
     await page.clock.fastForward('02:00');
     await page.evaluate('document.dispatchEvent(new Event("visibilitychange"))');

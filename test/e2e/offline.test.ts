@@ -46,11 +46,11 @@ async function cachedArchives(page: Page): Promise<readonly string[]> {
     const cache = await caches.open((await caches.keys()).at(-1) ?? '');
     return (await cache.keys()).map(({ url }) => url);
   });
-  return urls.filter((url) => /rules-9-|-8a3d0fce-/.test(url));
+  return urls.filter((url) => /\/(?:rules-9|(?:engine|levels|questions)-[0-9a-f]{8})-/.test(url));
 }
 
 it('the game starts offline after one visit, and a new build does not break an open page', async () => {
-  const page = await newPage(await workerBrowser(), { keepsGame: true, reducedMotion: true });
+  const page = await newPage(await workerBrowser(), { keepsGame: true });
   await page.goto(`${site.url}#/`);
   await expect.poll(() => countCachedBuilds(page), { timeout: 60_000 }).toBe(1);
   expect(await cachedArchives(page)).toEqual([]);
@@ -62,7 +62,7 @@ it('the game starts offline after one visit, and a new build does not break an o
   const answer = await page.goto(`${site.url}#/course`);
   expect(await answer?.text()).toContain('<title>Next</title>');
   await expect.poll(() => countCachedBuilds(page), { timeout: 60_000 }).toBe(2);
-  expect(await cachedArchives(page)).toHaveLength(4);
+  expect(await cachedArchives(page)).toHaveLength(7);
   await site.close();
   await page.goto('about:blank');
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);

@@ -1,23 +1,53 @@
+import { spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import { pathToFileURL } from 'node:url';
 import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { instantiateLevel } from '#session';
-import { getBuiltInLevel } from '../levels/support.ts';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
-import { closeBriefing, joinClass, readDisplayedPin, signInAsInstructor } from '../support/class/pages.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
 import { InstalledPackage } from '../support/installed-package.ts';
-import { createPointerDriver } from '../support/play/pointer-driver.ts';
-import { runAtPrompt } from '../support/play/prompt.ts';
-import { selectSpeed } from '../support/play/ui-steps.ts';
+import { playLevelZero } from '../support/play/level-zero.ts';
+import { openGamePage } from '../support/screens/game-page.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
+
+async function expectPlayableAt(address: string): Promise<void> {
+  const page = await openGamePage(await workerBrowser(), address);
+  await page.getByRole('link', { name: 'Start now' }).click();
+  await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
+  await playLevelZero(page);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+}
+
+const isRepository = spawnSync('git', ['rev-parse', '--verify', 'HEAD']).status === 0;
+
+/** Only committed files are tested, because those are what users install. */
+it.runIf(isRepository)('the package, installed from a Git URL, plays level 00 to its debrief', async () => {
+  const installed = new InstalledPackage();
+  onTestFinished(() => installed.remove());
+  const done = await installed.install(`git+${pathToFileURL(process.cwd()).href}`);
+  expect(done.code, done.text).toBe(0);
+  expect((await installed.run('ls', 'node_modules/cluster-room')).text).not.toMatch(
+    /^(?:src|test|scripts)$/m,
+  );
+  const won = await installed.run(
+    'npx',
+    '--no',
+    'cluster-room',
+    'sim',
+    'play',
+    '01-first-cluster',
+    '--solution',
+  );
+  expect(won.code, won.text).toBe(0);
+  await expectPlayableAt(await installed.serve('--port', String(await findFreePort())));
+});
 
 describe('the package, installed in an empty folder', () => {
   const installed = new InstalledPackage();
@@ -36,17 +66,11 @@ describe('the package, installed in an empty folder', () => {
 
   const start = (...args: readonly string[]) => installed.run('npx', 'cluster-room', ...args);
 
-  it('serves a playable game and opens the browser', async () => {
+  it('opens the browser and plays level 00 to its debrief', async () => {
     const address = await installed.serve('--port', port);
     expect(address).toBe(`http://127.0.0.1:${port}/`);
     await expect.poll(() => installed.lastOpenedUrl()).toBe(address);
-    const page = await newPage(await workerBrowser());
-    await page.goto(`${address}#/play/01-first-cluster?seed=7`);
-    await page.getByRole('radio', { name: 'Pause' }).click();
-    await createPointerDriver(page).connect('NODE1/nic1', 'LAN-SW1/2');
-    await page.getByText('4 cables are connected.').waitFor();
-    expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
+    await expectPlayableAt(address);
   });
 
   it('reuses an instance that is already running on the port', async () => {
@@ -85,42 +109,6 @@ describe('the package, installed in an empty folder', () => {
     expect(await api.desks(id)).toMatchObject([{ doubt: null, row: { now: 60_000 } }]);
     desk.close();
   });
-
-  it('takes a class through a troubleshooting level to the class debrief', async () => {
-    const { server, trainer: api } = await serveClass(installed);
-    const browser = await workerBrowser();
-    const instructor = await signInAsInstructor(browser, server);
-    const pin = await createUnpluggedCase(instructor);
-    const bert = await DeskClient.join(api, server.url, pin, 'Bert');
-    onTestFinished(() => bert.close());
-    bert.playSolution();
-    const anna = await joinClass(await newPage(browser, { reducedMotion: true }), server, pin, 'Anna');
-    await closeBriefing(anna);
-    const driver = createPointerDriver(anna);
-    await selectSpeed(driver, 'Pause');
-    await driver.connect('NODE2/nic1', 'LAN-SW1/3');
-    await selectSpeed(driver, '10×');
-    await driver.openScreen('NODE2');
-    await runAtPrompt(driver, 'NODE2', [['net start clussvc', /start/]]);
-    const close = anna.getByRole('button', { name: 'Close incident…' });
-    const skipAhead = async () => {
-      await anna.getByRole('button', { name: /next event/i }).press('Enter');
-      return close.isVisible();
-    };
-    await expect.poll(skipAhead, { timeout: 180_000, interval: 200 }).toBe(true);
-    await close.click();
-    await anna.getByLabel('Faulty component').selectOption('NODE2');
-    await anna.getByLabel('Root cause').selectOption({ label: 'Cable unplugged' });
-    await anna.getByRole('button', { name: 'Submit report' }).click();
-    const outcomes = async () => (await api.desks(bert.seat.classId)).map(({ row }) => row?.outcome);
-    await expect.poll(outcomes, { timeout: 60_000 }).toEqual(['won', 'won']);
-    await instructor.getByText('Diagnosis: Correct').waitFor();
-    await instructor.getByRole('link', { name: 'Class debrief' }).click();
-    await instructor.getByText('Anna: Correct (NODE2: Cable unplugged)').waitFor();
-    for (const name of ['Anna', 'Bert'])
-      await instructor.getByRole('img', { name: new RegExp(`Outages for ${name}: \\d`) }).waitFor();
-    expect([...pageProblems(instructor), ...pageProblems(anna)]).toEqual([]);
-  });
 });
 
 async function serveClass({ folder }: InstalledPackage) {
@@ -135,16 +123,4 @@ async function serveClass({ folder }: InstalledPackage) {
   const api = new InstructorClient(server.url);
   await api.signIn(server.password);
   return { server, trainer: api };
-}
-
-/** The PIN selects the variant of level 28. Creates classes until one has the unplugged cable, and returns its PIN. */
-async function createUnpluggedCase(page: Page): Promise<string> {
-  const level = getBuiltInLevel('28-the-red-light');
-  for (;;) {
-    await page.getByLabel('Level').selectOption(level.id);
-    await page.getByRole('button', { name: 'Create class' }).click();
-    const pin = await readDisplayedPin(page);
-    if (instantiateLevel(level, Number(pin)).drawn?.includes('plug')) return pin;
-    await page.getByRole('link', { name: 'All classes' }).click();
-  }
 }

@@ -10,8 +10,7 @@ const ONE_DIGIT = { minimumFractionDigits: 1, maximumFractionDigits: 1 };
 it('level 01 can be completed by keyboard, and its save replays identically in Node.js', {
   timeout: 900_000,
 }, async () => {
-  // Reduced motion keeps the software renderer from competing with the test for CPU time.
-  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  const page = await newPage(await workerBrowser());
   await page.goto(inject('baseUrl'));
   const driver = createKeyboardDriver(page);
   await playLevelOne(driver, SEED);

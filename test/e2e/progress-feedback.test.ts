@@ -28,7 +28,7 @@ test('a trainee sees step progress, the successful failover, the medal and the n
   const level = loadLevel('00-first-five-minutes');
   if (!level.ok) throw new Error('the level cannot be loaded');
   const session = createSession({ level: level.value, seed: 7 });
-  const page = await newPage(browser, { viewport: VIEWPORTS.phone, reducedMotion: true });
+  const page = await newPage(browser, { viewport: VIEWPORTS.phone });
   await blockRackScene(page);
   await page.goto(`${baseUrl}#/`);
   await page.getByRole('main').waitFor();

@@ -7,9 +7,8 @@ import { skipAheadUntil } from '../support/play/ui-steps.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import {
   lostDatabaseSession,
-  restoreSmallStore,
+  restoredToRecoveryGroupSession,
   smallStore,
-  submitAndWait,
 } from '../support/screens/recovery-sessions.ts';
 import { SystemManagerDriver } from '../support/screens/system-manager-driver.ts';
 
@@ -29,25 +28,8 @@ async function play(session: Session, steps: (driver: SystemManagerDriver, page:
   return log.slice(session.log().length).map(({ command }) => command);
 }
 
-async function prepareRecovery(driver: SystemManagerDriver, page: Page): Promise<void> {
-  await driver.command(driver.treeRow(store), 'Mount Store');
-  await page.getByText('will create an empty database').waitFor();
-  await driver.press('Yes');
-  await driver.showMailboxes(driver.treeRow(store));
-  await page.getByText('The mailboxes are nearly empty.').waitFor();
-  await driver.command(driver.treeRow('EVS2').first(), 'New', 'Recovery Storage Group...');
-  await driver.fill('Transaction log location', 'C:\\Logs');
-  await page.getByText('is not on a disk that belongs to EVS2').first().waitFor();
-  await driver.fill('Transaction log location', 'T:\\RSG');
-  await page.keyboard.press('Enter');
-  await driver.command(driver.treeRow('Recovery Storage Group'), 'Add Database to Recover...');
-  await driver.press('OK');
-  await driver.treeRow(store).nth(1).waitFor();
-}
-
 async function mergeAndCleanUp(driver: SystemManagerDriver, page: Page): Promise<void> {
   const recovered = driver.treeRow(store).nth(1);
-  await driver.command(recovered, 'Mount Store');
   await driver.command(recovered, 'Recover Mailbox Data...');
   await driver.next('Recover Mailbox Data');
   await driver.next('Task in Progress');
@@ -87,17 +69,8 @@ describe('store and storage group properties', () => {
 
 describe('a recovery storage group', () => {
   it('refills dial-tone mailboxes and can then be deleted', async () => {
-    const session = lostDatabaseSession();
-    const preparation = await play(session, prepareRecovery);
-    expect(preparation).toMatchObject([
-      { type: 'mountStore', store },
-      { type: 'createRecoveryStorageGroup', logPath: 'T:\\RSG' },
-      { type: 'addToRecovery', database: 'T:\\Exchsrvr\\Recovery Storage Group\\priv1.edb' },
-    ]);
-    // This level has no Backup console, so the restore runs outside the browser.
-    const recovery = await play(submitAndWait(session, ...preparation, restoreSmallStore), mergeAndCleanUp);
+    const recovery = await play(restoredToRecoveryGroupSession(), mergeAndCleanUp);
     expect(recovery.map(({ type }) => type)).toEqual([
-      'mountStore',
       'recoverMailboxData',
       'dismountStore',
       'deleteStore',

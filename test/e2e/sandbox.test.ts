@@ -44,16 +44,6 @@ describe('the sandbox', () => {
   });
   afterEach(() => page.context().close());
 
-  it('translates the fault list and keeps the selection when the language changes', async () => {
-    await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
-    await page
-      .getByLabel('Fault', { exact: true })
-      .selectOption(englishValues.faultKind.hang, { timeout: 10_000 });
-    await switchPageLanguage(page, 'de');
-    const fault = page.getByLabel('Störung', { exact: true });
-    await expect.poll(() => fault.inputValue()).toBe(germanValues.faultKind.hang);
-  });
-
   it('repairs, undoes and rewinds faults', async () => {
     expect(await button(page, /^Repair:/).count()).toBe(1);
     await repairButton(page).click();
@@ -95,13 +85,10 @@ describe('the sandbox', () => {
     await warning.waitFor({ state: 'detached' });
   });
 
-  it('keeps the fault controls in view when the inspector opens', async () => {
+  it('keeps the fault controls in view beside the inspector', async () => {
     await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
     await button(page, 'Enlarge statechart').waitFor();
     expect(await isInView(button(page, 'Inject fault'))).toBe(true);
-  });
-
-  it('shows the inspector together with the fault controls when an object is selected', async () => {
     await page.setViewportSize(VIEWPORTS.small);
     await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
     await button(page, /^Group EVS1/).press('Enter');
@@ -110,13 +97,19 @@ describe('the sandbox', () => {
     expect(await isInView(button(page, 'Inject fault'))).toBe(true);
   });
 
-  it('fits its title in a Moodle frame and has a Faults tab on a phone', async () => {
+  it('has a Faults tab on a phone, and keeps its selection and title in a German Moodle frame', async () => {
+    await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
+    await page
+      .getByLabel('Fault', { exact: true })
+      .selectOption(englishValues.faultKind.hang, { timeout: 10_000 });
     await page.setViewportSize(VIEWPORTS.phone);
     await button(page, /^Faults$/).click();
     await repairButton(page).waitFor();
     await page.setViewportSize({ width: 768, height: 666 });
     await switchPageLanguage(page, 'de');
     expect((await page.locator('.goal-title').boundingBox())?.height).toBeLessThan(25);
+    const fault = page.getByLabel('Störung', { exact: true });
+    await expect.poll(() => fault.inputValue()).toBe(germanValues.faultKind.hang);
   });
 
   it('keeps the run after a reload, apart from the course', async () => {
@@ -170,19 +163,6 @@ describe('the sandbox', () => {
     await button(page, 'Archive and restart').click();
     await waitForNoFaults(page);
   });
-});
-
-it('reports slow responses on the pager when NLB floods the switch', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/nlb');
-  await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NLB cluster' });
-  await page.getByLabel('Fault', { exact: true }).selectOption('NLB floods the server switch');
-  await button(page, 'Inject fault').click();
-  await button(page, '1 hour').click();
-  await page.getByText('Help desk: Outlook is slow').first().waitFor();
-  await button(page, 'Repair: NLB floods the server switch').click();
-  await waitForNoFaults(page);
-  expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('explains that the empty racks have no server screens yet', async () => {

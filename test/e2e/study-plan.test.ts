@@ -79,7 +79,6 @@ it('a custom quiz shows live counts, survives a reload and feeds the readiness p
     await page.getByText(`Question ${number} of 5`).waitFor();
     await button(page, 'I don’t know').press('Enter');
     await page.getByText('You skipped this question.').waitFor();
-    if (number === 2) expect(await findScreenProblems(page, 'quiz feedback')).toEqual([]);
     if (number === 2) await page.reload();
     await button(page, number < 5 ? 'Next question' : 'Finish quiz').press('Enter');
   }

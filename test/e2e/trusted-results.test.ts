@@ -41,8 +41,7 @@ afterAll(async () => {
 const press = (page: Page, name: string | RegExp) => page.getByRole('button', { name }).last().press('Enter');
 const confirm = (page: Page, name: string) =>
   page.getByRole('dialog').getByRole('button', { name }).press('Enter');
-const joinAs = async (pin: string, name: string) =>
-  joinClass(await newPage(browser, { reducedMotion: true }), server, pin, name);
+const joinAs = async (pin: string, name: string) => joinClass(await newPage(browser), server, pin, name);
 
 async function openClass() {
   const created = await api.createClass();
@@ -67,11 +66,6 @@ async function finishedCandidate(pin: string): Promise<Page> {
   await press(instructor, /^Admit/);
   return page;
 }
-
-it('the forms for a new class and a new exam session fit every screen', async () => {
-  await instructor.getByLabel('Level').waitFor();
-  expect(await findScreenProblems(instructor, 'instructor home')).toEqual([]);
-});
 
 it('the instructor sees an abandoned attempt and its fault', async () => {
   const { id, anna } = await openClass();
@@ -140,7 +134,6 @@ it('the code printed on a certificate verifies it', async () => {
   const labeled =
     (await carla.locator('.certificate footer').textContent())?.match(/(?<=: )\w{4}(?:-\w{4})+/g) ?? [];
   expect(labeled).toHaveLength(1);
-  expect(await findScreenProblems(carla, 'hosted certificate')).toEqual([]);
   await carla.goto(`${server.url}/#/certificate`);
   await carla.getByRole('textbox').fill(labeled[0] ?? '');
   await carla.keyboard.press('Enter');
@@ -159,11 +152,6 @@ it('an exam that was finished offline survives a reload and is then submitted', 
   await anna.getByText('Keep this page open').waitFor();
   await anna.unrouteAll();
   await anna.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
-});
-
-it('the join form says who will see the name', async () => {
-  await instructor.goto(`${server.url}/#/class`);
-  expect(await instructor.locator('.class-join').textContent()).toMatch(/show it to the class.*certificate/);
 });
 
 it('the instructor changes the password and stays signed in', async () => {

@@ -31,7 +31,7 @@ describe.each([
     url = `http://${origin}:${address.port}/`;
   });
   beforeEach(async () => {
-    one = await newPage(browser, { reducedMotion: true });
+    one = await newPage(browser);
     await blockRackScene(one);
     await one.goto(url);
     await one.getByRole('main').waitFor();

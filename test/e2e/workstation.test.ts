@@ -28,7 +28,6 @@ test('the workstation reproduces a complaint and confirms the fix', async () => 
   for (const line of ['telnet evs1 25', 'HELO test', 'MAIL FROM:<user1@corp.example>', 'QUIT'])
     await type(line);
   await page.getByText('Sender OK').waitFor();
-  expect(await findScreenProblems(page, 'workstation prompt', '.kvm-panel')).toEqual([]);
   await type('exit');
   expect((await exportRun(page)).log).toEqual([]);
 

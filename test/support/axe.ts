@@ -7,13 +7,12 @@ const axeSource = readFileSync(createRequire(import.meta.url).resolve('axe-core/
 
 /**
  * Runs axe-core on the page, or on the part that matches `selector`, and returns one line per failing
- * element. Set `skipContrast` if contrast is checked at another viewport size, because it is by far the
- * slowest rule.
+ * element. By default, all rules run.
  */
 export async function axeViolations(
   page: Page,
   selector?: string,
-  skipContrast = false,
+  rules?: readonly string[],
 ): Promise<readonly string[]> {
   // A content security policy could block a script element, so the source is evaluated instead.
   if (!(await page.evaluate('typeof window.axe === "object"'))) await page.evaluate(axeSource);
@@ -22,7 +21,7 @@ export async function axeViolations(
     reporter: 'no-passes',
     // Unique selectors need an index of the whole document. The element's HTML identifies it well enough.
     selectors: false,
-    ...(skipContrast ? { rules: { 'color-contrast': { enabled: false } } } : {}),
+    ...(rules && { runOnly: [...rules] }),
   };
   const results = (await page.evaluate(
     `window.axe.run(${JSON.stringify(selector ?? null)} ?? document, ${JSON.stringify(options)})`,

@@ -7,6 +7,7 @@ export interface PageOptions {
   readonly viewport?: { readonly width: number; readonly height: number };
   /** The locale sent in `Accept-Language`. */
   readonly locale?: string;
+  /** By default, motion is reduced unless the browser was launched with GPU compositing. */
   readonly reducedMotion?: boolean;
   /** Emulates forced colors, as in Windows high contrast mode. */
   readonly forcedColors?: boolean;
@@ -41,17 +42,23 @@ const CHROMIUM_FLAGS: readonly string[] = [
 const TIMEOUT_MS = 120_000;
 const problemsByPage = new WeakMap<Page, string[]>();
 
-/** Compositing on the CPU costs half as much as emulating a GPU. WebGL remains available. */
-const SOFTWARE_COMPOSITING_FLAG = '--disable-gpu-compositing';
+/** Flags that save CPU time in short-lived pages on a machine without a GPU. */
+const LOW_CPU_FLAGS: readonly string[] = [
+  // Compositing on the CPU costs half as much as emulating a GPU. WebGL remains available.
+  '--disable-gpu-compositing',
+  '--force-prefers-reduced-motion',
+  // A page closes before V8's top-tier compiler pays off, and a larger heap needs fewer collections.
+  '--js-flags=--max-opt=2 --single-threaded --min-semi-space-size=32 --max-semi-space-size=64 --initial-old-space-size=256',
+];
 
 /** Launches Chromium for tests that do not inspect individual canvas frames. The caller must close it. */
 export async function launchBrowser(...flags: readonly string[]): Promise<Browser> {
-  return launchWithGpuCompositing(SOFTWARE_COMPOSITING_FLAG, ...flags);
+  return launchWithGpuCompositing(...LOW_CPU_FLAGS, ...flags);
 }
 
 /**
- * Launches Chromium with GPU compositing, as players have it. Use this for canvas screenshots and
- * measurements.
+ * Launches Chromium with GPU compositing and all of V8's compilers, as players have it. Use this for canvas
+ * screenshots and measurements.
  */
 export async function launchWithGpuCompositing(...flags: readonly string[]): Promise<Browser> {
   return chromium.launch({
@@ -63,14 +70,18 @@ export async function launchWithGpuCompositing(...flags: readonly string[]): Pro
   });
 }
 
+/** Closes all pages. An open game keeps using CPU time. */
+export async function closePages(browser: Browser): Promise<void> {
+  await Promise.all(browser.contexts().map((context) => context.close()));
+}
+
 let sharedBrowser: Promise<Browser> | undefined;
 
-/** Returns the browser that this worker's test files share. It exits with the worker. */
+/** Returns the browser that this worker's test files share, with no pages open. It exits with the worker. */
 export async function workerBrowser(): Promise<Browser> {
   const existing = await sharedBrowser;
   if (existing?.isConnected() === true) {
-    // Pages left open by a failed test would keep running.
-    await Promise.all(existing.contexts().map((context) => context.close()));
+    await closePages(existing);
     return existing;
   }
   sharedBrowser = launchBrowser();
@@ -79,10 +90,11 @@ export async function workerBrowser(): Promise<Browser> {
 
 /** Opens a page in a new context with isolated storage. Close the context to close the page. */
 export async function newPage(browser: Browser, options: PageOptions = {}): Promise<Page> {
+  const motion = options.reducedMotion === true ? 'reduce' : 'no-preference';
   const context = await browser.newContext({
     viewport: options.viewport ?? VIEWPORTS.laptop,
     locale: options.locale ?? 'en-GB',
-    reducedMotion: options.reducedMotion === true ? 'reduce' : 'no-preference',
+    reducedMotion: options.reducedMotion === undefined ? null : motion,
     forcedColors: options.forcedColors === true ? 'active' : 'none',
     colorScheme: options.colorScheme ?? 'dark',
     timezoneId: 'UTC',

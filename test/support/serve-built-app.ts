@@ -61,7 +61,9 @@ function holdRequestsUntil(build: Build): Plugin {
   return {
     name: 'hold-requests-until-built',
     configurePreviewServer({ middlewares }) {
-      middlewares.use(async (_request, response, next) => {
+      middlewares.use(async (request, response, next) => {
+        // Compressing every file for every page would waste CPU time.
+        delete request.headers['accept-encoding'];
         const failure = await build;
         if (failure === null) next();
         else response.writeHead(500).end(failure);

@@ -114,25 +114,27 @@ class KeyboardDriver implements UiDriver {
     return this.page.keyboard.press(name);
   }
 
-  /** Presses Tab until focus is on or inside `target`. */
+  /** Presses Tab, or Shift+Tab if `target` precedes the focus, until focus is on or inside `target`. */
   async #tabTo(target: Locator): Promise<void> {
-    const element = target.first();
-    await element.waitFor();
-    for (let tabs = 0; tabs <= MAX_TAB_PRESSES; tabs += 1) {
-      if (await element.evaluate(containsFocus)) return;
-      await this.#key('Tab');
-    }
-    throw new Error(`Could not reach ${element} after ${MAX_TAB_PRESSES} Tab presses`);
+    const key = (await target.first().evaluate(precedesFocus)) ? 'Shift+Tab' : 'Tab';
+    await this.#pressUntilFocused(target, key, MAX_TAB_PRESSES);
   }
 
   /** Presses an arrow key until focus is on `target`. */
-  async #arrowTo(target: Locator, arrow: string): Promise<void> {
-    await target.first().waitFor();
-    for (let steps = 0; steps <= MAX_ROWS; steps += 1) {
-      if (await target.first().evaluate(containsFocus)) return;
-      await this.#key(arrow);
+  #arrowTo(target: Locator, arrow: string): Promise<void> {
+    return this.#pressUntilFocused(target, arrow, MAX_ROWS);
+  }
+
+  async #pressUntilFocused(target: Locator, key: string, maxPresses: number): Promise<void> {
+    // A role query is slow, so it is repeated only if the element is replaced.
+    let element = await target.first().elementHandle();
+    for (let presses = 0; presses <= maxPresses; presses += 1) {
+      const hasFocus = await element?.evaluate(containsFocus);
+      if (hasFocus === true) return;
+      if (hasFocus === false) await this.#key(key);
+      else element = await target.first().elementHandle();
     }
-    throw new Error(`Could not reach ${target} after ${MAX_ROWS} ${arrow} presses`);
+    throw new Error(`Could not reach ${target} after ${maxPresses} ${key} presses`);
   }
 
   async #pickFrom(path: readonly string[]): Promise<void> {
@@ -173,8 +175,12 @@ function portName(port: string): string {
   return `${device} · ${socket.toUpperCase()}`;
 }
 
-const containsFocus = (element: Element): boolean =>
-  document.activeElement !== null && element.contains(document.activeElement);
+/** Returns null if the element has been removed. */
+const containsFocus = (element: Element): boolean | null =>
+  element.isConnected ? element.contains(document.activeElement) : null;
+
+const precedesFocus = (element: Element): boolean =>
+  ((document.activeElement?.compareDocumentPosition(element) ?? 0) & Node.DOCUMENT_POSITION_PRECEDING) !== 0;
 
 async function isInFirstRow(grid: Locator): Promise<boolean> {
   return grid.evaluate((table) => table.querySelector('tbody tr')?.contains(document.activeElement) === true);

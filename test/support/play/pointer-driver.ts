@@ -21,7 +21,7 @@ export function createPointerDriver(page: Page): UiDriver {
       await field.click();
       await field.press('Control+A');
       if (text === '') await page.keyboard.press('Delete');
-      else await page.keyboard.type(text);
+      else await page.keyboard.insertText(text);
     },
     async fillAddress(form, label, address) {
       await addressOctet(form, label, 1).click();

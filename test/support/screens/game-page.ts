@@ -6,10 +6,7 @@ import { newPage } from '../browser.ts';
 /** The default level for screen tests. */
 export const DEFAULT_LEVEL_ID = '01-first-cluster';
 
-/**
- * Opens the game with empty storage at a route such as `#/course`. Motion is reduced so that screenshots are
- * comparable.
- */
+/** Opens the game with empty storage at a route such as `#/course`. */
 export async function openGamePage(browser: Browser, baseUrl: string, hash = '#/'): Promise<Page> {
   const page = await newPage(browser, { reducedMotion: true });
   await page.goto(`${baseUrl}${hash}`);

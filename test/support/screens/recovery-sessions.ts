@@ -13,7 +13,7 @@ export const smallStore = {
 
 export const recoveredStore = { ...smallStore, storageGroup: RECOVERY_GROUP_NAME } as const;
 
-export const restoreSmallStore: Command = {
+const restoreSmallStore: Command = {
   type: 'restoreStore',
   ...smallStore,
   folder: 'T:\\Restore',

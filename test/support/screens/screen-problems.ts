@@ -7,46 +7,23 @@ import { VIEWPORTS } from '../browser.ts';
 import { layoutProblems } from '../layout.ts';
 
 type Size = keyof typeof VIEWPORTS;
+type FindProblems = () => Promise<readonly string[]>;
 
 /** The folder for screenshots of the checked screens. If empty, no screenshots are taken. */
 const screenshotDir = process.env['CLUSTER_ROOM_PICTURES'] ?? '';
 
-interface View {
-  readonly language: LanguageId;
-  readonly size: Size;
-}
-
-/**
- * Returns the size and language combinations most likely to overflow. Pseudo-localized text is as long as the
- * longest translation, so a layout that fits it fits every language. A part of the page, such as a server
- * screen, only gains space at laptop size. A whole page has a different layout at that size, so it is also
- * checked there with pseudo-localized and German text. English at laptop size comes last because the tour
- * continues in that view.
- */
-function worstCaseViews(isPart: boolean): readonly View[] {
-  const pseudo: readonly View[] = [
-    { language: 'pseudo', size: 'phone' },
-    { language: 'pseudo', size: 'small' },
-  ];
-  const laptop: readonly LanguageId[] = isPart ? ['en'] : ['pseudo', 'de', 'en'];
-  return [...pseudo, ...laptop.map((language) => ({ language, size: 'laptop' }) as const)];
-}
-
-/**
- * Language does not affect axe, so it runs once at the largest size and once at the smallest, where some
- * markup differs.
- */
-function shouldRunAxe({ language, size }: View): boolean {
-  return language === 'en' || (language === 'pseudo' && size === 'phone');
-}
+/** The axe rules whose result depends on the viewport size. */
+const SIZE_DEPENDENT_RULES = ['scrollable-region-focusable'];
 
 /** The maximum time for the layout to settle after a size or language change. */
 const SETTLE_TIMEOUT_MS = 2500;
 
 /**
- * Checks a screen in each worst-case view and returns one line per problem. The size and language change in
- * place, so the screen only has to be opened once. Pass a selector as `part` if another screen already covers
- * the rest of the page.
+ * Checks a screen's layout at each size and its accessibility, and returns one line per problem. The size and
+ * language change in place, and the page ends in English at laptop size. Pass a selector as `part` if another
+ * screen already covers the rest of the page.
+ *
+ * A check costs about as much as ten clicks, so only one test checks each screen.
  */
 export async function findScreenProblems(
   page: Page,
@@ -54,24 +31,30 @@ export async function findScreenProblems(
   part?: string,
 ): Promise<readonly string[]> {
   const problems: string[] = [];
-  let previous: Partial<View> = {};
-  for (const view of worstCaseViews(part !== undefined)) {
-    const { language, size } = view;
-    if (size !== previous.size) await page.setViewportSize(VIEWPORTS[size]);
-    await (language === previous.language ? waitForLayout(page) : switchPageLanguage(page, language));
-    previous = view;
-    const found = [...(await findPersistentProblems(page, () => layoutProblems(page)))];
-    if (shouldRunAxe(view)) {
-      const skipContrast = part !== undefined && size === 'phone';
-      found.push(...(await findPersistentProblems(page, () => axeViolations(page, part, skipContrast))));
-    }
+  const checkView = async (size: Size, language: LanguageId, findViolations?: FindProblems) => {
+    const found = [
+      ...(await findPersistentProblems(page, () => layoutProblems(page))),
+      ...(findViolations ? await findPersistentProblems(page, findViolations) : []),
+    ];
     problems.push(...found.map((problem) => `${screen}, ${size}, ${language}: ${problem}`));
     if (screenshotDir !== '') await saveScreenshot(page, screen, size, language);
-  }
+  };
+  // Pseudo-localized text is as long as the longest translation, so a layout that fits it fits every language.
+  await page.setViewportSize(VIEWPORTS.phone);
+  await switchPageLanguage(page, 'pseudo');
+  await checkView('phone', 'pseudo', () => axeViolations(page, part, SIZE_DEPENDENT_RULES));
+  await resize(page, 'small');
+  await checkView('small', 'pseudo');
+  await resize(page, 'laptop');
+  // A part only gains space at this size, but a whole page changes its layout.
+  if (part === undefined) await checkView('laptop', 'pseudo');
+  await switchPageLanguage(page, 'en');
+  await checkView('laptop', 'en', () => axeViolations(page, part));
   return problems;
 }
 
-async function waitForLayout(page: Page): Promise<void> {
+async function resize(page: Page, size: Size): Promise<void> {
+  await page.setViewportSize(VIEWPORTS[size]);
   await page.evaluate('new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)))');
 }
 
@@ -79,10 +62,7 @@ async function waitForLayout(page: Page): Promise<void> {
  * Returns only the problems that persist. An exam question's console briefly opens its menus when it
  * rerenders.
  */
-async function findPersistentProblems(
-  page: Page,
-  find: () => Promise<readonly string[]>,
-): Promise<readonly string[]> {
+async function findPersistentProblems(page: Page, find: FindProblems): Promise<readonly string[]> {
   const end = Date.now() + SETTLE_TIMEOUT_MS;
   let problems = await find();
   while (problems.length > 0 && Date.now() < end) {

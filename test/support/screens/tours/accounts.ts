@@ -1,7 +1,5 @@
-import { DesktopDriver } from '../desktop-driver.ts';
-import { importRun } from '../game-page.ts';
 import { sessionBeforeDomainJoin, sessionNearEvent } from '../session-fixtures.ts';
-import { desktopTour, pageTour, type ScreenTour } from './tour.ts';
+import { desktopTour, type ScreenTour } from './tour.ts';
 
 const TOOLS = 'Administrative Tools';
 const built = () => sessionNearEvent('fault.struck', -1000);
@@ -22,7 +20,6 @@ const rights = desktopTour('Local groups and user rights', built, 'NODE2', async
   await page.keyboard.type('nobody');
   await page.keyboard.press('Enter');
   await page.getByText('The account was not found').waitFor();
-  await check('no such account');
   await page.keyboard.press('Enter');
   await page.getByRole('combobox').fill('corp\\schema admins');
   await page.keyboard.press('Enter');
@@ -38,7 +35,6 @@ const rights = desktopTour('Local groups and user rights', built, 'NODE2', async
   await right.getByRole('option').first().click();
   await right.getByRole('button', { name: 'Remove' }).press('Enter');
   await right.getByText('No members').waitFor();
-  await check('unassigned user right');
   await driver.press('Cancel');
 });
 
@@ -57,7 +53,6 @@ const delegation = desktopTour(
     await driver.press('Cancel');
     await driver.pick('Action', 'Delegate Exchange Control...');
     await page.getByRole('heading', { name: /Welcome to the Exchange Administration/ }).waitFor();
-    await check('delegation welcome');
     await driver.next('Users or Groups');
     await check('delegation users');
     await driver.press('Add...');
@@ -77,26 +72,21 @@ const delegation = desktopTour(
 );
 
 /** Logs off, then logs on from the welcome screen with the keyboard. */
-const logon = pageTour('Logging on', async (page, check) => {
-  await importRun(page, built());
-  const driver = new DesktopDriver(page);
-  const checkServerScreen = (screen: string) => check(screen, '.kvm-panel, .c-popover');
-  await driver.openScreen('NODE1');
+const logon = desktopTour('Logging on', built, 'NODE1', async (driver, check) => {
+  const { page } = driver;
   await driver.press('Start');
   await driver.pick('Log Off Administrator...');
   await page.getByText('Do you want to log off').waitFor();
-  await checkServerScreen('log off');
   await page.keyboard.press('Enter');
   await page.getByRole('heading', { name: 'Welcome to Windows' }).waitFor();
-  await checkServerScreen('welcome to windows');
+  await check('welcome to windows');
   await page.keyboard.press('Enter');
   const dialog = page.getByRole('dialog', { name: 'Log On to Windows' });
   await dialog.waitFor();
-  await checkServerScreen('log on to windows');
+  await check('log on to windows');
   await page.keyboard.type('passw0rd!');
   await page.keyboard.press('Enter');
   await page.getByText('Windows could not log you on').waitFor();
-  await checkServerScreen('logon message');
   await page.keyboard.press('Enter');
   await dialog.getByLabel('Password:').fill('Passw0rd!');
   await page.keyboard.press('Enter');
@@ -104,19 +94,22 @@ const logon = pageTour('Logging on', async (page, check) => {
 });
 
 /** ForestPrep prompts for the first Exchange administrator account (E-35, E-39b). */
-const forest = pageTour('Exchange administrator account', async (page, check) => {
-  await importRun(page, sessionBeforeDomainJoin());
-  const driver = new DesktopDriver(page);
-  await driver.openScreen('NODE1');
-  await driver.start('Exchange CD', 'Setup');
-  await driver.next('License Agreement');
-  await page.getByText('I agree').click();
-  await driver.next('Component Selection');
-  await page.getByRole('button', { name: 'Action for Microsoft Exchange' }).first().click();
-  await page.getByRole('option', { name: 'ForestPrep', exact: true }).click();
-  await driver.next('Administrator Account');
-  await check('setup, administrator account', '.kvm-panel, .c-popover');
-});
+const forest = desktopTour(
+  'Exchange administrator account',
+  sessionBeforeDomainJoin,
+  'NODE1',
+  async (driver, check) => {
+    const { page } = driver;
+    await driver.start('Exchange CD', 'Setup');
+    await driver.next('License Agreement');
+    await page.getByText('I agree').click();
+    await driver.next('Component Selection');
+    await page.getByRole('button', { name: 'Action for Microsoft Exchange' }).first().click();
+    await page.getByRole('option', { name: 'ForestPrep', exact: true }).click();
+    await driver.next('Administrator Account');
+    await check('setup, administrator account');
+  },
+);
 
 /** Tours of the logon, group membership and permission screens. */
 export const accountTours: readonly ScreenTour[] = [rights, delegation, logon, forest];

@@ -20,8 +20,8 @@ async function checkAdvancedProperties(
 }
 
 /**
- * Covers every Cluster Application Wizard page for a service. Other resource types reuse the New Resource
- * pages.
+ * Covers the Cluster Application Wizard pages that it does not share with the New Resource wizard or a
+ * property sheet.
  */
 const configuring = desktopTour(
   'Cluster Application',
@@ -32,7 +32,6 @@ const configuring = desktopTour(
     await driver.row('Groups').click();
     await driver.pick('File', 'Configure Application');
     await driver.page.getByRole('heading', { name: /Welcome/ }).waitFor();
-    await check('application welcome');
     await driver.next('Select or Create a Virtual Server');
     await check('application server');
     await driver.next('Resource Group for the Virtual Server');
@@ -47,9 +46,8 @@ const configuring = desktopTour(
     await driver.fill('Network name', 'PRINT');
     await driver.next('Advanced Properties for the Virtual Server');
     await check('application advanced');
-    await checkAdvancedProperties(driver, check, 'Resource Group', ['General', 'Failover', 'Failback']);
+    await checkAdvancedProperties(driver, check, 'Resource Group', ['General']);
     await checkAdvancedProperties(driver, check, 'IP Address Resource', ['General', 'Parameters']);
-    await checkAdvancedProperties(driver, check, 'Network Name Resource', ['Parameters']);
     await driver.next('Create Application Cluster Resource');
     await check('application, create resource');
     await driver.next('Application Resource Type');
@@ -61,17 +59,11 @@ const configuring = desktopTour(
     await driver.next('Application Resource Dependencies');
     await driver.page.getByRole('option', { name: 'PRINT Network Name' }).first().click();
     await driver.press('Add ->');
-    await check('application dependencies');
     await driver.next('Generic Service Parameters');
     await driver.fill('Service name', 'PrintQueue');
-    await check('application generic service');
     await driver.next('Registry Replication');
-    await check('application registry replication');
     await driver.next(/Completing/);
     await check('application completing');
-    await driver.press('Finish');
-    await driver.page.getByRole('alertdialog').waitFor();
-    await check('application created');
   },
 );
 

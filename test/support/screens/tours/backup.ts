@@ -27,9 +27,6 @@ const backingUp = desktopTour(
     await driver.press('Advanced Mode');
     await page.getByRole('button', { name: ASR }).waitFor();
     await check('backup, welcome');
-    await driver.tab('Backup');
-    await check('backup tab');
-    await driver.tab('Welcome');
     await driver.press(ASR);
     await page.getByRole('heading', { name: /Welcome to the Automated/ }).waitFor();
     await driver.next('Backup Destination');
@@ -38,7 +35,6 @@ const backingUp = desktopTour(
     await check('asr destination, on the system disk');
     await page.getByText('Tape', { exact: true }).click();
     await driver.next('Completing');
-    await check('asr completing');
     await driver.press('Finish');
     await page.getByRole('progressbar', { name: 'Progress' }).waitFor();
     await check('backup progress');
@@ -52,7 +48,6 @@ const backingUp = desktopTour(
     await check('re-create the floppy');
     await driver.press('OK');
     await page.getByText('Remove the floppy').waitFor();
-    await check('label the floppy');
     await driver.press('OK');
     await driver.tab('Restore and Manage Media');
     await page.getByText('Tape', { exact: true }).last().click();
@@ -135,7 +130,6 @@ const restoringStore = desktopTour(
     await driver.press('OK');
     await page.getByText('Elapsed time').waitFor();
     await driver.press('Close');
-    await check('store backups with a running restore');
     await driver.press('Details...');
     await skipAheadUntil(driver, page.getByText('restored to the recovery storage group'));
     await check('store restore report');

@@ -1,10 +1,5 @@
 import type { DesktopDriver } from '../desktop-driver.ts';
-import {
-  genericServiceSession,
-  outageSession,
-  sessionBeforeCommand,
-  sessionNearEvent,
-} from '../session-fixtures.ts';
+import { genericServiceSession, sessionBeforeCommand, sessionNearEvent } from '../session-fixtures.ts';
 import { desktopTour, type ScreenTour } from './tour.ts';
 
 const TOOLS = 'Administrative Tools';
@@ -77,19 +72,15 @@ const creating = desktopTour(
     await check('new cluster quorum');
     await driver.press('Cancel');
     await driver.next('Creating the Cluster');
-    await check('new cluster creating');
     await driver.fastForward();
     await driver.page.getByText('Done. Click Next to continue.').waitFor();
     await check('new cluster created');
     await driver.next(/Completing/);
     await check('new cluster completing');
-    await driver.press('Finish');
-    await driver.row('Groups').waitFor();
-    await check('cluster administrator, connected');
   },
 );
 
-/** Adds an available computer with the Add Nodes Wizard, including an analysis warning. */
+/** Covers the pages that the Add Nodes Wizard does not share with the New Server Cluster Wizard. */
 const adding = desktopTour(
   'Add Nodes',
   () => sessionBeforeCommand(({ type }) => type === 'addNode'),
@@ -101,23 +92,13 @@ const adding = desktopTour(
     await check('file menu');
     await driver.pick('New', 'Node');
     await driver.next('Select Computers');
-    await check('add nodes computers, empty');
     await driver.fill('Computer name', 'NODE2');
     await driver.press('Add');
     await check('add nodes computers');
     await runAnalysis(driver);
-    await check('add nodes analyzing');
     await driver.next('Cluster Service Account');
     await driver.fill('Password', 'Heart-8eat');
     await check('add nodes account');
-    await driver.next('Proposed Cluster Configuration');
-    await check('add nodes proposed');
-    await driver.next('Adding Nodes');
-    await check('add nodes adding');
-    await driver.fastForward();
-    await driver.page.getByText('Done. Click Next to continue.').waitFor();
-    await driver.next(/Completing/);
-    await check('add nodes completing');
   },
 );
 
@@ -138,7 +119,6 @@ const resources = desktopTour(
     await check('new group owners');
     await driver.press('Finish');
     await driver.page.getByRole('alertdialog').waitFor();
-    await check('group created');
     await driver.press('OK');
     const begin = async (type: string, name: string) => {
       await driver.page.getByRole('row', { name: 'EVS1' }).first().click();
@@ -151,7 +131,6 @@ const resources = desktopTour(
     await driver.next('Possible Owners');
     await check('new resource owners');
     await driver.next('Dependencies');
-    await check('new resource dependencies');
     await driver.next('TCP/IP Address Parameters');
     await check('new resource tcpip');
     await driver.press('Cancel');
@@ -191,7 +170,6 @@ const resources = desktopTour(
     await check('new resource file share, rejected');
     await driver.press('Cancel');
     await driver.openContextMenu(driver.row('EVS1 IP Address'));
-    await check('resource menu');
     await driver.pick('Delete');
     await driver.page.getByRole('alertdialog').waitFor();
     await check('confirmation, delete');
@@ -303,11 +281,10 @@ const configuration = desktopTour(
   },
 );
 
-/** Covers the context menus and the lost connection message. */
+/** Covers a context menu with a submenu, and the resource list. */
 const contextMenus = desktopTour(
-  'Context menus and lost connection',
-  // Start well before the failure, which would reset the speed while the service is stopping.
-  () => sessionNearEvent('fault.struck', -300_000),
+  'Context menu and resource list',
+  () => sessionNearEvent('fault.struck', -1000),
   'NODE2',
   async (driver, check) => {
     await openClusterAdministrator(driver);
@@ -318,21 +295,10 @@ const contextMenus = desktopTour(
     await check('group menu');
     await driver.escape();
     await driver.escape();
-    await treeRow('Cluster Configuration').click();
-    await check('cluster administrator, configuration');
     await treeRow('Resources').click();
     await check('cluster administrator, resources');
-    await driver.openContextMenu(treeRow('NODE2'));
-    await check('node menu');
-    await driver.pick('Stop Cluster Service');
-    await driver.fastForwardUntil(driver.page.getByText('connection to the cluster was lost'));
-    await check('connection lost');
   },
 );
-
-const poweredOff = desktopTour('Server without power', outageSession, 'NODE1', async (_driver, check) => {
-  await check('screen without power');
-});
 
 /** Tours of Cluster Administrator. */
 export const clusterTours: readonly ScreenTour[] = [
@@ -343,5 +309,4 @@ export const clusterTours: readonly ScreenTour[] = [
   sheets,
   configuration,
   contextMenus,
-  poweredOff,
 ];

@@ -16,7 +16,6 @@ const balancing = desktopTour(
   async (driver, check) => {
     const { page } = driver;
     await open(driver);
-    await check('nlb, no cluster');
     await driver.pick('Cluster');
     await driver.pick('New...');
     await check('nlb parameters');
@@ -43,7 +42,6 @@ const balancing = desktopTour(
     await driver.fastForward();
     await driver.row('WEB1').click();
     await driver.pick('Host');
-    await check('nlb, host menu');
     await driver.pick('Host Properties');
     await driver.tab('Port Rules');
     await driver.row('0').click();
@@ -65,7 +63,6 @@ const balancing = desktopTour(
     await check('nlb cluster control ports');
     await driver.press('Close');
     await driver.openContextMenu(page.getByRole('row', { name: /mail.corp.example/ }));
-    await check('nlb, cluster menu');
     await driver.pick('Refresh');
     await driver.pick('Cluster', 'Cluster Properties');
     await check('nlb properties');
@@ -76,7 +73,6 @@ const balancing = desktopTour(
     await check('nlb additional address');
     await driver.press('Add');
     await driver.tab('Port Rules');
-    await check('nlb properties, port rules');
     await driver.press('Cancel');
   },
 );

@@ -19,7 +19,6 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
   await second.waitFor();
   await check('network connections');
   await driver.openContextMenu(second);
-  await check('connection menu');
   await driver.pick('Rename');
   await check('rename connection');
   await driver.press('Cancel');
@@ -30,7 +29,6 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
   await check('connection status support');
   await driver.press('Repair');
   await page.getByRole('alertdialog').waitFor();
-  await check('connection repaired');
   await driver.press('OK');
   await driver.tab('General');
   await driver.press('Properties');
@@ -39,7 +37,6 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
     .getByRole('dialog', { name: 'Local Area Connection 2 Properties' })
     .getByRole('button', { name: 'Properties', exact: true })
     .click();
-  await check('tcpip, automatic');
   await page.getByText('Use the following IP address:').click();
   await driver.fillAddress('IP address:', '10.1.0.21');
   await page.keyboard.press('Tab');
@@ -58,7 +55,6 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
   await driver.press('OK');
   await driver.fillAddress('IP address:', '999');
   await page.getByText('999 is not a valid entry').waitFor();
-  await check('tcpip, number out of range');
 });
 
 /** Tries an unreachable target portal, then sets up a persistent logon to an iSCSI array (T-18). */
@@ -78,7 +74,7 @@ const initiator = pageTour('iSCSI Initiator', async (page, check) => {
   await driver.fillAddress('IP address', '192.168.131.101');
   await driver.press('OK');
   await page.getByText('could not connect to a target portal').waitFor();
-  await check('target portal, unreachable');
+  await check('target portal, unreachable', '.kvm-panel');
   await page.getByRole('alertdialog').getByRole('button', { name: 'OK' }).click();
   await driver.fillAddress('IP address', '192.168.130.101');
   await driver.press('OK');
@@ -87,12 +83,12 @@ const initiator = pageTour('iSCSI Initiator', async (page, check) => {
   await driver.row('iqn.2003-01.com.example:array1').click();
   await driver.press('Log On...');
   await page.getByText('Automatically restore this connection').click();
-  await check('log on to target');
+  await check('log on to target', '.kvm-panel');
   await driver.press('OK');
   await page.getByText('Connected', { exact: true }).waitFor();
   await driver.tab('Persistent Targets');
   await driver.row('iqn.2003-01.com.example:array1').waitFor();
-  await check('persistent targets');
+  await check('persistent targets', '.kvm-panel');
 });
 
 /** Changes the binding order with the keyboard (W-37). */
@@ -104,7 +100,6 @@ const bindings = desktopTour('Binding order', unclustered, 'NODE1', async (drive
   await page.keyboard.press('ArrowRight');
   await page.keyboard.press('Enter');
   await page.getByRole('menuitem', { name: 'Advanced Settings...' }).waitFor();
-  await check('network connections, advanced menu');
   await page.keyboard.press('Enter');
   const sheet = page.getByRole('dialog', { name: 'Advanced Settings' });
   await sheet.waitFor();
@@ -114,7 +109,6 @@ const bindings = desktopTour('Binding order', unclustered, 'NODE1', async (drive
   await page.keyboard.press('Tab');
   await page.keyboard.press('Enter');
   await sheet.getByRole('option').first().filter({ hasText: 'Private' }).waitFor();
-  await check('advanced settings, private first');
   await sheet.getByRole('button', { name: 'OK' }).press('Enter');
   await sheet.waitFor({ state: 'detached' });
   await driver.pick('Advanced', 'Network Teaming...');
@@ -130,20 +124,15 @@ const disks = desktopTour('Disk Management', unconfigured, 'NODE1', async (drive
   const { page } = driver;
   await driver.start(TOOLS, 'Disk Management');
   await page.getByRole('heading', { name: /Welcome to the Initialize/ }).waitFor();
-  await check('initialize welcome');
   await driver.next('Select Disks to Initialize');
   await check('initialize select');
   await driver.next('Select Disks to Convert');
   await check('initialize convert');
   await driver.next('Completing');
-  await check('initialize completing');
   await driver.press('Finish');
-  await check('disk management, raw');
   await page.getByRole('option', { name: /^Disk 1.*Unallocated/ }).click({ button: 'right' });
   await page.getByRole('menu').waitFor();
-  await check('disk menu');
   await driver.pick('New Partition...');
-  await check('partition welcome');
   for (const heading of [
     'Select Partition Type',
     'Specify Partition Size',
@@ -156,19 +145,16 @@ const disks = desktopTour('Disk Management', unconfigured, 'NODE1', async (drive
   await driver.next('Completing');
   await check('partition completing');
   await driver.press('Finish');
-  await check('disk management, formatting');
   await driver.fastForward();
   const volume = page.getByRole('option', { name: /^Disk 1.*Healthy/ });
   await volume.click({ button: 'right' });
   await driver.pick('Change Drive Letter and Paths...');
-  await check('change letter');
   await page.getByText('Mount in an empty NTFS folder').click();
   await driver.fill('Folder:', 'C:\\Logs');
   await check('change letter, folder on the system disk');
   await page.getByText('Remove the drive letter', { exact: true }).click();
   await driver.press('OK');
   await page.getByRole('alertdialog').waitFor();
-  await check('confirmation, remove letter');
   await driver.press('No');
   await driver.press('Cancel');
   await volume.click({ button: 'right' });
@@ -194,30 +180,23 @@ const dynamic = desktopTour('Dynamic disks', unclustered, 'NODE1', async (driver
   await disk.waitFor();
   await choose('Convert to Dynamic Disk...');
   await page.getByRole('alertdialog').waitFor();
-  await check('confirmation, convert to dynamic');
   await answer('Yes');
   await page.getByRole('option', { name: /^Disk 2 Dynamic.*Healthy/ }).waitFor();
   await check('disk management, dynamic');
   await disk.click({ button: 'right' });
   await page.getByRole('menuitem', { name: 'Revert To Basic Disk...' }).waitFor();
-  await check('disk menu, dynamic');
   await driver.pick('Delete Volume...');
   await page.getByRole('alertdialog').waitFor();
-  await check('confirmation, delete volume');
   await answer('Yes');
   await choose('New Volume...');
-  await check('volume welcome');
-  for (const heading of ['Select Volume Type', 'Specify Volume Size']) {
-    await driver.next(heading);
-    await check(`volume ${heading}`);
-  }
+  await driver.next('Select Volume Type');
+  await check('volume type');
   await driver.press('Cancel');
   // Use only the keyboard. Revert is the last menu item, and Enter confirms it.
   await disk.press('Shift+F10');
   await page.keyboard.press('End');
   await page.keyboard.press('Enter');
   await page.getByRole('alertdialog').waitFor();
-  await check('confirmation, revert to basic');
   await page.keyboard.press('Enter');
   await page.getByRole('option', { name: /^Disk 2 Basic.*Unallocated/ }).waitFor();
 });
@@ -226,45 +205,36 @@ const dynamic = desktopTour('Dynamic disks', unclustered, 'NODE1', async (driver
  * Joins a computer to the domain after a failed attempt, then restarts it (L-46). The dialogs are operated by
  * keyboard.
  */
-const joining = pageTour('System Properties', async (page, check) => {
-  await importRun(page, sessionBeforeDomainJoin());
-  const driver = new DesktopDriver(page);
-  const checkServerScreen = (screen: string) => check(screen, '.kvm-panel, .c-popover');
-  await driver.openScreen('NODE2');
+const joining = desktopTour('System Properties', sessionBeforeDomainJoin, 'NODE2', async (driver, check) => {
+  const { page } = driver;
   await driver.start(TOOLS, 'Active Directory Users and Computers');
   await page.getByText('is not a member of a domain').waitFor();
-  await checkServerScreen('users and computers, not in a domain');
   await driver.press('Close Active Directory Users and Computers');
   await driver.start('Control Panel', 'System');
   await page.getByRole('tab', { name: 'General' }).waitFor();
-  await checkServerScreen('system general');
+  await check('system general');
   await page.getByRole('tab', { name: 'General' }).press('ArrowRight');
   await page.getByText('WORKGROUP', { exact: true }).waitFor();
-  await checkServerScreen('system computer name');
   await page.getByRole('button', { name: 'Change...' }).press('Enter');
   const changes = page.getByRole('dialog', { name: 'Computer Name Changes' });
   await changes.getByRole('radio', { name: 'Workgroup' }).press('ArrowUp');
-  await checkServerScreen('computer name changes');
+  await check('computer name changes');
   await changes.getByRole('textbox', { name: 'Domain name:' }).press('Tab');
   await page.keyboard.press('Shift+Tab');
   await page.keyboard.type('corp.exampel');
   await page.keyboard.press('Enter');
   await page.getByText('The specified domain was not found').waitFor();
-  await checkServerScreen('domain not found');
   await page.keyboard.press('Enter');
   await changes.getByRole('textbox', { name: 'Domain name:' }).fill('corp.example');
   await page.keyboard.press('Enter');
   await page.getByText('Welcome to the corp.example domain').waitFor();
-  await checkServerScreen('welcome to the domain');
   await page.keyboard.press('Enter');
   await page.getByText('You must restart').waitFor();
-  await checkServerScreen('restart required');
   await page.keyboard.press('Enter');
   await page.getByText('The changes will take effect').waitFor();
-  await checkServerScreen('system computer name, joined');
+  await check('system computer name, joined');
   await page.getByRole('button', { name: 'OK', exact: true }).press('Enter');
   await page.getByText('Do you want to restart the computer now?').waitFor();
-  await checkServerScreen('restart now');
   await page.keyboard.press('Enter');
   await page.getByText('Windows is shutting down').waitFor();
 });

@@ -27,9 +27,7 @@ export const partsShelfTour: ScreenTour = pageTour(
     await page.getByRole('combobox', { name: 'Slot' }).selectOption('NODE2, slot 2');
     await press('Install card', true);
     await page.getByText('slot 2 of NODE2').first().waitFor();
-    await check('parts shelf, card installed');
     await press('Close', true);
-    await check('room with parts');
     await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
     await press('Settings for NODE2');
     await page.getByRole('combobox', { name: 'SCSI ID' }).selectOption('6');

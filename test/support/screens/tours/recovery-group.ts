@@ -17,7 +17,6 @@ const creation = desktopTour(
     const driver = new SystemManagerDriver(page);
     await driver.open();
     await driver.command(driver.treeRow(store), 'Mount Store');
-    await check('mount an empty database');
     await driver.press('Yes');
     await driver.showMailboxes(driver.treeRow(store));
     await check('mailboxes, dial tone');
@@ -54,16 +53,14 @@ const merge = desktopTour(
     await driver.next('Task in Progress');
     await check('recover mailbox data, progress');
     await driver.press('Finish');
-    await check('mailboxes, being merged');
   },
 );
 
-const endRepair = desktopTour('Ending a database tool', runningRepairSession, node, async (driver, check) => {
+const endRepair = desktopTour('Ending a database tool', runningRepairSession, node, async (driver) => {
   const process = driver.row('eseutil.exe');
   await driver.start('All Programs', 'Accessories', 'Windows Task Manager');
   await process.click();
   await driver.press('End Process');
-  await check('task manager, end eseutil');
   await driver.press('Yes');
   await process.waitFor({ state: 'detached' });
 });

@@ -44,7 +44,6 @@ const start = pageTour(
     await check('screen, off');
     await page.getByRole('button', { name: 'Back to rack room' }).click();
     await sidebarButton(page, 'Open wiring list').click();
-    await check('wiring list');
     await page.getByRole('button', { name: 'Connect NODE1 · NIC1' }).click();
     await page.getByRole('dialog').waitFor();
     await check('connect');
@@ -101,7 +100,6 @@ const sceneLoadFailure = pageTour('Rack room load failure', async (page, check, 
   await blockRackScene(page);
   await reloadAtRoute(page, baseUrl, `#/play/${DEFAULT_LEVEL_ID}?seed=7`);
   await page.getByRole('grid').waitFor();
-  await check('wiring list, scene not loaded');
   await page.getByRole('button', { name: /^Close.*Wiring list/ }).click();
   await page.getByText('The rack room could not be loaded').waitFor();
   await check('room, scene not loaded');

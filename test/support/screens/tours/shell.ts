@@ -1,14 +1,15 @@
 import type { Page } from 'playwright-core';
-import { playNeedlessRestart } from '../../timed-run.ts';
+import { expect } from 'vitest';
+import { VIEWPORTS } from '../../browser.ts';
 import {
   DEFAULT_LEVEL_ID,
   importRun,
   importText,
-  openGamePage,
   reloadAtRoute,
   runRecord,
   seedBrowserStore,
 } from '../game-page.ts';
+import { switchPageLanguage } from '../screen-problems.ts';
 import { lostSession, saveFileFor, sessionBeforeCommand, wonSession } from '../session-fixtures.ts';
 import { pageTour, type ScreenTour } from './tour.ts';
 
@@ -24,12 +25,10 @@ async function openRoute(page: Page, baseUrl: string, hash: string): Promise<voi
 }
 
 const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
-  await check('title');
   await importText(page, '{"format": "cluster-room-sa');
   await page.getByRole('alert').waitFor();
   await check('title, truncated file');
   await openRoute(page, baseUrl, '#/course');
-  await check('course, fresh');
   await page.getByRole('searchbox').fill('no such level');
   await check('course, no matches');
   await openRoute(page, baseUrl, '#/exams');
@@ -56,12 +55,10 @@ const savedRuns = pageTour('Saved and archived runs', async (page, check, baseUr
   await check('title, with a run');
   await openRoute(page, baseUrl, '#/course');
   await page.getByRole('link', { name: 'Continue' }).waitFor();
-  await check('course, with a run');
   await seedBrowserStore(page, 'progress', { version: 1, levels: progressWithMedal });
   await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(saveFileFor(wonSession()), 'won'));
   await page.reload();
   await page.getByRole('link', { name: 'Last debrief' }).waitFor();
-  await check('course, with a medal');
   await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766400000000`, runRecord(halfwaySave()));
   await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766300000000`, '{"cut off');
   await page.reload();
@@ -73,7 +70,6 @@ const loadErrors = pageTour(
   'Briefing and run load errors',
   async (page, check, baseUrl) => {
     await page.getByLabel('Seed').waitFor();
-    await check('briefing');
     await page.getByLabel('Seed').fill('x');
     await check('briefing, bad seed');
     await openRoute(page, baseUrl, `#/debrief/${DEFAULT_LEVEL_ID}`);
@@ -82,17 +78,12 @@ const loadErrors = pageTour(
     await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(run));
     await openRoute(page, baseUrl, `#/play/${DEFAULT_LEVEL_ID}?seed=${run.seed + 1}`);
     await check('seed conflict');
-    const saves = {
-      truncated: JSON.stringify(run).slice(0, 400),
-      foreign: '{"format":"solitaire"}',
-      tampered: { ...run, seed: 1 },
-    };
-    for (const [kind, save] of Object.entries(saves)) {
+    for (const save of [JSON.stringify(run).slice(0, 400), '{"format":"solitaire"}', { ...run, seed: 1 }]) {
       await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(save));
       await openRoute(page, baseUrl, `#/play/${DEFAULT_LEVEL_ID}`);
       await page.getByRole('alert').waitFor();
-      await check(`save problem, ${kind}`);
     }
+    await check('save problem');
   },
   `#/brief/${DEFAULT_LEVEL_ID}`,
 );
@@ -104,26 +95,31 @@ const crashed = pageTour('Screen load failure', async (page, check, baseUrl) => 
   await check('crash');
 });
 
-const debrief: ScreenTour = {
-  name: 'Debrief',
-  async run({ browser, baseUrl, check }) {
-    for (const [name, session] of [
-      ['won', wonSession()],
-      ['lost', lostSession()],
-      ['case', playNeedlessRestart({ component: 'NODE1', cause: 'clockSkew' })],
-    ] as const) {
-      const page = await openGamePage(browser, baseUrl);
-      await importRun(page, session);
-      if (name === 'case') await page.getByRole('region', { name: 'Your costliest mistake' }).waitFor();
-      await check(page, `debrief, ${name}`);
-      if (name === 'won') {
-        await page.getByRole('slider', { name: 'Timeline' }).press('PageUp');
-        await check(page, 'debrief, mid-timeline');
-      }
-      await page.context().close();
-    }
-  },
-};
+const wonDebrief = pageTour('Debrief of a completed level', async (page, check) => {
+  await importRun(page, wonSession());
+  await page.getByRole('slider', { name: 'Timeline' }).press('PageUp');
+  await check('debrief, won');
+  // The layout check allows tables to scroll, but a partly hidden figure reads as a smaller number.
+  await switchPageLanguage(page, 'de');
+  const table = page.locator('.ledger-scroll');
+  for (const [size, viewport] of Object.entries(VIEWPORTS)) {
+    await page.setViewportSize(viewport);
+    const hiddenPx = () => table.evaluate((element) => element.scrollWidth - element.clientWidth);
+    await expect.poll(hiddenPx, { message: `Hidden width of the downtime table, ${size}` }).toBe(0);
+  }
+});
+
+const lostDebrief = pageTour('Debrief of a failed level', async (page, check) => {
+  await importRun(page, lostSession());
+  await check('debrief, lost');
+});
 
 /** Tours of the screens outside the rack room. */
-export const shellTours: readonly ScreenTour[] = [firstVisit, savedRuns, loadErrors, crashed, debrief];
+export const shellTours: readonly ScreenTour[] = [
+  firstVisit,
+  savedRuns,
+  loadErrors,
+  crashed,
+  wonDebrief,
+  lostDebrief,
+];

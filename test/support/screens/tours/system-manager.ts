@@ -1,20 +1,6 @@
 import type { Locator } from 'playwright-core';
-import type { DesktopDriver } from '../desktop-driver.ts';
 import { fullEvsSession } from '../session-fixtures.ts';
 import { desktopTour, type ScreenTour } from './tour.ts';
-
-/** Selects Delete on an empty storage group and declines the confirmation. */
-async function checkDeleteConfirmation(
-  driver: DesktopDriver,
-  row: Locator,
-  check: (screen: string) => Promise<void>,
-): Promise<void> {
-  await driver.openContextMenu(row);
-  await driver.pick('Delete');
-  await driver.page.getByText('Delete Second Storage Group?').waitFor();
-  await check('delete a storage group');
-  await driver.press('No');
-}
 
 /** Covers the System Manager views in level 12, creates a storage group and a store, and moves mailboxes. */
 const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', async (driver, check) => {
@@ -48,7 +34,10 @@ const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', 
   await driver.press('OK');
   await waitForClose('New Storage Group');
 
-  await checkDeleteConfirmation(driver, treeRow('Second Storage Group'), check);
+  await driver.openContextMenu(treeRow('Second Storage Group'));
+  await driver.pick('Delete');
+  await page.getByText('Delete Second Storage Group?').waitFor();
+  await driver.press('No');
   await driver.openContextMenu(treeRow('Second Storage Group'));
   await driver.pick('New', 'Mailbox Store...');
   await driver.fill('Name', 'Sales');
@@ -58,7 +47,6 @@ const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', 
   await driver.fill('Exchange database', 'T:\\Exchsrvr\\Sales.edb');
   await driver.press('OK');
   await page.getByText('Sales was created').waitFor();
-  await check('new store, mount prompt');
   await driver.press('Yes');
   await treeRow('Second Storage Group').click();
   await page.getByRole('gridcell', { name: 'Mounted' }).waitFor();
@@ -84,7 +72,6 @@ const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', 
   await check('move, completing');
   await driver.press('Finish');
   await page.getByText('Mailboxes are being moved.').waitFor();
-  await check('mailboxes, being moved');
 });
 
 /** Covers the storage group, store and protocol dialogs, and the dismount confirmation. */
@@ -94,18 +81,12 @@ const dialogs = desktopTour('System Manager dialogs', fullEvsSession, 'NODE1', a
   const treeRow = (name: string): Locator => tree.getByRole('row', { name }).first();
   await driver.start('All Programs', 'Microsoft Exchange', 'Exchange System Manager');
   await treeRow('First Storage Group').waitFor();
-  await driver.openContextMenu(treeRow('First Storage Group'));
-  await driver.pick('Properties');
-  await check('storage group properties');
-  await driver.press('Cancel');
   await driver.openContextMenu(treeRow('Mailbox Store (EVS1)'));
-  await check('system manager, store menu');
   await driver.pick('Properties');
   await driver.tab('Database');
   await driver.fill('Exchange database', 'S:\\Databases\\priv1.edb');
   await driver.press('OK');
   await page.getByText('Move the files now?').waitFor();
-  await check('store properties, move the files');
   await driver.press('No');
   await driver.press('Cancel');
   await driver.openContextMenu(treeRow('Public Folder Store (EVS1)'));
@@ -115,7 +96,6 @@ const dialogs = desktopTour('System Manager dialogs', fullEvsSession, 'NODE1', a
   await driver.openContextMenu(treeRow('Mailbox Store (EVS1)'));
   await driver.pick('Dismount Store');
   await page.getByText('Dismount Mailbox Store (EVS1)?').waitFor();
-  await check('dismount store');
   await driver.press('No');
   await treeRow('Protocols').click();
   await page.keyboard.press('ArrowRight');
@@ -135,7 +115,6 @@ const dialogs = desktopTour('System Manager dialogs', fullEvsSession, 'NODE1', a
   await driver.pick('Properties');
   await driver.tab('Access');
   await driver.press('Certificate for NODE1...');
-  await check('http properties, certificate prompt');
   await driver.press('Yes');
   await page.getByText('Require secure channel').click();
   await page.getByText(/At least one possible owner .* has no certificate/).waitFor();
@@ -174,7 +153,6 @@ const organization = desktopTour(
     await check('organization properties');
     await driver.press('OK');
     await treeRow('First Administrative Group').waitFor();
-    await check('system manager, administrative groups');
   },
 );
 

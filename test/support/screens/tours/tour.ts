@@ -1,12 +1,14 @@
 import type { Browser, Page } from 'playwright-core';
 import type { Session } from '#session';
 import { DesktopDriver } from '../desktop-driver.ts';
-import { blockRackScene, importRun, openGamePage } from '../game-page.ts';
+import { importRun, openGamePage, seedBrowserStore } from '../game-page.ts';
 
 /** The browser, the game's URL and the callback that checks each screen in a tour. */
 export interface TourContext {
   readonly browser: Browser;
   readonly baseUrl: string;
+  /** Returns the page that a file's desktop tours share, at the title screen. */
+  desktopPage(): Promise<Page>;
   /** `part` is a selector for the region to check. It defaults to the whole page. */
   check(page: Page, screen: string, part?: string): Promise<void>;
 }
@@ -47,11 +49,19 @@ export function desktopTour(
   node: string,
   steps: (driver: DesktopDriver, check: (screen: string) => Promise<void>) => Promise<void>,
 ): ScreenTour {
-  return pageTour(name, async (page, check) => {
-    await blockRackScene(page);
-    await importRun(page, session());
-    const driver = new DesktopDriver(page);
-    await driver.openScreen(node);
-    await steps(driver, (screen) => check(screen, SERVER_SCREEN));
-  });
+  return {
+    name,
+    async run({ desktopPage, check }) {
+      const page = await desktopPage();
+      const run = session();
+      await importRun(page, run);
+      const driver = new DesktopDriver(page);
+      await driver.openScreen(node);
+      await steps(driver, (screen) => check(page, screen, SERVER_SCREEN));
+      // The game does not import a run while another run of the same level is in progress.
+      await page.evaluate("location.hash = '#/'");
+      await page.locator('.play').waitFor({ state: 'detached' });
+      await seedBrowserStore(page, `run:${run.level.id}`, undefined);
+    },
+  };
 }

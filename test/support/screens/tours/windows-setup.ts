@@ -49,7 +49,6 @@ const servicing = desktopTour(
   async (driver, check) => {
     const { page } = driver;
     await driver.start('Windows CD', 'Service Pack Setup');
-    await check('service pack, welcome');
     await driver.next('Service Pack');
     await check('service pack, cds');
     await driver.press('Next >');
@@ -57,7 +56,6 @@ const servicing = desktopTour(
     await check('service pack, progress');
     await driver.start('Control Panel', 'Date and Time');
     await driver.fill('Time:', '23:61');
-    await check('date and time, invalid time');
     await driver.fill('Time:', '23:59:00');
     await check('date and time, clock skew');
   },

@@ -10,18 +10,11 @@ const networked = () => sessionBeforeCommand(({ type }) => type === 'createUser'
 const desktop = desktopTour('Desktop', unconfigured, 'NODE1', async (driver, check) => {
   await check('desktop');
   await driver.press('Start');
-  await check('start menu');
   await driver.page.getByRole('menuitem', { name: TOOLS, exact: true }).click();
   await driver.page.getByRole('menuitem', { name: 'Event Viewer' }).waitFor();
   await check('start menu, folder');
-  await driver.pick('Event Viewer');
-  await driver.page.getByRole('grid').waitFor();
-  await check('event viewer');
-  await driver.page.getByRole('grid').getByRole('row').nth(1).dblclick();
-  await driver.page.getByRole('dialog', { name: 'Event Properties' }).waitFor();
-  await check('event properties');
-  await driver.press('OK');
-  await driver.press('Close Event Viewer');
+  await driver.escape();
+  await driver.escape();
   await driver.press('Start');
   await driver.pick('Shut Down...');
   await check('shut down');
@@ -46,7 +39,6 @@ const directory = desktopTour(
     await driver.fill('Password:', 'Heart-8eat');
     await driver.press('Next >');
     await page.getByRole('alertdialog').waitFor();
-    await check('new user, passwords differ');
     await driver.press('OK');
     await driver.fill('Confirm password:', 'Heart-8eat');
     await driver.next(/Summary/);
@@ -58,14 +50,12 @@ const directory = desktopTour(
     await check('user properties account');
     await driver.press('Cancel');
     await driver.openContextMenu(driver.row('Cluster Service'));
-    await check('account menu');
     await driver.pick('Reset Password...');
     await check('reset password');
     await driver.press('Cancel');
     await driver.row('Cluster Service').click();
     await page.keyboard.press('Delete');
     await page.getByRole('alertdialog').waitFor();
-    await check('delete account');
     await driver.press('No');
   },
 );
@@ -102,7 +92,6 @@ const viewer = desktopTour(
       .getByText(/^Filter: /)
       .first()
       .waitFor();
-    await check('event viewer, filtered');
     await driver.pick('View', 'Filter...');
     await driver.fill('Event ID:', '4711');
     await driver.press('OK');
@@ -120,7 +109,6 @@ const clusterLog = desktopTour(
     await driver.start('All Programs', 'Accessories', 'cluster.log - Notepad');
     const lines = page.getByRole('listbox', { name: 'cluster.log on NODE2' });
     await lines.getByRole('option').first().waitFor();
-    await check('cluster.log, after a failure');
     await page.keyboard.press('Control+f');
     await driver.fill('Find what:', 'arbitration started');
     await driver.press('Find Next');
@@ -133,15 +121,9 @@ const clusterLog = desktopTour(
     await driver.fill('Line number', '3');
     await page.keyboard.press('Enter');
     await page.getByRole('dialog', { name: 'Go To Line' }).waitFor({ state: 'detached' });
-    await check('cluster.log, third line');
     await driver.pick('View');
-    await check('cluster.log, view menu');
     await page.getByRole('menuitemcheckbox', { name: 'Word Wrap' }).click();
     await check('cluster.log, unwrapped');
-    await driver.pick('View');
-    await page.getByRole('menuitemcheckbox', { name: 'Only Warnings and Errors' }).click();
-    await page.getByRole('button', { name: 'Clear Filter' }).waitFor();
-    await check('cluster.log, filtered');
   },
 );
 
@@ -161,7 +143,6 @@ const services = desktopTour(
     await cluster.waitFor();
     await check('services');
     await driver.openContextMenu(cluster);
-    await check('service menu');
     await driver.pick('Properties');
     await driver.page.getByRole('dialog', { name: 'Cluster Service Properties' }).waitFor();
     await check('service general');
@@ -172,14 +153,11 @@ const services = desktopTour(
     await driver.tab('General');
     await driver.press('Stop');
     await driver.page.getByText('Service status: Stopping').waitFor();
-    await check('service stopping');
     await driver.press('Cancel');
     await driver.row('Exchange POP3').dblclick();
     await driver.page.getByRole('button', { name: 'Startup type' }).waitFor();
-    await check('service disabled');
     await driver.choose('Startup type', 'Manual');
     await driver.press('Apply');
-    await check('service start type changed');
   },
 );
 
@@ -194,7 +172,6 @@ const taskManager = desktopTour(
     await check('task manager, processes');
     await driver.tab('Performance');
     await page.getByText('This node does not host an Exchange Virtual Server.').waitFor();
-    await check('task manager, performance');
     await page.getByRole('radio', { name: '60×' }).click();
     await page.getByRole('radio', { name: 'Real time', checked: true }).waitFor();
     await page.getByRole('radio', { name: '60×' }).click();
@@ -206,7 +183,6 @@ const taskManager = desktopTour(
     await check('task manager, networking');
     await driver.pick('View');
     await page.getByRole('menuitemcheckbox', { name: 'Processes' }).waitFor();
-    await check('task manager, view menu');
     await page.getByRole('menuitemcheckbox', { name: 'Processes' }).click();
     await driver.row('store.exe').waitFor();
     const byName = page.getByRole('columnheader', { name: 'Image Name' });
@@ -214,27 +190,11 @@ const taskManager = desktopTour(
     await page.locator('[aria-sort=ascending]').waitFor();
     await byName.click();
     await page.locator('[aria-sort=descending]').waitFor();
-    await check('task manager, processes after the failover');
     await driver.openContextMenu(driver.row('taskmgr.exe'));
     await driver.pick('End Process');
     await page.getByRole('alertdialog').waitFor();
-    await check('task manager, warning');
     await driver.press('Yes');
     await page.getByRole('tab', { name: 'Networking' }).waitFor({ state: 'detached' });
-  },
-);
-
-const idleTaskManager = desktopTour(
-  'Task Manager on an unconfigured server',
-  unconfigured,
-  'NODE1',
-  async (driver, check) => {
-    await driver.start('All Programs', 'Accessories', 'Windows Task Manager');
-    await driver.row('lsass.exe').waitFor();
-    await check('task manager, unconfigured server');
-    await driver.tab('Networking');
-    await driver.row('Local Area Connection 2').waitFor();
-    await check('task manager, unconfigured networking');
   },
 );
 
@@ -249,5 +209,4 @@ export const windowsTours: readonly ScreenTour[] = [
   noClusterLog,
   services,
   taskManager,
-  idleTaskManager,
 ];

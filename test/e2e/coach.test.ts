@@ -1,0 +1,180 @@
+import type { Page } from 'playwright-core';
+import { expect, inject, it } from 'vitest';
+import type { Command } from '#domain';
+import { minutes } from '#kernel';
+import { createSession } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { findSeedWithVariant } from '../support/cases.ts';
+import { button } from '../support/play/ui-steps.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+
+/** The coach polls the page every 200 ms. */
+const COACH_WAIT_MS = 400;
+/** The test fails if a step takes this many instructions. */
+const MAX_INSTRUCTIONS = 40;
+
+const readInstruction = async (page: Page) => (await page.locator('.coach-what').textContent()) ?? '';
+
+async function withCoachBefore(matches: (command: Command) => boolean): Promise<Page> {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, sessionBeforeCommand(matches));
+  await page.getByRole('button', { name: 'Yes, show me' }).press('Enter');
+  await page.locator('.coach-bubble').waitFor();
+  return page;
+}
+
+/** Focuses the highlighted control, follows the instruction by keyboard and returns its text. */
+async function followInstruction(page: Page): Promise<string> {
+  await page.keyboard.press('F9');
+  await page.waitForTimeout(COACH_WAIT_MS);
+  const what = await readInstruction(page);
+  const [, value, inPlace] = /^Type (.+) into “.+”(, replacing)?/.exec(what) ?? [];
+  if (inPlace !== undefined) await page.keyboard.press('Control+a');
+  if (value === undefined) await page.keyboard.press(/space bar/.test(what) ? 'Space' : 'Enter');
+  else await page.keyboard.type(value);
+  await page.waitForTimeout(COACH_WAIT_MS);
+  return what;
+}
+
+/** Each case has a command, an instruction expected before it (`says`) and one expected after it (`next`). */
+const steps = [
+  { step: 'formatVolume', says: '“Q:”', next: '“Next”' },
+  { step: 'onlineResource', says: 'the space bar to select “MSDTC”', next: '“Start”' },
+] as const;
+
+it.each(steps)('following the coach by keyboard submits $step', async ({ step, says, next }) => {
+  const page = await withCoachBefore(({ type }) => type === step);
+  const instructions: string[] = [];
+  while (!instructions.some((one) => one.includes(says)) || !(await readInstruction(page)).includes(next)) {
+    instructions.push(await followInstruction(page));
+    expect(instructions.length, instructions.slice(-4).join('\n')).toBeLessThan(MAX_INSTRUCTIONS);
+  }
+  expect((await exportRun(page)).log.map(({ command }) => command.type)).toContain(step);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('the coach continues in the correct context menu and tells you to close any other', async () => {
+  const page = await withCoachBefore(({ type }) => type === 'formatVolume');
+  const system = page.getByRole('option', { name: /Disk 0/ });
+  while (!(await system.isVisible())) await followInstruction(page);
+  await system.press('Shift+F10');
+  await page.locator('.coach-what', { hasText: 'Press Esc.' }).waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByRole('option', { name: /Disk 1/ }).press('Shift+F10');
+  await page.locator('.coach-what', { hasText: 'Select “New Partition...”.' }).waitFor();
+  await followInstruction(page);
+  await page.getByRole('dialog', { name: 'New Partition Wizard' }).waitFor();
+  await page.context().close();
+});
+
+it('the coach tells you to close the connection status dialog after you set the address', async () => {
+  const page = await withCoachBefore(({ type }) => type === 'configureConnection');
+  const first = page.getByRole('row').filter({ hasText: 'port NIC1' });
+  while (!(await first.isVisible())) await followInstruction(page);
+  await first.press('Enter');
+  await page.getByRole('dialog', { name: 'Local Area Connection Status' }).waitFor();
+  const instructions: string[] = [];
+  while (instructions.at(-1) !== 'Select “Close”.') {
+    instructions.push(await followInstruction(page));
+    expect(instructions.length, instructions.slice(-4).join('\n')).toBeLessThan(MAX_INSTRUCTIONS);
+  }
+  expect(instructions).toContainEqual(
+    expect.stringContaining('the space bar to select “Use the following IP'),
+  );
+  expect((await exportRun(page)).log.at(-1)?.command).toMatchObject({ address: '10.1.0.21' });
+  await page.locator('.coach-what', { hasText: 'Local Area Connection 2' }).waitFor();
+  await page.context().close();
+});
+
+it('the coach distinguishes the resource name from the network name, although both are labeled Name', async () => {
+  const page = await withCoachBefore(
+    (command) => command.type === 'createResource' && command.resourceType === 'Network Name',
+  );
+  const confirmation = page.getByText('Cluster resource "EVS1 Network Name" was created successfully.');
+  const show = page.getByRole('button', { name: 'Show me', exact: true, disabled: false });
+  while (!(await confirmation.isVisible())) {
+    await show.click();
+    await confirmation.or(show).first().waitFor();
+  }
+  await page.getByRole('alertdialog').getByRole('button', { name: 'OK' }).click();
+  expect((await exportRun(page)).log.at(-1)?.command).toMatchObject({
+    type: 'createResource',
+    resource: 'EVS1 Network Name',
+    parameters: { networkName: 'EVS1' },
+  });
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in level 46', async () => {
+  const level = getBuiltInLevel('46-roll-out-service-pack');
+  const session = createSession({ level, seed: findSeedWithVariant(level, 'node1-updated') });
+  for (const { command } of session.level.reference)
+    if (command.type === 'connectCable') session.submit(command);
+  session.submit({ type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'normal' });
+  session.advanceTo(minutes(30));
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, session);
+  await button(page, '☰ Menu').click();
+  await button(page, 'Turn on coach').click();
+  const show = button(page.getByRole('region', { name: 'Coach' }), 'Show me');
+  const setup = page.getByRole('dialog', { name: 'Exchange Service Pack Setup' });
+  await expect
+    .poll(
+      async () => {
+        if (await setup.getByRole('progressbar').first().isVisible()) return 'started';
+        // The button disappears while the coach waits for the simulation.
+        await show.click({ timeout: 500 }).catch(() => {});
+        return page.getByRole('region', { name: 'Coach' }).textContent();
+      },
+      { interval: 300, timeout: 90_000 },
+    )
+    .toBe('started');
+  expect((await exportRun(page)).log.slice(2).map(({ command }) => command)).toMatchObject([
+    { type: 'offlineGroup', group: 'EVS1' },
+    { type: 'moveGroup', group: 'EVS1', to: 'NODE1' },
+    { type: 'upgradeVirtualServer', resource: 'EVS1 System Attendant' },
+    { type: 'onlineGroup', group: 'EVS1' },
+    { type: 'installExchangeServicePack', node: 'NODE2', pack: 2 },
+  ]);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('the coach asks guiding questions in a case, and only on request', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/play/01-first-cluster?seed=1');
+  await page.getByRole('button', { name: 'Yes, show me' }).click();
+  const coach = page.getByRole('region', { name: 'Coach' });
+  await coach.waitFor();
+
+  await page.goto(`${inject('baseUrl')}#/brief/28-the-red-light?seed=90210`);
+  await page.getByText('To earn gold, you must also fix the causes').waitFor();
+  await page.getByRole('button', { name: 'Enter the rack room' }).click();
+  await page.getByRole('button', { name: /^Hint/ }).first().waitFor();
+  expect(await coach.count()).toBe(0);
+
+  await page.getByRole('button', { name: '☰ Menu' }).click();
+  await page.getByRole('button', { name: 'Ask the coach' }).click();
+  await coach.getByText('Could the cluster survive a failure right now?').waitFor();
+  for (let step = 0; step < 3; step++) await page.keyboard.press('Enter');
+  await coach.getByText('What differs between the node that works').waitFor();
+  expect(await page.locator('.coach-mark').count()).toBe(0);
+  expect(await findScreenProblems(page, 'case coach', '.coach-questions')).toEqual([]);
+  await page.keyboard.press('Escape');
+  await coach.waitFor({ state: 'detached' });
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
+
+it('the wiring list of a case does not reveal a frozen server', async () => {
+  // NODE1 has stopped responding before this run starts.
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/play/27-not-arrived?seed=3');
+  await page.getByRole('button', { name: 'Wiring list' }).first().click();
+  const status = page.locator('.wiring-device', { hasText: 'NODE1' }).locator('.wiring-status');
+  expect(await status.textContent()).toBe('on');
+  await page.context().close();
+});

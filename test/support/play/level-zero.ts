@@ -1,0 +1,17 @@
+import type { Page } from 'playwright-core';
+import { button } from './ui-steps.ts';
+
+/** Plays level 00 from the rack room to its debrief, skipping ahead instead of waiting. */
+export async function playLevelZero(page: Page): Promise<void> {
+  await button(page, 'Open wiring list').press('Enter');
+  await button(page, 'Connect NODE2 · NIC1').press('Enter');
+  await page.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
+  await button(page, 'Plug in').press('Enter');
+  await button(page, 'Press the power button on NODE2').press('Enter');
+  const debrief = page.getByRole('link', { name: 'View debrief' });
+  const skip = page.getByRole('button', { name: 'Next event', disabled: false });
+  while (!(await debrief.isVisible())) await skip.or(debrief).first().press('Space');
+  await debrief.press('Enter');
+  await page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
+  await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+}
