@@ -1,10 +1,9 @@
-import { spawnSync } from 'node:child_process';
+import { execFileSync, spawnSync } from 'node:child_process';
 import { mkdtempSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { pollUntil } from '../support/class/crash-test.ts';
@@ -53,7 +52,7 @@ describe('the package, installed in an empty folder', () => {
   const installed = new InstalledPackage();
   let port: string;
   beforeAll(async () => {
-    await build({ configFile: 'scripts/vite/program.config.ts', logLevel: 'warn' });
+    execFileSync(process.execPath, ['--import', 'tsx', 'scripts/build.ts', 'program']);
     // Skip lifecycle scripts. They would rebuild the game while other browser tests are using it.
     const where = ['--prefix', process.cwd(), '--pack-destination', installed.folder];
     const packed = await installed.run('npm', 'pack', process.cwd(), '--ignore-scripts', ...where);

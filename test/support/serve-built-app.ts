@@ -12,9 +12,9 @@ declare module 'vitest' {
 }
 
 /**
- * Vitest global setup for the browser tests. Creates a production build and serves it on a free loopback
- * port. Set `CLUSTER_ROOM_BASE_URL` to use a running server instead. If no browser is installed, the smoke
- * test is skipped and other browser projects fail here, before their first test.
+ * Vitest global setup for the browser tests. Builds the game unless the last build is up to date, and serves
+ * it on a free loopback port. Set `CLUSTER_ROOM_BASE_URL` to use a running server instead. If no browser is
+ * installed, the smoke test is skipped and other browser projects fail here, before their first test.
  */
 export default async function serveBuiltApp(project: TestProject): Promise<() => Promise<void>> {
   if (project.name === 'smoke' && !hasBrowser()) return async () => {};
@@ -45,11 +45,9 @@ const built = globalThis as { clusterRoom?: Build };
 
 /** Builds in a child process, because the test runner's process must keep serving modules to its workers. */
 function buildForProduction(): Build {
-  const args = ['--max-semi-space-size=64', 'node_modules/vite/bin/vite.js', 'build', '--logLevel', 'warn'];
-  // The test runner's NODE_ENV would select React's development build.
-  const env = { ...process.env, NODE_ENV: 'production' };
+  const args = ['--max-semi-space-size=64', '--import', 'tsx', 'scripts/build.ts'];
   return new Promise((resolve) => {
-    execFile(process.execPath, args, { env, maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
+    execFile(process.execPath, args, { maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
       if (error === null) process.stderr.write(stdout + stderr);
       resolve(error === null ? null : `The build failed. ${error.message}${stdout}`);
     });
