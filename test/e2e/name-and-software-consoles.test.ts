@@ -2,7 +2,7 @@ import { describe, expect } from 'vitest';
 import type { Session } from '#session';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { injectFaults } from '../../src/app/sandbox/faults/fault-commands.ts';
-import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
+import { tabAndPress } from '../support/class/pages.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
 import { desktopTour } from '../support/screens/tours/tour.ts';
 
@@ -45,7 +45,7 @@ const names = desktopTour(
     await page.getByText('WINS has no static mappings.').waitFor();
     // Tab must be able to leave the empty list.
     await page.getByRole('separator', { name: /Static Mappings/ }).focus();
-    await createKeyboardDriver(page).press(page.getByRole('button', { name: 'Close DNS and WINS' }));
+    await tabAndPress(page.getByRole('button', { name: 'Close DNS and WINS' }));
   },
 );
 
