@@ -54,14 +54,14 @@ export function desktopTour(
     async run({ desktopPage, check }) {
       const page = await desktopPage();
       const run = session();
+      // The game does not import a run while another run of the same level is in progress.
+      await seedBrowserStore(page, `run:${run.level.id}`, undefined);
       await importRun(page, run);
       const driver = new DesktopDriver(page);
       await driver.openScreen(node);
       await steps(driver, (screen) => check(page, screen, SERVER_SCREEN));
-      // The game does not import a run while another run of the same level is in progress.
       await page.evaluate("location.hash = '#/'");
       await page.locator('.play').waitFor({ state: 'detached' });
-      await seedBrowserStore(page, `run:${run.level.id}`, undefined);
     },
   };
 }
