@@ -2,9 +2,9 @@ import type { FastifyBaseLogger } from 'fastify';
 import { type AttemptResult, getLevelStorageKey, type Seat } from '#classroom';
 import { simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
-import type { CompiledLevel } from '#levels';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
-import type { ClassStore, ReportedDeskState } from './store/class-store.ts';
+import type { ClassStore } from './store/class-store.ts';
+import type { ReportedDeskState } from './store/tables.ts';
 import type { VerificationSummary } from './verifier/run-verifier.ts';
 import { ReplayError, type VerifierProcess } from './verifier/verifier-process.ts';
 import { UNSUPPORTED_RULES_FAILURE } from './verifier/verify-run.ts';
@@ -169,9 +169,7 @@ export class AttemptVerifier {
     if (known !== undefined) return known;
     const loading = this.store
       .level(key)
-      .then((body) =>
-        this.verifier.request({ t: 'loadLevel', key, level: JSON.parse(body ?? 'null') as CompiledLevel }),
-      );
+      .then((level) => level && this.verifier.request({ t: 'loadLevel', key, level }));
     this.levels.set(key, loading);
     loading.catch(() => this.levels.delete(key));
     return loading;

@@ -26,7 +26,7 @@ async function withSentTime(
 
 /** Adds the routes for sending and listing a class's instructor commands, and for keeping control of a desk. */
 export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void {
-  const send = async (classId: string, command: InstructorCommandBody): Promise<number> => {
+  const send = async (classId: string, command: InstructorCommandBody): Promise<number | null> => {
     const n = await store.addCommand(classId, command, Date.now());
     // Only log a failed notification. The stored command will be delivered anyway, and an error would make
     // the instructor repeat it.

@@ -3,7 +3,7 @@ import { CONTROL_LEASE_MS, type InstructorCommandBody } from '#classroom';
 import { newId } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 
-type SendCommand = (classId: string, command: InstructorCommandBody) => Promise<number>;
+type SendCommand = (classId: string, command: InstructorCommandBody) => Promise<unknown>;
 
 /**
  * Returns control of a desk to the trainee when the instructor's page stops renewing its lease, for example

@@ -11,7 +11,9 @@ import {
 } from '#classroom';
 import { simVersion } from '#domain';
 import { hashToken, newId } from './secrets.ts';
-import type { ClassStore, LogChunk, ReportedDeskState } from './store/class-store.ts';
+import type { ClassStore } from './store/class-store.ts';
+import type { LogChunk } from './store/log-chunks.ts';
+import type { ReportedDeskState } from './store/tables.ts';
 
 /** Log chunks that arrive within this interval are written in one transaction. */
 const BATCH_MS = 15;

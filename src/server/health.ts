@@ -1,5 +1,5 @@
 import type { FastifyInstance } from 'fastify';
-import type { Database } from './store/sql.ts';
+import type { Database } from './store/database.ts';
 
 /** Adds the health check route for load balancers, and logs when the database disconnects or reconnects. */
 export function addHealthRoute(app: FastifyInstance, database: Database): void {
@@ -9,10 +9,15 @@ export function addHealthRoute(app: FastifyInstance, database: Database): void {
   });
 
   app.get('/class/health', async (_request, reply) => {
-    const isHealthy = await database.all('select id from classes limit 1').then(
-      () => true,
-      () => false,
-    );
+    const isHealthy = await database.queries
+      .selectFrom('classes')
+      .select('id')
+      .limit(1)
+      .execute()
+      .then(
+        () => true,
+        () => false,
+      );
     reply.header('cache-control', 'no-store').code(isHealthy ? 200 : 503);
     return { status: isHealthy ? 'ok' : 'unavailable' };
   });

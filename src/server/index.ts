@@ -15,8 +15,8 @@ export {
 export { INVITATION_HOURS, RegistrationStore } from './lti/registration-store.ts';
 export { ClassStore } from './store/class-store.ts';
 export { openDataFolderDatabase } from './store/data-folder.ts';
+export type { Database } from './store/database.ts';
 export { openPostgres } from './store/postgres.ts';
-export type { Database } from './store/sql.ts';
 export { openSqlite } from './store/sqlite.ts';
 export { StorageError } from './store/storage-error.ts';
 export { VerifierProcess } from './verifier/verifier-process.ts';

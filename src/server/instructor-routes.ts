@@ -81,7 +81,7 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
   });
 
   app.delete<ById>('/seats/:id', async ({ params }) => {
-    const linked = await listActivitySeats(store.database, 'trainee', params.id);
+    const linked = await listActivitySeats(store.db, 'trainee', params.id);
     for (const id of [...linked.map(({ seat }) => seat), params.id]) {
       await store.database.publish(`line ${id} removed`);
       await store.removeSeat(id);

@@ -1,7 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
 import { type ClassRecord, getLevelStorageKey } from '#classroom';
-import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
+import type { LevelWithFaultyRuns } from '#levels';
 import { canAccess } from './accounts/access-control.ts';
 import { loadActivities } from './course/course-record.ts';
 import { type ById, HttpError } from './requests.ts';
@@ -15,9 +15,8 @@ async function loadClassLevel(
   { settings }: ClassRecord,
   withFaultyRuns: boolean,
 ): Promise<Partial<LevelWithFaultyRuns>> {
-  const body = await store.level(getLevelStorageKey(settings));
-  if (body === null) throw new HttpError(404, 'noLevel', settings.levelId);
-  const level: CompiledLevel = JSON.parse(body);
+  const level = await store.level(getLevelStorageKey(settings));
+  if (level === null) throw new HttpError(404, 'noLevel', settings.levelId);
   if (!withFaultyRuns) return level;
   // Compiling a level simulates its setup steps, so let other requests run between the labs of a course.
   await setImmediate();
@@ -51,7 +50,7 @@ export function addLevelRoutes(app: FastifyInstance, services: ServerServices): 
         .filter((one) => canAccess(instructor, one));
       const match =
         own.find((one) => getLevelStorageKey(one) === hash) ?? own.find((one) => one.levelHash === hash);
-      return JSON.parse((match && (await store.level(getLevelStorageKey(match)))) ?? 'null');
+      return match === undefined ? null : store.level(getLevelStorageKey(match));
     },
   );
 }

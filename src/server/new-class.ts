@@ -4,6 +4,7 @@ import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { newPin } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
+import { toJson } from './store/json.ts';
 
 export const getTitlesByLanguage = (
   texts: Readonly<Record<string, { readonly title: string }>>,
@@ -18,7 +19,7 @@ export async function getOrCreateClass(
   options: Pick<ClassSettings, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'parent' | 'keptUntil'>,
 ): Promise<ClassRecord> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
-  const body = JSON.stringify({ ...level, blunders: undefined });
+  const body = toJson({ ...level, blunders: undefined });
   const levelDigest = createHash('sha256').update(body).digest('hex');
   await store.saveLevel(levelDigest, body);
   return addClassWithNewPin(store, id, {

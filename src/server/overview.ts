@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AttemptResult, DeskOverview, InjectableFault, Seat } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
-import type { ClassStore, ReportedDeskState } from './store/class-store.ts';
+import type { ClassStore } from './store/class-store.ts';
+import type { ReportedDeskState } from './store/tables.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
 
 /** Provides a class's desk overviews and injectable faults, which are computed by replaying the logs. */

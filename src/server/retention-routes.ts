@@ -25,7 +25,7 @@ export function addRetentionRoutes(app: FastifyInstance, { store, courses }: Ser
     const { id, settings } = await classOf(params.id);
     const keptUntil = Date.now() + parseRequest(retentionRequestSchema, body).keptDays * DAY_MS;
     for (const one of [...(settings.course?.activities ?? []), id])
-      await updateClassSettings(store.database, one, keepUntil(keptUntil));
+      await updateClassSettings(store.db, one, keepUntil(keptUntil));
     for (const activity of settings.course?.activities ?? [])
       await courses.syncExamWindow(await courses.get(id), activity);
     return {};
@@ -36,7 +36,7 @@ export function addRetentionRoutes(app: FastifyInstance, { store, courses }: Ser
     const found = await classOf(params.id);
     const now = Date.now();
     if (isExpiring(found, now) && (found.settings.owner ?? ADMINISTRATOR) === instructor)
-      await updateClassSettings(store.database, found.id, ({ warnedAt = now }) => ({ warnedAt }));
+      await updateClassSettings(store.db, found.id, ({ warnedAt = now }) => ({ warnedAt }));
     return {};
   });
 }

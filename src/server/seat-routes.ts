@@ -9,6 +9,7 @@ import {
 } from '#classroom';
 import { simVersion } from '#domain';
 import { createCourseAdmission } from './course/course-admission.ts';
+import { createEnrollment } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
@@ -55,8 +56,8 @@ function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerSer
       name,
       seed: settings.seeds === 'same' ? Number(pin) : randomInt(SEED_UPPER_BOUND),
     };
-    const related = settings.exam === undefined ? [] : [exams.enrollment(seat, settings.seeds)];
-    if (!isLocked && (await store.addSeat(seat, hashToken(token), Date.now(), related)))
+    const enrollment = settings.exam && createEnrollment(settings.seeds === 'same' ? seat.seed : undefined);
+    if (!isLocked && (await store.addSeat(seat, hashToken(token), Date.now(), { enrollment })))
       return { token, isTaken: false };
     if (await store.requestSeat(classId, name, hashToken(token))) return { token, isTaken: true };
     throw new HttpError(403, 'admissionLocked');
@@ -98,7 +99,7 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
     const state = await store.state(seat.id);
     const run =
       state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
-    const level = JSON.parse((await store.level(getLevelStorageKey(seat.settings))) ?? 'null') as unknown;
+    const level = await store.level(getLevelStorageKey(seat.settings));
     const attempt = state?.attempt ?? 1;
     const results = await store.results.ofSeat(seat.id);
     const outlook = getGradingOutlook(results, seat.settings.grading ?? {}, Date.now());

@@ -1,6 +1,6 @@
 import { ADMINISTRATOR_NAME } from '#classroom';
 import { hashToken, newId, newPassword } from '../secrets.ts';
-import type { Database, Statement } from '../store/sql.ts';
+import type { Database, Queries } from '../store/database.ts';
 import { hashPassword, matchesPasswordHash } from './password-hash.ts';
 
 export const SESSION_LIFETIME_MS = 12 * 3_600_000;
@@ -12,20 +12,22 @@ export interface InstructorRecord {
   readonly name: string;
 }
 
-const endSessionsOf = (id: string): Statement => ({
-  text: 'delete from instructor_sessions where instructor = $1',
-  values: [id],
-});
+/** The settings that hold the administrator's password: as a hash, and in clear text in release 8a3d0fce. */
+const PASSWORD_HASH = 'passwordHash';
+const CLEAR_TEXT_PASSWORD = 'password';
+
+const endSessionsOf = (db: Queries, id: string) =>
+  db.deleteFrom('instructor_sessions').where('instructor', '=', id).execute();
 
 /**
  * The accounts, passwords and sessions of the administrator and the instructors. Passwords and sessions are
  * stored only as hashes, and all servers on a database share them.
  */
 export class InstructorAccounts {
-  private readonly database: Database;
+  private readonly db: Queries;
 
   constructor(database: Database) {
-    this.database = database;
+    this.db = database.queries;
   }
 
   /**
@@ -34,19 +36,22 @@ export class InstructorAccounts {
    */
   async initialize(): Promise<string | null> {
     if ((await this.passwordHashOf(ADMINISTRATOR)) !== null) return null;
-    const password = (await this.value("select value from facts where name = 'password'")) ?? newPassword();
+    const password = (await this.setting(CLEAR_TEXT_PASSWORD)) ?? newPassword();
     const hash = await hashPassword(password, true);
-    await this.database.transaction([
-      { text: "insert into facts values ('passwordHash', $1) on conflict do nothing", values: [hash] },
-      { text: "delete from facts where name = 'password'", values: [] },
-    ]);
+    await this.db.transaction().execute(async (db) => {
+      await db
+        .insertInto('facts')
+        .values({ name: PASSWORD_HASH, value: hash })
+        .onConflict((conflict) => conflict.doNothing())
+        .execute();
+      await db.deleteFrom('facts').where('name', '=', CLEAR_TEXT_PASSWORD).execute();
+    });
     return (await this.passwordHashOf(ADMINISTRATOR)) === hash ? password : null;
   }
 
   /** Lists the accounts other than the administrator's. */
-  async list(): Promise<readonly InstructorRecord[]> {
-    const rows = await this.database.all('select id, name from instructors order by login');
-    return rows.map((row) => ({ id: String(row['id']), name: String(row['name']) }));
+  list(): Promise<readonly InstructorRecord[]> {
+    return this.db.selectFrom('instructors').select(['id', 'name']).orderBy('login').execute();
   }
 
   /** Whether a session's owner has an account, which a teacher who signed in through an LMS does not. */
@@ -58,29 +63,28 @@ export class InstructorAccounts {
   async findId(name: string): Promise<string | null> {
     const login = toLogin(name);
     if (login === ADMINISTRATOR_NAME) return ADMINISTRATOR;
-    return this.value('select id as value from instructors where login = $1', login);
+    return (await this.accountBy('login', login))?.id ?? null;
   }
 
   /** Adds an account and returns its generated password. Returns null if the user name is taken. */
   async add(name: string): Promise<(InstructorRecord & { readonly password: string }) | null> {
     if (toLogin(name) === ADMINISTRATOR_NAME) return null;
     const [id, password] = [newId(), newPassword()];
-    const rows = await this.database.all(
-      'insert into instructors values ($1, $2, $3, $4) on conflict do nothing returning id',
-      id,
-      name,
-      toLogin(name),
-      await hashPassword(password, true),
-    );
-    return rows.length === 1 ? { id, name, password } : null;
+    const added = await this.db
+      .insertInto('instructors')
+      .values({ id, name, login: toLogin(name), password: await hashPassword(password, true) })
+      .onConflict((conflict) => conflict.doNothing())
+      .returning('id')
+      .executeTakeFirst();
+    return added === undefined ? null : { id, name, password };
   }
 
   /** Removes an account and ends its sessions. The administrator can still open its classes. */
   async remove(id: string): Promise<void> {
-    await this.database.transaction([
-      { text: 'delete from instructors where id = $1', values: [id] },
-      endSessionsOf(id),
-    ]);
+    await this.db.transaction().execute(async (db) => {
+      await db.deleteFrom('instructors').where('id', '=', id).execute();
+      await endSessionsOf(db, id);
+    });
   }
 
   /** `id` is null for an unknown user name. */
@@ -92,49 +96,54 @@ export class InstructorAccounts {
   async setPassword(id: string, chosen?: string): Promise<string> {
     const password = chosen ?? newPassword();
     const hash = await hashPassword(password, chosen === undefined);
-    const updates: readonly Statement[] =
-      id === ADMINISTRATOR
-        ? [
-            { text: "delete from facts where name in ('password', 'passwordHash')", values: [] },
-            { text: "insert into facts values ('passwordHash', $1)", values: [hash] },
-          ]
-        : [{ text: 'update instructors set password = $2 where id = $1', values: [id, hash] }];
-    await this.database.transaction([...updates, endSessionsOf(id)]);
+    await this.db.transaction().execute(async (db) => {
+      if (id === ADMINISTRATOR) {
+        await db.deleteFrom('facts').where('name', 'in', [CLEAR_TEXT_PASSWORD, PASSWORD_HASH]).execute();
+        await db.insertInto('facts').values({ name: PASSWORD_HASH, value: hash }).execute();
+      } else await db.updateTable('instructors').set({ password: hash }).where('id', '=', id).execute();
+      await endSessionsOf(db, id);
+    });
     return password;
   }
 
   /** Starts a session and returns its token. The owner of an LMS course has sessions but no account. */
   async startSession(instructor: string): Promise<string> {
     const token = newId();
-    await this.database.transaction([
-      { text: 'delete from instructor_sessions where expires <= $1', values: [Date.now()] },
-      {
-        text: 'insert into instructor_sessions values ($1, $2, $3)',
-        values: [hashToken(token), Date.now() + SESSION_LIFETIME_MS, instructor],
-      },
-    ]);
+    await this.db.deleteFrom('instructor_sessions').where('expires', '<=', Date.now()).execute();
+    await this.db
+      .insertInto('instructor_sessions')
+      .values({ token: hashToken(token), expires: Date.now() + SESSION_LIFETIME_MS, instructor })
+      .execute();
     return token;
   }
 
   /** Returns the ID of the instructor who is signed in with this token, or null. */
-  findSession(token: string): Promise<string | null> {
-    const query = 'select instructor as value from instructor_sessions where token = $1 and expires > $2';
-    return this.value(query, hashToken(token), Date.now());
+  async findSession(token: string): Promise<string | null> {
+    const session = await this.db
+      .selectFrom('instructor_sessions')
+      .select('instructor')
+      .where('token', '=', hashToken(token))
+      .where('expires', '>', Date.now())
+      .executeTakeFirst();
+    return session?.instructor ?? null;
   }
 
   async endSession(token: string): Promise<void> {
-    await this.database.all('delete from instructor_sessions where token = $1', hashToken(token));
+    await this.db.deleteFrom('instructor_sessions').where('token', '=', hashToken(token)).execute();
   }
 
-  private passwordHashOf(id: string): Promise<string | null> {
-    return id === ADMINISTRATOR
-      ? this.value("select value from facts where name = 'passwordHash'")
-      : this.value('select password as value from instructors where id = $1', id);
+  private async passwordHashOf(id: string): Promise<string | null> {
+    if (id === ADMINISTRATOR) return this.setting(PASSWORD_HASH);
+    return (await this.accountBy('id', id))?.password ?? null;
   }
 
-  private async value(...query: Parameters<Database['all']>): Promise<string | null> {
-    const [row] = await this.database.all(...query);
-    return row === undefined ? null : String(row['value']);
+  private accountBy(column: 'id' | 'login', value: string) {
+    return this.db.selectFrom('instructors').selectAll().where(column, '=', value).executeTakeFirst();
+  }
+
+  private async setting(name: string): Promise<string | null> {
+    const row = await this.db.selectFrom('facts').select('value').where('name', '=', name).executeTakeFirst();
+    return row?.value ?? null;
   }
 }
 

@@ -1,12 +1,12 @@
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import type { Database } from '../store/database.ts';
 import { BASELINE_MIGRATION_NAME, readSchemaVersion } from '../store/migrate.ts';
-import type { Database } from '../store/sql.ts';
-import { DATA_TABLES } from '../store/tables.ts';
+import { isDataTable, type Tables } from '../store/tables.ts';
 import { BACKED_UP_PATH_PATTERN, type BackupRecord, writeBackupFile } from './backup-file.ts';
 
-export const existingDataTables = async (database: Database): Promise<readonly string[]> =>
-  (await database.tables()).filter((table) => DATA_TABLES.includes(table));
+export const existingDataTables = async (database: Database): Promise<readonly (keyof Tables)[]> =>
+  (await database.tables()).filter(isDataTable);
 
 /**
  * Backs up the database and the data folder's custom content. It changes neither, so the server can keep

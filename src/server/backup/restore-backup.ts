@@ -1,11 +1,10 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { sql } from 'kysely';
 import { OWNER_ONLY_MODES } from '../store/data-folder.ts';
+import { type Database, untyped } from '../store/database.ts';
 import { MIGRATIONS, migrate, readSchemaVersion, requireKnownSchema } from '../store/migrate.ts';
-import type { Database } from '../store/sql.ts';
 import { StorageError } from '../store/storage-error.ts';
-import { DATA_TABLES } from '../store/tables.ts';
+import { isDataTable } from '../store/tables.ts';
 import { invalidBackupError, readBackupFile } from './backup-file.ts';
 import { existingDataTables } from './create-backup.ts';
 
@@ -21,12 +20,16 @@ export async function restoreBackup(database: Database, folder: string, file: st
   await requireEmpty(database, schema);
   await migrate(database, Object.fromEntries(Object.entries(MIGRATIONS).filter(([name]) => name <= schema)));
   try {
-    await database.kysely.transaction().execute(async (transaction) => {
+    await database.queries.transaction().execute(async (transaction) => {
       for await (const record of readBackupFile(file)) {
-        if ('table' in record) await transaction.insertInto(record.table).values(record.row).execute();
+        if ('table' in record)
+          await untyped(transaction).insertInto(record.table).values(record.row).execute();
         if ('path' in record) writeContent(join(folder, record.path), record.base64);
       }
-      await sql`update classes set orders = orders + ${COMMAND_NUMBER_GAP}`.execute(transaction);
+      await transaction
+        .updateTable('classes')
+        .set((eb) => ({ orders: eb('orders', '+', COMMAND_NUMBER_GAP) }))
+        .execute();
     });
   } catch (error) {
     throw new StorageError(
@@ -47,7 +50,7 @@ async function validate(file: string, folder: string): Promise<string> {
       const path = join(folder, record.path);
       if (existsSync(path) && readFileSync(path, 'base64') !== record.base64)
         throw new StorageError(`${path} differs from the backup. Restore into a new --data folder.`);
-    } else if (!DATA_TABLES.includes(record.table)) throw invalidBackupError(file);
+    } else if (!isDataTable(record.table)) throw invalidBackupError(file);
   }
   if (schema === null) throw invalidBackupError(file);
   return schema;
@@ -55,7 +58,9 @@ async function validate(file: string, folder: string): Promise<string> {
 
 async function requireEmpty(database: Database, schema: string): Promise<void> {
   const tables = await existingDataTables(database);
-  const rows = await Promise.all(tables.map((table) => database.all(`select 1 from ${table} limit 1`)));
+  const rows = await Promise.all(
+    tables.map((table) => database.queries.selectFrom(table).selectAll().limit(1).execute()),
+  );
   if (rows.flat().length > 0 || ((await readSchemaVersion(database)) ?? schema) > schema)
     throw new StorageError(
       'The target database is not empty. Restore into a new --data folder or an empty PostgreSQL database.',

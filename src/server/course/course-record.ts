@@ -13,7 +13,7 @@ export const updateCourseSettings = (
   id: string,
   change: (course: CourseSettings) => Partial<CourseSettings>,
 ): Promise<void> =>
-  updateClassSettings(store.database, id, ({ course }) =>
+  updateClassSettings(store.db, id, ({ course }) =>
     course === undefined ? {} : { course: { ...course, ...change(course) } },
   );
 

@@ -6,7 +6,7 @@ import {
   type Mistake,
 } from '#classroom';
 import { isCorrectAnswer } from '#exam';
-import type { CompiledLevel, LevelText } from '#levels';
+import type { LevelText } from '#levels';
 import type { ServerServices } from '../services.ts';
 import { loadActivities } from './course-record.ts';
 import { readLabRecords } from './lab-records.ts';
@@ -55,9 +55,7 @@ async function countMistakes(
   const unfinished =
     waiting === 0 ? [] : [{ ...common, kind: 'unfinished', titles: {}, trainees: waiting } as const];
   if (found.size === 0) return unfinished;
-  const level = JSON.parse(
-    (await services.store.level(getLevelStorageKey(settings))) ?? 'null',
-  ) as CompiledLevel | null;
+  const level = await services.store.level(getLevelStorageKey(settings));
   const texts = Object.entries(level?.texts ?? {});
   const made = [...found.values()].map(({ mistake, trainees }) => ({
     ...common,

@@ -7,12 +7,13 @@ import {
   type Seat,
   toNameKey,
 } from '#classroom';
-import type { HostedExamService } from '../exam/hosted-exam-service.ts';
+import { createEnrollment, type HostedExamService } from '../exam/hosted-exam-service.ts';
 import { HttpError } from '../requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
-import type { ClassStore } from '../store/class-store.ts';
-import { buildInserts, type Statement } from '../store/sql.ts';
-import { buildActivitySeatInsert, listActivitySeats } from './activity-seats.ts';
+import { type ClassStore, type SeatLinks, toNameColumns } from '../store/class-store.ts';
+import { inBatches } from '../store/database.ts';
+import { insertForSeat } from '../store/insert-for-seat.ts';
+import { listActivitySeats } from './activity-seats.ts';
 import { isClosed } from './course-record.ts';
 
 /** The join time of a trainee who is on the roster but has not joined yet. */
@@ -52,12 +53,14 @@ export class CourseRoster {
   }
 
   async list(courseId: string): Promise<readonly Trainee[]> {
-    const query = 'select id, name, joined from seats where class = $1 order by joined, id';
-    return (await this.store.database.all(query, courseId)).map((row) => ({
-      id: String(row['id']),
-      name: String(row['name']),
-      hasJoined: Number(row['joined']) !== NOT_JOINED,
-    }));
+    const rows = await this.store.db
+      .selectFrom('seats')
+      .select(['id', 'name', 'joined'])
+      .where('class', '=', courseId)
+      .orderBy('joined')
+      .orderBy('id')
+      .execute();
+    return rows.map(({ id, name, joined }) => ({ id, name, hasJoined: joined !== NOT_JOINED }));
   }
 
   /** Adds a trainee and returns their token. Returns null if the name is taken. */
@@ -73,16 +76,28 @@ export class CourseRoster {
       .filter((name) => !known.has(toNameKey(name)))
       .map((name) => {
         const id = newId();
-        return [id, courseId, name, name.toLowerCase(), hashToken(this.tokenOf(id)), 0, NOT_JOINED];
+        const token = hashToken(this.tokenOf(id));
+        return { id, class: courseId, ...toNameColumns(name), token, seed: 0, joined: NOT_JOINED };
       });
-    const columns = ['id', 'class', 'name', 'called', 'token', 'seed', 'joined'];
-    await this.store.database.transaction(buildInserts('seats', columns, rows, 'on conflict do nothing'));
+    await this.store.db.transaction().execute(async (db) => {
+      for (const batch of inBatches(rows))
+        await db
+          .insertInto('seats')
+          .values(batch)
+          .onConflict((conflict) => conflict.doNothing())
+          .execute();
+    });
   }
 
   /** Marks a trainee from the roster as joined. Returns false if someone has already joined as them. */
   async claim(traineeId: string): Promise<boolean> {
-    const update = 'update seats set joined = $2 where id = $1 and joined = $3 returning id';
-    return (await this.store.database.all(update, traineeId, Date.now(), NOT_JOINED)).length === 1;
+    const { numUpdatedRows } = await this.store.db
+      .updateTable('seats')
+      .set({ joined: Date.now() })
+      .where('id', '=', traineeId)
+      .where('joined', '=', NOT_JOINED)
+      .executeTakeFirstOrThrow();
+    return numUpdatedRows > 0;
   }
 
   async findTraineeId(courseId: string, name: string): Promise<string | null> {
@@ -99,9 +114,13 @@ export class CourseRoster {
     const other = (await this.list(classId)).find((one) => one.id !== id && toNameKey(one.name) === key);
     if (other?.hasJoined) return false;
     if (other !== undefined) await this.store.removeSeat(other.id);
-    const update = `update seats set name = $2, called = $3
-      where id = $1 or id in (select seat from activity_seats where trainee = $1)`;
-    await this.store.database.all(update, id, name, name.toLowerCase());
+    const { db } = this.store;
+    const linked = db.selectFrom('activity_seats').select('seat').where('trainee', '=', id);
+    await db
+      .updateTable('seats')
+      .set(toNameColumns(name))
+      .where((eb) => eb('id', '=', id).or('id', 'in', linked))
+      .execute();
     return true;
   }
 
@@ -115,9 +134,8 @@ export class CourseRoster {
     const id = hashToken(`${activityId} ${trainee.id}`);
     if ((await this.store.seatBy('id', id)) === null) {
       if (isClosed(activity.settings) || activity.isLocked) throw new HttpError(403, 'labClosed');
-      const enrollment = activity.settings.exam && this.exams.enrollment({ id, seed: 0 }, 'own');
-      const related = [buildActivitySeatInsert(id, trainee.id), ...(enrollment ? [enrollment] : [])];
-      if (!(await this.addSeat({ id, classId: activityId, name: trainee.name }, related)))
+      const links = { trainee: trainee.id, enrollment: activity.settings.exam && createEnrollment() };
+      if (!(await this.addSeat({ id, classId: activityId, name: trainee.name }, links)))
         throw new HttpError(409, 'nameTaken');
     }
     return { pin: activity.pin, token: this.tokenOf(id) };
@@ -126,7 +144,7 @@ export class CourseRoster {
   /** Whether a trainee has started a quiz or exam and is still working on it. */
   async isTakingExam(traineeId: string): Promise<boolean> {
     const { exams } = this;
-    for (const { seat, classId } of await listActivitySeats(this.store.database, 'trainee', traineeId)) {
+    for (const { seat, classId } of await listActivitySeats(this.store.db, 'trainee', traineeId)) {
       if ((await exams.store.candidate(seat))?.begunAt == null) continue;
       if (!(await exams.getProgress({ id: seat, classId })).now.isOver) return true;
     }
@@ -143,12 +161,12 @@ export class CourseRoster {
       await this.addSeat({ id, classId: course.id, name });
       if ((await this.store.classBy('id', course.id)) === null) throw new HttpError(404, 'noClass');
     }
-    await this.store.database.transaction([buildActivitySeatInsert(seat.id, id)]);
+    await insertForSeat(this.store.db, 'activity_seats', seat.id, { trainee: id });
   }
 
   /** Gives an anonymous LMS learner's gradebook row the name that they chose in an activity. */
   async adoptLmsName(seatId: string, name: string): Promise<void> {
-    const [link] = await listActivitySeats(this.store.database, 'seat', seatId);
+    const [link] = await listActivitySeats(this.store.db, 'seat', seatId);
     const trainee = link === undefined ? null : await this.store.seatBy('id', link.trainee);
     if (trainee === null || !isPlaceholderName(trainee.name)) return;
     const candidates = (await this.list(trainee.classId)).length;
@@ -156,11 +174,8 @@ export class CourseRoster {
       if (await this.store.renameSeat(trainee, numberName(name, number))) return;
   }
 
-  private addSeat(
-    seat: Pick<Seat, 'id' | 'classId' | 'name'>,
-    related: readonly Statement[] = [],
-  ): Promise<boolean> {
+  private addSeat(seat: Pick<Seat, 'id' | 'classId' | 'name'>, links: SeatLinks = {}): Promise<boolean> {
     const tokenHash = hashToken(this.tokenOf(seat.id));
-    return this.store.addSeat({ ...seat, seed: randomInt(SEED_UPPER_BOUND) }, tokenHash, Date.now(), related);
+    return this.store.addSeat({ ...seat, seed: randomInt(SEED_UPPER_BOUND) }, tokenHash, Date.now(), links);
   }
 }

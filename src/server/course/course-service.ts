@@ -75,7 +75,7 @@ export class CourseService {
     if (rule !== undefined) await updateCourseSettings(this.store, id, () => ({ rule }));
     if (title === undefined) return;
     for (const one of [id, ...settings.course.activities])
-      await updateClassSettings(this.store.database, one, () => ({ title }));
+      await updateClassSettings(this.store.db, one, () => ({ title }));
   }
 
   async addActivity(course: Course, planned: PlannedActivity): Promise<void> {
@@ -92,7 +92,7 @@ export class CourseService {
     const wasClosed = isClosed((await this.getActivity(course, id)).settings);
     const { store, sources } = this;
     const now = sources.exams.now();
-    await updateClassSettings(store.database, id, (stored) => {
+    await updateClassSettings(store.db, id, (stored) => {
       const updated = { ...stored, ...(settings && toClassSettings(stored, settings)) };
       if (state === undefined || (state === 'closed' && wasClosed)) return updated;
       const times = {
@@ -135,14 +135,14 @@ export class CourseService {
     });
     const minimum = Date.now() + LMS_RETENTION_AFTER_LAUNCH_MS;
     if (getExpiryTime(await this.get(id)) < minimum)
-      await updateClassSettings(this.store.database, id, () => ({ keptUntil: minimum, warnedAt: undefined }));
+      await updateClassSettings(this.store.db, id, () => ({ keptUntil: minimum, warnedAt: undefined }));
     return this.get(id);
   }
 
   /** Makes an existing class or exam session an activity of an LMS course. */
   async attachActivity(course: Course, { id }: ClassRecord, rule?: GradingRule): Promise<void> {
     const keptUntil = getExpiryTime(course);
-    await updateClassSettings(this.store.database, id, ({ grading, exam }) => ({
+    await updateClassSettings(this.store.db, id, ({ grading, exam }) => ({
       owner: course.id,
       keptUntil,
       grading: { ...grading, rule },

@@ -85,7 +85,7 @@ export async function createActivity(
     const request = { title, examId, password: '', draw: 'own', holdReview: !isQuiz, ...window } as const;
     await createExamSession(store, exams, source, request, { id, ...common });
   }
-  await updateClassSettings(store.database, id, (settings) => ({
+  await updateClassSettings(store.db, id, (settings) => ({
     ...toClassSettings(settings, planned),
     ...('quiz' in planned ? { quiz: { topics: planned.topics, questions: planned.questions } } : {}),
   }));

@@ -26,7 +26,7 @@ export async function buildGradebook(services: ServerServices, record: ClassReco
   const columns: Column[] = [];
   for (const activity of activities) {
     const seats = isCourse(record)
-      ? await listActivitySeats(store.database, 'class', activity.id)
+      ? await listActivitySeats(store.db, 'class', activity.id)
       : trainees.map(({ id }) => ({ seat: id, classId: record.id, trainee: id }));
     columns.push(await readColumn(services, activity, seats));
   }
@@ -41,7 +41,7 @@ export async function buildCourseProgress(
   { id, name }: Seat,
 ): Promise<CourseProgress> {
   const activities = await listActivities(services, course);
-  const seats = await listActivitySeats(services.store.database, 'trainee', id);
+  const seats = await listActivitySeats(services.store.db, 'trainee', id);
   const columns = await Promise.all(
     activities.map((one) =>
       readColumn(

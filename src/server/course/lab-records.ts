@@ -1,6 +1,7 @@
 import type { AttemptResult } from '#classroom';
 import type { AttemptVerifier } from '../attempt-verifier.ts';
-import type { ClassStore, ReportedDeskState } from '../store/class-store.ts';
+import type { ClassStore } from '../store/class-store.ts';
+import { fromJson } from '../store/json.ts';
 
 /** A seat's attempts at a lab. */
 export interface LabRecord {
@@ -23,26 +24,32 @@ export async function readLabRecords(
   column: 'seat' | 'class',
   value: string,
 ): Promise<ReadonlyMap<string, LabRecord>> {
-  const states = await store.database.all(
-    `select seat, body, (select count(*) from past_states where past_states.seat = states.seat) as past
-      from states where ${column} = $1`,
-    value,
-  );
-  const results = await store.database.all(
-    `select seat, body from attempt_results where seat in (select seat from states where ${column} = $1)
-      order by attempt`,
-    value,
-  );
-  const stored = new Map(states.map((row): [unknown, AttemptResult[]] => [row['seat'], []]));
-  for (const row of results) stored.get(row['seat'])?.push(JSON.parse(String(row['body'])) as AttemptResult);
-  const records = states.map(async (row): Promise<[string, LabRecord]> => {
-    const id = String(row['seat']);
-    const state = JSON.parse(String(row['body'])) as ReportedDeskState;
+  const selected = store.db.selectFrom('states').where(column, '=', value);
+  const states = await selected
+    .select(['seat', 'body'])
+    .select((eb) =>
+      eb
+        .selectFrom('past_states')
+        .select(eb.fn.countAll<number>().as('count'))
+        .whereRef('past_states.seat', '=', 'states.seat')
+        .as('past'),
+    )
+    .execute();
+  const results = await store.db
+    .selectFrom('attempt_results')
+    .select(['seat', 'body'])
+    .where('seat', 'in', selected.select('seat'))
+    .orderBy('attempt')
+    .execute();
+  const stored = new Map(states.map(({ seat }): [string, AttemptResult[]] => [seat, []]));
+  for (const { seat, body } of results) stored.get(seat)?.push(fromJson(body));
+  const records = states.map(async ({ seat: id, body, past }): Promise<[string, LabRecord]> => {
+    const state = fromJson(body);
     const { attempt, isFinished = false } = state;
     const isAsking = state.isHandRaised && Date.now() - state.heard < CONNECTED_MS;
     const status = { attempt, ...(isAsking ? { isHandRaised: true as const } : {}) };
     const attempts = stored.get(id) ?? [];
-    const isIncomplete = attempts.length < Number(row['past']) + Number(isFinished);
+    const isIncomplete = attempts.length < (past ?? 0) + Number(isFinished);
     const seat = isIncomplete ? await store.seatBy('id', id) : null;
     if (seat === null) return [id, { ...status, attempts }];
     const verified = await verifier.verifyThrough(seat, state);

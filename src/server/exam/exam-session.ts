@@ -38,7 +38,7 @@ export async function createExamSession(
     clock: 'own' as const,
     exam: { keptUntil: membership.keptUntil ?? getRetentionEnd(request.until, request.keptDays) },
   };
-  await exams.store.addExam(id, request, JSON.stringify(paper));
+  await exams.store.addExam(id, request, paper);
   return addClassWithNewPin(store, id, settings, exams.now());
 }
 

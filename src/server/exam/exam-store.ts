@@ -1,3 +1,4 @@
+import type { Selectable } from 'kysely';
 import type {
   Appeal,
   ExamEvidence,
@@ -6,12 +7,15 @@ import type {
   LabRun,
   ReceivedExamAction,
   StoredExamSettings,
-  TimedExamAction,
   UnverifiedLabDecision,
   WithdrawnTask,
 } from '#exam';
-import { buildInserts, type Database, type SqlRow, type Statement } from '../store/sql.ts';
-import { updateClassSettings, updateSettingsColumn } from '../store/update-settings.ts';
+import { type Database, inBatches, type Queries } from '../store/database.ts';
+import { insertForSeat } from '../store/insert-for-seat.ts';
+import { fromJson, toJson } from '../store/json.ts';
+import type { Tables } from '../store/tables.ts';
+import { updateClassSettings } from '../store/update-settings.ts';
+import type { ExamSessionContent } from './exam-content.ts';
 
 /** A candidate's enrollment and timing. Their actions are stored separately. */
 export interface CandidateRecord {
@@ -45,78 +49,68 @@ export interface ResultRecord {
   readonly evidence: ExamEvidence;
 }
 
-const text = (row: SqlRow | undefined, column: string): string => String(row?.[column] ?? '');
-const orNull = (row: SqlRow, column: string): number | null =>
-  row[column] === null ? null : Number(row[column]);
+interface CandidateSeat {
+  readonly classId: string;
+  readonly seat: string;
+}
 
-const candidateOf = (row: SqlRow): CandidateRecord => ({
-  seat: text(row, 'seat'),
-  seed: Number(row['seed']),
-  salt: Number(row['salt']),
-  begunAt: orNull(row, 'begun'),
-  extraMinutes: Number(row['extra']),
-  heard: orNull(row, 'heard'),
-  countsLate: Number(row['late']) === 1,
-});
-
-const arrivalOf = (row: SqlRow): LabRunReceipt => ({
-  room: text(row, 'room'),
-  arrived: Number(row['arrived']),
-});
-
-const actionOf = (row: SqlRow): ReceivedExamAction => ({
-  ...(JSON.parse(text(row, 'act')) as TimedExamAction),
-  arrived: Number(row['arrived']),
-});
-
-const resultOf = (row: SqlRow): ResultRecord => ({
-  version: Number(row['version']),
-  code: text(row, 'code'),
-  basis: text(row, 'basis'),
-  evidence: JSON.parse(text(row, 'evidence')) as ExamEvidence,
-});
-
-/** Builds the SQL that enrolls a seat as a candidate. It does nothing for a missing or enrolled seat. */
-export const buildCandidateInsert = (seat: string, seed: number, salt: number): Statement => ({
-  text: `insert into exam_seats (seat, class, seed, salt, extra, late)
-    select id, class, cast($2 as bigint), cast($3 as bigint), 0, 0 from seats where id = $1 on conflict do nothing`,
-  values: [seat, seed, salt],
+const candidateOf = (row: Selectable<Tables['exam_seats']>): CandidateRecord => ({
+  seat: row.seat,
+  seed: row.seed,
+  salt: row.salt,
+  begunAt: row.begun,
+  extraMinutes: row.extra,
+  heard: row.heard,
+  countsLate: row.late === 1,
 });
 
 /** Stores exam sessions, candidates and results. */
 export class ExamStore {
-  private readonly database: Database;
+  private readonly db: Queries;
 
   constructor(database: Database) {
-    this.database = database;
+    this.db = database.queries;
   }
 
-  async addExam(classId: string, settings: ExamSessionSettings, paper: string): Promise<void> {
-    await this.database.all(
-      'insert into exams values ($1, $2, $3) on conflict do nothing',
-      classId,
-      JSON.stringify(settings),
-      paper,
-    );
+  async addExam(classId: string, settings: ExamSessionSettings, paper: ExamSessionContent): Promise<void> {
+    await this.db
+      .insertInto('exams')
+      .values({ class: classId, settings: toJson(settings), paper: toJson(paper) })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
   }
 
   async settings(classId: string): Promise<StoredExamSettings | null> {
-    const [row] = await this.database.all('select settings from exams where class = $1', classId);
-    return row === undefined ? null : (JSON.parse(text(row, 'settings')) as StoredExamSettings);
+    const row = await this.selectExam(classId).select('settings').executeTakeFirst();
+    return row === undefined ? null : fromJson(row.settings);
   }
 
-  async paper(classId: string): Promise<string> {
-    const [row] = await this.database.all('select paper from exams where class = $1', classId);
-    return text(row, 'paper');
+  async paper(classId: string): Promise<ExamSessionContent> {
+    return fromJson((await this.selectExam(classId).select('paper').executeTakeFirstOrThrow()).paper);
   }
 
-  changeSettings(classId: string, change: (settings: StoredExamSettings) => StoredExamSettings) {
-    return updateSettingsColumn(this.database, 'exams', classId, change);
+  /** Changes a session's settings. If another request changes them first, `change` is called again. */
+  async changeSettings(classId: string, change: (settings: StoredExamSettings) => StoredExamSettings) {
+    for (;;) {
+      const row = await this.selectExam(classId).select('settings').executeTakeFirst();
+      if (row === undefined) return;
+      const { numUpdatedRows } = await this.db
+        .updateTable('exams')
+        .set({ settings: toJson(change(fromJson(row.settings))) })
+        .where('class', '=', classId)
+        .where('settings', '=', row.settings)
+        .executeTakeFirstOrThrow();
+      if (numUpdatedRows > 0) return;
+    }
+  }
+
+  private selectExam(classId: string) {
+    return this.db.selectFrom('exams').where('class', '=', classId);
   }
 
   /** Keeps a session until at least the given time. A session in a course expires with the course. */
   extendRetention(classId: string, keptUntil: number): Promise<void> {
-    return updateClassSettings(this.database, classId, (settings) =>
+    return updateClassSettings(this.db, classId, (settings) =>
       settings.parent === undefined && keptUntil > (settings.exam?.keptUntil ?? 0)
         ? { ...settings, exam: { ...settings.exam, keptUntil } }
         : settings,
@@ -125,188 +119,197 @@ export class ExamStore {
 
   /** Locks admission before releasing the review, so that nobody can join after reading the answers. */
   async releaseReview(classId: string): Promise<void> {
-    await this.database.all('update classes set locked = 1 where id = $1', classId);
+    await this.db.updateTable('classes').set({ locked: 1 }).where('id', '=', classId).execute();
     await this.changeSettings(classId, (settings) => ({ ...settings, holdReview: false }));
   }
 
   async labDecisions(seat: string): Promise<ReadonlyMap<string, UnverifiedLabDecision>> {
-    const rows = await this.database.all(
-      'select * from exam_lab_decisions where seat = $1 order by room',
-      seat,
-    );
-    return new Map(rows.map((row) => [text(row, 'room'), text(row, 'decision') as UnverifiedLabDecision]));
+    const rows = await this.db
+      .selectFrom('exam_lab_decisions')
+      .selectAll()
+      .where('seat', '=', seat)
+      .orderBy('room')
+      .execute();
+    return new Map(rows.map(({ room, decision }) => [room, decision]));
   }
 
-  async decideLab(seat: string, room: string, decision: UnverifiedLabDecision): Promise<void> {
-    await this.database.all(
-      'insert into exam_lab_decisions select id, $2, class, $3 from seats where id = $1 on conflict do nothing',
-      seat,
-      room,
-      decision,
-    );
+  decideLab(seat: string, room: string, decision: UnverifiedLabDecision): Promise<void> {
+    return insertForSeat(this.db, 'exam_lab_decisions', seat, { room, decision });
   }
 
   async candidate(seat: string): Promise<CandidateRecord | null> {
-    const [row] = await this.database.all('select * from exam_seats where seat = $1', seat);
+    const row = await this.db
+      .selectFrom('exam_seats')
+      .selectAll()
+      .where('seat', '=', seat)
+      .executeTakeFirst();
     return row === undefined ? null : candidateOf(row);
   }
 
   async candidates(classId: string): Promise<ReadonlyMap<string, CandidateRecord>> {
-    const rows = await this.database.all('select * from exam_seats where class = $1', classId);
-    return new Map(rows.map((row) => [text(row, 'seat'), candidateOf(row)]));
+    const rows = await this.db.selectFrom('exam_seats').selectAll().where('class', '=', classId).execute();
+    return new Map(rows.map((row) => [row.seat, candidateOf(row)]));
   }
 
   /** Records the start time. Repeated calls have no effect. */
   async begin(seat: string, at: number): Promise<void> {
-    await this.database.all('update exam_seats set begun = $2 where seat = $1 and begun is null', seat, at);
+    await this.updateCandidate(seat).set({ begun: at }).where('begun', 'is', null).execute();
   }
 
   async setExtraTime(seat: string, minutes: number): Promise<void> {
-    await this.database.all('update exam_seats set extra = $2 where seat = $1', seat, minutes);
+    await this.updateCandidate(seat).set({ extra: minutes }).execute();
   }
 
   async acceptLateSubmissions(seat: string): Promise<void> {
-    await this.database.all('update exam_seats set late = 1 where seat = $1', seat);
+    await this.updateCandidate(seat).set({ late: 1 }).execute();
+  }
+
+  private updateCandidate(seat: string, db = this.db) {
+    return db.updateTable('exam_seats').where('seat', '=', seat);
   }
 
   /** Stores a progress update. Existing actions are never overwritten. */
   async addUpdate(
-    { classId, seat }: { readonly classId: string; readonly seat: string },
+    { classId, seat }: CandidateSeat,
     { from, acts, rooms }: ExamProgressUpdate,
     { arrived, isLate }: { readonly arrived: number; readonly isLate: boolean },
   ): Promise<void> {
-    await this.database.transaction([
-      ...buildInserts(
-        'exam_acts',
-        ['seat', 'seq', 'class', 'arrived', 'act'],
-        acts.map((act, index) => [seat, from + index, classId, arrived, JSON.stringify(act)]),
-        'on conflict do nothing',
-      ),
-      ...buildInserts(
-        'exam_runs',
-        ['seat', 'room', 'late', 'class', 'arrived', 'run'],
-        Object.entries(rooms).map(([room, run]) => [
-          seat,
-          room,
-          isLate ? 1 : 0,
-          classId,
-          arrived,
-          JSON.stringify(run),
-        ]),
-        'on conflict (seat, room, late) do update set arrived = excluded.arrived, run = excluded.run',
-      ),
-      { text: 'update exam_seats set heard = $2 where seat = $1', values: [seat, arrived] },
-    ]);
+    const receipt = { seat, class: classId, arrived };
+    const actions = acts.map((act, index) => ({ ...receipt, seq: from + index, act: toJson(act) }));
+    await this.db.transaction().execute(async (db) => {
+      for (const batch of inBatches(actions))
+        await db
+          .insertInto('exam_acts')
+          .values(batch)
+          .onConflict((conflict) => conflict.doNothing())
+          .execute();
+      for (const [room, labRun] of Object.entries(rooms)) {
+        const run = toJson(labRun);
+        await db
+          .insertInto('exam_runs')
+          .values({ ...receipt, room, late: Number(isLate), run })
+          .onConflict((conflict) => conflict.columns(['seat', 'room', 'late']).doUpdateSet({ arrived, run }))
+          .execute();
+      }
+      await this.updateCandidate(seat, db).set({ heard: arrived }).execute();
+    });
   }
 
   async actions(seat: string): Promise<readonly ReceivedExamAction[]> {
-    const rows = await this.database.all('select * from exam_acts where seat = $1 order by seq', seat);
-    return rows.map(actionOf);
+    const rows = await this.db
+      .selectFrom('exam_acts')
+      .selectAll()
+      .where('seat', '=', seat)
+      .orderBy('seq')
+      .execute();
+    return rows.map(({ act, arrived }) => ({ ...fromJson(act), arrived }));
   }
 
   /** Returns when each lab run was received, oldest first within each lab. */
-  async runArrivals(seat: string): Promise<readonly LabRunReceipt[]> {
-    const rows = await this.database.all(
-      'select room, arrived from exam_runs where seat = $1 order by room, late',
-      seat,
-    );
-    return rows.map(arrivalOf);
+  runArrivals(seat: string): Promise<readonly LabRunReceipt[]> {
+    return this.selectRuns(seat).execute();
   }
 
   async runs(seat: string): Promise<readonly ReceivedLabRun[]> {
-    const rows = await this.database.all('select * from exam_runs where seat = $1 order by room, late', seat);
-    return rows.map((row) => ({ ...arrivalOf(row), run: JSON.parse(text(row, 'run')) as LabRun }));
+    const rows = await this.selectRuns(seat).select('run').execute();
+    return rows.map((row) => ({ ...row, run: fromJson(row.run) }));
+  }
+
+  private selectRuns(seat: string) {
+    return this.db
+      .selectFrom('exam_runs')
+      .select(['room', 'arrived'])
+      .where('seat', '=', seat)
+      .orderBy('room')
+      .orderBy('late');
   }
 
   /** Returns the tasks that are excluded from grading, with the reasons. */
-  async withdrawn(classId: string): Promise<readonly WithdrawnTask[]> {
-    const rows = await this.database.all(
-      'select * from exam_withdrawn where class = $1 order by task',
-      classId,
-    );
-    return rows.map((row) => ({ task: text(row, 'task'), why: text(row, 'why') }));
+  withdrawn(classId: string): Promise<readonly WithdrawnTask[]> {
+    return this.db
+      .selectFrom('exam_withdrawn')
+      .select(['task', 'why'])
+      .where('class', '=', classId)
+      .orderBy('task')
+      .execute();
   }
 
   async withdraw(classId: string, task: string, why: string, createdAt: number): Promise<void> {
-    await this.database.all(
-      'insert into exam_withdrawn values ($1, $2, $3, $4) on conflict do nothing',
-      classId,
-      task,
-      createdAt,
-      why,
-    );
+    await this.db
+      .insertInto('exam_withdrawn')
+      .values({ class: classId, task, made: createdAt, why })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
   }
 
   /** Stores an appeal. Returns false if the candidate has already appealed this task. */
   async appeal(
-    { classId, seat }: { readonly classId: string; readonly seat: string },
+    { classId, seat }: CandidateSeat,
     { task, said }: Pick<Appeal, 'task' | 'said'>,
     createdAt: number,
   ): Promise<boolean> {
-    const rows = await this.database.all(
-      'insert into exam_appeals values ($1, $2, $3, $4, $5, null) on conflict do nothing returning seat',
-      seat,
-      task,
-      classId,
-      createdAt,
-      said,
-    );
-    return rows.length === 1;
+    const added = await this.db
+      .insertInto('exam_appeals')
+      .values({ seat, task, class: classId, made: createdAt, said })
+      .onConflict((conflict) => conflict.doNothing())
+      .returning('seat')
+      .executeTakeFirst();
+    return added !== undefined;
   }
 
   async answerAppeal(seat: string, task: string, answer: string): Promise<void> {
-    await this.database.all(
-      'update exam_appeals set answer = $3 where seat = $1 and task = $2',
-      seat,
-      task,
-      answer,
-    );
+    await this.db
+      .updateTable('exam_appeals')
+      .set({ answer })
+      .where('seat', '=', seat)
+      .where('task', '=', task)
+      .execute();
   }
 
   /** Returns all appeals in an exam session, oldest first. */
-  async appeals(classId: string): Promise<readonly (Appeal & { readonly seat: string })[]> {
-    const rows = await this.database.all(
-      'select * from exam_appeals where class = $1 order by made, seat, task',
-      classId,
-    );
-    return rows.map((row) => ({
-      seat: text(row, 'seat'),
-      task: text(row, 'task'),
-      said: text(row, 'said'),
-      answer: row['answer'] === null ? null : text(row, 'answer'),
-    }));
+  appeals(classId: string): Promise<readonly (Appeal & { readonly seat: string })[]> {
+    return this.db
+      .selectFrom('exam_appeals')
+      .select(['seat', 'task', 'said', 'answer'])
+      .where('class', '=', classId)
+      .orderBy('made')
+      .orderBy('seat')
+      .orderBy('task')
+      .execute();
   }
 
   /** Returns the latest version of a candidate's result. */
   async result(seat: string): Promise<ResultRecord | null> {
-    const [row] = await this.database.all(
-      'select * from exam_results where seat = $1 order by version desc limit 1',
-      seat,
-    );
-    return row === undefined ? null : resultOf(row);
+    const row = await this.db
+      .selectFrom('exam_results')
+      .select(['version', 'code', 'basis', 'evidence'])
+      .where('seat', '=', seat)
+      .orderBy('version', 'desc')
+      .limit(1)
+      .executeTakeFirst();
+    return row === undefined ? null : { ...row, evidence: fromJson(row.evidence) };
   }
 
   /** Returns the ID of the seat whose result has this verification code. */
   async findSeatByCode(code: string): Promise<string | null> {
-    const [row] = await this.database.all('select seat from exam_results where code = $1', code);
-    return row === undefined ? null : text(row, 'seat');
+    const row = await this.db
+      .selectFrom('exam_results')
+      .select('seat')
+      .where('code', '=', code)
+      .executeTakeFirst();
+    return row?.seat ?? null;
   }
 
   /** Stores a result, unless another server has already stored the same version. */
   async addResult(
-    { classId, seat }: { readonly classId: string; readonly seat: string },
+    { classId, seat }: CandidateSeat,
     { version, code, basis, evidence }: ResultRecord,
     createdAt: number,
   ): Promise<void> {
-    await this.database.all(
-      'insert into exam_results values ($1, $2, $3, $4, $5, $6, $7) on conflict do nothing',
-      seat,
-      version,
-      classId,
-      code,
-      createdAt,
-      basis,
-      JSON.stringify(evidence),
-    );
+    await this.db
+      .insertInto('exam_results')
+      .values({ seat, version, class: classId, code, made: createdAt, basis, evidence: toJson(evidence) })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
   }
 }

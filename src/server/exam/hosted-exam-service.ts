@@ -8,7 +8,6 @@ import {
   createExamAttempt,
   type ExamPaper,
   type ExamProgressUpdate,
-  type ExamSessionSettings,
   filterAcceptedSubmissions,
   GRACE_MS,
   getCandidateDeadline,
@@ -22,14 +21,9 @@ import {
 } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { HttpError } from '../requests.ts';
-import type { Statement } from '../store/sql.ts';
+import type { Enrollment } from '../store/class-store.ts';
 import { type ExamSessionContent, stripSolutionAndHints } from './exam-content.ts';
-import {
-  buildCandidateInsert,
-  type CandidateRecord,
-  type ExamStore,
-  type LabRunReceipt,
-} from './exam-store.ts';
+import type { CandidateRecord, ExamStore, LabRunReceipt } from './exam-store.ts';
 
 /** Seeds are unsigned 32-bit numbers. */
 const SEED_RANGE = 2 ** 32;
@@ -40,6 +34,12 @@ const MAX_ANNOUNCEMENTS = 20;
 
 /** Returns when the results of a session that closes at `until` expire. */
 export const getRetentionEnd = (until: number, keptDays: number): number => until + keptDays * DAY_MS;
+
+/** Enrolls a candidate. Candidates who share a seed get the same tasks. */
+export const createEnrollment = (seed = randomInt(SEED_RANGE)): Enrollment => ({
+  seed,
+  salt: randomInt(SEED_RANGE),
+});
 
 export function getLiveSessionDetails(settings: StoredExamSettings): LiveSessionDetails {
   const { until, sharedExtraMinutes = 0, announcements = [], center = '' } = settings;
@@ -83,7 +83,7 @@ export class HostedExamService {
   }
 
   private readContent(classId: string): Promise<ExamSessionContent> {
-    const content = this.store.paper(classId).then((body) => JSON.parse(body) as ExamSessionContent);
+    const content = this.store.paper(classId);
     content.catch(() => this.contentCache.delete(classId));
     return content;
   }
@@ -137,11 +137,6 @@ export class HostedExamService {
     const found = await this.store.candidate(seat);
     if (found === null) throw new HttpError(404, 'noSeat');
     return found;
-  }
-
-  /** The statement that enrolls a candidate. It belongs in the transaction that creates the seat. */
-  enrollment({ id, seed }: Pick<Seat, 'id' | 'seed'>, draw: ExamSessionSettings['draw']): Statement {
-    return buildCandidateInsert(id, draw === 'same' ? seed : randomInt(SEED_RANGE), randomInt(SEED_RANGE));
   }
 
   /**

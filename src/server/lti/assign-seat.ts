@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
 import { type ClassRecord, createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, placeholderName } from '#classroom';
+import { createEnrollment } from '../exam/hosted-exam-service.ts';
 import { hashToken, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
 import type { LtiContext } from './lti-context.ts';
@@ -45,7 +46,7 @@ export async function assignLtiSeat(
  * suffix.
  */
 async function addSeat(
-  { store, exams }: ServerServices,
+  { store }: ServerServices,
   { id: classId, settings, isLocked }: ClassRecord,
   { id, name, tokenHash }: { readonly id: string; readonly name: string; readonly tokenHash: string },
 ): Promise<void> {
@@ -56,6 +57,6 @@ async function addSeat(
     const number = name === '' ? (await store.seatsOf(classId)).length + tries : tries;
     const uniqueName = name === '' ? placeholderName(number) : number === 1 ? name : `${name} ${number}`;
     const seat = { id, classId, name: uniqueName, seed: randomInt(SEED_UPPER_BOUND) };
-    await store.addSeat(seat, tokenHash, Date.now(), isExam ? [exams.enrollment(seat, 'own')] : []);
+    await store.addSeat(seat, tokenHash, Date.now(), isExam ? { enrollment: createEnrollment() } : {});
   }
 }

@@ -113,7 +113,7 @@ export async function addLtiRoutes(
   { settings, loadLevel, onWarning = (text) => app.log.warn(text) }: LtiOptions,
 ): Promise<() => Promise<void>> {
   const { store } = services;
-  const lti = await LtiStore.open(store.database);
+  const lti = new LtiStore(store.database);
   const key = await loadToolKey(store);
   const secret = await store.getOrCreateSetting('secret', newId);
   const registrations = new RegistrationStore(store.database);

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { hashToken, newId } from '../secrets.ts';
-import type { Database } from '../store/sql.ts';
+import type { Database, Queries } from '../store/database.ts';
 import { getRegistrationId, type Platform } from './platforms.ts';
 
 const REGISTRATION = 'ltiPlatform:';
@@ -17,16 +17,20 @@ export interface StoredRegistration {
 
 /** Stores dynamic registrations and the single-use invitations that authorize them. */
 export class RegistrationStore {
-  private readonly database: Database;
+  private readonly db: Queries;
 
   constructor(database: Database) {
-    this.database = database;
+    this.db = database.queries;
   }
 
   async list(): Promise<readonly StoredRegistration[]> {
-    const rows = await this.database.all('select value from facts where name like $1', `${REGISTRATION}%`);
+    const rows = await this.db
+      .selectFrom('facts')
+      .select('value')
+      .where('name', 'like', `${REGISTRATION}%`)
+      .execute();
     return rows
-      .map((row) => JSON.parse(String(row['value'])) as StoredRegistration)
+      .map(({ value }): StoredRegistration => JSON.parse(value))
       .sort((a, b) => a.created - b.created);
   }
 
@@ -66,15 +70,19 @@ export class RegistrationStore {
   }
 
   private async set(name: string, value: string): Promise<void> {
-    await this.database.all(
-      'insert into facts values ($1, $2) on conflict (name) do update set value = excluded.value',
-      name,
-      value,
-    );
+    await this.db
+      .insertInto('facts')
+      .values({ name, value })
+      .onConflict((conflict) => conflict.column('name').doUpdateSet({ value }))
+      .execute();
   }
 
   private async take(name: string): Promise<string | null> {
-    const [row] = await this.database.all('delete from facts where name = $1 returning value', name);
-    return row === undefined ? null : String(row['value']);
+    const row = await this.db
+      .deleteFrom('facts')
+      .where('name', '=', name)
+      .returning('value')
+      .executeTakeFirst();
+    return row?.value ?? null;
   }
 }

@@ -1,5 +1,5 @@
 import type { Seat } from '#classroom';
-import type { ReportedDeskState } from '../store/class-store.ts';
+import type { ReportedDeskState } from '../store/tables.ts';
 import type { LtiContext } from './lti-context.ts';
 import type { LtiSeat } from './lti-store.ts';
 import { computeLabScore, serializeScore } from './result.ts';

@@ -1,6 +1,6 @@
 import { accessSync, chmodSync, closeSync, constants, existsSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Database } from './sql.ts';
+import type { Database } from './database.ts';
 import { openSqlite } from './sqlite.ts';
 import { connectSqlite } from './sqlite-driver.ts';
 import { StorageError } from './storage-error.ts';

@@ -1,10 +1,10 @@
 import { type Migration, Migrator, sql } from 'kysely';
+import type { Database } from './database.ts';
 import { baselineMigration } from './migrations/001-baseline.ts';
 import { verifiedResultsMigration } from './migrations/002-verified-results.ts';
 import { accessControlMigration } from './migrations/003-access-control.ts';
 import { ltiGradesMigration } from './migrations/004-lti-grades.ts';
 import { coursesMigration } from './migrations/005-courses.ts';
-import type { Database } from './sql.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -34,7 +34,12 @@ const toMigration = (statements: readonly string[]): Migration => ({
  */
 export async function readSchemaVersion(database: Database): Promise<string | null> {
   if (!(await database.tables()).includes(MIGRATION_TABLE)) return null;
-  const names = (await database.all(`select name from ${MIGRATION_TABLE}`)).map((row) => String(row['name']));
+  const rows = await database.queries
+    .withTables<{ [MIGRATION_TABLE]: { name: string } }>()
+    .selectFrom(MIGRATION_TABLE)
+    .select('name')
+    .execute();
+  const names = rows.map(({ name }) => name);
   for (const name of names) requireKnownSchema(name, 'database');
   return names.sort().at(-1) ?? null;
 }
@@ -53,7 +58,7 @@ export async function migrate(database: Database, migrations = MIGRATIONS): Prom
   await readSchemaVersion(database);
   const entries = Object.entries(migrations).map(([name, statements]) => [name, toMigration(statements)]);
   const { error } = await new Migrator({
-    db: database.kysely,
+    db: database.queries,
     provider: { getMigrations: async () => Object.fromEntries(entries) },
     migrationTableName: MIGRATION_TABLE,
     migrationLockTableName: `${MIGRATION_TABLE}_lock`,

@@ -1,7 +1,7 @@
-import { Kysely, PostgresDialect } from 'kysely';
+import { Kysely, PostgresDialect, type PostgresPoolClient } from 'kysely';
 import pg from 'pg';
+import type { Database, SqlRow, SqlValue } from './database.ts';
 import { CHANNEL, listen } from './postgres-listener.ts';
-import type { Database, SqlRow, SqlValue, Statement } from './sql.ts';
 import { DatabaseUnavailableError } from './storage-error.ts';
 
 const TIMEOUTS = {
@@ -35,14 +35,15 @@ export async function openPostgres(address: string): Promise<Database> {
   const [current] = await all('select current_schema() as name');
   const schema = String(current?.['name'] ?? 'public');
   return {
-    kysely: new Kysely({ dialect: new PostgresDialect({ pool }) }),
+    queries: new Kysely({
+      dialect: new PostgresDialect({ pool: { connect: () => connect(pool), end: () => pool.end() } }),
+    }),
     schema,
     all,
     tables: async () =>
       (await all('select tablename from pg_tables where schemaname = $1', schema)).map((row) =>
         String(row['tablename']),
       ),
-    transaction: (statements) => transaction(pool, statements).catch(rethrow),
     snapshot: (tables) => snapshot(pool, tables),
     async publish(message) {
       await all('select pg_notify($1, $2)', CHANNEL, message);
@@ -64,18 +65,21 @@ function rethrow(error: NodeJS.ErrnoException): never {
   );
 }
 
-async function transaction(pool: pg.Pool, statements: readonly Statement[]): Promise<void> {
-  const client = await pool.connect();
-  try {
-    await client.query('begin');
-    for (const { text, values } of statements) await client.query(text, [...values]);
-    await client.query('commit');
-    client.release();
-  } catch (error) {
-    // Discarding the connection rolls the transaction back, whatever state it is in.
-    client.release(true);
-    throw error;
-  }
+/** Takes a connection from the pool for Kysely. Outages are reported as `DatabaseUnavailableError`. */
+async function connect(pool: pg.Pool): Promise<PostgresPoolClient> {
+  const client = await pool.connect().catch(rethrow);
+  let hasFailed = false;
+  const query = (text: string, values: unknown[]) =>
+    client.query(text, values).catch((error: Error) => {
+      hasFailed = true;
+      return rethrow(error);
+    });
+  return {
+    // Kysely uses the other overload only for cursors, which are not configured.
+    query: query as unknown as PostgresPoolClient['query'],
+    // Discarding the connection rolls its transaction back, whatever state it is in.
+    release: () => client.release(hasFailed),
+  };
 }
 
 async function* snapshot(

@@ -12,7 +12,7 @@ export interface SqliteStatement {
   /** Whether the statement returns rows. Only libsql has this property, and requires `run` if it is false. */
   readonly reader?: boolean;
   all(parameters: object): unknown[];
-  run(parameters: object): unknown;
+  run(parameters: object): { readonly changes: number; readonly lastInsertRowid: number };
 }
 
 type Driver = new (file: string) => SqliteConnection;

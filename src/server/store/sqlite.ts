@@ -1,10 +1,19 @@
-import { Kysely, SqliteAdapter, type SqliteDatabase, SqliteDialect, SqliteQueryCompiler } from 'kysely';
-import type { Database, SqlRow, SqlValue } from './sql.ts';
+import {
+  CompiledQuery,
+  type DatabaseConnection,
+  Kysely,
+  SqliteAdapter,
+  type SqliteDatabase,
+  SqliteDriver,
+  SqliteIntrospector,
+  SqliteQueryCompiler,
+} from 'kysely';
+import type { Database, Queries, SqlRow, SqlValue } from './database.ts';
 import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
 
-type Execute = (text: string, values: readonly unknown[]) => SqlRow[];
-
 const SNAPSHOT_BATCH = 100;
+/** Matches the statements that can return rows, for a driver that does not report it. */
+const READER_PATTERN = /^(?:select|with|pragma)\b|\breturning\b/i;
 
 /** Opens a single-file database. Notifications reach only this process. */
 export function openSqlite(file: string): Database {
@@ -13,30 +22,29 @@ export function openSqlite(file: string): Database {
   connection.exec(
     'pragma busy_timeout = 5000; pragma journal_mode = wal; pragma synchronous = full; pragma secure_delete = on',
   );
-  const execute = executor(connection);
+  const queries: Queries = new Kysely({
+    dialect: {
+      createAdapter: () => new TransactionalDdlAdapter(),
+      createDriver: () => new SharedFileDriver({ database: withStatementCache(connection) }),
+      createIntrospector: (db) => new SqliteIntrospector(db),
+      createQueryCompiler: () => new NumberedParameterCompiler(),
+    },
+  });
+  const all: Database['all'] = async (text, ...values) =>
+    (await queries.executeQuery<SqlRow>(CompiledQuery.raw(text, [...values]))).rows;
   const listeners = new Set<(message: string) => void>();
   return {
-    kysely: new Kysely({ dialect: new MigrationDialect(execute) }),
+    queries,
     schema: null,
+    all,
     tables: async () =>
-      execute("select name from sqlite_master where type = 'table'", []).map((row) => String(row['name'])),
-    all: async (text, ...values) => execute(text, values),
-    async transaction(statements) {
-      connection.exec('begin immediate');
-      try {
-        for (const { text, values } of statements) execute(text, values);
-        connection.exec('commit');
-      } catch (error) {
-        rollBack(connection);
-        throw error;
-      }
-    },
+      (await all("select name from sqlite_master where type = 'table'")).map((row) => String(row['name'])),
     async *snapshot(tables) {
-      connection.exec('begin');
+      await all('begin');
       try {
-        for (const table of tables) yield* rowsOf(execute, table);
+        for (const table of tables) yield* rowsOf(all, table);
       } finally {
-        rollBack(connection);
+        await all('rollback').catch(() => {});
       }
     },
     async publish(message) {
@@ -47,65 +55,64 @@ export function openSqlite(file: string): Database {
     },
     async close() {
       // Flush the WAL now, because libsql defers the real close until garbage collection.
-      execute('pragma wal_checkpoint(truncate)', []);
+      await all('pragma wal_checkpoint(truncate)');
       connection.close();
     },
   };
 }
 
-function executor(connection: SqliteConnection): Execute {
-  const prepared = new Map<string, SqliteStatement>();
-  return (text, values) => {
-    const statement = prepared.get(text) ?? connection.prepare(text);
-    prepared.set(text, statement);
-    const parameters = Object.fromEntries(values.map((value, index) => [String(index + 1), value]));
-    if (statement.reader !== false) return statement.all(parameters) as SqlRow[];
-    statement.run(parameters);
-    return [];
-  };
-}
-
-function rollBack(connection: SqliteConnection): void {
-  try {
-    connection.exec('rollback');
-  } catch {
-    // After errors such as a full disk, SQLite has already rolled back.
-  }
-}
-
-function* rowsOf(execute: Execute, table: string): Generator<readonly [string, SqlRow]> {
+async function* rowsOf(all: Database['all'], table: string): AsyncGenerator<readonly [string, SqlRow]> {
   const query = `select rowid as row_id, * from ${table} where rowid > $1 order by rowid limit ${SNAPSHOT_BATCH}`;
   for (let after: SqlValue | undefined = 0; after !== undefined; ) {
-    const rows = execute(query, [after]);
+    const rows = await all(query, after);
     for (const { row_id: _, ...row } of rows) yield [table, row];
     after = rows.at(-1)?.['row_id'];
   }
 }
 
-/** Runs Kysely on our connection, with numbered parameters and with schema changes inside the transaction. */
-class MigrationDialect extends SqliteDialect {
-  constructor(execute: Execute) {
-    const prepare = (text: string) => ({
-      reader: true,
-      all: (values: readonly unknown[]) => execute(text, values),
-    });
-    // Kysely calls only `all` on a statement that reports itself as a reader.
-    super({ database: { prepare, close: () => {} } as unknown as SqliteDatabase });
+/** Adapts a connection to the interface that Kysely expects, and prepares each statement only once. */
+function withStatementCache(connection: SqliteConnection): SqliteDatabase {
+  const prepared = new Map<string, SqliteStatement>();
+  const byNumber = (values: readonly unknown[]) =>
+    Object.fromEntries(values.map((value, index) => [index + 1, value]));
+  return {
+    prepare(text) {
+      const statement = prepared.get(text) ?? connection.prepare(text);
+      prepared.set(text, statement);
+      return {
+        reader: statement.reader ?? READER_PATTERN.test(text),
+        all: (values) => statement.all(byNumber(values)),
+        run: (values) => statement.run(byNumber(values)),
+        iterate: (values) => statement.all(byNumber(values)).values(),
+      };
+    },
+    close: () => connection.close(),
+  };
+}
+
+/** A driver for a file that maintenance commands can write to while a server is running. */
+class SharedFileDriver extends SqliteDriver {
+  /** Waits for the write lock now. A transaction that has already read would fail instead of waiting. */
+  override async beginTransaction(connection: DatabaseConnection): Promise<void> {
+    await connection.executeQuery(CompiledQuery.raw('begin immediate'));
   }
 
-  override createAdapter(): SqliteAdapter {
-    return new (class extends SqliteAdapter {
-      override get supportsTransactionalDdl(): boolean {
-        return true;
-      }
-    })();
+  override async rollbackTransaction(connection: DatabaseConnection): Promise<void> {
+    // After errors such as a full disk, SQLite has already rolled back.
+    await super.rollbackTransaction(connection).catch(() => {});
   }
+}
 
-  override createQueryCompiler(): SqliteQueryCompiler {
-    return new (class extends SqliteQueryCompiler {
-      protected override getCurrentParameterPlaceholder(): string {
-        return `$${this.numParameters}`;
-      }
-    })();
+/** Makes Kysely apply migrations within a transaction. */
+class TransactionalDdlAdapter extends SqliteAdapter {
+  override get supportsTransactionalDdl(): boolean {
+    return true;
+  }
+}
+
+/** Uses the same placeholders as PostgreSQL. */
+class NumberedParameterCompiler extends SqliteQueryCompiler {
+  protected override getCurrentParameterPlaceholder(): string {
+    return `$${this.numParameters}`;
   }
 }

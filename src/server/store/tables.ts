@@ -1,3 +1,104 @@
+import type { Generated } from 'kysely';
+import type {
+  AttemptResult,
+  ClassSettings,
+  InstructorCommandBody,
+  LogEntry,
+  LogUploadMessage,
+} from '#classroom';
+import type { ExamEvidence, LabRun, StoredExamSettings, TimedExamAction, UnverifiedLabDecision } from '#exam';
+import type { CompiledLevel } from '#levels';
+import type { ExamSessionContent } from '../exam/exam-content.ts';
+import type { Json } from './json.ts';
+
+/** The last state that a desk reported. */
+export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'> & {
+  readonly simVersion: number;
+  readonly seq: number;
+  /** The wall-clock times of the last message (`heard`) and the trainee's last action (`acted`). */
+  readonly heard: number;
+  readonly acted: number;
+  /** The wall-clock time at which the end of the run first arrived. */
+  readonly finished?: number | undefined;
+};
+
+/** A Boolean that is stored as 0 or 1. */
+type Flag = number;
+
+interface OfSeat {
+  seat: string;
+  class: string;
+}
+
+/** The schema after the latest migration. The migrations define the keys and explain the columns. */
+export interface Tables {
+  classes: {
+    id: string;
+    pin: string;
+    created: number;
+    settings: Json<ClassSettings>;
+    orders: number;
+    locked: Generated<Flag>;
+  };
+  seats: {
+    id: string;
+    class: string;
+    name: string;
+    called: string;
+    token: string;
+    seed: number;
+    joined: number;
+    asks: string | null;
+  };
+  activity_seats: OfSeat & { trainee: string };
+  levels: { hash: string; body: Json<CompiledLevel> };
+  orders: { class: string; n: number; id: string; given: number; body: Json<InstructorCommandBody> };
+  pieces: OfSeat & { attempt: number; first: number; last: number; entries: Json<readonly LogEntry[]> };
+  states: OfSeat & { body: Json<ReportedDeskState> };
+  past_states: OfSeat & { next: number; body: Json<ReportedDeskState> };
+  attempt_results: OfSeat & { attempt: number; body: Json<AttemptResult> };
+
+  exams: { class: string; settings: Json<StoredExamSettings>; paper: Json<ExamSessionContent> };
+  exam_seats: OfSeat & {
+    seed: number;
+    salt: number;
+    begun: number | null;
+    extra: number;
+    heard: number | null;
+    late: Flag;
+  };
+  exam_acts: OfSeat & { seq: number; arrived: number; act: Json<TimedExamAction> };
+  exam_runs: OfSeat & { room: string; late: Flag; arrived: number; run: Json<LabRun> };
+  exam_results: OfSeat & {
+    version: number;
+    code: string;
+    made: number;
+    basis: string;
+    evidence: Json<ExamEvidence>;
+  };
+  exam_appeals: OfSeat & { task: string; made: number; said: string; answer: string | null };
+  exam_withdrawn: { class: string; task: string; made: number; why: string };
+  exam_lab_decisions: OfSeat & { room: string; decision: UnverifiedLabDecision };
+
+  facts: { name: string; value: string };
+  instructors: { id: string; name: string; login: string; password: string };
+  instructor_sessions: { token: string; expires: number; instructor: string };
+
+  lti_seats: {
+    seat: string;
+    platform: string;
+    learner: string;
+    line_item: string;
+    seen: string;
+    result: string;
+    sent: string;
+    submitted: Generated<number>;
+    rejections: Generated<number>;
+    retry_at: Generated<number>;
+  };
+  lti_nonces: { nonce: string; until: number };
+}
+
 /** Tables that have both a `seat` and a `class` column. */
 export const SEAT_TABLES = [
   'activity_seats',
@@ -11,13 +112,13 @@ export const SEAT_TABLES = [
   'exam_results',
   'exam_appeals',
   'exam_lab_decisions',
-];
+] as const;
 
 /** Tables that have a `class` column. */
-export const CLASS_TABLES = [...SEAT_TABLES, 'orders', 'exam_withdrawn', 'exams', 'seats'];
+export const CLASS_TABLES = [...SEAT_TABLES, 'orders', 'exam_withdrawn', 'exams', 'seats'] as const;
 
 /** Every table that belongs in a backup. A PostgreSQL database may also hold other applications' tables. */
-export const DATA_TABLES = [
+export const DATA_TABLES: readonly (keyof Tables)[] = [
   ...CLASS_TABLES,
   'classes',
   'levels',
@@ -27,3 +128,6 @@ export const DATA_TABLES = [
   'lti_seats',
   'lti_nonces',
 ];
+
+export const isDataTable = (name: string): name is keyof Tables =>
+  DATA_TABLES.some((table) => table === name);

@@ -83,6 +83,6 @@ it('neither the request log nor the database contains passwords or tokens', asyn
 it('the health check reflects the database', async () => {
   const { url, store } = await start();
   const health = async () => (await fetch(`${url}/class/health`)).status;
-  vi.spyOn(store.database, 'all').mockRejectedValueOnce(new Error('connection refused'));
+  vi.spyOn(store.db.getExecutor(), 'executeQuery').mockRejectedValueOnce(new Error('connection refused'));
   expect([await health(), await health()]).toEqual([503, 200]);
 });

@@ -4,7 +4,8 @@ import { ms } from '#kernel';
 import { createSession } from '#session';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
 import { ClassOverviewService } from '../../../src/server/overview.ts';
-import type { ClassStore, ReportedDeskState } from '../../../src/server/store/class-store.ts';
+import type { ClassStore } from '../../../src/server/store/class-store.ts';
+import type { ReportedDeskState } from '../../../src/server/store/tables.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { InProcessVerifier } from '../../support/class/test-server.ts';
 

@@ -3,7 +3,8 @@ import type { LogEntry } from '#classroom';
 import type { ExamSessionSettings } from '#exam';
 import { ms } from '#kernel';
 import { ClassStore, openPostgres, openSqlite, RegistrationStore } from '#server';
-import { buildCandidateInsert, ExamStore } from '../../../src/server/exam/exam-store.ts';
+import type { ExamSessionContent } from '../../../src/server/exam/exam-content.ts';
+import { ExamStore } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { findFreePort } from '../../support/serve-built-app.ts';
@@ -115,7 +116,7 @@ describe.each([
   });
 
   it.runIf(isAvailable)('tracks results that have not been sent to the LMS', async () => {
-    const lti = await LtiStore.open(store.database);
+    const lti = new LtiStore(store.database);
     const launched = { seat: 's1', platform: 'p', learner: 'l', lineItem: 'https://a.test/1' };
     await lti.seatLaunched(launched, { classId: 'c1', tokenHash: 'third' });
     expect(await store.seatBy('token', 'third')).toMatchObject({ id: 's1', name: 'Anna' });
@@ -159,9 +160,11 @@ describe.each([
     async () => {
       const exams = new ExamStore(store.database);
       const of = { classId: 'c1', seat: 's1' };
-      await exams.addExam('c1', hostedExam, '{}');
-      expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([hostedExam, '{}']);
-      await store.database.transaction([buildCandidateInsert('s1', 2 ** 32 - 1, 5)]);
+      const paper = { simVersion: 10 } as ExamSessionContent;
+      await exams.addExam('c1', hostedExam, paper);
+      expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([hostedExam, paper]);
+      const enrollment = { seed: 2 ** 32 - 1, salt: 5 };
+      await store.addSeat({ id: 's1', classId: 'c1', name: 'Anna', seed: 7 }, 'third', 1, { enrollment });
       await exams.begin('s1', 1_800_000_000_000);
       await exams.begin('s1', 1_800_000_000_001);
       await exams.setExtraTime('s1', 15);
@@ -191,7 +194,7 @@ describe.each([
   it.runIf(isAvailable)('deletes a class with all its data', async () => {
     await store.removeClass('c1');
     expect(await store.classBy('id', 'c1')).toBeNull();
-    expect(await (await LtiStore.open(store.database)).listPendingSeats()).toEqual([]);
+    expect(await new LtiStore(store.database).listPendingSeats()).toEqual([]);
     expect(await store.seatBy('id', 's1')).toBeNull();
     expect(await store.entries('s1', { attempt: 1, seq: 0 })).toEqual([]);
     expect(await store.pastStates('s1', 1, 2)).toEqual([]);

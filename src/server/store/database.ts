@@ -1,0 +1,43 @@
+import type { Kysely } from 'kysely';
+import type { Tables } from './tables.ts';
+
+export type SqlValue = string | number | null;
+export type SqlRow = Readonly<Record<string, SqlValue>>;
+
+/** Builds typed queries on a database or within one of its transactions. */
+export type Queries = Kysely<Tables>;
+
+/** An open SQLite or PostgreSQL database. */
+export interface Database {
+  /**
+   * SQLite has only one connection. Within a transaction, use the transaction's own query builder and wait for
+   * nothing else, because every other query waits until the transaction ends.
+   */
+  readonly queries: Queries;
+  /** The PostgreSQL schema that holds the tables, or null for SQLite. */
+  readonly schema: string | null;
+  tables(): Promise<readonly string[]>;
+  /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
+  snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: SqlRow]>;
+  /** Runs SQL that the query builder cannot express, such as a pragma. Placeholders are `$1`, `$2` and so on. */
+  all(text: string, ...values: readonly SqlValue[]): Promise<readonly SqlRow[]>;
+  /** Notifies every process that uses this database, including this one. */
+  publish(message: string): Promise<void>;
+  /**
+   * Registers a listener for published messages. It also receives `disconnected` and `reconnected`, and
+   * messages sent between the two are lost.
+   */
+  subscribe(listener: (message: string) => void): void;
+  close(): Promise<void>;
+}
+
+/** Removes the table types, for a query whose table or columns are known only at run time. */
+export const untyped = (db: Queries) => db as unknown as Kysely<Record<string, SqlRow>>;
+
+const MAX_ROWS_PER_INSERT = 500;
+
+/** Splits rows into batches, because databases limit the number of parameters in a statement. */
+export function* inBatches<Row>(rows: readonly Row[]): Generator<readonly Row[]> {
+  for (let first = 0; first < rows.length; first += MAX_ROWS_PER_INSERT)
+    yield rows.slice(first, first + MAX_ROWS_PER_INSERT);
+}

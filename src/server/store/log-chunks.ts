@@ -1,0 +1,70 @@
+import type { LogEntry } from '#classroom';
+import { inBatches, type Queries } from './database.ts';
+import { toJson } from './json.ts';
+import type { ReportedDeskState } from './tables.ts';
+
+/** A chunk of a desk's log that is waiting to be stored. */
+export interface LogChunk extends ReportedDeskState {
+  readonly seat: string;
+  readonly classId: string;
+  readonly entries: readonly LogEntry[];
+  /** Whether this chunk starts a new attempt. */
+  readonly isNewAttempt?: boolean;
+}
+
+/** Keeps the final state of the attempt that precedes a chunk's attempt. */
+export async function archiveState(db: Queries, { seat, attempt }: LogChunk): Promise<void> {
+  const state = await db.selectFrom('states').selectAll().where('seat', '=', seat).executeTakeFirst();
+  if (state === undefined) return;
+  await db
+    .insertInto('past_states')
+    .values({ ...state, next: attempt })
+    .onConflict((conflict) => conflict.doNothing())
+    .execute();
+}
+
+export async function saveEntries(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
+  const rows = chunks.flatMap(({ seat, attempt, classId, entries }) => {
+    const first = entries[0]?.seq;
+    if (first === undefined) return [];
+    return {
+      seat,
+      attempt,
+      first,
+      last: first + entries.length - 1,
+      class: classId,
+      entries: toJson(entries),
+    };
+  });
+  const newest = new Map(rows.map((row) => [`${row.seat} ${row.attempt} ${row.first}`, row]));
+  for (const batch of inBatches([...newest.values()]))
+    await db
+      .insertInto('pieces')
+      .values(batch)
+      // Keep the longer chunk: after a lost acknowledgment, a desk resends it, possibly with more entries.
+      .onConflict((conflict) =>
+        conflict
+          .columns(['seat', 'attempt', 'first'])
+          .doUpdateSet(({ ref }) => ({ last: ref('excluded.last'), entries: ref('excluded.entries') }))
+          .whereRef('excluded.last', '>', 'pieces.last'),
+      )
+      .execute();
+}
+
+/** Stores the newest state of each desk. */
+export async function saveStates(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
+  const newest = new Map(chunks.map((chunk) => [chunk.seat, chunk]));
+  const rows = [...newest.values()].map(({ seat, classId, entries: _, isNewAttempt: __, ...state }) => ({
+    seat,
+    class: classId,
+    body: toJson(state),
+  }));
+  for (const batch of inBatches(rows))
+    await db
+      .insertInto('states')
+      .values(batch)
+      .onConflict((conflict) =>
+        conflict.column('seat').doUpdateSet(({ ref }) => ({ body: ref('excluded.body') })),
+      )
+      .execute();
+}
