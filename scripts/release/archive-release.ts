@@ -23,16 +23,16 @@ export const engine = { createSession, continueSession, openSave, medalCriteria 
 const EXPORT_MARGINS = 'export const archivedMargins = { percent: medalLimits, graceUserMs: grace };';
 
 const PRINT_LEVELS = `
-import * as compiler from './src/cli/level-json.ts';
-import { listBuiltInLevelIds } from './src/cli/load-level.ts';
-const levels = listBuiltInLevelIds().map((id) => compiler.compileLevelToJson('levels/' + id));
-const tasks = compiler.compileTaskLevels().map((task) => JSON.stringify(task));
-console.log('[' + [...levels, ...tasks].join(',') + ']');
+import * as compiler from './src/courseware/level-json.ts';
+import { listBuiltInLevelIds } from './src/courseware/load-level.ts';
+const levels = listBuiltInLevelIds().map((id) => JSON.parse(compiler.compileLevelToJson('levels/' + id)));
+console.log(JSON.stringify({ levels: [...levels, ...compiler.compileTaskLevels()] }));
 `;
 
 const PRINT_QUESTIONS = `
-import { readBrowserQuestionBank } from './src/cli/questions/read-browser-bank.ts';
-console.log(JSON.stringify(readBrowserQuestionBank()));
+import { readCompiledQuestions } from './src/courseware/questions/read-question-bank.ts';
+const { bank, retired } = readCompiledQuestions();
+console.log(JSON.stringify({ questions: bank, retired }));
 `;
 
 async function bundleEngine(folder: string): Promise<string> {
@@ -57,27 +57,34 @@ async function bundleEngine(folder: string): Promise<string> {
   return chunk.code;
 }
 
-const dataModule = (name: string, json: string): string =>
-  `export const ${name} = JSON.parse(${JSON.stringify(json.trim())});`;
+/** The type declarations of each generated module. */
+const DECLARATIONS = {
+  levels: `import type { CompiledLevel } from '#levels';
+export const levels: CompiledLevel[];`,
+  questions: `import type { QuestionBank } from '#exam';
+export const questions: QuestionBank;
+export const retired: QuestionBank['items'];`,
+  engine: `import type { ArchivedEngine } from '../archive-types.ts';
+export const engine: ArchivedEngine;`,
+};
+
+/** Converts a JSON object to a module that exports each of its fields. */
+const toDataModule = (json: string): string =>
+  Object.entries(JSON.parse(json))
+    .map(([name, value]) => `export const ${name} = JSON.parse(${JSON.stringify(JSON.stringify(value))});`)
+    .join('\n');
 
 async function archiveRelease(commit: string, folder: string): Promise<void> {
   const header = `// @generated from commit ${commit} by scripts/release/archive-release.ts. Do not edit.`;
-  const write = (name: string, [type, module]: readonly [string, string], code: string) => {
+  const write = (name: keyof typeof DECLARATIONS, code: string) => {
     const path = join(ARCHIVE_FOLDER, `${name}-${commit}`);
     writeFileSync(`${path}.js`, `${header}\n${code}\n`);
-    writeFileSync(
-      `${path}.d.ts`,
-      `${header}\nimport type { ${type.replace('[]', '')} } from '${module}';\nexport const ${name}: ${type};\n`,
-    );
+    writeFileSync(`${path}.d.ts`, `${header}\n${DECLARATIONS[name]}\n`);
   };
   mkdirSync(ARCHIVE_FOLDER, { recursive: true });
-  write('levels', ['CompiledLevel[]', '#levels'], dataModule('levels', runInCheckout(folder, PRINT_LEVELS)));
-  write(
-    'questions',
-    ['QuestionBank', '#exam'],
-    dataModule('questions', runInCheckout(folder, PRINT_QUESTIONS)),
-  );
-  write('engine', ['ArchivedEngine', '../archive-types.ts'], await bundleEngine(folder));
+  write('levels', toDataModule(runInCheckout(folder, PRINT_LEVELS)));
+  write('questions', toDataModule(runInCheckout(folder, PRINT_QUESTIONS)));
+  write('engine', await bundleEngine(folder));
 }
 
 const [commit] = process.argv.slice(2);

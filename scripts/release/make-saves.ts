@@ -15,7 +15,7 @@ interface SaveFixtures {
 
 /** Plays each level's reference solution and prints saves from the middle and the end of the run. */
 const PRINT_SAVES = `
-import { listBuiltInLevelIds, loadLevel } from './src/cli/load-level.ts';
+import { listBuiltInLevelIds, loadLevel } from './src/courseware/load-level.ts';
 import { createSession, runScript } from '#session';
 
 const span = (ms) => Math.ceil(ms / 1000) + 's';

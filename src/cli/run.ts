@@ -10,7 +10,8 @@ import { createSimCliCommand } from './sim-command.ts';
 /** The game's default port. Browsers store progress per origin, so changing it would hide all progress. */
 const DEFAULT_PORT = 5173;
 
-function rootCommand(invocation: CliInvocation): Command {
+/** Defines `cluster-room` and all of its commands. */
+export function createRootCliCommand(invocation: CliInvocation): Command {
   return new Command('cluster-room')
     .description('If you do not specify a command, Cluster Room starts locally and opens in your browser.')
     .option(
@@ -31,7 +32,7 @@ function rootCommand(invocation: CliInvocation): Command {
 
 /** Runs `cluster-room` and returns the exit code. A server keeps running afterward. */
 export const runClusterRoomCli = (args: readonly string[], output: Output): Promise<number> =>
-  runCliCommand(rootCommand, args, output);
+  runCliCommand(createRootCliCommand, args, output);
 
 /** Runs `npm run sim` and returns the exit code. */
 export const runSimCli = (args: readonly string[], output: Output): Promise<number> =>

@@ -13,7 +13,7 @@ import { InstructorClient } from '../support/class/instructor-client.ts';
 import { play, type Solution, solutionOf } from '../support/class/solution.ts';
 import { readJsonFixture } from './fixtures.ts';
 import { finishSolution, listSavedLevelIds } from './saved-runs.ts';
-import type { ServerFixture } from './server-fixture.ts';
+import type { RunningLab, ServerFixture } from './server-fixture.ts';
 
 function unwrap(opened: Result<Session, unknown>): Session {
   if (!opened.ok) throw new Error(JSON.stringify(opened.error));
@@ -21,6 +21,8 @@ function unwrap(opened: Result<Session, unknown>): Session {
 }
 
 const open = async (save: unknown) => unwrap(await openAnySave(JSON.stringify(save), getBuiltInLevel));
+const fromServer = async (stored: StoredSeat) =>
+  unwrap(await replayRun(stored.level, stored.seat.seed, stored));
 const withExtraHour = ({ entries, endMs }: Solution): Solution => ({ entries, endMs: endMs + 3_600_000 });
 
 /**
@@ -58,8 +60,6 @@ export function playNewRun(id: string) {
  * work, and the other two reconnect.
  */
 export async function resumeClass(url: string, { tokens, remaining }: ServerFixture): Promise<void> {
-  const fromServer = async (stored: StoredSeat) =>
-    unwrap(await replayRun(stored.level, stored.seat.seed, stored));
   const fromSave = () => open(readJsonFixture('10/offline-save.json'));
   for (const name of ['Running', 'Offline', 'Finished', 'Faulted']) {
     const memory = { orders: [], have: 0, restarts: name === 'Faulted' ? 1 : 0 };
@@ -75,6 +75,14 @@ export async function resumeClass(url: string, { tokens, remaining }: ServerFixt
     await pollUntil(() => client.isFullyAcknowledged(), 'the log to sync');
     client.close();
   }
+}
+
+/** Completes a running lab on a different computer. */
+export async function finishLab(url: string, { token, remaining }: RunningLab): Promise<void> {
+  const client = await DeskClient.open(url, token, { orders: [], have: 0, restarts: 0 }, fromServer);
+  client.play(withExtraHour(remaining));
+  await pollUntil(() => client.isFullyAcknowledged(), 'the log to sync');
+  client.close();
 }
 
 export async function resumeExam(url: string, { tokens, remaining }: ServerFixture): Promise<void> {

@@ -7,6 +7,7 @@ import {
   nextRules,
   openSaveOrThrow,
   readSaveFixture,
+  recordedVersions,
   releasedVersions,
 } from './saved-runs.ts';
 
@@ -19,8 +20,10 @@ describe.each(releasedVersions)('a save from rules version %s', (release) => {
   });
 });
 
-it.each(listSavedLevelIds('10'))('the archived engine reproduces the released result of %s', async (id) => {
-  const save = JSON.parse(readSaveFixture('10', `${id}.end`)) as SaveFile;
-  const replayed = (await loadArchivedEngine(save.simVersion))?.openSave(save, () => null);
-  expect(replayed?.ok && replayed.value.report()).toEqual(save.report);
+describe.each(recordedVersions)('the archived engine for rules version %s', (release) => {
+  it.each(listSavedLevelIds(release))('reproduces the released result of %s', async (id) => {
+    const save = JSON.parse(readSaveFixture(release, `${id}.end`)) as SaveFile;
+    const replayed = (await loadArchivedEngine(save.simVersion))?.openSave(save, () => null);
+    expect(replayed?.ok && replayed.value.report()).toEqual(save.report);
+  });
 });

@@ -2,11 +2,16 @@ import { existsSync, readdirSync } from 'node:fs';
 import { currentRulesMigrationPlan, type RulesMigrationPlan } from '#domain';
 import { compileSteps, LevelErrorCollector, scriptSchema } from '#levels';
 import { openAnySave } from '#released';
-import { runScript, type Session } from '#session';
+import { FIRST_RECORDED_RULES_VERSION, runScript, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { readFixture, readJsonFixture } from './fixtures.ts';
 
 export const releasedVersions = readdirSync(import.meta.dirname).filter((name) => /^\d+$/.test(name));
+
+/** The released rules versions whose logs a class server or an LMS may have stored. */
+export const recordedVersions = releasedVersions.filter(
+  (version) => Number(version) >= FIRST_RECORDED_RULES_VERSION,
+);
 
 /** The next rules version, which forces every save to migrate. */
 export const nextRules: RulesMigrationPlan = {

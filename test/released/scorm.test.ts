@@ -1,12 +1,12 @@
-import { loadLevel } from 'virtual:levels';
-import { afterEach, expect, it, vi } from 'vitest';
-import type { Command } from '#domain';
+import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { Command, ScoreReport } from '#domain';
 import { gradeExam } from '#exam';
 import { ms } from '#kernel';
 import type { ScormVersion } from '#lms';
 import { openAnySave } from '#released';
 import { fullLog, runScript, type Session } from '#session';
 import { type ExamRecord, parseExamRecord } from '../../src/app/exam/exam-record.ts';
+import { loadLevelOrTask } from '../../src/app/exam/load-level-or-task.ts';
 import { loadBankForRunningExam } from '../../src/app/exam/question-bank.ts';
 import { lmsStatusStore } from '../../src/app/lms/lms-status.ts';
 import type { KeyValueStore } from '../../src/app/store/key-value-store.ts';
@@ -14,6 +14,7 @@ import type { RunRecord } from '../../src/app/store/runs.ts';
 import { MockBrowser, type PackageContent } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { readJsonFixture } from './fixtures.ts';
+import { recordedVersions } from './saved-runs.ts';
 
 interface FixtureRun {
   readonly at: number;
@@ -24,7 +25,7 @@ interface FixtureRun {
   readonly final: { readonly medal: string; readonly lostUserMs: number };
 }
 
-/** The data that release 8a3d0fce stored in the LMS and the browser, and the results that it calculated. */
+/** The data that a release stored in the LMS and the browser, and the results that it calculated. */
 interface Fixture {
   readonly version: ScormVersion;
   readonly content: PackageContent;
@@ -35,13 +36,16 @@ interface Fixture {
   readonly browser?: Readonly<Record<string, unknown>>;
 }
 
+/** The rules version of release 8a3d0fce, which shared one browser store among all attempts. */
+const SHARED_STORE_RELEASE = '10';
+
 afterEach(() => {
   vi.restoreAllMocks();
   vi.unstubAllGlobals();
 });
 
-function load(name: string) {
-  const fixture = readJsonFixture<Fixture>(`10/scorm/${name}.json`);
+function load(release: string, name: string) {
+  const fixture = readJsonFixture<Fixture>(`${release}/scorm/${name}.json`);
   const activity = Object.assign(new MoodleActivity(fixture.version), { stored: fixture.stored });
   const open = (computer = new MockBrowser()) => computer.open(activity, fixture.content, { mode: 'normal' });
   const openOnOriginalComputer = async () => {
@@ -63,66 +67,71 @@ function play(session: Session, steps: FixtureRun['remaining']): void {
 async function resume(store: KeyValueStore, key: string): Promise<Session> {
   expect(lmsStatusStore.get()).toMatchObject({ isForeign: false, isLong: false });
   const { save, levelId } = (await store.read(key)) as RunRecord;
-  const level = await loadLevel(levelId);
+  const level = await loadLevelOrTask(levelId);
   const opened = await openAnySave(save, () => level);
   return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
 }
 
-it.each(['level-running', 'level-won', 'level-lost', 'course', 'exam-running', 'exam-passed'])(
-  '%s keeps its grade and results after this release rewrites the suspend data',
-  async (name) => {
-    const { open, activity, result, runs, exam, content } = load(name);
-    await (await open()).write('settings', { language: 'de' });
-    const store = await open();
-    expect(activity.result).toEqual(result);
-    expect(await store.read(`exam:${content.exam}`)).toEqual(exam?.record);
-    for (const [key, { at, commands, outcome, final }] of Object.entries(runs)) {
-      const session = await resume(store, key);
-      const { now, goal } = session.frame().world;
-      expect([now, fullLog(session).length, goal.outcome]).toEqual([at, commands, outcome]);
-      if (outcome !== 'running') expect(session.report()).toMatchObject(final);
-    }
-  },
-);
-
-it.each(['level-running', 'course', 'exam-running'])(
-  '%s can be resumed, transferred to another computer and completed with its original medal',
-  async (name) => {
-    const { open, openOnOriginalComputer, runs } = load(name);
-    for (const [key, { outcome, remaining, final }] of Object.entries(runs)) {
-      if (outcome !== 'running') continue;
-      const store = await openOnOriginalComputer();
-      const session = await resume(store, key);
-      play(session, remaining);
-      await store.update(key, (run) => ({
-        ...(run as RunRecord),
-        save: { ...session.save(), takenBack: 2 },
-      }));
-      const moved = await resume(await open(), key);
-      expect([moved.hash(), moved.takenBack()]).toEqual([session.hash(), 2]);
-      runScript(moved, [], moved.level.setup.deadlineMs + 1);
-      expect(moved.report().medal).toBe(final.medal);
-    }
-  },
-);
-
-it('an unfinished exam is graded with its original answer keys', async () => {
-  const { open, content, runs, exam } = load('exam-running');
-  const store = await open();
-  const running = parseExamRecord(await store.read(`exam:${content.exam}`)).running ?? expect.fail('No exam');
-  const [key, { remaining }] = Object.entries(runs)[0] ?? expect.fail('No lab');
-  const lab = await resume(store, key);
-  play(lab, remaining);
-  runScript(lab, [], lab.level.setup.deadlineMs + 1);
-  const bank = await loadBankForRunningExam(running);
-  const rules = bank.exams.find(({ id }) => id === content.exam) ?? expect.fail('No rules');
-  expect(gradeExam(rules, running.sitting, bank, new Map([[lab.level.id, lab.report()]])).points).toBe(
-    exam?.points,
+describe.each(recordedVersions)('SCORM data from rules version %s', (release) => {
+  it.each(['level-running', 'level-won', 'level-lost', 'course', 'exam-running', 'exam-passed'])(
+    '%s keeps its grade and results after this release rewrites the suspend data',
+    async (name) => {
+      const { open, activity, result, runs, exam, content } = load(release, name);
+      await (await open()).write('settings', { language: 'de' });
+      const store = await open();
+      expect(activity.result).toEqual(result);
+      expect(await store.read(`exam:${content.exam}`)).toEqual(exam?.record);
+      for (const [key, { at, commands, outcome, final }] of Object.entries(runs)) {
+        const session = await resume(store, key);
+        const { now, goal } = session.frame().world;
+        expect([now, fullLog(session).length, goal.outcome]).toEqual([at, commands, outcome]);
+        if (outcome !== 'running') expect(session.report()).toMatchObject(final);
+      }
+    },
   );
+
+  it.each(['level-running', 'course', 'exam-running'])(
+    '%s can be resumed, transferred to another computer and completed with its original medal',
+    async (name) => {
+      const { open, openOnOriginalComputer, runs } = load(release, name);
+      for (const [key, { outcome, remaining, final }] of Object.entries(runs)) {
+        if (outcome !== 'running') continue;
+        const store = await openOnOriginalComputer();
+        const session = await resume(store, key);
+        play(session, remaining);
+        await store.update(key, (run) => ({
+          ...(run as RunRecord),
+          save: { ...session.save(), takenBack: 2 },
+        }));
+        const moved = await resume(await open(), key);
+        expect([moved.hash(), moved.takenBack()]).toEqual([session.hash(), 2]);
+        runScript(moved, [], moved.level.setup.deadlineMs + 1);
+        expect(moved.report().medal).toBe(final.medal);
+      }
+    },
+  );
+
+  it('an unfinished exam is graded with its original answer keys', async () => {
+    const { open, content, runs, exam } = load(release, 'exam-running');
+    const store = await open();
+    const running =
+      parseExamRecord(await store.read(`exam:${content.exam}`)).running ?? expect.fail('No exam');
+    const reports = new Map<string, ScoreReport>();
+    for (const [key, { remaining }] of Object.entries(runs)) {
+      const lab = await resume(store, key);
+      play(lab, remaining);
+      runScript(lab, [], lab.level.setup.deadlineMs + 1);
+      reports.set(lab.level.id, lab.report());
+    }
+    expect(reports.size).toBeGreaterThan(0);
+    const bank = await loadBankForRunningExam(running);
+    const rules = bank.exams.find(({ id }) => id === content.exam) ?? expect.fail('No rules');
+    expect(gradeExam(rules, running.sitting, bank, reports).points).toBe(exam?.points);
+  });
 });
 
 it.each(['level-running', 'exam-passed'])('all browser data for %s is preserved', async (name) => {
-  const { openOnOriginalComputer, browser = {}, stored, activity, result } = load(name);
+  const { openOnOriginalComputer, browser = {}, stored, activity, result } = load(SHARED_STORE_RELEASE, name);
   // Simulate an LMS that received only the first commit.
   stored['cmi.suspend_data'] = stored['cmi.suspend_data']?.split('.')[0] ?? '';
   stored['cmi.core.score.raw'] = '0';
@@ -137,7 +146,7 @@ it.each(['level-running', 'exam-passed'])('all browser data for %s is preserved'
 it.each(['', 'other'])(
   'browser data from an earlier release does not set the score of an attempt with suspend data %j',
   async (data) => {
-    const { openOnOriginalComputer, activity } = load('exam-passed');
+    const { openOnOriginalComputer, activity } = load(SHARED_STORE_RELEASE, 'exam-passed');
     activity.stored = { 'cmi.suspend_data': data };
     await (await openOnOriginalComputer()).write('settings', {});
     expect(activity.result).toEqual({ score: undefined, status: 'incomplete' });

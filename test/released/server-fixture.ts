@@ -17,3 +17,23 @@ export interface ServerFixture {
   readonly missedQuestion: string;
   readonly certificateCode: string;
 }
+
+/** A lab that a trainee has started, and the commands that complete it. */
+export interface RunningLab {
+  readonly token: string;
+  readonly remaining: Solution;
+}
+
+/** `courses.json`: the courses in a release's `classes.db`, and the responses that the release gave. */
+export interface CourseFixture {
+  /** A course with homework, a finished quiz, a running lab, a running quiz and a custom exam. */
+  readonly course: ClassRecord;
+  readonly lab: RunningLab;
+  /** The seat token for the running quiz. */
+  readonly quizToken: string;
+  /** LTI launches, and the page that each one opened. */
+  readonly launches: readonly { readonly claims: Record<string, unknown>; readonly hash: string }[];
+  readonly ltiLab: RunningLab;
+  /** The instructor API's responses, by path. */
+  readonly responses: Readonly<Record<string, object>>;
+}

@@ -8,18 +8,21 @@ import type { ServerFixture } from './server-fixture.ts';
 
 export const serverFixture = readJsonFixture<ServerFixture>('10/center.json');
 
-/**
- * Starts the next release with the released database. The clock is set back so that no records have expired.
- */
+/** Returns the Node arguments that set a server's clock back, so that no recorded data has expired. */
+export const setClockTo = (wallClockMs: number): readonly string[] => [
+  '--import',
+  `data:text/javascript,const { now } = Date; Date.now = () => now() - (${Date.now() - wallClockMs});`,
+];
+
+/** Starts the next release with the released database. */
 export async function startUpgradedServer(next: NextRelease): Promise<ServerProcess> {
   const data = join(next.folder, 'data');
   mkdirSync(data);
   writeFileSync(join(data, 'classes.db'), readFixture('10/classes.db'));
-  const clock = `data:text/javascript,const { now } = Date; Date.now = () => now() - (${Date.now() - serverFixture.recordedAt});`;
   const server = new ServerProcess(
     await findFreePort(),
     ['--data', data],
-    ['--import', clock, ...next.program],
+    [...setClockTo(serverFixture.recordedAt), ...next.program],
   );
   await server.start();
   return server;

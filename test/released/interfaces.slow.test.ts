@@ -1,0 +1,19 @@
+import { expect, it } from 'vitest';
+import { readJsonFixture } from './fixtures.ts';
+import { type InterfaceKind, interfaceListers, type Names } from './public-interfaces.ts';
+import { recordedVersions } from './saved-runs.ts';
+
+/** The snapshot for rules version 10 lists only exports. */
+const snapshots = recordedVersions.map((version) =>
+  readJsonFixture<Partial<Record<InterfaceKind, Names>>>(`${version}/interfaces.json`),
+);
+
+const qualify = (names: Names = {}): readonly string[] =>
+  Object.entries(names).flatMap(([owner, members]) => members.map((member) => `${owner}: ${member}`));
+
+it.each(Object.keys(interfaceListers) as InterfaceKind[])('no released %s are removed', async (kind) => {
+  const released = snapshots.flatMap((snapshot) => qualify(snapshot[kind]));
+  const current = new Set(qualify(await interfaceListers[kind]()));
+  expect(released).not.toEqual([]);
+  expect(released.filter((name) => !current.has(name))).toEqual([]);
+});
