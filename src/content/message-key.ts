@@ -1,9 +1,4 @@
-import type { Resources } from '#i18n';
-
-/** The union of dotted paths to the strings in a nested object. */
-export type LeafPath<T> = T extends string
-  ? never
-  : { [K in keyof T & string]: T[K] extends string ? K : `${K}.${LeafPath<T[K]>}` }[keyof T & string];
+import type { LeafPath, Resources } from '#i18n';
 
 /** The translation keys in section `P` of namespace `N`. */
 export type TranslationKeyOf<N extends keyof Resources, P extends keyof Resources[N]> = LeafPath<

@@ -16,9 +16,9 @@ import type {
   WindowsComponent,
   WindowsEdition,
 } from '#domain';
-import type { Resources, Translate } from '#i18n';
+import type { LeafPath, Resources, Translate } from '#i18n';
 import { localizeBuiltInGroupParams } from './built-in-names.ts';
-import type { AssertTranslated, LeafPath } from './message-key.ts';
+import type { AssertTranslated } from './message-key.ts';
 import { localizePortIds } from './port-label.ts';
 
 type ValueKey = LeafPath<Resources['values']>;

@@ -16,5 +16,5 @@ export {
   negotiateLanguage,
   selectTranslation,
 } from './languages.ts';
-export type { Namespace, Resources } from './resources.ts';
+export type { LeafPath, Namespace, Resources } from './resources.ts';
 export { type Translate, translate } from './translate.ts';

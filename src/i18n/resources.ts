@@ -100,6 +100,11 @@ export interface Resources {
 /** The name of a locale file, `locales/<lang>/<namespace>.json`. */
 export type Namespace = keyof Resources;
 
+/** The union of dotted paths to the strings in a nested object. */
+export type LeafPath<T> = T extends string
+  ? never
+  : { [K in keyof T & string]: T[K] extends string ? K : `${K}.${LeafPath<T[K]>}` }[keyof T & string];
+
 /** The nested messages in a locale file. */
 export interface MessageTree {
   readonly [key: string]: string | MessageTree;

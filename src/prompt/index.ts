@@ -37,4 +37,4 @@ export {
   untranslatedFormatter,
 } from './shell.ts';
 export { getTabCompletions, type TabCompletions } from './tab-completions.ts';
-export { type PromptMessageKey, promptMessageKeys, toTranslationKey } from './text-keys.ts';
+export { type PromptMessageKey, toTranslationKey } from './text-keys.ts';

@@ -1,5 +1,5 @@
 import { programTable } from './programs/registry.ts';
-import { promptMessageKeys, toTranslationKey } from './text-keys.ts';
+import { toTranslationKey } from './text-keys.ts';
 
 /** The documentation of a program, as translation keys. */
 export interface ProgramDescription {
@@ -16,15 +16,22 @@ const subcommandTopics: Readonly<Record<string, readonly string[]>> = {
   net: ['netTime', 'netUser', 'netShare'],
 };
 
-/** Lists the programs alphabetically. A program's syntax help is the message named `help.<program>`. */
-export function listProgramDescriptions(): readonly ProgramDescription[] {
-  const helpOn = (topic: string) =>
-    promptMessageKeys.filter((key) => key.split(':').at(-1) === `help.${topic}`);
+/** The sections of the locale files that contain syntax help, keyed by program or subcommand topic. */
+const helpSections = [
+  'prompt-database:help',
+  'prompt-network:help',
+  'prompt-system:help',
+  'consoles-prompt:line.help',
+];
+
+/** Lists the programs alphabetically. `hasMessage` checks whether a translation key exists. */
+export function listProgramDescriptions(hasMessage: (key: string) => boolean): readonly ProgramDescription[] {
+  const helpOn = (topic: string) => helpSections.map((section) => `${section}.${topic}`).filter(hasMessage);
   return Object.entries(programTable)
     .toSorted(([one], [other]) => (one < other ? -1 : 1))
     .map(([name, { summary, aliases = [] }]) => ({
       names: [name, ...aliases],
       summary: toTranslationKey(summary),
-      syntax: [name, ...(subcommandTopics[name] ?? [])].flatMap(helpOn).map(toTranslationKey),
+      syntax: [name, ...(subcommandTopics[name] ?? [])].flatMap(helpOn),
     }));
 }

@@ -9,8 +9,7 @@ import type {
   PromptTranslator,
   PromptWait,
 } from './prompt-types.ts';
-import type { SystemMessageName } from './system-text-keys.ts';
-import type { PromptMessageKey } from './text-keys.ts';
+import type { PromptMessageKey, SystemMessageName } from './text-keys.ts';
 import { stripQuotes } from './tokens.ts';
 
 /** Creates an output line from a translation key. */

@@ -28,8 +28,9 @@ export function listEventEntries(page: PageId, translate: Translate): readonly R
 
 /** Returns the commands or error codes of a reference page. Other pages have none. */
 export function listReferenceEntries(page: PageId, translate: Translate): readonly ReferenceEntry[] {
+  const hasMessage = (key: string) => translate(key, { defaultValue: '' }) !== '';
   if (page === 'commands')
-    return listProgramDescriptions().map(({ names, summary, syntax }) => ({
+    return listProgramDescriptions(hasMessage).map(({ names, summary, syntax }) => ({
       names: names.flatMap((name) => [name, `${name}.exe`]),
       heading: names.join(', '),
       text: translate(summary, {}),

@@ -1,5 +1,5 @@
 import type { Command } from '#domain';
-import type { SystemMessageName } from '../system-text-keys.ts';
+import type { SystemMessageName } from '../text-keys.ts';
 import type { DiskView } from './disk-views.ts';
 
 /** An engine command that `diskpart` submits, and the message that reports its success. */

@@ -9,7 +9,7 @@ import type {
   PromptOutputItem,
 } from '../prompt-types.ts';
 import { blankLine, outputResponse, systemLine, tableOutput } from '../responses.ts';
-import type { SystemMessageName } from '../system-text-keys.ts';
+import type { SystemMessageName } from '../text-keys.ts';
 import { type DiskView, formatSize, listDiskViews } from './disk-views.ts';
 import {
   type ChangeParser,

@@ -8,9 +8,9 @@ import type {
   PromptOutputText,
 } from '../prompt-types.ts';
 import { messageLine, outputResponse } from '../responses.ts';
+import type { NetworkMessageName } from '../text-keys.ts';
 import { stripQuotes } from '../tokens.ts';
 import { findSender, type Sender } from './reachability.ts';
-import type { NetworkMessageName } from './text-keys.ts';
 
 /** Creates an output line from the `prompt-network` namespace. */
 export function line(name: NetworkMessageName, params: PromptMessageParams = {}): PromptOutputText {

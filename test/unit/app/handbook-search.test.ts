@@ -9,12 +9,13 @@ import { programTable } from '../../../src/prompt/programs/registry.ts';
 import { listLocaleFiles, readLocaleFile } from '../../support/locale-files.ts';
 import { englishSearchTerms, englishSymptoms, germanSearchTerms, germanSymptoms } from './handbook-terms.ts';
 
-/** Creates a translator that throws if a key is missing. */
+/** Creates a translator that throws if a key is missing and has no default value. */
 function createTranslator(language: string): Translate {
   const names = listLocaleFiles(language).map((file) => file.replace('.json', '') as Namespace);
   const bundle = Object.fromEntries(names.map((name) => [name, readLocaleFile(language, name)]));
-  return (key) => {
-    const text = key.split(/[:.]/).reduce<unknown>((tree, step) => Object(tree)[step], bundle);
+  return (key, { defaultValue }) => {
+    const text =
+      key.split(/[:.]/).reduce<unknown>((tree, step) => Object(tree)[step], bundle) ?? defaultValue;
     if (typeof text !== 'string') throw new Error(`${key} is missing`);
     return text;
   };

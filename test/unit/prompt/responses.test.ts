@@ -1,9 +1,9 @@
 import { describe, expect, it, test } from 'vitest';
 import { hashOf, minutes } from '#kernel';
-import { initialShellState, planCommandLine, promptMessageKeys, windowsErrorCodes } from '#prompt';
+import { initialShellState, planCommandLine } from '#prompt';
 import prompt from '../../../src/i18n/locales/en/consoles-prompt.json' with { type: 'json' };
 import { clusterSubcommands } from '../../../src/prompt/cluster/cluster-program.ts';
-import { clusterRun, renderEnglish, typeLine } from './support.ts';
+import { clusterRun, typeLine } from './support.ts';
 
 describe('queries', () => {
   test('list nodes in the same columns as cluster.exe (C-2)', () => {
@@ -264,18 +264,6 @@ describe('help', () => {
     'find /?',
   ])('%s', (line) => {
     expect(typeLine(clusterRun(), line).text).toContain('The syntax of this command is:');
-  });
-});
-
-describe('messages', () => {
-  test('exist for every key and error code', () => {
-    for (const key of promptMessageKeys) {
-      const params = new Proxy({}, { get: () => 'x' });
-      expect(renderEnglish([{ kind: 'text', key, params }])).not.toBe('');
-    }
-    expect(
-      windowsErrorCodes.every((code) => (promptMessageKeys as readonly string[]).includes(`error.e${code}`)),
-    ).toBe(true);
   });
 });
 

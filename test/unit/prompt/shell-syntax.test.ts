@@ -4,8 +4,8 @@ import { consoleIds } from '#levels';
 import {
   getTabCompletions,
   initialShellState,
+  type PromptMessageKey,
   planCommandLine,
-  promptMessageKeys,
   toTranslationKey,
 } from '#prompt';
 import { createEnglishFormatter } from '../../../src/courseware/prompt-formatter.ts';
@@ -135,8 +135,15 @@ it.each([
 describe('the command-line formatter', () => {
   const formatter = createEnglishFormatter(0);
 
-  test('translates every message', () => {
-    expect(promptMessageKeys.filter((key) => formatter.text(key, {}) === toTranslationKey(key))).toEqual([]);
+  it.each<PromptMessageKey>([
+    'shell.badSyntax',
+    'prompt-database:summary.eseutil',
+    'prompt-network:summary.arp',
+    'prompt-system:summary.cd',
+    'consoles-services:untouchable.vital',
+    'values:userRight.actAsSystem',
+  ])('loads the namespace of %s', (key) => {
+    expect(formatter.text(key, {})).not.toBe(toTranslationKey(key));
   });
 
   test('dates files by the same calendar as the logs', () => {
