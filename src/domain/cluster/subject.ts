@@ -64,6 +64,43 @@ import type { ResourceDll } from './resources/resource-dll.ts';
 import { finishVolumeCheck } from './resources/volume-checks.ts';
 import { settleCluster } from './settle-cluster.ts';
 
+const backupCommands = {
+  backUpNode,
+  cancelBackup,
+  writeRecoveryFloppy,
+  recreateRecoveryFloppy,
+  restoreNode,
+  restoreSystemState,
+};
+
+const clusterAndNodeCommands = {
+  createCluster,
+  addNode,
+  pauseNode,
+  resumeNode,
+  startClusterService,
+  stopClusterService,
+  evictNode,
+  cleanUpNode,
+  renameCluster,
+  setQuorum,
+  changeServicePassword,
+  setServicePassword,
+  createComputerObject,
+  changeComputerObject,
+  allowObjectCreation,
+};
+
+const groupCommands = {
+  createGroup,
+  deleteGroup,
+  renameGroup,
+  setGroupProperties,
+  onlineGroup,
+  offlineGroup,
+  moveGroup,
+};
+
 /** Returns the subject for membership, quorum, groups and resources. `dll` adds an application's resource types. */
 export const defineClusterSubject = (dll: ResourceDll) =>
   ({
@@ -73,34 +110,9 @@ export const defineClusterSubject = (dll: ResourceDll) =>
       deleteDnsRecord,
       deleteWinsMapping,
       setRegistryValue,
-      backUpNode,
-      cancelBackup,
-      writeRecoveryFloppy,
-      recreateRecoveryFloppy,
-      restoreNode,
-      restoreSystemState,
-      createCluster,
-      addNode,
-      pauseNode,
-      resumeNode,
-      startClusterService,
-      stopClusterService,
-      evictNode,
-      cleanUpNode,
-      renameCluster,
-      setQuorum,
-      changeServicePassword,
-      setServicePassword,
-      createComputerObject,
-      changeComputerObject,
-      allowObjectCreation,
-      createGroup,
-      deleteGroup,
-      renameGroup,
-      setGroupProperties,
-      onlineGroup,
-      offlineGroup,
-      moveGroup,
+      ...backupCommands,
+      ...clusterAndNodeCommands,
+      ...groupCommands,
       createResource: defineCreateResource(dll),
       deleteResource: defineDeleteResource(dll),
       renameResource,
