@@ -1,10 +1,10 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
-import type { Command, ScoreReport } from '#domain';
-import { gradeExam } from '#exam';
+import type { Command } from '#domain';
+import { type GradableRunReport, gradeExam } from '#exam';
 import { ms } from '#kernel';
 import type { ScormVersion } from '#lms';
 import { openAnySave } from '#released';
-import { fullLog, runScript, type Session } from '#session';
+import { fullLog, getExamReport, runScript, type Session } from '#session';
 import { type ExamRecord, parseExamRecord } from '../../src/app/exam/exam-record.ts';
 import { loadLevelOrTask } from '../../src/app/exam/load-level-or-task.ts';
 import { loadBankForRunningExam } from '../../src/app/exam/question-bank.ts';
@@ -116,12 +116,12 @@ describe.each(recordedVersions)('SCORM data from rules version %s', (release) =>
     const store = await open();
     const running =
       parseExamRecord(await store.read(`exam:${content.exam}`)).running ?? expect.fail('No exam');
-    const reports = new Map<string, ScoreReport>();
+    const reports = new Map<string, GradableRunReport>();
     for (const [key, { remaining }] of Object.entries(runs)) {
       const lab = await resume(store, key);
       play(lab, remaining);
       runScript(lab, [], lab.level.setup.deadlineMs + 1);
-      reports.set(lab.level.id, lab.report());
+      reports.set(lab.level.id, getExamReport(lab));
     }
     expect(reports.size).toBeGreaterThan(0);
     const bank = await loadBankForRunningExam(running);
