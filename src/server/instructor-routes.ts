@@ -4,7 +4,7 @@ import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
 import { disconnectClass, listActivitySeats } from './course/activity-seats.ts';
 import { loadLevelOrThrow } from './level-provider.ts';
-import { getOrCreateClass } from './new-class.ts';
+import { draftLab, getOrCreateClass } from './new-class.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
 import { newId } from './secrets.ts';
 import type { ServerServices } from './services.ts';
@@ -34,7 +34,7 @@ export function addClassRoutes(
   app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
     const { level: uploaded, ...options } = parseRequest(newClassSchema, request.body);
     const level = loadLevelOrThrow(levels, options.levelId, uploaded);
-    return getOrCreateClass(store, newId(), level, { ...options, ...ownedBy(request.instructor) });
+    return getOrCreateClass(store, draftLab(newId(), level, { ...options, ...ownedBy(request.instructor) }));
   });
 
   app.delete<ById>('/classes/:id', async ({ params }) => {

@@ -1,47 +1,90 @@
 import { createHash } from 'node:crypto';
-import type { ClassRecord, ClassSettings } from '#classroom';
+import type { ClassRecord, ClassSettings, InstructorCommandBody } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
 import { newPin } from './secrets.ts';
-import type { ClassStore } from './store/class-store.ts';
+import { appendCommand, type ClassStore } from './store/class-store.ts';
+import type { Queries } from './store/database.ts';
 import { toJson } from './store/json.ts';
+import type { Tables } from './store/tables.ts';
 
 export const getTitlesByLanguage = (
   texts: Readonly<Record<string, { readonly title: string }>>,
 ): Record<string, string> =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
-/** Creates a class for a level, or returns the existing class with this ID. */
-export async function getOrCreateClass(
-  store: ClassStore,
+/** A validated class that has not been stored yet, with everything that is stored along with it. */
+export interface ClassDraft {
+  readonly id: string;
+  readonly settings: ClassSettings;
+  readonly created?: number;
+  readonly level?: Tables['levels'];
+  readonly exam?: Omit<Tables['exams'], 'class'>;
+  readonly commands?: readonly InstructorCommandBody[];
+}
+
+/** Drafts a class in which trainees play a level. */
+export function draftLab(
   id: string,
   level: CompiledLevel,
-  options: Pick<ClassSettings, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'parent' | 'keptUntil'>,
-): Promise<ClassRecord> {
+  options: Pick<ClassSettings, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
+): ClassDraft {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = toJson({ ...level, blunders: undefined });
   const levelDigest = createHash('sha256').update(body).digest('hex');
-  await store.saveLevel(levelDigest, body);
-  return addClassWithNewPin(store, id, {
-    ...options,
-    levelHash: level.hash,
-    levelDigest,
-    simVersion,
-    levelTitles: getTitlesByLanguage(level.texts),
+  const levelTitles = getTitlesByLanguage(level.texts);
+  return {
+    id,
+    settings: { ...options, levelHash: level.hash, levelDigest, simVersion, levelTitles },
+    level: { hash: levelDigest, body },
+  };
+}
+
+/**
+ * Stores a class and, if it is a course, its activities in one transaction. If a class with this ID exists or is
+ * being stored, returns that class and changes nothing.
+ */
+export async function getOrCreateClass(
+  store: ClassStore,
+  draft: ClassDraft,
+  activities: readonly ClassDraft[] = [],
+): Promise<ClassRecord> {
+  return store.db.transaction().execute(async (db) => {
+    const { record, isNew } = await insertDraft(store, db, draft);
+    if (!isNew) return record;
+    const parent = { courseId: record.id, coursePin: record.pin };
+    for (const activity of activities)
+      await insertDraft(store, db, { ...activity, settings: { ...activity.settings, parent } });
+    // Classes share levels. A fixed order prevents deadlocks between transactions that add the same ones.
+    const levels = [draft, ...activities].flatMap(({ level }) => level ?? []);
+    for (const level of levels.sort((a, b) => a.hash.localeCompare(b.hash)))
+      await db
+        .insertInto('levels')
+        .values(level)
+        .onConflict((conflict) => conflict.doNothing())
+        .execute();
+    return record;
   });
 }
 
-/** Adds a class with an unused PIN, or returns the existing class with this ID. */
-export async function addClassWithNewPin(
+/** Inserts a class with an unused PIN, its exam and its commands, unless a class with this ID exists. */
+async function insertDraft(
   store: ClassStore,
-  id: string,
-  settings: ClassSettings,
-  created = Date.now(),
-): Promise<ClassRecord> {
-  for (;;) {
-    const record = { id, pin: newPin(), created, settings };
-    if (await store.addClass(record)) return record;
-    const existing = await store.classBy('id', id);
-    if (existing !== null) return existing;
+  db: Queries,
+  draft: ClassDraft,
+): Promise<{ readonly record: ClassRecord; readonly isNew: boolean }> {
+  const { id, settings, created = Date.now(), exam, commands = [] } = draft;
+  const record: ClassRecord = { id, pin: newPin(), created, settings };
+  if (!(await store.addClass(record, db))) {
+    const existing = await store.classBy('id', id, db);
+    return existing === null ? insertDraft(store, db, draft) : { record: existing, isNew: false };
   }
+  if (exam !== undefined)
+    await db
+      .insertInto('exams')
+      .values({ class: id, ...exam })
+      .onConflict((conflict) => conflict.doNothing())
+      .execute();
+  for (const command of commands) await appendCommand(db, id, command, created);
+  return { record, isNew: true };
 }

@@ -1,16 +1,16 @@
 import { z } from 'zod/mini';
 import type { InstructorCommandBody } from '#classroom';
 import type { ApiError } from '../api/api-request.ts';
+import { createRequestId } from '../api/request-id.ts';
 import { validateResponse } from '../api/use-api-query.ts';
 import type { InstructorApi } from './instructor-api.ts';
 
 const receiptSchema = z.object({ n: z.number() });
 
-/** Adds a random ID to a command. `randomUUID` is not used because it is unavailable over plain HTTP. */
-export function withRandomCommandId(body: Omit<InstructorCommandBody, 'id'>): InstructorCommandBody {
-  const drawn = crypto.getRandomValues(new Uint32Array(4));
-  return { id: [...drawn].map((part) => part.toString(36)).join(''), ...body };
-}
+export const withRandomCommandId = (body: Omit<InstructorCommandBody, 'id'>): InstructorCommandBody => ({
+  id: createRequestId(),
+  ...body,
+});
 
 /**
  * Returns a function that sends a command to one desk. It resolves to the command's number, or to null on

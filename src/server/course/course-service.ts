@@ -10,15 +10,15 @@ import {
   type NewCourseRequest,
   type PlannedActivity,
 } from '#classroom';
-import { addClassWithNewPin } from '../new-class.ts';
+import { getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
-import { newId } from '../secrets.ts';
+import { hashToken, newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { updateClassSettings } from '../store/update-settings.ts';
 import { disconnectClass } from './activity-seats.ts';
 import { type Course, isClosed, isCourse, updateCourseSettings } from './course-record.ts';
 import { CourseRoster } from './course-roster.ts';
-import { type ActivitySources, createActivity, toClassSettings } from './create-activity.ts';
+import { type ActivitySources, draftActivity, toClassSettings } from './create-activity.ts';
 
 const LMS_RETENTION_MS = 365 * DAY_MS;
 const LMS_RETENTION_AFTER_LAUNCH_MS = 30 * DAY_MS;
@@ -40,25 +40,23 @@ export class CourseService {
     return new CourseService(sources, await sources.store.getOrCreateSetting('courseSecret', newId));
   }
 
-  /** Creates a course in which all activities are closed. If an activity is invalid, nothing is created. */
+  /**
+   * Creates a course in which all activities are closed. If an activity is invalid, nothing is created. An owner's
+   * requests with the same `requestId` all return the course that the first one created.
+   */
   async create(
-    { title, rule, activities, keptDays }: NewCourseRequest,
-    owner: Pick<ClassSettings, 'owner'>,
-  ): Promise<Course> {
-    const { id } = await addClassWithNewPin(this.store, newId(), {
-      ...NO_LEVEL,
-      ...owner,
-      title,
-      keptUntil: Date.now() + keptDays * DAY_MS,
-      course: { activities: [], current: null, rule },
-    });
-    try {
-      for (const planned of activities) await this.addActivity(await this.get(id), planned);
-    } catch (error) {
-      await this.store.removeClass(id);
-      throw error;
-    }
-    return this.get(id);
+    { title, rule, activities, keptDays, requestId }: NewCourseRequest,
+    ownership: Pick<ClassSettings, 'owner'>,
+  ): Promise<ClassRecord> {
+    const id =
+      requestId === undefined ? newId() : hashToken(JSON.stringify(['request', ownership.owner, requestId]));
+    const existing = await this.store.classBy('id', id);
+    if (existing !== null) return existing;
+    const created = Date.now();
+    const settings = { ...NO_LEVEL, ...ownership, title, keptUntil: created + keptDays * DAY_MS };
+    const drafts = activities.map((planned) => draftActivity(this.sources, { created, settings }, planned));
+    const course = { activities: drafts.map((draft) => draft.id), current: null, rule };
+    return getOrCreateClass(this.store, { id, created, settings: { ...settings, course } }, drafts);
   }
 
   /** Returns a course, or throws a 404 error. */
@@ -81,7 +79,10 @@ export class CourseService {
   async addActivity(course: Course, planned: PlannedActivity): Promise<void> {
     if (course.settings.course.activities.length >= MAX_COURSE_ACTIVITIES)
       throw new HttpError(400, 'tooManyActivities', MAX_COURSE_ACTIVITIES);
-    await this.append(course.id, await createActivity(this.sources, course, planned));
+    const draft = draftActivity(this.sources, course, planned);
+    const parent = { courseId: course.id, coursePin: course.pin };
+    await getOrCreateClass(this.store, { ...draft, settings: { ...draft.settings, parent } });
+    await this.append(course.id, draft.id);
   }
 
   async updateActivity(
@@ -126,12 +127,15 @@ export class CourseService {
    * owner, which limits its teachers to it.
    */
   async getOrCreateLmsCourse(id: string, title: string): Promise<Course> {
-    await addClassWithNewPin(this.store, id, {
-      ...NO_LEVEL,
-      title,
-      owner: id,
-      keptUntil: Date.now() + LMS_RETENTION_MS,
-      course: { activities: [], current: null, rule: 'latest', isLms: true },
+    await getOrCreateClass(this.store, {
+      id,
+      settings: {
+        ...NO_LEVEL,
+        title,
+        owner: id,
+        keptUntil: Date.now() + LMS_RETENTION_MS,
+        course: { activities: [], current: null, rule: 'latest', isLms: true },
+      },
     });
     const minimum = Date.now() + LMS_RETENTION_AFTER_LAUNCH_MS;
     if (getExpiryTime(await this.get(id)) < minimum)

@@ -1,5 +1,6 @@
 import {
   type ActivitySettings,
+  type ClassRecord,
   type ClassSettings,
   DEFAULT_LAB_OPTIONS,
   getExpiryTime,
@@ -11,15 +12,13 @@ import {
 } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
 import { QUIZ_EXAM_ID, type QuestionBank } from '#exam';
-import { createExamSession } from '../exam/exam-session.ts';
+import { draftExamSession } from '../exam/exam-session.ts';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
 import { type LevelProvider, loadLevelOrThrow } from '../level-provider.ts';
-import { getOrCreateClass } from '../new-class.ts';
+import { type ClassDraft, draftLab } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { updateClassSettings } from '../store/update-settings.ts';
-import type { Course } from './course-record.ts';
 import { buildQuizBank, type QuizSource } from './quiz.ts';
 
 export interface ActivitySources {
@@ -49,47 +48,37 @@ export function toClassSettings(
   };
 }
 
-/** Creates the closed class that holds an activity, and returns its ID. The caller adds it to the course. */
-export async function createActivity(
+/** Drafts the closed class that holds an activity of a course. Throws if the activity is invalid. */
+export function draftActivity(
   sources: ActivitySources,
-  course: Course,
+  course: Pick<ClassRecord, 'created' | 'settings'>,
   planned: PlannedActivity,
-): Promise<string> {
-  const { store, exams, examSource, levels } = sources;
+): ClassDraft {
+  const draft = draftContent(sources, course, planned);
+  const quiz = 'quiz' in planned && { quiz: { topics: planned.topics, questions: planned.questions } };
+  return { ...draft, settings: { ...draft.settings, ...toClassSettings(draft.settings, planned), ...quiz } };
+}
+
+function draftContent(
+  { exams, examSource, levels }: ActivitySources,
+  course: Pick<ClassRecord, 'created' | 'settings'>,
+  planned: PlannedActivity,
+): ClassDraft {
   const { title, owner } = course.settings;
-  const id = newId();
-  const keptUntil = getExpiryTime(course);
-  const common = {
-    keptUntil,
-    parent: { courseId: course.id, coursePin: course.pin },
-    ...(owner === undefined ? {} : { owner }),
-  };
+  const common = { keptUntil: getExpiryTime(course), ...(owner === undefined ? {} : { owner }) };
   if ('lab' in planned) {
     const level = loadLevelOrThrow(levels, planned.lab, planned.level);
-    const commands = toCommands(planned);
-    await getOrCreateClass(store, id, level, {
-      ...common,
-      title,
-      levelId: planned.lab,
-      seeds: 'own',
-      clock: 'own',
-    });
-    for (const command of commands) await store.addCommand(id, command, Date.now());
-  } else {
-    const isQuiz = 'quiz' in planned;
-    const source = isQuiz
-      ? { ...examSource, getQuestionBank: () => createQuizBank(examSource, planned) }
-      : examSource;
-    const examId = isQuiz ? QUIZ_EXAM_ID : planned.exam;
-    const window = { from: exams.now(), until: getLatestDeletionTime(course), keptDays: 0 };
-    const request = { title, examId, password: '', draw: 'own', holdReview: !isQuiz, ...window } as const;
-    await createExamSession(store, exams, source, request, { id, ...common });
+    const options = { ...common, title, levelId: planned.lab, seeds: 'own', clock: 'own' } as const;
+    return { ...draftLab(newId(), level, options), commands: toCommands(planned) };
   }
-  await updateClassSettings(store.db, id, (settings) => ({
-    ...toClassSettings(settings, planned),
-    ...('quiz' in planned ? { quiz: { topics: planned.topics, questions: planned.questions } } : {}),
-  }));
-  return id;
+  const isQuiz = 'quiz' in planned;
+  const source = isQuiz
+    ? { ...examSource, getQuestionBank: () => createQuizBank(examSource, planned) }
+    : examSource;
+  const examId = isQuiz ? QUIZ_EXAM_ID : planned.exam;
+  const window = { from: exams.now(), until: getLatestDeletionTime(course), keptDays: 0 };
+  const request = { title, examId, password: '', draw: 'own', holdReview: !isQuiz, ...window } as const;
+  return draftExamSession(exams, source, request, common);
 }
 
 function createQuizBank(source: QuizSource, planned: PlannedQuiz): QuestionBank {

@@ -8,7 +8,7 @@ import {
   type QuestionAnalysis,
 } from '#exam';
 import { ownedBy } from '../accounts/access-control.ts';
-import { getTitlesByLanguage } from '../new-class.ts';
+import { getOrCreateClass, getTitlesByLanguage } from '../new-class.ts';
 import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getCandidateResult } from './candidate-routes.ts';
@@ -24,7 +24,7 @@ import {
   reopenSchema,
   withdrawTaskSchema,
 } from './exam-messages.ts';
-import { createExamSession, getExamSessionOverview } from './exam-session.ts';
+import { draftExamSession, getExamSessionOverview } from './exam-session.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 
 async function findSession(store: ClassStore, id: string): Promise<ClassRecord> {
@@ -55,7 +55,10 @@ export function addExamSessionRoutes(
   );
 
   app.post('/exams', async ({ body, instructor }) =>
-    createExamSession(store, exams, source, parseRequest(newExamSessionSchema, body), ownedBy(instructor)),
+    getOrCreateClass(
+      store,
+      draftExamSession(exams, source, parseRequest(newExamSessionSchema, body), ownedBy(instructor)),
+    ),
   );
 
   app.get<ById>('/exams/:id', async (request) =>
@@ -76,6 +79,7 @@ export function addExamSessionRoutes(
     return {};
   });
 
+  // LMS teachers use this route too, because they answer the appeals in their exams.
   app.get<{ Params: { readonly task: string } }>('/proofs/:task', async ({ params }) => {
     const validation = await source.validateQuestion(params.task);
     if (validation === null) throw new HttpError(404, 'noTask');

@@ -6,25 +6,22 @@ import {
   type ExamSessionSettings,
   isTaskComplete,
 } from '#exam';
-import { addClassWithNewPin, getTitlesByLanguage } from '../new-class.ts';
+import { type ClassDraft, getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
+import { toJson } from '../store/json.ts';
 import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import { getLiveSessionDetails, getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
 
-/** Creates an exam session, which is stored as a class with exam settings and the given ID and owner. */
-export async function createExamSession(
-  store: ClassStore,
+/** Drafts an exam session, which is stored as a class with exam settings and the given ID and owner. */
+export function draftExamSession(
   exams: HostedExamService,
   source: Pick<ExamSource, 'getQuestionBank' | 'level'>,
   request: ExamSessionSettings,
-  {
-    id = newId(),
-    ...membership
-  }: { readonly id?: string } & Pick<ClassSettings, 'owner' | 'parent' | 'keptUntil'>,
-): Promise<ClassRecord> {
+  { id = newId(), ...membership }: { readonly id?: string } & Pick<ClassSettings, 'owner' | 'keptUntil'>,
+): ClassDraft {
   if (request.until <= request.from || request.until <= exams.now()) throw new HttpError(400, 'wrongWindow');
   const paper = collectExamSessionContent(source, request.examId);
   if (paper === null) throw new HttpError(404, 'noExam', request.examId);
@@ -38,8 +35,7 @@ export async function createExamSession(
     clock: 'own' as const,
     exam: { keptUntil: membership.keptUntil ?? getRetentionEnd(request.until, request.keptDays) },
   };
-  await exams.store.addExam(id, request, paper);
-  return addClassWithNewPin(store, id, settings, exams.now());
+  return { id, settings, created: exams.now(), exam: { settings: toJson(request), paper: toJson(paper) } };
 }
 
 /** Returns the status of every candidate in an exam session, and grades those who have finished. */

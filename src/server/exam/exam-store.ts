@@ -3,7 +3,6 @@ import type {
   Appeal,
   ExamEvidence,
   ExamProgressUpdate,
-  ExamSessionSettings,
   LabRun,
   ReceivedExamAction,
   StoredExamSettings,
@@ -70,14 +69,6 @@ export class ExamStore {
 
   constructor(database: Database) {
     this.db = database.queries;
-  }
-
-  async addExam(classId: string, settings: ExamSessionSettings, paper: ExamSessionContent): Promise<void> {
-    await this.db
-      .insertInto('exams')
-      .values({ class: classId, settings: toJson(settings), paper: toJson(paper) })
-      .onConflict((conflict) => conflict.doNothing())
-      .execute();
   }
 
   async settings(classId: string): Promise<StoredExamSettings | null> {

@@ -1,6 +1,6 @@
 import { type ClassRecord, DAY_MS, type GradingRule, gradingRules } from '#classroom';
-import { createExamSession } from '../exam/exam-session.ts';
-import { getOrCreateClass } from '../new-class.ts';
+import { draftExamSession } from '../exam/exam-session.ts';
+import { draftLab, getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { hashToken, newPassword } from '../secrets.ts';
 import { deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
@@ -58,7 +58,10 @@ async function createLab(
       `A link in ${client.platform.issuer} specifies the unknown level ${quote(levelId)}. Set its custom parameter to a valid level ID, such as level=01-first-cluster.`,
     );
   const title = sanitizeName(link.title ?? '') || sanitizeName(level.texts['en']?.title ?? '') || levelId;
-  return getOrCreateClass(services.store, id, level, { title, levelId, seeds: 'own', clock: 'own' });
+  return getOrCreateClass(
+    services.store,
+    draftLab(id, level, { title, levelId, seeds: 'own', clock: 'own' }),
+  );
 }
 
 async function createExam(
@@ -80,7 +83,7 @@ async function createExam(
     holdReview: custom.review !== 'immediate',
   };
   try {
-    return await createExamSession(store, exams, examSource, settings, { id });
+    return await getOrCreateClass(store, draftExamSession(exams, examSource, settings, { id }));
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
     throw new LaunchError(

@@ -15,7 +15,7 @@ import type { RecordedRun } from '#session';
 import { AttemptResultStore } from './attempt-result-store.ts';
 import type { Database, Queries } from './database.ts';
 import { insertForSeat } from './insert-for-seat.ts';
-import { fromJson, type Json, toJson } from './json.ts';
+import { fromJson, toJson } from './json.ts';
 import { archiveState, type LogChunk, saveEntries, saveStates } from './log-chunks.ts';
 import { migrate } from './migrate.ts';
 import { CLASS_TABLES, type ReportedDeskState, SEAT_TABLES, type Tables } from './tables.ts';
@@ -65,22 +65,14 @@ export class ClassStore {
     return (await setting.executeTakeFirstOrThrow()).value;
   }
 
-  async saveLevel(hash: string, body: Json<CompiledLevel>): Promise<void> {
-    await this.db
-      .insertInto('levels')
-      .values({ hash, body })
-      .onConflict((conflict) => conflict.doNothing())
-      .execute();
-  }
-
   async level(hash: string): Promise<CompiledLevel | null> {
     const row = await this.db.selectFrom('levels').select('body').where('hash', '=', hash).executeTakeFirst();
     return row === undefined ? null : fromJson(row.body);
   }
 
   /** Adds a class. Returns false if a class with this ID or PIN already exists. */
-  async addClass({ id, pin, created, settings }: ClassRecord): Promise<boolean> {
-    const added = await this.db
+  async addClass({ id, pin, created, settings }: ClassRecord, db = this.db): Promise<boolean> {
+    const added = await db
       .insertInto('classes')
       .values({ id, pin, created, settings: toJson(settings), orders: 0 })
       .onConflict((conflict) => conflict.doNothing())
@@ -95,8 +87,8 @@ export class ClassStore {
     );
   }
 
-  async classBy(column: 'id' | 'pin', value: string): Promise<ClassRecord | null> {
-    const row = await this.db.selectFrom('classes').selectAll().where(column, '=', value).executeTakeFirst();
+  async classBy(column: 'id' | 'pin', value: string, db = this.db): Promise<ClassRecord | null> {
+    const row = await db.selectFrom('classes').selectAll().where(column, '=', value).executeTakeFirst();
     return row === undefined ? null : classOf(row);
   }
 
@@ -243,20 +235,7 @@ export class ClassStore {
       .where('id', '=', body.id);
     const duplicate = await stored.executeTakeFirst();
     if (duplicate !== undefined) return duplicate.n;
-    await this.db.transaction().execute(async (db) => {
-      const counter = await db
-        .updateTable('classes')
-        .set((eb) => ({ orders: eb('orders', '+', 1) }))
-        .where('id', '=', classId)
-        .returning('orders')
-        .executeTakeFirst();
-      if (counter === undefined) return;
-      await db
-        .insertInto('orders')
-        .values({ class: classId, n: counter.orders, id: body.id, given, body: toJson(body) })
-        .onConflict((conflict) => conflict.doNothing())
-        .execute();
-    });
+    await this.db.transaction().execute((db) => appendCommand(db, classId, body, given));
     return (await stored.executeTakeFirst())?.n ?? null;
   }
 
@@ -329,6 +308,27 @@ export class ClassStore {
     const rows = await this.db.selectFrom('states').selectAll().where('class', '=', classId).execute();
     return new Map(rows.map(({ seat, body }) => [seat, fromJson(body)]));
   }
+}
+
+/** Stores an instructor command under the class's next number. Call it within a transaction. */
+export async function appendCommand(
+  db: Queries,
+  classId: string,
+  body: InstructorCommandBody,
+  given: number,
+) {
+  const counter = await db
+    .updateTable('classes')
+    .set((eb) => ({ orders: eb('orders', '+', 1) }))
+    .where('id', '=', classId)
+    .returning('orders')
+    .executeTakeFirst();
+  if (counter === undefined) return;
+  await db
+    .insertInto('orders')
+    .values({ class: classId, n: counter.orders, id: body.id, given, body: toJson(body) })
+    .onConflict((conflict) => conflict.doNothing())
+    .execute();
 }
 
 /** Returns the columns that store a seat's name. Names are unique within a class, regardless of letter case. */

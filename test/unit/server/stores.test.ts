@@ -6,6 +6,7 @@ import { ClassStore, openPostgres, openSqlite, RegistrationStore } from '#server
 import type { ExamSessionContent } from '../../../src/server/exam/exam-content.ts';
 import { ExamStore } from '../../../src/server/exam/exam-store.ts';
 import { LtiStore } from '../../../src/server/lti/lti-store.ts';
+import { toJson } from '../../../src/server/store/json.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { findFreePort } from '../../support/serve-built-app.ts';
 
@@ -161,7 +162,10 @@ describe.each([
       const exams = new ExamStore(store.database);
       const of = { classId: 'c1', seat: 's1' };
       const paper = { simVersion: 10 } as ExamSessionContent;
-      await exams.addExam('c1', hostedExam, paper);
+      await store.db
+        .insertInto('exams')
+        .values({ class: 'c1', settings: toJson(hostedExam), paper: toJson(paper) })
+        .execute();
       expect([await exams.settings('c1'), await exams.paper('c1')]).toEqual([hostedExam, paper]);
       const enrollment = { seed: 2 ** 32 - 1, salt: 5 };
       await store.addSeat({ id: 's1', classId: 'c1', name: 'Anna', seed: 7 }, 'third', 1, { enrollment });

@@ -28,7 +28,7 @@ const DEFAULT_KEPT_DAYS = 180;
 export function NewCoursePage() {
   const { t } = useTranslation('courses');
   const { data: catalog, problem } = useInstructorQuery('catalog', catalogSchema);
-  const { plan, change, undo } = usePlanDraft();
+  const { plan, requestId, change, undo } = usePlanDraft();
   if (catalog === undefined)
     return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
   return (
@@ -45,7 +45,7 @@ export function NewCoursePage() {
           activities={plan.activities}
           onChange={(activities) => change({ activities: [...activities] })}
         />
-        <CreateForm plan={plan} onTitle={(title) => change({ title })} />
+        <CreateForm plan={plan} requestId={requestId} onTitle={(title) => change({ title })} />
       </main>
     </div>
   );
@@ -106,9 +106,11 @@ function PlanSources({
 
 function CreateForm({
   plan,
+  requestId,
   onTitle,
 }: {
   readonly plan: CoursePlan;
+  readonly requestId: string | undefined;
   readonly onTitle: (title: string) => void;
 }) {
   const { t } = useTranslation(['courses', 'class']);
@@ -121,7 +123,7 @@ function CreateForm({
     const keptDays = Number(new FormData(event.currentTarget).get('days'));
     setSubmitting(true);
     const activities = await Promise.all(plan.activities.map((one) => withLocalLevel(services, one)));
-    const response = await api<ClassRecord>('POST', 'courses', { ...plan, activities, keptDays });
+    const response = await api<ClassRecord>('POST', 'courses', { ...plan, activities, keptDays, requestId });
     setSubmitting(false);
     if (!response.ok) return setProblem(response.error);
     storeDraft(EMPTY_PLAN);

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { z } from 'zod/mini';
 import { type CoursePlan, gradingRules, plannedActivitySchema } from '#classroom';
+import { createRequestId } from '../../api/request-id.ts';
 import type { Route } from '../../routes/route.ts';
 
 /** Takes the place of the course's ID in the route to the page that creates a course. */
@@ -8,26 +9,33 @@ export const NEW_COURSE_ID = 'new';
 export const NEW_COURSE_ROUTE: Route = { screen: 'trainer', classId: NEW_COURSE_ID, view: 'course' };
 
 const KEY = 'course-draft';
-export const EMPTY_PLAN: CoursePlan = { title: '', rule: 'best', activities: [] };
+export const EMPTY_PLAN: PlanDraft = { title: '', rule: 'best', activities: [] };
+
+/** A plan and the ID of the request that creates it. The ID changes with the plan, but not on a retry. */
+type PlanDraft = CoursePlan & { readonly requestId?: string | undefined };
+
 const draftSchema = z.object({
+  requestId: z.optional(z.string()),
   title: z.string(),
   rule: z.enum(gradingRules),
   activities: z.array(plannedActivitySchema),
 });
 
 /** The draft if the browser does not allow session storage. */
-let unstored = EMPTY_PLAN;
+let unstored: PlanDraft = EMPTY_PLAN;
 
 /** Keeps a plan for the page that creates a course, so that it survives a reload of this tab. */
-export function storeDraft(plan: CoursePlan): void {
+export function storeDraft(plan: CoursePlan): PlanDraft {
+  const draft = { ...plan, requestId: createRequestId() };
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(plan));
+    sessionStorage.setItem(KEY, JSON.stringify(draft));
   } catch {
-    unstored = plan;
+    unstored = draft;
   }
+  return draft;
 }
 
-function readDraft(): CoursePlan {
+function readDraft(): PlanDraft {
   try {
     return draftSchema.parse(JSON.parse(sessionStorage.getItem(KEY) ?? ''));
   } catch {
@@ -37,14 +45,13 @@ function readDraft(): CoursePlan {
 
 /** Returns the plan that is being edited, a function that changes it, and one that undoes the last change. */
 export function usePlanDraft() {
-  const [history, setHistory] = useState<readonly CoursePlan[]>(() => [readDraft()]);
-  const show = (plans: readonly CoursePlan[]) => {
-    storeDraft(plans[0] ?? EMPTY_PLAN);
-    setHistory(plans);
-  };
-  const [plan = EMPTY_PLAN, ...earlier] = history;
+  const [history, setHistory] = useState<readonly PlanDraft[]>(() => [readDraft()]);
+  const show = ([latest = EMPTY_PLAN, ...older]: readonly CoursePlan[]) =>
+    setHistory([storeDraft(latest), ...older]);
+  const [{ requestId, ...plan } = EMPTY_PLAN, ...earlier] = history;
   return {
     plan,
+    requestId,
     change: (change: Partial<CoursePlan>) =>
       show([{ ...plan, ...change }, ...('activities' in change ? history : earlier)]),
     undo: earlier.length === 0 ? null : () => show(earlier),
