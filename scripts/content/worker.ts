@@ -12,4 +12,6 @@ const compilers = {
 
 export type ContentPart = keyof typeof compilers;
 
+// The YAML parser reads `process.env` for every token, which is much faster if it is a plain object.
+process.env = { ...process.env };
 parentPort?.postMessage(await compilers[workerData as ContentPart]());

@@ -4,6 +4,7 @@ import { compileParsedLevel } from '#authoring';
 import { err, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,
+  compileLevel,
   type LevelError,
   LevelErrorCollector,
   type LevelWithFaultyRuns,
@@ -49,19 +50,20 @@ export function loadLevel(idOrFolder: string): Result<LevelWithFaultyRuns, LoadE
   const id = basename(folder.value);
   const level =
     dirname(folder.value) === levelsRoot
-      ? compileOnce(`levels/${id}`, [`levels/${id}`, 'levels/presets'], () => compileFolder(folder.value))
-      : compileFolder(folder.value);
+      ? compileOnce(`levels/${id}`, [`levels/${id}`, 'levels/presets'], () => compileBuiltInLevel(id))
+      : compileParsedLevel(parseFolder(folder.value));
   return level.ok ? level : err({ kind: 'level', errors: level.error });
 }
 
-function compileFolder(folder: string): Result<LevelWithFaultyRuns, readonly LevelError[]> {
-  const parsed = readLevelFolder(folder, [
-    joinIgnoringCase(dirname(folder), 'presets'),
-    join(levelsRoot, 'presets'),
-  ]);
-  const compiled = compileParsedLevel(parsed);
-  if (!compiled.ok || dirname(folder) !== levelsRoot) return compiled;
-  const errors = findBuiltInLevelErrors(compiled.value, basename(folder), parsed.locate);
+const parseFolder = (folder: string) =>
+  readLevelFolder(folder, [joinIgnoringCase(dirname(folder), 'presets'), join(levelsRoot, 'presets')]);
+
+/** Does not simulate the setup steps, which would slow every build. `sim levels` and the tests run them. */
+function compileBuiltInLevel(id: string): Result<LevelWithFaultyRuns, readonly LevelError[]> {
+  const { sources, locate, problems } = parseFolder(join(levelsRoot, id));
+  const compiled = problems.length > 0 ? err(problems) : compileLevel(sources, locate);
+  if (!compiled.ok) return compiled;
+  const errors = findBuiltInLevelErrors(compiled.value, id, locate);
   return errors.length === 0 ? compiled : err(errors);
 }
 
