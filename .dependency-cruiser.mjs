@@ -142,8 +142,8 @@ export const FOLDERS = {
 
 /**
  * Entry points other than `index.ts`: engine selectors for views, error formatting without the engine,
- * English text for programs that run without
- * a bundler, message types for the prompt, and the verifier process.
+ * English text for programs that run without a bundler, message types for the prompt, and the verifier
+ * process.
  */
 const EXTRA_ENTRY_POINTS = {
   'domain/selectors': 'src/domain/selectors.ts',

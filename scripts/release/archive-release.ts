@@ -25,7 +25,7 @@ const EXPORT_MARGINS = 'export const archivedMargins = { percent: medalLimits, g
 const PRINT_LEVELS = `
 import * as compiler from './src/courseware/level-json.ts';
 import { listBuiltInLevelIds } from './src/courseware/load-level.ts';
-const levels = listBuiltInLevelIds().map((id) => JSON.parse(compiler.compileLevelToJson('levels/' + id)));
+const levels = listBuiltInLevelIds().map(compiler.loadLevelOrThrow).map(compiler.toPlayableLevel);
 console.log(JSON.stringify({ levels: [...levels, ...compiler.compileTaskLevels()] }));
 `;
 

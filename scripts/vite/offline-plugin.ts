@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
-import type { Plugin } from 'vite';
-import { runServiceWorker } from './offline-worker.ts';
+import { type Plugin, transformWithOxc } from 'vite';
 
 /** The file name that the application registers as its service worker. */
 const WORKER = 'offline-worker.js';
+const WORKER_SOURCE = join(import.meta.dirname, 'offline-worker.ts');
 /**
  * Skips WOFF fallback fonts, editor schemas and documentation. `index.html` is cached under the folder URL.
  */
@@ -18,7 +18,7 @@ export function offlinePlugin(): Plugin {
     apply: 'build',
     writeBundle: {
       order: 'post',
-      handler({ dir }) {
+      async handler({ dir }) {
         if (dir === undefined) return;
         const hash = createHash('sha256');
         const names = readdirSync(dir, { recursive: true, withFileTypes: true })
@@ -35,10 +35,11 @@ export function offlinePlugin(): Plugin {
         const build = hash.digest('hex').slice(0, 16);
         // The page is requested by its folder URL, which corresponds to the empty relative path.
         const files = ['', ...names.filter((name) => !EXCLUDED_FILES.test(name))];
-        writeFileSync(
-          join(dir, WORKER),
-          `(${runServiceWorker.toString()})(${JSON.stringify(build)}, ${JSON.stringify(files)});\n`,
-        );
+        const { code } = await transformWithOxc(readFileSync(WORKER_SOURCE, 'utf8'), WORKER_SOURCE);
+        // The worker is a classic script, which cannot contain an export.
+        const script = code.replace(/^export /m, '');
+        const call = `runServiceWorker(${JSON.stringify(build)}, ${JSON.stringify(files)});`;
+        writeFileSync(join(dir, WORKER), `${script}${call}\n`);
       },
     },
   };

@@ -17,7 +17,7 @@ interface FetchEvent {
 }
 
 /**
- * The service worker. It is serialized, so it cannot refer to anything else in this module.
+ * The service worker. This file is compiled on its own, so it cannot import anything.
  *
  * It caches the build's files for offline use. The page itself is fetched network-first, so a new build
  * appears on the next visit. An open page continues to use the cached files of its own build.

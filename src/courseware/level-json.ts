@@ -19,10 +19,6 @@ export const toPlayableLevel = ({
   ...level
 }: LevelWithFaultyRuns): CompiledLevel => level;
 
-/** Compiles a level folder to the JSON that the browser loads. Throws if the level is invalid. */
-export const compileLevelToJson = (folder: string): string =>
-  JSON.stringify(toPlayableLevel(loadLevelOrThrow(folder)));
-
 /** Compiles all performance tasks to the levels that the browser loads. Throws if any task is invalid. */
 export const compileTaskLevels = (): readonly CompiledLevel[] =>
   listTaskIds().map((id) => {

@@ -118,6 +118,7 @@ export * from './records/windows-events.ts';
 export { listComplaints } from './run/complaints.ts';
 export * from './run/failure-detection.ts';
 export * from './run/fault-outcome.ts';
+export { findFaultSpec } from './run/faults/fault-specs.ts';
 export { listTechnicianCallOptions } from './run/faults/technician-calls.ts';
 export * from './run/incident/diagnosis.ts';
 export {

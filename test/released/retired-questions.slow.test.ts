@@ -10,14 +10,14 @@ import {
   gradeExam,
   listObjectiveCaseStudyIds,
 } from '#exam';
-import { findArchivedQuestionBank } from '#released';
 import { readCustomExamContent, selectBankForExam } from '../../src/courseware/questions/custom-content.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
 import { findSuccessors } from '../../src/courseware/questions/successors.ts';
 import { createDataFolder, runSim } from '../support/questions.ts';
+import { readBankOf8a3d0fce } from './released-banks.ts';
 
-const released = (await findArchivedQuestionBank(() => true)) ?? expect.fail();
+const released = await readBankOf8a3d0fce();
 const [current, retired] = [readQuestionBank(), readRetiredQuestions()];
 
 const customExam = (id: string, task: object) => ({

@@ -1,7 +1,6 @@
 import type { World } from '#domain';
-import { findFaultSpec } from '#domain';
-import { findNodeByName, hasSystemManager, memoizeByIdentity } from '#domain/selectors';
-import { type ConsoleId, consoleIds } from '#levels';
+import { findFaultSpec, findNodeByName, hasSystemManager, memoizeByIdentity } from '#domain/selectors';
+import type { ConsoleId } from '#levels';
 
 /** The conditions for the consoles that are not installed on every server. */
 const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node: string) => boolean>>> = {
@@ -13,14 +12,12 @@ const installConditions: Readonly<Partial<Record<ConsoleId, (world: World, node:
   'exchange-service-pack': (world, node) => findNodeByName(world, node)?.exchange != null,
 };
 
-const isConsoleId = (id: string): id is ConsoleId => consoleIds.some((known) => known === id);
-
 /** The desktop asks on every frame, so the events are searched only when they have changed. */
 const listRepairConsoles = memoizeByIdentity((events: World['events']) =>
   events
     .filter((event) => event.type === 'fault.struck')
-    .flatMap(({ data }) => findFaultSpec(data.faultKind)?.consoles ?? [])
-    .filter(isConsoleId),
+    // The engine does not know the console IDs, so a test checks them.
+    .flatMap(({ data }) => (findFaultSpec(data.faultKind)?.consoles ?? []) as readonly ConsoleId[]),
 );
 
 /** Lists the consoles on a server: those of the level that are installed, and any that a fault requires. */

@@ -1,9 +1,9 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createExamAttempt, getLevelWorth, isPerformanceTask, listPool } from '#exam';
 import { listExamInteractions } from '#lms';
-import { findArchivedQuestionBank } from '#released';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { readBankOf8a3d0fce } from '../../released/released-banks.ts';
 import { evidenceVerdict } from '../../support/class/evidence-verdict.ts';
 import { labRunOf, solvedLab } from '../../support/class/solution.ts';
 import {
@@ -37,7 +37,7 @@ describe.each(exams)('$id', (exam) => {
   });
 
   it('draws the same form for an exam from release 8a3d0fce, even if the bank has tasks', async () => {
-    const old = (await findArchivedQuestionBank(() => true)) ?? expect.fail();
+    const old = await readBankOf8a3d0fce();
     const oldExam = old.exams.find(({ id }) => id === exam.id) ?? expect.fail();
     const rooms = [...old.rooms, ...bank.rooms.filter(({ level }) => isPerformanceTask(level))];
     expect(createExamAttempt(oldExam, { ...old, rooms }, 5)).toEqual(createExamAttempt(oldExam, old, 5));

@@ -1,0 +1,6 @@
+import type { QuestionBank } from '#exam';
+
+/** The last released bank from before performance tasks were added and questions were retired. */
+export async function readBankOf8a3d0fce(): Promise<QuestionBank> {
+  return (await import('../../src/released/archive/questions-8a3d0fce.js')).questions;
+}
