@@ -137,6 +137,7 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
   await reloadAtRoute(page, `${server.url}/`, `#/class/${pin}`);
   await page.getByLabel('Your name').fill('Browser');
   await page.keyboard.press('Enter');
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.getByRole('radio', { name: /^10/ }).click();
   await settle();
   await page.getByRole('radio', { name: 'Pause' }).click();
