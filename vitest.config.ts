@@ -1,4 +1,3 @@
-import { fileURLToPath } from 'node:url';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { contentPlugin } from './scripts/vite/content-plugin.ts';
 import { fastExportsPlugin } from './scripts/vite/fast-exports-plugin.ts';
@@ -7,7 +6,6 @@ import { ClosingLineReporter } from './test/support/closing-line-reporter.ts';
 import { LongestFirstSequencer } from './test/support/longest-first.ts';
 import { SummaryReporter } from './test/support/summary-reporter.ts';
 
-const _root = fileURLToPath(new URL('.', import.meta.url));
 const exclude = [...configDefaults.exclude, 'test/arch/planted/**'];
 const SLOW_TESTS = ['test/**/*.slow.test.{ts,tsx}'];
 const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
@@ -19,7 +17,6 @@ const CANVAS_TESTS = ['test/e2e/rack-*.test.ts'];
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
   CLUSTER_ROOM_CLASS: '2,28,20',
-  CRASH_TEST_TRAINEES: '25',
   EXTRA_WAYS: '40',
   GOOD_PRACTICE_SEEDS: '25',
   LEVEL_SEEDS: '50',
@@ -27,7 +24,6 @@ const SOAK_SIZES = {
   LMS_LEARNERS: '100',
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
-  SERVER_KILLS: '20',
 };
 /** The tests that read the `SOAK_SIZES` variables. */
 const SOAK_TESTS = [

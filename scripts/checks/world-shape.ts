@@ -45,7 +45,9 @@ export function describeWorldShape(): string {
       // Skip event types: recorded events are never migrated, and later rules can add new types.
       if (field.name !== 'events') describe(inner);
       const optional = (field.flags & ts.SymbolFlags.Optional) === 0 ? '' : '?';
-      return `${name}.${field.name}${optional}: ${sortUnionMembers(checker.typeToString(inner, undefined, FORMAT))}`;
+      // The name of a symbol key ends in a number that depends on the order of compilation.
+      const key = field.name.replace(/@\d+$/, '');
+      return `${name}.${key}${optional}: ${sortUnionMembers(checker.typeToString(inner, undefined, FORMAT))}`;
     });
     lines.set(name, fields);
   }

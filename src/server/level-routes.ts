@@ -18,7 +18,7 @@ async function loadClassLevel(
   const level = await store.level(getLevelStorageKey(settings));
   if (level === null) throw new HttpError(404, 'noLevel', settings.levelId);
   if (!withFaultyRuns) return level;
-  // Compiling a level simulates its setup steps, so let other requests run between the labs of a course.
+  // Compiling a custom level simulates its setup steps, so let other requests run between the labs of a course.
   await setImmediate();
   const source = levels.load(settings.levelId);
   // Faulty runs modify the solution, so they apply only to the same version of the level.

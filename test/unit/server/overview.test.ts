@@ -30,7 +30,7 @@ function overviewOf(current: () => Desk, overrides: () => { readonly hash?: stri
     seatsOf: async () => [{ id: 'a', classId: 'c', name: 'Anna', seed: SEED, settings }],
     states: async () => new Map([['a', { ...news(), ...overrides(), seq: news().entries.length }]]),
     requestedSeats: async () => new Set(),
-    level: async () => JSON.stringify(level),
+    level: async () => level,
     run: async (_: string, state: ReportedDeskState, after: number) => ({
       ...state,
       entries: news().entries.slice(after),
