@@ -44,7 +44,9 @@ export async function runEvidenceCommand(
   const current = selectBankForExam(evidenceFile.exam.id, builtIn, custom?.value ?? null);
   const original = canRegradeWithBank(evidenceFile, current)
     ? current
-    : await findReleasedBank(evidenceFile, folder);
+    : // Several releases can have the same answer keys, but only one of them can verify the task selection.
+      ((await findReleasedBank(evidenceFile, folder, wasDrawnFromBank)) ??
+      (await findReleasedBank(evidenceFile, folder)));
   const questionBank = original ?? current;
   const signature = checkEvidenceSignature(evidenceFile, expectedKey.value);
   // Anyone can sign a file, so only a key that the user has named can vouch for content that is no longer
@@ -78,12 +80,13 @@ export async function runEvidenceCommand(
 async function findReleasedBank(
   evidenceFile: ExamEvidence,
   folder: string | undefined,
+  matches: (evidence: ExamEvidence, bank: QuestionBank) => boolean = () => true,
 ): Promise<QuestionBank | null> {
   let candidate: QuestionBank | null = null;
   const found = await findArchivedQuestionBank((released) => {
     const custom = folder === undefined ? null : readCustomQuestionBank(released, folder);
     candidate = selectBankForExam(evidenceFile.exam.id, released, custom?.ok === true ? custom.value : null);
-    return canRegradeWithBank(evidenceFile, candidate);
+    return canRegradeWithBank(evidenceFile, candidate) && matches(evidenceFile, candidate);
   });
   return found === null ? null : candidate;
 }
