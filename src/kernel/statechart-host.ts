@@ -86,11 +86,16 @@ export function stepChart(
   return runToCompletion(state.machine, run, leaf.on.get(event.type) ?? []);
 }
 
+/** The paths of nested state values, which are immutable and shared by all instances of a machine. */
+const paths = new WeakMap<object, string>();
+
 /** Converts a state value to a dotted path, such as `moving.takingOffline`. */
 export function toStatePath(value: StateValue): string {
   if (typeof value === 'string') return value;
-  const [key] = Object.keys(value);
-  if (key === undefined) return '';
-  const inner = value[key];
-  return inner === undefined ? key : `${key}.${toStatePath(inner)}`;
+  const cached = paths.get(value);
+  if (cached !== undefined) return cached;
+  const [key = '', inner] = Object.entries(value)[0] ?? [];
+  const path = inner === undefined ? key : `${key}.${toStatePath(inner)}`;
+  paths.set(value, path);
+  return path;
 }

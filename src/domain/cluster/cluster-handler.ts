@@ -1,4 +1,5 @@
 import type { QueuedEvent } from '#kernel';
+import { clusterServiceChartId } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { Tx } from '../core/tx.ts';
 import { listOperationalMemberIds } from './connectivity.ts';
@@ -16,7 +17,7 @@ function loseQuorum(tx: Tx, owner: NodeId): void {
   const mns = quorumKind(tx.world) === 'mns';
   if (!mns) tx.emit('quorum.lost', owner, { node: tx.get('node', owner).name }, 'error');
   for (const node of mns ? listOperationalMemberIds(tx.world) : [owner])
-    tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
+    tx.ask(clusterServiceChartId(node), { type: 'TERMINATE' });
 }
 
 /** Handles a membership change or a check of the quorum reservation. */

@@ -1,4 +1,5 @@
 import { spawnStatechart } from '../core/chart-runner.ts';
+import { groupChartId } from '../core/charts.ts';
 import type { DiskId, GroupId, NetworkId, NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -99,7 +100,7 @@ export function defaultDiskResourceName(tx: Tx, disk: DiskId): string {
 export function requestGroupOnline(tx: Tx, group: GroupId): void {
   for (const resource of rows(tx.world, 'resource').filter((row) => row.group === group))
     tx.patch('resource', resource.id, { wantOnline: true });
-  tx.ask(`group:${group}`, { type: 'ONLINE' });
+  tx.ask(groupChartId(group), { type: 'ONLINE' });
 }
 
 /**

@@ -1,4 +1,4 @@
-import { chartStatePath, createChartIdLookup } from '../core/charts.ts';
+import { chartStatePath, clusterServiceChartId, groupChartId } from '../core/charts.ts';
 import type { GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
 import { resourceState } from '../core/resource-state.ts';
 import type { Tx } from '../core/tx.ts';
@@ -7,6 +7,7 @@ import { listGroupResources } from './resources/resources.ts';
 import type { Group, Resource } from './world.ts';
 
 // Windows also reads resource states, because a node has a cluster disk or address only while it is online.
+export { resourceChartId } from '../core/charts.ts';
 export * from '../core/resource-state.ts';
 
 /** Node states as shown in Cluster Administrator (N-1 to N-5). */
@@ -20,8 +21,6 @@ export type NetworkState = 'Up' | 'Down' | 'Partitioned' | 'Unavailable';
 
 /** Network interface states as shown in Cluster Administrator (W-12 to W-15). */
 export type InterfaceState = 'Up' | 'Failed' | 'Unreachable' | 'Unavailable';
-
-const clusterServiceChartId = createChartIdLookup<NodeId>('clussvc');
 
 /**
  * Returns the node state that the cluster reports. A failed node stays Up until a regroup removes it (W-6).
@@ -65,14 +64,14 @@ export function groupState(world: World, group: Group): GroupState {
 
 /** Whether the group is being moved, brought online or taken offline. */
 export function isGroupBusy(world: World, group: GroupId): boolean {
-  return chartStatePath(world, `group:${group}`) !== 'idle';
+  return chartStatePath(world, groupChartId(group)) !== 'idle';
 }
 
 /**
  * Whether the group is going offline or moving to another node. Its resources cannot start in the meantime.
  */
 export function isGroupStopping(world: World, group: GroupId): boolean {
-  return ['movingOff', 'goingOffline', 'givingUp'].includes(chartStatePath(world, `group:${group}`));
+  return ['movingOff', 'goingOffline', 'givingUp'].includes(chartStatePath(world, groupChartId(group)));
 }
 
 export function interfaceChartId(node: NodeId, network: NetworkId): string {

@@ -1,4 +1,5 @@
 import { toStatePath } from '#kernel';
+import type { GroupId, NodeId, ResourceId } from './ids.ts';
 import { memoizeByText } from './tables.ts';
 import type { World } from './world.ts';
 
@@ -8,10 +9,18 @@ export function chartStatePath(world: World, id: string): string {
   return chart === undefined ? '' : toStatePath(chart.value);
 }
 
+/** Returns the first segment of a state path, such as `failed` for `failed.given`. */
+export const getTopLevelState = memoizeByText((path) => path.split('.', 1).join());
+
 /**
  * Creates a function that returns the statechart ID of an entity. It reuses each ID, because a newly joined string
  * must be flattened and hashed before it can serve as a key, which costs more than the lookup itself.
  */
-export function createChartIdLookup<Id extends string>(prefix: string): (id: Id) => string {
+function createChartIdLookup<Id extends string>(prefix: string): (id: Id) => string {
   return memoizeByText((id) => `${prefix}:${id}`);
 }
+
+export const computerChartId = createChartIdLookup<NodeId>('computer');
+export const clusterServiceChartId = createChartIdLookup<NodeId>('clussvc');
+export const groupChartId = createChartIdLookup<GroupId>('group');
+export const resourceChartId = createChartIdLookup<ResourceId>('resource');

@@ -13,7 +13,7 @@ export type MachineActionHandler = (
 export interface MachineSpec {
   readonly machine: AnyStateMachine;
   /** Computes the guard inputs when an event is delivered. Guards never read the world directly. */
-  readonly facts: (world: World, chartId: string) => Readonly<Record<string, unknown>>;
+  readonly facts: (world: World, chartId: string) => object;
   /** The action implementations, by name. */
   readonly effects: Readonly<Record<string, MachineActionHandler>>;
   /**

@@ -1,11 +1,9 @@
-import { chartStatePath, createChartIdLookup } from './charts.ts';
+import { chartStatePath, getTopLevelState, resourceChartId } from './charts.ts';
 import type { ResourceId } from './ids.ts';
 import type { World } from './world.ts';
 
 /** Resource states as shown in Cluster Administrator. */
 export type ResourceState = 'Online' | 'Offline' | 'Failed' | 'Online Pending' | 'Offline Pending';
-
-export const resourceChartId = createChartIdLookup<ResourceId>('resource');
 
 const resourceStates: Readonly<Record<string, ResourceState>> = {
   online: 'Online',
@@ -17,8 +15,7 @@ const resourceStates: Readonly<Record<string, ResourceState>> = {
 
 /** Converts a statechart path to the resource state shown in Cluster Administrator. */
 export function resourceStateFromStatePath(path: string): ResourceState {
-  const dot = path.indexOf('.');
-  return resourceStates[dot === -1 ? path : path.slice(0, dot)] ?? 'Offline';
+  return resourceStates[getTopLevelState(path)] ?? 'Offline';
 }
 
 /** Returns the resource state shown in Cluster Administrator. */

@@ -1,7 +1,7 @@
 import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
 import { isRunningAsClusterMember, resourceChartId } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -251,7 +251,7 @@ function factsOf(world: World, node: ComputerNode): ProcessFacts {
   return {
     world,
     node,
-    clusterPath: chartStatePath(world, `clussvc:${node.id}`),
+    clusterPath: chartStatePath(world, clusterServiceChartId(node.id)),
     users: listEvsUserCountsOnNode(world, node.id).reduce((sum, { connected }) => sum + connected, 0),
     jobs: runningJobs(world, node),
     live: hosted.filter((resource) => hasProcess(world, resource)),

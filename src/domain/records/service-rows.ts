@@ -1,6 +1,6 @@
 import { isRunningAsClusterMember, type ResourceState, resourceState } from '../cluster/states.ts';
 import type { Resource } from '../cluster/world.ts';
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../core/charts.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { exchangeServices } from '../exchange/protocol-services.ts';
@@ -87,7 +87,8 @@ const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
     untouchable: () => 'notSimulated',
   },
   cluster: {
-    status: (_rule, world, node) => clusterStates[chartStatePath(world, `clussvc:${node.id}`)] ?? 'stopped',
+    status: (_rule, world, node) =>
+      clusterStates[chartStatePath(world, clusterServiceChartId(node.id))] ?? 'stopped',
     startType: (_rule, node) => clusterStartType(node),
     untouchable: () => null,
   },

@@ -2,6 +2,7 @@ import { listAgreedMemberIds, quorumOwner } from '../cluster/connectivity.ts';
 import { quorumResource } from '../cluster/members.ts';
 import { isFixQuorumMode } from '../cluster/resources/core-resources.ts';
 import { isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
+import { resourceChartId } from '../core/charts.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -74,7 +75,7 @@ const onlineResources: Check = (world) =>
  * Whether the resource came online on its last attempt. If it failed while starting, it has nothing to stop.
  */
 const hasRun = (world: World, id: ResourceId): boolean =>
-  world.charts[`resource:${id}`]?.context.onlineSince != null;
+  world.charts[resourceChartId(id)]?.context.onlineSince != null;
 
 /** R-20: In a clean shutdown, a resource stops only after all its dependents have stopped. */
 const stoppingOrder: Check = (world) =>

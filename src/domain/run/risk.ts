@@ -5,7 +5,7 @@ import { quorumKind } from '../cluster/membership/quorum-kind.ts';
 import { countVotesAboveMajority } from '../cluster/membership/quorum-votes.ts';
 import { listGroupPossibleOwners, listGroupResources } from '../cluster/resources/resources.ts';
 import { nodeState } from '../cluster/states.ts';
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../core/charts.ts';
 import type { DiskId, NodeId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -26,7 +26,7 @@ import { singlePowerFeedWeakness } from './weaknesses/wiring-weaknesses.ts';
 /** Whether the node's Cluster service is actually up and the cluster also reports the node as Up. */
 const isUp = (world: World, { id }: ComputerNode): boolean =>
   isWindowsRunning(world, id) &&
-  chartStatePath(world, `clussvc:${id}`) === 'up' &&
+  chartStatePath(world, clusterServiceChartId(id)) === 'up' &&
   nodeState(world, id) === 'Up';
 
 function disksOf(world: World, evs: ExchangeVirtualServer): readonly DiskId[] {

@@ -1,5 +1,6 @@
 import { isNodeOperational } from '../cluster/connectivity.ts';
 import { groupState, isRunningAsClusterMember, listSteppedResources } from '../cluster/states.ts';
+import { groupChartId } from '../core/charts.ts';
 import { assertDefined } from '../core/checks.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
@@ -40,7 +41,7 @@ function isClusterRecovering(world: World, evs: EvsId): boolean {
   const membership = String(world.charts.membership?.value);
   const regroup = membership !== 'stable' && membership !== 'suspecting';
   const quorumBusy = ['contested', 'mounting'].includes(String(world.charts.quorum?.value));
-  const groupBusy = world.charts[`group:${group.id}`]?.value !== 'idle';
+  const groupBusy = world.charts[groupChartId(group.id)]?.value !== 'idle';
   return (
     world.nlb?.phase === 'converging' ||
     regroup ||

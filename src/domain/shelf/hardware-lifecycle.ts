@@ -1,5 +1,6 @@
 import { clusterServiceMachineSpec } from '../cluster/membership/cluster-service-actions.ts';
 import { spawnStatechart } from '../core/chart-runner.ts';
+import { clusterServiceChartId, computerChartId } from '../core/charts.ts';
 import { type DeviceId, nicId, type PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -30,8 +31,8 @@ export function startMissingStatecharts(tx: Tx): void {
   for (const { id, spec, input } of initialHardwareStatecharts(tx.world))
     if (tx.world.charts[id] === undefined) spawnStatechart(tx, id, spec, input);
   for (const { id } of rows(tx.world, 'node'))
-    if (tx.world.charts[`clussvc:${id}`] === undefined)
-      spawnStatechart(tx, `clussvc:${id}`, clusterServiceMachineSpec);
+    if (tx.world.charts[clusterServiceChartId(id)] === undefined)
+      spawnStatechart(tx, clusterServiceChartId(id), clusterServiceMachineSpec);
 }
 
 /** Deletes a port and its Windows network connection. */
@@ -58,8 +59,8 @@ export function deleteDevice(tx: Tx, id: DeviceId): void {
   if (computer !== undefined) {
     for (const job of rows(tx.world, 'job').filter(({ node }) => node === computer.id))
       tx.remove('job', job.id);
-    tx.setChart(`computer:${computer.id}`, null);
-    tx.setChart(`clussvc:${computer.id}`, null);
+    tx.setChart(computerChartId(computer.id), null);
+    tx.setChart(clusterServiceChartId(computer.id), null);
     tx.remove('node', computer.id);
   }
   tx.setChart(`device:${id}`, null);

@@ -1,3 +1,4 @@
+import { clusterServiceChartId, computerChartId } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
 import type { MachineActionHandler, MachineSpec } from '../core/machine-spec.ts';
 import type { Tx } from '../core/tx.ts';
@@ -76,25 +77,25 @@ function handleStarted(tx: Tx, node: ComputerNode, params: Readonly<Record<strin
     const data = { node: node.name, connection: nic.name, address: nic.address };
     tx.emit('connection.addressConflict', nic.id, data, 'error'); // V-54
   }
-  tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STARTED' });
+  tx.ask(clusterServiceChartId(node.id), { type: 'COMPUTER_STARTED' });
 }
 
 function handleStopped(tx: Tx, node: ComputerNode): void {
   tx.emit('computer.shutDown', node.id, { node: node.name });
   failRunningJobs(tx, node);
-  tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: true });
+  tx.ask(clusterServiceChartId(node.id), { type: 'COMPUTER_STOPPED', orderly: true });
 }
 
 /** Fails running jobs and notifies the Cluster service after Windows stops unexpectedly. */
 function handleUnexpectedStop(tx: Tx, node: ComputerNode): void {
   failRunningJobs(tx, node);
-  tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: false });
+  tx.ask(clusterServiceChartId(node.id), { type: 'COMPUTER_STOPPED', orderly: false });
 }
 
 /** Shuts down Windows cleanly to boot from the CD. The Setup job keeps running. */
 function rebootIntoSetup(tx: Tx, node: ComputerNode): void {
   tx.emit('computer.shutDown', node.id, { node: node.name });
-  tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPED', orderly: true });
+  tx.ask(clusterServiceChartId(node.id), { type: 'COMPUTER_STOPPED', orderly: true });
 }
 
 /** Turns the server's power switch off, so that it stays off until the power button is pressed. */
@@ -105,7 +106,7 @@ function switchOff(tx: Tx, node: ComputerNode): void {
 /** Implements the named actions of `computerMachine`. */
 const computerEffects: Readonly<Record<string, MachineActionHandler>> = {
   started: onComputer(handleStarted),
-  stopping: onComputer((tx, node) => tx.ask(`clussvc:${node.id}`, { type: 'COMPUTER_STOPPING' })),
+  stopping: onComputer((tx, node) => tx.ask(clusterServiceChartId(node.id), { type: 'COMPUTER_STOPPING' })),
   stopped: onComputer(handleStopped),
   died: onComputer((tx, node) => {
     tx.emit('computer.died', node.id, { node: node.name }, 'error');
@@ -123,7 +124,7 @@ const computerEffects: Readonly<Record<string, MachineActionHandler>> = {
 
 function notifyComputer(tx: Tx, chartId: string, type: 'POWER_ON' | 'POWER_LOST'): void {
   const computer = findComputerByDevice(tx.world, deviceIdFromChartId(chartId));
-  if (computer !== undefined) tx.ask(`computer:${computer.id}`, { type });
+  if (computer !== undefined) tx.ask(computerChartId(computer.id), { type });
 }
 
 /** Implements the named actions of `powerMachine`. */

@@ -1,4 +1,4 @@
-import { chartStatePath, createChartIdLookup } from '../core/charts.ts';
+import { chartStatePath, computerChartId } from '../core/charts.ts';
 import type { DeviceId, NodeId } from '../core/ids.ts';
 import { memoizeByIdentity, rows } from '../core/tables.ts';
 import type { Entities, World } from '../core/world.ts';
@@ -6,8 +6,6 @@ import type { ComputerNode, Job, JobKind, JobOf, Nic } from './world.ts';
 
 /** A computer's power and boot state, independent of its cluster state. */
 export type ComputerState = 'off' | 'starting' | 'running' | 'shuttingDown' | 'hung' | 'noSystem' | 'setup';
-
-const computerChartId = createChartIdLookup<NodeId>('computer');
 
 export function computerState(world: World, node: NodeId): ComputerState {
   return (chartStatePath(world, computerChartId(node)) || 'off') as ComputerState;

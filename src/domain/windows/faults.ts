@@ -1,3 +1,4 @@
+import { computerChartId } from '../core/charts.ts';
 import { assertDefined } from '../core/checks.ts';
 import type { FaultSpec } from '../core/fault-spec.ts';
 import { computerTargetKinds, nodeIdFromTargetName } from '../core/fault-spec.ts';
@@ -15,7 +16,7 @@ const hangFault: FaultSpec = {
   targets: 'computers',
   handbookPage: 'heartbeat',
   isTargetReady: isTargetRunning,
-  inject: (tx, hit) => tx.ask(`computer:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
+  inject: (tx, hit) => tx.ask(computerChartId(nodeIdFromTargetName(tx.world, hit)), { type: 'HANG' }),
   healed: (world, hit) => computerState(world, nodeIdFromTargetName(world, hit)) === 'running',
   isPresent: (world, hit) => computerState(world, nodeIdFromTargetName(world, hit)) === 'hung',
 };
@@ -33,7 +34,7 @@ const systemDiskFault: FaultSpec = {
     const { id, name } = assertDefined(findNodeByName(tx.world, hit));
     tx.patch('node', id, { systemDisk: 'dead' });
     tx.emit('computer.systemDiskFailed', id, { node: name }, 'error');
-    tx.ask(`computer:${id}`, { type: 'SYSTEM_LOST' });
+    tx.ask(computerChartId(id), { type: 'SYSTEM_LOST' });
   },
   healed: (world, hit) => world.entities.node[nodeId(hit)]?.systemDisk === undefined,
   findManualRepair: (world, hit) =>

@@ -1,5 +1,5 @@
 import { deliverStatechartEvent } from '../core/chart-runner.ts';
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, computerChartId } from '../core/charts.ts';
 import type { MachineSpec } from '../core/machine-spec.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -38,7 +38,7 @@ export function initialHardwareStatecharts(world: World): readonly InitialStatec
   }
   for (const { id, device, edition } of rows(world, 'node')) {
     charts.push({
-      id: `computer:${id}`,
+      id: computerChartId(id),
       spec: computerMachineSpec,
       input: { running: isDeviceOn(world, device), ...(edition === 'none' ? { bare: true } : {}) },
     });

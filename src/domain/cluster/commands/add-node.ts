@@ -1,5 +1,6 @@
 import { z } from 'zod/mini';
 import { findNlbHostByName } from '../../balancing/hosts.ts';
+import { clusterServiceChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Verdict } from '../../core/reasons.ts';
@@ -90,7 +91,7 @@ export function finishAddNode(tx: Tx, job: JobOf<'addNode'>): string | null {
       tx.patch('resource', resource.id, { possibleOwners: [...resource.possibleOwners, id] });
     }
   }
-  tx.ask(`clussvc:${id}`, { type: 'START' });
+  tx.ask(clusterServiceChartId(id), { type: 'START' });
   return null;
 }
 

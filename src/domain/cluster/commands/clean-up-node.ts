@@ -1,3 +1,4 @@
+import { clusterServiceChartId } from '../../core/charts.ts';
 import { type CheckResult, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
@@ -56,7 +57,7 @@ export const cleanUpNode: CommandSpec<CleanUpNode> = {
     const row = getNodeByName(tx.world, node);
     if (!row.clusterMember) return tx.patch('node', row.id, { staleConfiguration: false });
     tx.patch('node', row.id, { lacksConfiguration: true, startMode: 'normal' });
-    tx.ask(`clussvc:${row.id}`, { type: 'STOP' });
+    tx.ask(clusterServiceChartId(row.id), { type: 'STOP' });
     if (holdsLastConfiguration(tx.world, row)) dissolveStoppedCluster(tx, row.id);
   },
 };

@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import { findNlbHostByName } from '../../balancing/hosts.ts';
 import { sameSubnet } from '../../core/addresses.ts';
 import { spawnStatechart } from '../../core/chart-runner.ts';
+import { clusterServiceChartId } from '../../core/charts.ts';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { DiskId, NodeId } from '../../core/ids.ts';
@@ -261,7 +262,7 @@ export function finishCreateCluster(tx: Tx, job: JobOf<'createCluster'>): string
   spawnStatechart(tx, 'membership', membershipMachineSpec, { members: [node.id] });
   buildCoreGroup(tx, node.id, command, disk);
   if (command.minimum !== true) buildDiskGroups(tx, node.id, command, disk?.id ?? null);
-  tx.ask(`clussvc:${node.id}`, { type: 'CREATED' });
+  tx.ask(clusterServiceChartId(node.id), { type: 'CREATED' });
   tx.emit('cluster.created', node.id, { cluster: command.cluster, node: node.name });
   tx.emit('cluster.formed', node.id, { cluster: command.cluster, node: node.name });
   return null;

@@ -1,5 +1,6 @@
 import { z } from 'zod/mini';
 import { spawnStatechart } from '../../core/chart-runner.ts';
+import { groupChartId } from '../../core/charts.ts';
 import { assertDefined, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { GroupId, NodeId } from '../../core/ids.ts';
@@ -38,7 +39,7 @@ export function addGroup(
     antiAffinityClasses: [],
     failovers: [],
   });
-  spawnStatechart(tx, `group:${id}`, groupMachineSpec);
+  spawnStatechart(tx, groupChartId(id), groupMachineSpec);
   tx.emit('group.created', id, { group: name });
   return id;
 }

@@ -1,3 +1,4 @@
+import { groupChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { listGroupResources } from '../resources/resources.ts';
@@ -28,7 +29,7 @@ export const deleteGroup: CommandSpec<DeleteGroup> = {
   execute(tx, { group }) {
     const { id, name } = getGroupByName(tx.world, group);
     tx.remove('group', id);
-    tx.setChart(`group:${id}`, null);
+    tx.setChart(groupChartId(id), null);
     tx.emit('group.deleted', id, { group: name });
   },
 };

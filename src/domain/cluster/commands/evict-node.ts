@@ -1,3 +1,4 @@
+import { clusterServiceChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -71,7 +72,7 @@ export const evictNode: CommandSpec<EvictNode> = {
       staleConfiguration: !canBeNotified(tx.world, id) && !lacks, // N-28
       ...(lacks ? { lacksConfiguration: false } : {}),
     });
-    tx.ask(`clussvc:${id}`, { type: 'EVICTED' });
+    tx.ask(clusterServiceChartId(id), { type: 'EVICTED' });
     if (last) return removeLastNodeAndCluster(tx, id);
     removeNodeReferences(tx, id);
     tx.emit('node.evicted', id, { node: name });

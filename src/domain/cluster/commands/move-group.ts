@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, groupChartId } from '../../core/charts.ts';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -35,7 +35,7 @@ export const moveGroup: CommandSpec<MoveGroup> = {
       () => checkGroupExists(world, group),
       () =>
         rejectIf(
-          chartStatePath(world, `group:${getGroupByName(world, group).id}`) === 'movingOff',
+          chartStatePath(world, groupChartId(getGroupByName(world, group).id)) === 'movingOff',
           'group.busy',
           {
             group,
@@ -80,6 +80,6 @@ export const moveGroup: CommandSpec<MoveGroup> = {
       to === ''
         ? assertDefined(pickFailoverTarget(tx, row, 'bestPossible') ?? undefined)
         : getNodeByName(tx.world, to).id;
-    tx.ask(`group:${row.id}`, { type: 'MOVE', target, reason: 'planned' });
+    tx.ask(groupChartId(row.id), { type: 'MOVE', target, reason: 'planned' });
   },
 };

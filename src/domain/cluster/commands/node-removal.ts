@@ -1,3 +1,4 @@
+import { clusterServiceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -46,7 +47,7 @@ export function dissolveStoppedCluster(tx: Tx, id: NodeId): void {
       startMode: 'normal',
       staleConfiguration: lacksConfiguration !== true,
     });
-    tx.ask(`clussvc:${node.id}`, { type: 'STOP' });
+    tx.ask(clusterServiceChartId(node.id), { type: 'STOP' });
   }
   removeLastNodeAndCluster(tx, id);
 }

@@ -1,3 +1,4 @@
+import { groupChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { isQuorumGroup } from '../groups/failover.ts';
@@ -32,6 +33,6 @@ export const offlineGroup: CommandSpec<OfflineGroup> = {
     for (const resource of listGroupResources(tx.world, row))
       tx.patch('resource', resource.id, { wantOnline: false });
     tx.patch('group', row.id, persistentStatePatch(row, false));
-    tx.ask(`group:${row.id}`, { type: 'OFFLINE' });
+    tx.ask(groupChartId(row.id), { type: 'OFFLINE' });
   },
 };

@@ -1,3 +1,4 @@
+import { groupChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { persistentStatePatch } from '../groups/persistent-state.ts';
@@ -36,6 +37,6 @@ export const onlineGroup: CommandSpec<OnlineGroup> = {
     for (const resource of listGroupResources(tx.world, row))
       tx.patch('resource', resource.id, { wantOnline: true });
     tx.patch('group', row.id, persistentStatePatch(row, true));
-    tx.ask(`group:${row.id}`, { type: 'ONLINE' });
+    tx.ask(groupChartId(row.id), { type: 'ONLINE' });
   },
 };

@@ -1,3 +1,4 @@
+import { clusterServiceChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -23,6 +24,6 @@ export const pauseNode: CommandSpec<PauseNode> = {
   execute(tx, { node }) {
     const { id } = getNodeByName(tx.world, node);
     tx.patch('node', id, { paused: true });
-    tx.ask(`clussvc:${id}`, { type: 'PAUSE' });
+    tx.ask(clusterServiceChartId(id), { type: 'PAUSE' });
   },
 };

@@ -1,4 +1,5 @@
 import { z } from 'zod/mini';
+import { computerChartId } from '../../core/charts.ts';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -56,7 +57,7 @@ export function finishRestoreNode(tx: Tx, job: JobOf<'restoreNode'>): string | n
   const node = getNodeByName(tx.world, command.node);
   restoreComputerSnapshot(tx, node, assertDefined(findBackupByNumber(node, command.media)).saved);
   tx.emit('backup.restored', node.id, { node: node.name, backupKind: 'asr' });
-  tx.ask(`computer:${node.id}`, { type: 'SETUP_DONE' });
+  tx.ask(computerChartId(node.id), { type: 'SETUP_DONE' });
   return null;
 }
 
@@ -94,6 +95,6 @@ export const restoreNode: CommandSpec<RestoreNode> = {
       ],
       fields,
     );
-    tx.ask(`computer:${id}`, { type: 'SETUP' });
+    tx.ask(computerChartId(id), { type: 'SETUP' });
   },
 };

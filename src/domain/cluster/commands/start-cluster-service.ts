@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNodeByName } from '../../core/tables.ts';
@@ -57,7 +57,7 @@ export const startClusterService: CommandSpec<StartClusterService> = {
       // A service that is already starting keeps its original switches.
       () =>
         rejectIf(
-          !startable.includes(chartStatePath(world, `clussvc:${getNodeByName(world, node).id}`)),
+          !startable.includes(chartStatePath(world, clusterServiceChartId(getNodeByName(world, node).id))),
           'node.serviceRunning',
           { node },
         ),
@@ -69,6 +69,6 @@ export const startClusterService: CommandSpec<StartClusterService> = {
     tx.patch('node', id, { startMode: mode });
     if (mode === 'forceQuorum')
       tx.patchCluster({ forcedNodes: forcedNodes.map((name) => getNodeByName(tx.world, name).id) });
-    tx.ask(`clussvc:${id}`, { type: 'START' });
+    tx.ask(clusterServiceChartId(id), { type: 'START' });
   },
 };

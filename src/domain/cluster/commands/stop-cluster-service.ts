@@ -1,4 +1,4 @@
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
@@ -22,12 +22,12 @@ export const stopClusterService: CommandSpec<StopClusterService> = {
       () =>
         // Stopping a service that is waiting to restart is allowed, and cancels the restart (Q-38).
         rejectIf(
-          chartStatePath(world, `clussvc:${getNodeByName(world, node).id}`) === 'stopped',
+          chartStatePath(world, clusterServiceChartId(getNodeByName(world, node).id)) === 'stopped',
           'node.serviceNotRunning',
           { node },
         ),
     ]),
   execute(tx, { node }) {
-    tx.ask(`clussvc:${getNodeByName(tx.world, node).id}`, { type: 'STOP' });
+    tx.ask(clusterServiceChartId(getNodeByName(tx.world, node).id), { type: 'STOP' });
   },
 };

@@ -1,4 +1,4 @@
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import type { FaultSpec } from '../../core/fault-spec.ts';
 import { computerTargetKinds, nodeIdFromTargetName } from '../../core/fault-spec.ts';
 import type { World } from '../../core/world.ts';
@@ -17,7 +17,7 @@ const serviceCrashFault: FaultSpec = {
   targets: 'computers',
   handbookPage: 'cluster-service',
   isTargetReady: isTargetMember,
-  inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'CRASH' }),
+  inject: (tx, hit) => tx.ask(clusterServiceChartId(nodeIdFromTargetName(tx.world, hit)), { type: 'CRASH' }),
   healed: isTargetMember,
   // Windows restarts the service automatically, so there is nothing to repair.
   isPresent: () => false,
@@ -32,9 +32,10 @@ const serviceHangFault: FaultSpec = {
   targets: 'computers',
   handbookPage: 'cluster-service',
   isTargetReady: isTargetMember,
-  inject: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'HANG' }),
-  heal: (tx, hit) => tx.ask(`clussvc:${nodeIdFromTargetName(tx.world, hit)}`, { type: 'RECOVER' }),
-  healed: (world, hit) => chartStatePath(world, `clussvc:${nodeIdFromTargetName(world, hit)}`) !== 'hung',
+  inject: (tx, hit) => tx.ask(clusterServiceChartId(nodeIdFromTargetName(tx.world, hit)), { type: 'HANG' }),
+  heal: (tx, hit) => tx.ask(clusterServiceChartId(nodeIdFromTargetName(tx.world, hit)), { type: 'RECOVER' }),
+  healed: (world, hit) =>
+    chartStatePath(world, clusterServiceChartId(nodeIdFromTargetName(world, hit))) !== 'hung',
 };
 
 /** Faults in the Cluster service. */

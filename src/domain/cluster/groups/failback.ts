@@ -1,4 +1,4 @@
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, groupChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -50,6 +50,6 @@ export function failBackIfEligible(tx: Tx, groupId: Group['id']): void {
   const group = tx.find('group', groupId);
   if (group === undefined || msUntilFailbackWindow(tx.world, group.failback) !== 0) return;
   const target = failbackTarget(tx.world, group);
-  if (target === null || chartStatePath(tx.world, `group:${group.id}`) !== 'idle') return;
-  tx.ask(`group:${group.id}`, { type: 'MOVE', target, reason: 'failback' });
+  if (target === null || chartStatePath(tx.world, groupChartId(group.id)) !== 'idle') return;
+  tx.ask(groupChartId(group.id), { type: 'MOVE', target, reason: 'failback' });
 }

@@ -1,5 +1,5 @@
 import { invariant, ms } from '#kernel';
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId, groupChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -38,7 +38,9 @@ export function listFailoverTargets(world: World, group: Group): readonly NodeId
   const reachable = voters(world, group);
   return listGroupPossibleOwners(world, group).filter(
     (node) =>
-      node !== group.owner && reachable.includes(node) && chartStatePath(world, `clussvc:${node}`) === 'up',
+      node !== group.owner &&
+      reachable.includes(node) &&
+      chartStatePath(world, clusterServiceChartId(node)) === 'up',
   );
 }
 
@@ -98,7 +100,7 @@ export function changeGroupOwner(tx: Tx, group: Group, target: NodeId): void {
   tx.patch('group', group.id, { owner: target });
   resetFailureCounts(tx, group);
   if (isQuorumGroup(tx.world, group)) tx.ask('quorum', { type: 'HANDOVER', owner: target });
-  tx.ask(`clussvc:${from}`, { type: 'GROUPS_CHANGED' });
+  tx.ask(clusterServiceChartId(from), { type: 'GROUPS_CHANGED' });
 }
 
 /** Marks the group's resources as lost, without stopping them cleanly. */
@@ -116,7 +118,7 @@ export function failOverOrphanedGroup(tx: Tx, group: Group): void {
   markResourcesLost(tx, group);
   const target = pickFailoverTarget(tx, group, 'nodeFailure');
   if (target === null && tx.get('node', group.owner).clusterMember) {
-    tx.ask(`group:${group.id}`, { type: 'LOST' });
+    tx.ask(groupChartId(group.id), { type: 'LOST' });
     return;
   }
   const [owner = null] = target === null ? listOperationalMemberIds(tx.world) : [target];
@@ -129,7 +131,7 @@ export function failOverOrphanedGroup(tx: Tx, group: Group): void {
   resetFailureCounts(tx, group);
   const quorum = quorumResource(tx.world);
   if (quorum?.group === group.id) tx.ask(resourceChartId(quorum.id), { type: 'MOUNTED' });
-  tx.ask(`group:${group.id}`, { type: 'TAKEN_OVER' });
+  tx.ask(groupChartId(group.id), { type: 'TAKEN_OVER' });
 }
 
 /** Returns the groups whose owner is no longer in the agreed membership. */

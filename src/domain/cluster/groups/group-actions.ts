@@ -1,5 +1,5 @@
 import { invariant } from '#kernel';
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import type { GroupId, NodeId, ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -40,7 +40,7 @@ function hasQueuedOnlineEvent({ queue, now }: World, resources: readonly Resourc
   return false;
 }
 
-function facts(world: World, chartId: string): GroupFacts & Record<string, unknown> {
+function facts(world: World, chartId: string): GroupFacts {
   const group = rowOf(world, chartId);
   const resources = listGroupResources(world, group);
   const states = resources.map((resource) => resourceState(world, resource.id));
@@ -117,7 +117,7 @@ function transfer(tx: Tx, group: Group, wanted: NodeId): void {
   if (isQuorumDiskHeld(tx.world, group)) {
     // The target cannot open the quorum log, so it halts, and the group comes back online where it was (K-1).
     tx.emit('node.haltedInconsistent', target, { node: nameOf(tx.world, target) }, 'error');
-    tx.ask(`clussvc:${target}`, { type: 'CRASH' });
+    tx.ask(clusterServiceChartId(target), { type: 'CRASH' });
   } else changeGroupOwner(tx, group, target);
 }
 
@@ -126,7 +126,7 @@ const isQuorumDiskHeld = (world: World, group: Group): boolean =>
   world.entities.node[group.owner]?.virusScanner !== undefined &&
   isQuorumGroup(world, group) &&
   quorumKind(world) === 'disk' &&
-  chartStatePath(world, `clussvc:${group.owner}`) !== 'stopping';
+  chartStatePath(world, clusterServiceChartId(group.owner)) !== 'stopping';
 
 /** Logs a group failure once. It is logged again only after another operation or a later resource failure. */
 function reportFailure(tx: Tx, group: Group): void {
@@ -146,7 +146,7 @@ function report(tx: Tx, chartId: string): void {
   if (state === 'Online') tx.emit('group.online', group.id, data);
   else if (state === 'Failed') reportFailure(tx, group);
   else if (state === 'Offline') tx.emit('group.offline', group.id, data);
-  tx.ask(`clussvc:${group.owner}`, { type: 'GROUPS_CHANGED' });
+  tx.ask(clusterServiceChartId(group.owner), { type: 'GROUPS_CHANGED' });
 }
 
 /** The group state machine, with its guard inputs and side effects. */

@@ -1,3 +1,4 @@
+import { groupChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
@@ -53,7 +54,7 @@ import {
 const nodeOf = (chartId: string): NodeId => chartId.slice('clussvc:'.length) as NodeId;
 const nameOf = (world: World, node: NodeId): string => world.entities.node[node]?.name ?? node;
 
-function facts(world: World, chartId: string): ClusterServiceFacts & Record<string, unknown> {
+function facts(world: World, chartId: string): ClusterServiceFacts {
   const id = nodeOf(chartId);
   const node = world.entities.node[id];
   return {
@@ -208,7 +209,7 @@ function loseNode(tx: Tx, node: NodeId): void {
       const pending = resourceState(tx.world, resource.id).endsWith('Pending');
       if (noMembersLeft || pending) tx.ask(resourceChartId(resource.id), { type: 'LOST' });
     }
-    if (noMembersLeft) tx.ask(`group:${group.id}`, { type: 'LOST' });
+    if (noMembersLeft) tx.ask(groupChartId(group.id), { type: 'LOST' });
   }
   if (noMembersLeft) setMembers(tx, []);
 }
@@ -259,7 +260,7 @@ export function startGroupsOnNodeUp(tx: Tx, node: NodeId): void {
   }
   for (const group of orphanedGroups(tx.world)) failOverOrphanedGroup(tx, group);
   for (const group of ownedBy(tx.world, node)) {
-    if (groupState(tx.world, group) !== 'Failed') tx.ask(`group:${group.id}`, { type: 'ONLINE' });
+    if (groupState(tx.world, group) !== 'Failed') tx.ask(groupChartId(group.id), { type: 'ONLINE' });
     else startUnblockedResources(tx, group);
   }
   scheduleFailbackChecks(tx, node);
@@ -294,8 +295,8 @@ const ownedBy = (world: World, node: NodeId): readonly Group[] =>
 function moveAway(tx: Tx, groups: readonly Group[]): void {
   for (const group of groups) {
     const target = pickFailoverTarget(tx, group, 'bestPossible');
-    if (target !== null) tx.ask(`group:${group.id}`, { type: 'MOVE', target, reason: 'planned' });
-    else if (hasActiveResources(tx.world, group)) tx.ask(`group:${group.id}`, { type: 'OFFLINE' });
+    if (target !== null) tx.ask(groupChartId(group.id), { type: 'MOVE', target, reason: 'planned' });
+    else if (hasActiveResources(tx.world, group)) tx.ask(groupChartId(group.id), { type: 'OFFLINE' });
   }
 }
 

@@ -1,3 +1,4 @@
+import { clusterServiceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
@@ -43,7 +44,7 @@ function majorityPartition(world: World): readonly NodeId[] {
 function terminateMinority(tx: Tx): void {
   const winners = majorityPartition(tx.world);
   for (const node of listOperationalMemberIds(tx.world))
-    if (!winners.includes(node)) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
+    if (!winners.includes(node)) tx.ask(clusterServiceChartId(node), { type: 'TERMINATE' });
 }
 
 /**
@@ -65,7 +66,7 @@ function arbitrateSplit(tx: Tx): void {
   if (defending !== undefined && others.length > 0) {
     const isDisconnected = defending.every((node) => !hasWorkingInterface(world, node));
     if (isDisconnected && others.some((part) => part.some((node) => hasWorkingInterface(world, node)))) {
-      for (const node of defending) tx.ask(`clussvc:${node}`, { type: 'TERMINATE' }); // Q-27: an owner with no network link yields
+      for (const node of defending) tx.ask(clusterServiceChartId(node), { type: 'TERMINATE' }); // Q-27: an owner with no network link yields
     }
   }
   for (const [challenger] of others)
@@ -99,7 +100,7 @@ function removeLost(tx: Tx): void {
     for (const on of survivors) tx.emit('node.removed', lost, { node: name(lost), on: name(on) }, 'error');
     if (isRunningAsClusterMember(world, lost)) {
       tx.emit('node.poisoned', lost, { node: name(lost) }, 'error'); // W-25
-      tx.ask(`clussvc:${lost}`, { type: 'TERMINATE' });
+      tx.ask(clusterServiceChartId(lost), { type: 'TERMINATE' });
     }
     for (const group of rows(world, 'group').filter((row) => row.owner === lost))
       markResourcesLost(tx, group);

@@ -1,4 +1,4 @@
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -63,19 +63,19 @@ function rejectChallenge(tx: Tx, _chartId: string, params: Readonly<Record<strin
 }
 
 function stopChallenger(tx: Tx, challenger: NodeId): void {
-  if (chartStatePath(tx.world, `clussvc:${challenger}`) === 'arbitrating')
-    tx.ask(`clussvc:${challenger}`, { type: 'QUORUM_REFUSED' });
+  if (chartStatePath(tx.world, clusterServiceChartId(challenger)) === 'arbitrating')
+    tx.ask(clusterServiceChartId(challenger), { type: 'QUORUM_REFUSED' });
   else if (isRunningAsClusterMember(tx.world, challenger)) {
     for (const node of listNodeIdsInSamePartition(tx.world, challenger))
-      tx.ask(`clussvc:${node}`, { type: 'TERMINATE' });
+      tx.ask(clusterServiceChartId(node), { type: 'TERMINATE' });
   }
 }
 
 function acquire(tx: Tx): void {
   const owner = quorumOwner(tx.world);
   tx.emit('quorum.acquired', String(owner), { owner: name(tx.world, owner) });
-  if (chartStatePath(tx.world, `clussvc:${owner}`) === 'arbitrating')
-    tx.ask(`clussvc:${owner}`, { type: 'QUORUM_WON' });
+  if (owner !== null && chartStatePath(tx.world, clusterServiceChartId(owner)) === 'arbitrating')
+    tx.ask(clusterServiceChartId(owner), { type: 'QUORUM_WON' });
 }
 
 /**
@@ -83,7 +83,7 @@ function acquire(tx: Tx): void {
  * (N-34).
  */
 function canArbitrate(world: World, node: NodeId): boolean {
-  const path = chartStatePath(world, `clussvc:${node}`);
+  const path = chartStatePath(world, clusterServiceChartId(node));
   return path === 'arbitrating' || (isRunningAsClusterMember(world, node) && path !== 'hung');
 }
 

@@ -1,6 +1,6 @@
-import { invariant } from '#kernel';
+import { invariant, type SimTime } from '#kernel';
 import { spawnStatechart } from '../../core/chart-runner.ts';
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId, getTopLevelState, groupChartId } from '../../core/charts.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -58,38 +58,66 @@ function dependenciesOf(world: World, resource: Resource): ResourceFacts['depend
   return states.every((state) => state === 'Online' || state === 'Online Pending') ? 'pending' : 'failed';
 }
 
-function facts(world: World, chartId: string, dll: ResourceDll): ResourceFacts & Record<string, unknown> {
-  const { resource, group } = rowOf(world, chartId);
-  const ownerUp = isRunningAsClusterMember(world, group.owner);
-  const ownerAble = chartStatePath(world, `clussvc:${group.owner}`) === 'up';
-  return {
-    now: world.now,
-    ownerAble,
-    mayStart: ownerAble && resource.possibleOwners.includes(group.owner) && !isGroupStopping(world, group.id), // R-52
-    dependencies: dependenciesOf(world, resource),
-    dependentsOffline: listDirectDependents(world, resource.id).every((other) => stopped(world, other.id)),
-    // These checks are expensive, and each has only one transition that reads it.
-    get onlineProblem() {
-      return ownerUp ? findOnlineBlocker(world, resource, group.owner, dll) : 'ownerDown';
-    },
-    get healthProblem() {
-      return ownerUp ? problemNow(world, resource, group) : null;
-    },
-    afterFailure:
-      world.charts[chartId]?.context.retried === true || isGroupStopping(world, group.id)
-        ? 'stayFailed' // R-19: no restart after the final retry, or while the group is stopping
-        : decideFailureResponse(
-            world,
-            resource,
-            ownerAble && listGroupPossibleOwners(world, group).includes(group.owner),
-          ), // R-53
-  };
-}
+/** Computes each guard input only when a guard reads it, because a transition needs few and some are costly. */
+class LazyResourceFacts implements ResourceFacts {
+  readonly now: SimTime;
+  private readonly world: World;
+  private readonly dll: ResourceDll;
+  private readonly resource: Resource;
+  private readonly group: Group;
 
-/** Returns the problem that a health check would detect now, or null. */
-function problemNow(world: World, resource: Resource, group: Group): string | null {
-  const found = predictHealthFailure(world, resource, group.owner);
-  return found !== null && found.noticedAt <= world.now ? found.problem : null;
+  constructor(world: World, chartId: string, dll: ResourceDll) {
+    const { resource, group } = rowOf(world, chartId);
+    this.now = world.now;
+    this.world = world;
+    this.dll = dll;
+    this.resource = resource;
+    this.group = group;
+  }
+
+  get ownerAble() {
+    return chartStatePath(this.world, clusterServiceChartId(this.group.owner)) === 'up';
+  }
+
+  get mayStart() {
+    const { world, resource, group } = this;
+    return (
+      this.ownerAble && resource.possibleOwners.includes(group.owner) && !isGroupStopping(world, group.id)
+    ); // R-52
+  }
+
+  get dependencies() {
+    return dependenciesOf(this.world, this.resource);
+  }
+
+  get dependentsOffline() {
+    return listDirectDependents(this.world, this.resource.id).every(({ id }) => stopped(this.world, id));
+  }
+
+  get onlineProblem() {
+    const { world, resource, group } = this;
+    if (!isRunningAsClusterMember(world, group.owner)) return 'ownerDown';
+    return findOnlineBlocker(world, resource, group.owner, this.dll);
+  }
+
+  get healthProblem() {
+    const { world, resource, group } = this;
+    if (!isRunningAsClusterMember(world, group.owner)) return null;
+    const found = predictHealthFailure(world, resource, group.owner);
+    return found !== null && found.noticedAt <= world.now ? found.problem : null;
+  }
+
+  get afterFailure() {
+    const { world, resource, group } = this;
+    // R-19: no restart after the final retry, or while the group is stopping
+    if (
+      world.charts[resourceChartId(resource.id)]?.context.retried === true ||
+      isGroupStopping(world, group.id)
+    )
+      return 'stayFailed';
+    const canRestart = this.ownerAble && listGroupPossibleOwners(world, group).includes(group.owner); // R-53
+    return decideFailureResponse(world, resource, canRestart);
+  }
 }
 
 function onlineDependencies(tx: Tx, chartId: string): void {
@@ -167,8 +195,8 @@ function cameOnline(tx: Tx, chartId: string, dll: ResourceDll): void {
 
 function onChange(tx: Tx, chartId: string, from: string, to: string): void {
   const { resource, group } = rowOf(tx.world, chartId);
-  const [stateFrom = ''] = from.split('.');
-  const [stateTo = ''] = to.split('.');
+  const stateFrom = getTopLevelState(from);
+  const stateTo = getTopLevelState(to);
   if (from === 'onlinePending.starting') abortVolumeCheck(tx, resource.parameters.disk);
   if (to === 'onlinePending.starting') {
     restoreCheckpoints(tx, resource);
@@ -203,7 +231,7 @@ function onChange(tx: Tx, chartId: string, from: string, to: string): void {
     if (path === 'offlinePending.waiting' || path === 'failed.stoppingDependents')
       tx.ask(resourceChartId(id), { type: 'DEPENDENTS' });
   }
-  if (isGroupBusy(tx.world, group.id)) tx.ask(`group:${group.id}`, { type: 'RESOURCES' });
+  if (isGroupBusy(tx.world, group.id)) tx.ask(groupChartId(group.id), { type: 'RESOURCES' });
 }
 
 /** Starts a new resource's statechart. It begins offline, which has no effects. */
@@ -214,7 +242,7 @@ export function spawnResourceStatechart(tx: Tx, id: ResourceId): void {
 /** Returns the resource state machine, with its guard inputs and side effects. */
 export const defineResourceMachine = (dll: ResourceDll): MachineSpec => ({
   machine: resourceMachine,
-  facts: (world, chartId) => facts(world, chartId, dll),
+  facts: (world, chartId) => new LazyResourceFacts(world, chartId, dll),
   effects: {
     onlineDependencies,
     offlineDependents,
@@ -222,7 +250,7 @@ export const defineResourceMachine = (dll: ResourceDll): MachineSpec => ({
     timeOut: (tx, chartId) =>
       tx.emit('resource.timedOut', resourceIdFromChartId(chartId), names(tx, chartId), 'error'),
     cameOnline: (tx, chartId) => cameOnline(tx, chartId, dll),
-    moveGroup: (tx, chartId) => tx.ask(`group:${rowOf(tx.world, chartId).group.id}`, { type: 'FAILOVER' }),
+    moveGroup: (tx, chartId) => tx.ask(groupChartId(rowOf(tx.world, chartId).group.id), { type: 'FAILOVER' }),
   },
   delays: {
     onlineMs: (tx, chartId) =>

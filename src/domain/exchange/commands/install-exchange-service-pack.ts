@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import { minutes } from '#kernel';
 import { resourceChartId, resourceState } from '../../cluster/states.ts';
 import { deliverStatechartEvent } from '../../core/chart-runner.ts';
+import { computerChartId } from '../../core/charts.ts';
 import {
   assertDefined,
   type CheckResult,
@@ -86,7 +87,7 @@ export function finishInstallExchangeServicePack(
   tx.patch('node', id, { exchange: { ...files, servicePack: pack } });
   tx.emit('exchange.servicePackInstalled', id, { node: name, pack });
   // The shutdown begins in this transaction, so that the node never appears ready before its restart.
-  deliverStatechartEvent(tx, `computer:${id}`, computerMachineSpec, { type: 'RESTART' });
+  deliverStatechartEvent(tx, computerChartId(id), computerMachineSpec, { type: 'RESTART' });
   return null;
 }
 

@@ -1,4 +1,5 @@
 import type { SimTime } from '#kernel';
+import { memoizeByIdentity } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import type { StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
@@ -18,6 +19,14 @@ export function getBackupState({ endedAt, stores }: StoreBackup): 'running' | 'c
   if (endedAt === undefined) return 'running';
   return stores.some(({ problem }) => problem !== undefined) ? 'errors' : 'completed';
 }
+
+const filterRunning = memoizeByIdentity((backups: readonly StoreBackup[]) =>
+  backups.filter(({ endedAt }) => endedAt === undefined),
+);
+
+/** Lists the running backups. The result is cached, because every transaction needs it and the history grows. */
+export const listRunningBackups = ({ backups }: ExchangeVirtualServer): readonly StoreBackup[] =>
+  backups === undefined ? [] : filterRunning(backups);
 
 /** Returns what a backup has saved of a store, if anything. */
 export const findSavedStore = (

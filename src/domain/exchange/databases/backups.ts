@@ -15,6 +15,7 @@ import {
   canRollForward,
   findLastBackedUpLog,
   getBackupState,
+  listRunningBackups,
   savesDatabases,
   truncatesLogs,
 } from './backup-history.ts';
@@ -67,7 +68,7 @@ export function findBusyStorageGroup(
   evs: ExchangeVirtualServer,
   selection: BackupSelection,
 ): StorageGroup | undefined {
-  const busy = (evs.backups ?? []).flatMap(({ endedAt, stores }) => (endedAt === undefined ? stores : []));
+  const busy = listRunningBackups(evs).flatMap(({ stores }) => stores);
   return listSelectedStores(evs, selection).find(({ group }) =>
     busy.some((one) => one.storageGroup === group.name),
   )?.group;
@@ -208,7 +209,7 @@ function endBackup(tx: Tx, id: EvsId, running: StoreBackup, stores: readonly Bac
 
 export function finishBackUpStores(tx: Tx, { payload }: JobOf<'backUpStores'>): string | null {
   const evs = findEvsByName(tx.world, payload.server);
-  const backup = evs?.backups?.find(({ number }) => number === payload.number);
+  const backup = evs?.backups?.findLast(({ number }) => number === payload.number);
   if (evs === undefined || backup === undefined) return 'exchange.serverGone';
   const stores = backup.stores.map((entry) => saveStore(tx.world, evs, backup, entry));
   endBackup(tx, evs.id, backup, stores);
@@ -218,7 +219,7 @@ export function finishBackUpStores(tx: Tx, { payload }: JobOf<'backUpStores'>): 
 /** Drops dismounted stores from running backups (D-12), and ends those that have lost their server (D-17). */
 export function settleBackups(tx: Tx, id: EvsId): void {
   const evs = tx.get('evs', id);
-  for (const backup of (evs.backups ?? []).filter(({ endedAt }) => endedAt === undefined)) {
+  for (const backup of listRunningBackups(evs)) {
     const job = assertDefined(tx.find('job', backup.job));
     const isInterrupted = job.state !== 'running' || getStoreServiceState(tx.world, evs) !== 'running';
     const stores = backup.stores.map((entry): BackedUpStore => {

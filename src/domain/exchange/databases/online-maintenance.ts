@@ -45,9 +45,9 @@ export function beginOnlineMaintenance(tx: Tx, evs: ExchangeVirtualServer): void
 /** Completes the pass for each store that was neither backed up (D-16) nor dismounted (D-101) during it. */
 export function endOnlineMaintenance(tx: Tx, evs: ExchangeVirtualServer): void {
   const startedAt = tx.world.now - DURATION_MS;
-  const backedUp = (evs.backups ?? []).flatMap(({ endedAt = tx.world.now, stores }) =>
-    endedAt > startedAt ? stores.map(({ storageGroup }) => storageGroup) : [],
-  );
+  const backedUp = (evs.backups ?? [])
+    .filter(({ endedAt = tx.world.now }) => endedAt > startedAt)
+    .flatMap(({ stores }) => stores.map(({ storageGroup }) => storageGroup));
   for (const placed of storesOf(evs)) {
     const { group, store } = placed;
     const wasDismounted = store.usage?.some(({ at }) => at > startedAt) === true;

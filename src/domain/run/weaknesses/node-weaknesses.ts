@@ -1,6 +1,6 @@
 import { listClusterNodes } from '../../cluster/members.ts';
 import { nodeState } from '../../cluster/states.ts';
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import { findNodeByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listNonOrphanedEvss } from '../../exchange/exchange-resources.ts';
@@ -41,7 +41,8 @@ export const serviceStoppedWeakness: WeaknessSpec = {
   standing: (world) =>
     memberNamesWhere(
       world,
-      ({ id }) => isWindowsRunning(world, id) && chartStatePath(world, `clussvc:${id}`) === 'stopped',
+      ({ id }) =>
+        isWindowsRunning(world, id) && chartStatePath(world, clusterServiceChartId(id)) === 'stopped',
     ),
   remedy: (_world, node) => [{ type: 'startClusterService', node }],
 };

@@ -1,4 +1,5 @@
 import { z } from 'zod/mini';
+import { computerChartId } from '../../core/charts.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
@@ -85,7 +86,7 @@ export function finishInstallWindows(tx: Tx, job: JobOf<'installWindows'>): null
   const { edition, name, workgroup } = job.payload;
   tx.patch('node', job.node, { edition, name, workgroup });
   tx.emit('windows.installed', job.node, { node: name, edition });
-  tx.ask(`computer:${job.node}`, { type: 'SETUP_DONE' });
+  tx.ask(computerChartId(job.node), { type: 'SETUP_DONE' });
   return null;
 }
 
@@ -122,6 +123,6 @@ export const installWindows: CommandSpec<InstallWindows> = {
     const payload: SetupPayload = { edition, name: newName, workgroup };
     wipeComputer(tx, node);
     startJob(tx, 'installWindows', node.id, tx.world.timing.installWindowsMs, setupSteps, { ...payload });
-    if (wasRunning) tx.ask(`computer:${node.id}`, { type: 'SETUP' });
+    if (wasRunning) tx.ask(computerChartId(node.id), { type: 'SETUP' });
   },
 };

@@ -1,3 +1,4 @@
+import { computerChartId } from '../../core/charts.ts';
 import {
   assertDefined,
   type CheckResult,
@@ -53,7 +54,7 @@ export const pressPowerButton: CommandSpec<PressPowerButton> = {
     const device = assertDefined(findDeviceByName(tx.world, name));
     const computer = findComputerByDevice(tx.world, device.id);
     const on = isDeviceOn(tx.world, device.id);
-    if (on && computer !== undefined) tx.ask(`computer:${computer.id}`, { type: 'SHUT_DOWN' });
+    if (on && computer !== undefined) tx.ask(computerChartId(computer.id), { type: 'SHUT_DOWN' });
     else tx.patch('device', device.id, { switchedOn: !on });
   },
 };

@@ -1,3 +1,4 @@
+import { computerChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -44,7 +45,7 @@ export function finishReinstallWindows(tx: Tx, job: JobOf<'reinstallWindows'>): 
   });
   createDefaultConnections(tx, id, tx.get('device', device));
   tx.emit('computer.reinstalled', id, { node: name });
-  tx.ask(`computer:${id}`, { type: 'SETUP_DONE' });
+  tx.ask(computerChartId(id), { type: 'SETUP_DONE' });
   return null;
 }
 
@@ -67,6 +68,6 @@ export const reinstallWindows: CommandSpec<ReinstallWindows> = {
       ['reinstall.prepare', 'reinstall.formatDisk', 'reinstall.copyFiles', 'reinstall.configure'],
       { node },
     );
-    tx.ask(`computer:${id}`, { type: 'SETUP' });
+    tx.ask(computerChartId(id), { type: 'SETUP' });
   },
 };

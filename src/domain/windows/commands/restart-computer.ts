@@ -1,3 +1,4 @@
+import { computerChartId } from '../../core/charts.ts';
 import { singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from './computer-checks.ts';
@@ -15,5 +16,5 @@ export const restartComputer: CommandSpec<RestartComputer> = {
   place: 'Desktop ▸ Start ▸ Shut Down ▸ Restart',
   prompt: 'shutdown /r /m \\\\<node>',
   query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs + world.timing.bootMs),
-  execute: (tx, { node }) => tx.ask(`computer:${getNodeByName(tx.world, node).id}`, { type: 'RESTART' }),
+  execute: (tx, { node }) => tx.ask(computerChartId(getNodeByName(tx.world, node).id), { type: 'RESTART' }),
 };

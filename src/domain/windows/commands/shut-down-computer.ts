@@ -1,3 +1,4 @@
+import { computerChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason, Verdict } from '../../core/reasons.ts';
@@ -28,5 +29,5 @@ export const shutDownComputer: CommandSpec<ShutDownComputer> = {
   place: 'Desktop ▸ Start ▸ Shut Down ▸ Shut down',
   prompt: 'shutdown /s /m \\\\<node>',
   query: (world, { node }) => validateShutdown(world, node, world.timing.shutdownMs),
-  execute: (tx, { node }) => tx.ask(`computer:${getNodeByName(tx.world, node).id}`, { type: 'SHUT_DOWN' }),
+  execute: (tx, { node }) => tx.ask(computerChartId(getNodeByName(tx.world, node).id), { type: 'SHUT_DOWN' }),
 };
