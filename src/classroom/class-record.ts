@@ -49,6 +49,7 @@ export const DEFAULT_LAB_OPTIONS: LabOptions = {
   realTime: false,
 };
 
+/** The stored and wire format of the settings of a lab, quiz, exam or course. */
 export interface ClassSettings {
   readonly title: string;
   /** The ID of the instructor who owns the class. Absent if the administrator owns it. */
@@ -89,10 +90,12 @@ export interface ClassSettings {
 }
 
 /** The key under which the server stores the class's level. */
-export const getLevelStorageKey = ({ levelDigest, levelHash }: ClassSettings): string =>
-  levelDigest ?? levelHash;
+export const getLevelStorageKey = ({
+  levelDigest,
+  levelHash,
+}: Pick<ClassSettings, 'levelDigest' | 'levelHash'>): string => levelDigest ?? levelHash;
 
-/** A class as stored in the database. */
+/** A class as it is stored in the database and sent to browsers. */
 export interface ClassRecord {
   readonly id: string;
   readonly pin: string;

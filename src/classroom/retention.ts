@@ -16,21 +16,20 @@ export const retentionDaysSchema = z.int().check(z.minimum(1), z.maximum(MAX_RET
 export const retentionRequestSchema = z.strictObject({ keptDays: retentionDaysSchema });
 
 /** Returns the wall-clock time at which a class expires. */
-export const getExpiryTime = ({ created, settings }: Pick<ClassRecord, 'created' | 'settings'>): number =>
+export const getExpiryTime = ({ created, settings }: ClassRecord): number =>
   settings.exam?.keptUntil ?? settings.keptUntil ?? created + DEFAULT_RETENTION_MS;
 
 export const isExpiring = (record: ClassRecord, now: number): boolean =>
   getExpiryTime(record) - now < WARNING_PERIOD_MS;
 
 /** Returns the wall-clock time by which a class is deleted even if its owner is never warned. */
-export const getLatestDeletionTime = (record: Pick<ClassRecord, 'created' | 'settings'>): number =>
-  getExpiryTime(record) + MAX_POSTPONEMENT_MS;
+export const getLatestDeletionTime = (expiryTime: number): number => expiryTime + MAX_POSTPONEMENT_MS;
 
 /** Returns the wall-clock time at which a class is deleted, which is postponed until its owner has had notice. */
 export function getDeletionTime(record: ClassRecord): number {
   const expiry = getExpiryTime(record);
   const endOfNotice = (record.settings.warnedAt ?? Number.POSITIVE_INFINITY) + NOTICE_MS;
-  return Math.min(Math.max(expiry, endOfNotice), getLatestDeletionTime(record));
+  return Math.min(Math.max(expiry, endOfNotice), getLatestDeletionTime(expiry));
 }
 
 /** Omits the activities of courses, which are listed, kept and deleted with their course. */

@@ -1,8 +1,9 @@
 import type { FastifyBaseLogger } from 'fastify';
-import { type AttemptResult, getLevelStorageKey, type Seat } from '#classroom';
+import { type AttemptResult, getLevelStorageKey } from '#classroom';
 import { simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
+import type { Lab, SeatIn } from './class-kinds.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ReportedDeskState } from './store/tables.ts';
 import type { VerificationSummary } from './verifier/run-verifier.ts';
@@ -42,7 +43,7 @@ export class AttemptVerifier {
   }
 
   /** Verifies a seat's attempts, up to and including the one in `state`, and returns their results. */
-  verifyThrough(seat: Seat, state: ReportedDeskState): Promise<readonly AttemptResult[]> {
+  verifyThrough(seat: SeatIn<Lab>, state: ReportedDeskState): Promise<readonly AttemptResult[]> {
     const cache = this.cacheOf(seat);
     const results = cache.queue.then(() => this.collect(seat, state, cache));
     cache.queue = results.then(
@@ -55,7 +56,7 @@ export class AttemptVerifier {
   }
 
   /** The results of the last completed verification, without waiting for one that is in progress. */
-  lastKnown(seat: Seat): readonly AttemptResult[] {
+  lastKnown(seat: SeatIn<Lab>): readonly AttemptResult[] {
     return this.cacheOf(seat).lastResults;
   }
 
@@ -71,7 +72,7 @@ export class AttemptVerifier {
     for (const key of this.levels.keys()) if (!used.has(key)) evict(this.levels, key);
   }
 
-  private cacheOf({ id, seed, settings }: Seat): SeatCache {
+  private cacheOf({ id, seed, class: lab }: SeatIn<Lab>): SeatCache {
     if (this.generation !== this.verifier.generation) {
       this.generation = this.verifier.generation;
       this.levels.clear();
@@ -80,7 +81,7 @@ export class AttemptVerifier {
     if (this.seats.get(id)?.seed !== seed) this.seats.delete(id);
     const cache = this.seats.get(id) ?? {
       seed,
-      levelKey: getLevelStorageKey(settings),
+      levelKey: getLevelStorageKey(lab),
       ended: new Map(),
       latest: null,
       queue: Promise.resolve(),
@@ -93,7 +94,7 @@ export class AttemptVerifier {
   }
 
   private async collect(
-    seat: Seat,
+    seat: SeatIn<Lab>,
     state: ReportedDeskState,
     cache: SeatCache,
   ): Promise<readonly AttemptResult[]> {
@@ -111,12 +112,16 @@ export class AttemptVerifier {
   }
 
   /** Records an ended attempt. A failed verification is only cached, so that a later release can retry. */
-  private async finalize(seat: Seat, result: AttemptResult, { ended }: SeatCache): Promise<void> {
+  private async finalize(seat: SeatIn<Lab>, result: AttemptResult, { ended }: SeatCache): Promise<void> {
     if (result.doubt === null) await this.store.results.add(seat, result);
     ended.set(result.attempt, result);
   }
 
-  private async verify(seat: Seat, state: ReportedDeskState, cache: SeatCache): Promise<AttemptResult> {
+  private async verify(
+    seat: SeatIn<Lab>,
+    state: ReportedDeskState,
+    cache: SeatCache,
+  ): Promise<AttemptResult> {
     const previous = cache.latest !== null && isSameSegment(cache.latest.state, state) ? cache.latest : null;
     // A run that has failed is replayed again only when its log grows, not on every heartbeat.
     const isUnchanged =
@@ -139,11 +144,11 @@ export class AttemptVerifier {
 
   /** Replays the entries after number `after`, or the whole attempt if it is null. */
   private async replay(
-    seat: Seat,
+    seat: SeatIn<Lab>,
     state: ReportedDeskState,
     after: number | null,
   ): Promise<VerificationSummary> {
-    const levelKey = getLevelStorageKey(seat.settings);
+    const levelKey = getLevelStorageKey(seat.class);
     await this.loadLevel(levelKey);
     const run = await this.store.run(seat.id, state, after ?? 0);
     const needsOrders = run.entries.some(({ actor }) => actor === 'instructor');
@@ -152,7 +157,7 @@ export class AttemptVerifier {
       seat: seat.id,
       seed: seat.seed,
       levelKey,
-      oldestRules: seat.settings.simVersion ?? FIRST_RECORDED_RULES_VERSION,
+      oldestRules: seat.class.simVersion ?? FIRST_RECORDED_RULES_VERSION,
       orders: orders.filter(({ to }) => to === 'all' || to.includes(seat.id)),
       isWhole: after === null,
       run,

@@ -1,11 +1,11 @@
 import type { FastifyInstance } from 'fastify';
 import {
-  type ClassRecord,
   getTypicalSimulatedTime,
   type InstructorCommand,
   type InstructorCommandBody,
   instructorCommandSchema,
 } from '#classroom';
+import type { AnyClass } from './class-kinds.ts';
 import { ControlLeases } from './control-leases.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
 import type { ClassStore } from './store/class-store.ts';
@@ -13,13 +13,14 @@ import type { ClassStore } from './store/class-store.ts';
 /** Records how far self-paced recipients have played, which cannot be reconstructed later. */
 async function withSentTime(
   store: ClassStore,
-  { id, settings }: ClassRecord,
+  target: AnyClass,
   command: InstructorCommandBody,
 ): Promise<Omit<InstructorCommand, 'n' | 'given'>> {
   const { to, at, say, do: action } = command;
   const isLessonStep = say !== undefined || action?.type === 'injectFault';
-  if (settings.clock !== 'own' || at !== null || !isLessonStep) return command;
-  const states = await store.states(id);
+  const isSelfPaced = target.kind !== 'lab' || target.clock === 'own';
+  if (!isSelfPaced || at !== null || !isLessonStep) return command;
+  const states = await store.states(target.id);
   const desks = to === 'all' ? [...states.values()] : to.flatMap((seat) => states.get(seat) ?? []);
   return { ...command, sentAt: getTypicalSimulatedTime(desks, Date.now()) };
 }

@@ -6,10 +6,10 @@ import {
   type LogAck,
   type LogUploadMessage,
   MAX_CLIENT_MESSAGE_LENGTH,
-  type Seat,
   type ServerMessage,
 } from '#classroom';
 import { simVersion } from '#domain';
+import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { hashToken, newId } from './secrets.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { LogChunk } from './store/log-chunks.ts';
@@ -24,7 +24,7 @@ interface Client {
   readonly socket: WebSocket;
   /** The connection ID. It is published so that other servers drop older connections to the same seat. */
   readonly id: string;
-  seat: Seat | null;
+  seat: SeatIn<Lab> | null;
   /** The number of the last instructor command that was sent. */
   sent: number;
   kept: LogAck;
@@ -45,12 +45,12 @@ export class DeskSocketServer {
   private writing: Promise<void> | null = null;
   private readonly heartbeatTimer: ReturnType<typeof setInterval>;
   private readonly log: FastifyBaseLogger;
-  private readonly onAttemptEnded: (seat: Seat, state: ReportedDeskState) => void;
+  private readonly onAttemptEnded: (seat: SeatIn<Lab>, state: ReportedDeskState) => void;
 
   constructor(
     store: ClassStore,
     log: FastifyBaseLogger,
-    onAttemptEnded: (seat: Seat, state: ReportedDeskState) => void,
+    onAttemptEnded: (seat: SeatIn<Lab>, state: ReportedDeskState) => void,
   ) {
     this.store = store;
     this.log = log;
@@ -126,8 +126,7 @@ export class DeskSocketServer {
     hello: { readonly token: string; readonly have: number; readonly simVersion: number },
   ) {
     const seat = await this.store.seatBy('token', hashToken(hello.token));
-    if (seat === null || seat.settings.course !== undefined)
-      return send(client, { t: 'over', why: 'unknown' });
+    if (!isLabSeat(seat)) return send(client, { t: 'over', why: 'unknown' });
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
     client.sent = hello.have;
@@ -143,7 +142,11 @@ export class DeskSocketServer {
     this.sendNewer(client, seat, await this.store.commandsAfter(seat.classId, client.sent));
   }
 
-  private handleLog(client: Client, seat: Seat, { t: _, from, entries, ...state }: LogUploadMessage): void {
+  private handleLog(
+    client: Client,
+    seat: SeatIn<Lab>,
+    { t: _, from, entries, ...state }: LogUploadMessage,
+  ): void {
     const isNewAttempt = state.attempt > client.kept.attempt;
     const before = isNewAttempt ? { attempt: state.attempt, seq: 0 } : client.kept;
     const isGap = from > before.seq + 1 || state.attempt < before.attempt;
@@ -231,7 +234,7 @@ export class DeskSocketServer {
    */
   private sendNewer(
     client: Client,
-    { id }: Seat,
+    { id }: SeatIn<Lab>,
     orders: readonly InstructorCommand[],
     cache = new Map<number, string>(),
   ): void {

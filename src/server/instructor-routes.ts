@@ -2,6 +2,8 @@ import type { FastifyInstance } from 'fastify';
 import { classLockRequestSchema, newClassSchema, seatSelectionSchema } from '#classroom';
 import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
+import { toClassRecord, toSeatRecord } from './class-format.ts';
+import { hasParentCourse, listClassIds } from './class-kinds.ts';
 import { disconnectClass, listActivitySeats } from './course/activity-seats.ts';
 import { loadLevelOrThrow } from './level-provider.ts';
 import { draftLab, getOrCreateClass } from './new-class.ts';
@@ -22,9 +24,9 @@ export function addClassRoutes(
   { store, overview, levels, accounts }: ServerServices,
 ): void {
   app.get('/classes', async ({ instructor }) => ({
-    classes: (await store.classes()).filter(
-      ({ settings }) => settings.parent === undefined && canAccess(instructor, settings),
-    ),
+    classes: (await store.classes())
+      .filter((one) => !hasParentCourse(one) && canAccess(instructor, one))
+      .map(toClassRecord),
     levels: levels.ids(),
     owners: Object.fromEntries(
       (instructor === ADMINISTRATOR ? await accounts.list() : []).map(({ id, name }) => [id, name]),
@@ -34,12 +36,14 @@ export function addClassRoutes(
   app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
     const { level: uploaded, ...options } = parseRequest(newClassSchema, request.body);
     const level = loadLevelOrThrow(levels, options.levelId, uploaded);
-    return getOrCreateClass(store, draftLab(newId(), level, { ...options, ...ownedBy(request.instructor) }));
+    const draft = draftLab(newId(), level, { ...options, ...ownedBy(request.instructor) });
+    return toClassRecord(await getOrCreateClass(store, draft));
   });
 
   app.delete<ById>('/classes/:id', async ({ params }) => {
-    const activities = (await store.classBy('id', params.id))?.settings.course?.activities ?? [];
-    for (const classId of [...activities, params.id]) await disconnectClass(store, classId);
+    const found = await store.classBy('id', params.id);
+    if (found === null) return {};
+    for (const id of listClassIds(found)) await disconnectClass(store, id);
     await store.removeClass(params.id);
     return {};
   });
@@ -56,7 +60,7 @@ export function addClassRoutes(
       const found = await store.classBy('id', params.id);
       if (found === null) throw new HttpError(404, 'noClass');
       return {
-        class: found,
+        class: toClassRecord(found),
         desks: await overview.desks(found.id, query.live === undefined ? undefined : LIVE_WAIT_MS),
         clock: Date.now(),
       };
@@ -96,7 +100,8 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
       if (seat === null) throw new HttpError(404, 'noSeat');
       const state = await store.state(seat.id);
       const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
-      return { seat, state, entries: state === null ? [] : (await store.run(seat.id, state, after)).entries };
+      const entries = state === null ? [] : (await store.run(seat.id, state, after)).entries;
+      return { seat: toSeatRecord(seat), state, entries };
     },
   );
 
@@ -108,7 +113,7 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
       const states = [...(await store.pastStates(seat.id, 1, current.attempt)), current];
       const state = states.find(({ attempt }) => attempt === Number(params.attempt));
       if (state === undefined) throw new HttpError(404, 'noSeat');
-      return { seat, state, entries: (await store.run(seat.id, state)).entries };
+      return { seat: toSeatRecord(seat), state, entries: (await store.run(seat.id, state)).entries };
     },
   );
 }

@@ -1,26 +1,27 @@
 import { setImmediate } from 'node:timers/promises';
 import type { FastifyInstance } from 'fastify';
-import { type ClassRecord, getLevelStorageKey } from '#classroom';
+import { getLevelStorageKey } from '#classroom';
 import type { LevelWithFaultyRuns } from '#levels';
 import { canAccess } from './accounts/access-control.ts';
+import type { Lab } from './class-kinds.ts';
 import { loadActivities } from './course/course-record.ts';
 import { type ById, HttpError } from './requests.ts';
 import type { ServerServices } from './services.ts';
 
 type LevelsRequest = ById & { readonly Querystring: { readonly faultyRuns?: string } };
 
-/** Returns a class's level. Its faulty runs are not stored, so they come from the level's source files. */
+/** Returns a lab's level. Its faulty runs are not stored, so they come from the level's source files. */
 async function loadClassLevel(
   { store, levels }: ServerServices,
-  { settings }: ClassRecord,
+  lab: Lab,
   withFaultyRuns: boolean,
 ): Promise<Partial<LevelWithFaultyRuns>> {
-  const level = await store.level(getLevelStorageKey(settings));
-  if (level === null) throw new HttpError(404, 'noLevel', settings.levelId);
+  const level = await store.level(getLevelStorageKey(lab));
+  if (level === null) throw new HttpError(404, 'noLevel', lab.levelId);
   if (!withFaultyRuns) return level;
   // Compiling a custom level simulates its setup steps, so let other requests run between the labs of a course.
   await setImmediate();
-  const source = levels.load(settings.levelId);
+  const source = levels.load(lab.levelId);
   // Faulty runs modify the solution, so they apply only to the same version of the level.
   const isSame =
     source?.hash === level.hash && JSON.stringify(source.reference) === JSON.stringify(level.reference);
@@ -34,11 +35,10 @@ export function addLevelRoutes(app: FastifyInstance, services: ServerServices): 
   app.get<LevelsRequest>('/classes/:id/levels', async ({ params, query }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
-    const { title, course } = found.settings;
-    const labs = (await loadActivities(store, found)).filter(({ settings }) => settings.exam === undefined);
+    const labs = (await loadActivities(store, found)).filter((one) => one.kind === 'lab');
     const levels = [];
     for (const lab of labs) levels.push(await loadClassLevel(services, lab, query.faultyRuns !== undefined));
-    return { title, isCourse: course !== undefined, levels };
+    return { title: found.title, isCourse: found.kind === 'course', levels };
   });
 
   // Accepts a storage key or a level hash. A hash selects the level of the newest class with that hash.
@@ -46,7 +46,7 @@ export function addLevelRoutes(app: FastifyInstance, services: ServerServices): 
     '/levels/:hash',
     async ({ instructor, params: { hash } }) => {
       const own = (await store.classes())
-        .map(({ settings }) => settings)
+        .filter((one) => one.kind === 'lab')
         .filter((one) => canAccess(instructor, one));
       const match =
         own.find((one) => getLevelStorageKey(one) === hash) ?? own.find((one) => one.levelHash === hash);

@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
-import type { ClassRecord, ClassSettings, InstructorCommandBody } from '#classroom';
+import type { InstructorCommandBody } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
+import type { ActivityDefinition, AnyClass, ClassDefinition, LabDefinition } from './class-kinds.ts';
 import { newPin } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
 import type { Queries } from './store/database.ts';
@@ -14,9 +15,9 @@ export const getTitlesByLanguage = (
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
 /** A validated class that has not been stored yet, with everything that is stored along with it. */
-export interface ClassDraft {
+export interface ClassDraft<Definition extends ClassDefinition = ClassDefinition> {
   readonly id: string;
-  readonly settings: ClassSettings;
+  readonly definition: Definition;
   readonly created?: number;
   readonly level?: Tables['levels'];
   readonly exam?: Omit<Tables['exams'], 'class'>;
@@ -27,18 +28,24 @@ export interface ClassDraft {
 export function draftLab(
   id: string,
   level: CompiledLevel,
-  options: Pick<ClassSettings, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
-): ClassDraft {
+  options: Pick<LabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
+): ClassDraft<LabDefinition> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = toJson({ ...level, blunders: undefined });
   const levelDigest = createHash('sha256').update(body).digest('hex');
-  const levelTitles = getTitlesByLanguage(level.texts);
+  const titles = getTitlesByLanguage(level.texts);
   return {
     id,
-    settings: { ...options, levelHash: level.hash, levelDigest, simVersion, levelTitles },
+    definition: { kind: 'lab', ...options, levelHash: level.hash, levelDigest, simVersion, titles },
     level: { hash: levelDigest, body },
   };
 }
+
+/** Makes a draft an activity of a course. */
+export const withParent = (draft: ClassDraft<ActivityDefinition>, { id, pin }: AnyClass): ClassDraft => ({
+  ...draft,
+  definition: { ...draft.definition, parent: { courseId: id, coursePin: pin } },
+});
 
 /**
  * Stores a class and, if it is a course, its activities in one transaction. If a class with this ID exists or is
@@ -47,14 +54,12 @@ export function draftLab(
 export async function getOrCreateClass(
   store: ClassStore,
   draft: ClassDraft,
-  activities: readonly ClassDraft[] = [],
-): Promise<ClassRecord> {
+  activities: readonly ClassDraft<ActivityDefinition>[] = [],
+): Promise<AnyClass> {
   return store.db.transaction().execute(async (db) => {
     const { record, isNew } = await insertDraft(store, db, draft);
     if (!isNew) return record;
-    const parent = { courseId: record.id, coursePin: record.pin };
-    for (const activity of activities)
-      await insertDraft(store, db, { ...activity, settings: { ...activity.settings, parent } });
+    for (const activity of activities) await insertDraft(store, db, withParent(activity, record));
     // Classes share levels. A fixed order prevents deadlocks between transactions that add the same ones.
     const levels = [draft, ...activities].flatMap(({ level }) => level ?? []);
     for (const level of levels.sort((a, b) => a.hash.localeCompare(b.hash)))
@@ -72,9 +77,9 @@ async function insertDraft(
   store: ClassStore,
   db: Queries,
   draft: ClassDraft,
-): Promise<{ readonly record: ClassRecord; readonly isNew: boolean }> {
-  const { id, settings, created = Date.now(), exam, commands = [] } = draft;
-  const record: ClassRecord = { id, pin: newPin(), created, settings };
+): Promise<{ readonly record: AnyClass; readonly isNew: boolean }> {
+  const { id, definition, created = Date.now(), exam, commands = [] } = draft;
+  const record: AnyClass = { id, pin: newPin(), created, ...definition };
   if (!(await store.addClass(record, db))) {
     const existing = await store.classBy('id', id, db);
     return existing === null ? insertDraft(store, db, draft) : { record: existing, isNew: false };

@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AttemptResult, DeskOverview, InjectableFault, Seat } from '#classroom';
+import type { AttemptResult, DeskOverview, InjectableFault } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
+import { isLabSeat, type SeatIn } from './class-kinds.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ReportedDeskState } from './store/tables.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
@@ -30,14 +31,10 @@ export class ClassOverviewService {
     const deadline = maxWaitMs === undefined ? [] : [sleep(maxWaitMs, null)];
     const desks = seats.map(async (seat) => {
       const state = states.get(seat.id);
-      const verified =
-        state === undefined
-          ? []
-          : await Promise.race([this.attempts.verifyThrough(seat, state), ...deadline]);
-      const desk = {
-        ...deskOf(seat, state, verified ?? this.attempts.lastKnown(seat)),
-        isAskedFor: requested.has(seat.id),
-      };
+      const isAskedFor = requested.has(seat.id);
+      if (state === undefined || !isLabSeat(seat)) return { ...deskOf(seat, state, []), isAskedFor };
+      const verified = await Promise.race([this.attempts.verifyThrough(seat, state), ...deadline]);
+      const desk = { ...deskOf(seat, state, verified ?? this.attempts.lastKnown(seat)), isAskedFor };
       return verified === null ? { ...desk, isVerifying: true } : desk;
     });
     return Promise.all(desks);
@@ -53,7 +50,7 @@ export class ClassOverviewService {
 }
 
 function deskOf(
-  seat: Seat,
+  seat: SeatIn,
   state: ReportedDeskState | undefined,
   attempts: readonly AttemptResult[],
 ): Omit<DeskOverview, 'isAskedFor'> {

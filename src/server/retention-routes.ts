@@ -1,17 +1,11 @@
 import type { FastifyInstance } from 'fastify';
-import { type ClassSettings, DAY_MS, isExpiring, retentionRequestSchema } from '#classroom';
+import { DAY_MS, isExpiring, retentionRequestSchema } from '#classroom';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
+import { toClassRecord } from './class-format.ts';
+import { listClassIds, withExpiry } from './class-kinds.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
 import type { ServerServices } from './services.ts';
-import { updateClassSettings } from './store/update-settings.ts';
-
-const keepUntil =
-  (keptUntil: number) =>
-  ({ exam }: ClassSettings): Partial<ClassSettings> => ({
-    keptUntil,
-    warnedAt: undefined,
-    ...(exam && { exam: { ...exam, keptUntil } }),
-  });
+import { updateClass } from './store/class-rows.ts';
 
 /** Adds the routes that control when a class, course or exam session is deleted. */
 export function addRetentionRoutes(app: FastifyInstance, { store, courses }: ServerServices): void {
@@ -22,12 +16,12 @@ export function addRetentionRoutes(app: FastifyInstance, { store, courses }: Ser
   };
 
   app.post<ById>('/classes/:id/retention', async ({ params, body }) => {
-    const { id, settings } = await classOf(params.id);
+    const found = await classOf(params.id);
     const keptUntil = Date.now() + parseRequest(retentionRequestSchema, body).keptDays * DAY_MS;
-    for (const one of [...(settings.course?.activities ?? []), id])
-      await updateClassSettings(store.db, one, keepUntil(keptUntil));
-    for (const activity of settings.course?.activities ?? [])
-      await courses.syncExamWindow(await courses.get(id), activity);
+    for (const id of listClassIds(found))
+      await updateClass(store.db, id, (one) => ({ ...withExpiry(one, keptUntil), warnedAt: undefined }));
+    if (found.kind === 'course')
+      for (const id of found.activities) await courses.syncExamWindow(await courses.get(found.id), id);
     return {};
   });
 
@@ -35,8 +29,8 @@ export function addRetentionRoutes(app: FastifyInstance, { store, courses }: Ser
   app.post<ById>('/classes/:id/warned', async ({ params, instructor }) => {
     const found = await classOf(params.id);
     const now = Date.now();
-    if (isExpiring(found, now) && (found.settings.owner ?? ADMINISTRATOR) === instructor)
-      await updateClassSettings(store.db, found.id, ({ warnedAt = now }) => ({ warnedAt }));
+    if (isExpiring(toClassRecord(found), now) && (found.owner ?? ADMINISTRATOR) === instructor)
+      await updateClass(store.db, found.id, (one) => ({ ...one, warnedAt: one.warnedAt ?? now }));
     return {};
   });
 }

@@ -8,6 +8,8 @@ import {
   seatNameRequestSchema,
 } from '#classroom';
 import { simVersion } from '#domain';
+import { toSeatRecord } from './class-format.ts';
+import { hasParentCourse, isExamSession } from './class-kinds.ts';
 import { createCourseAdmission } from './course/course-admission.ts';
 import { createEnrollment } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
@@ -36,27 +38,28 @@ function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerSer
   app.post('/class/join', async (request) => {
     const { pin, name, password } = parseRequest(joinRequestSchema, request.body);
     const current = await store.seatBy('token', hashToken(getBearerToken(request)));
-    const isReturning =
-      current?.name.toLowerCase() === name.toLowerCase() &&
-      (await store.classBy('id', current.classId))?.pin === pin;
+    const isReturning = current?.name.toLowerCase() === name.toLowerCase() && current.class.pin === pin;
     if (isReturning) return { token: getBearerToken(request), isTaken: false };
     const found = await pins.check(request, 'wrongPin', async () => {
       const match = await store.classBy('pin', pin);
+      if (match === null) return null;
       // Trainees enter an activity only through its course, and an LMS course only through the LMS.
-      return match?.settings.parent === undefined && !match?.settings.course?.isLms && match;
+      return (match.kind === 'course' ? match.isLms : match.parent) ? null : match;
     });
-    const { id: classId, settings, isLocked } = found;
-    if (settings.course !== undefined)
+    if (found.kind === 'course')
       return { token: await joinCourse(request, found, name, password), isTaken: false };
-    if (settings.exam !== undefined) await checkExamPassword(request, classId, password);
+    const { id: classId, seeds, isLocked } = found;
+    if (isExamSession(found)) await checkExamPassword(request, classId, password);
     const token = newId();
     const seat = {
       id: newId(),
       classId,
       name,
-      seed: settings.seeds === 'same' ? Number(pin) : randomInt(SEED_UPPER_BOUND),
+      seed: seeds === 'same' ? Number(pin) : randomInt(SEED_UPPER_BOUND),
     };
-    const enrollment = settings.exam && createEnrollment(settings.seeds === 'same' ? seat.seed : undefined);
+    const enrollment = isExamSession(found)
+      ? createEnrollment(seeds === 'same' ? seat.seed : undefined)
+      : undefined;
     if (!isLocked && (await store.addSeat(seat, hashToken(token), Date.now(), { enrollment })))
       return { token, isTaken: false };
     if (await store.requestSeat(classId, name, hashToken(token))) return { token, isTaken: true };
@@ -79,7 +82,7 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
     if (seat === null) throw new HttpError(404, 'noSeat');
     // In a course that is joined by PIN, only the instructor can change a name.
-    const isInCourse = (seat.settings.parent ?? seat.settings.course) !== undefined;
+    const isInCourse = seat.class.kind === 'course' || hasParentCourse(seat.class);
     if (isInCourse || !isPlaceholderName(seat.name) || !(await store.renameSeat(seat, name)))
       throw new HttpError(409, 'nameTaken');
     await services.courses.roster.adoptLmsName(seat.id, name);
@@ -94,15 +97,21 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
       return { waits: true };
     }
     // Course and exam seats are loaded through separate routes.
-    if (seat.settings.course !== undefined) return { isCourse: true };
-    if (seat.settings.exam !== undefined) return { isExam: true, coursePin: seat.settings.parent?.coursePin };
+    if (seat.class.kind === 'course') return { isCourse: true };
+    if (seat.class.kind !== 'lab') return { isExam: true, coursePin: seat.class.parent?.coursePin };
     const state = await store.state(seat.id);
     const run =
       state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
-    const level = await store.level(getLevelStorageKey(seat.settings));
+    const level = await store.level(getLevelStorageKey(seat.class));
     const attempt = state?.attempt ?? 1;
     const results = await store.results.ofSeat(seat.id);
-    const outlook = getGradingOutlook(results, seat.settings.grading ?? {}, Date.now());
-    return { seat, level, kept: { attempt, seq: run.entries.length }, ...run, ...outlook };
+    const outlook = getGradingOutlook(results, seat.class.grading ?? {}, Date.now());
+    return {
+      seat: toSeatRecord(seat),
+      level,
+      kept: { attempt, seq: run.entries.length },
+      ...run,
+      ...outlook,
+    };
   });
 }

@@ -1,5 +1,5 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import type { ClassSettings } from '#classroom';
+import type { AnyClass } from '../class-kinds.ts';
 import { getBearerToken, HttpError } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { ADMINISTRATOR, type InstructorAccounts } from './instructor-accounts.ts';
@@ -14,11 +14,11 @@ declare module 'fastify' {
 export const INSTRUCTOR_PREFIX = '/class/trainer';
 
 /** Whether an instructor can read and change a class. */
-export const canAccess = (instructor: string, { owner }: Pick<ClassSettings, 'owner'>): boolean =>
+export const canAccess = (instructor: string, { owner }: Pick<AnyClass, 'owner'>): boolean =>
   instructor === ADMINISTRATOR || instructor === owner;
 
-/** Returns the class settings that make an instructor the owner of a new class. */
-export const ownedBy = (instructor: string): Pick<ClassSettings, 'owner'> =>
+/** Returns the fields that make an instructor the owner of a new class. */
+export const ownedBy = (instructor: string): Pick<AnyClass, 'owner'> =>
   instructor === ADMINISTRATOR ? {} : { owner: instructor };
 
 type Guard = (request: FastifyRequest) => Promise<void>;
@@ -26,11 +26,11 @@ type Guard = (request: FastifyRequest) => Promise<void>;
 /** The access rule for each collection of routes, by the first segment of its path. */
 function createGuards(accounts: InstructorAccounts, store: ClassStore): Readonly<Record<string, Guard>> {
   const ownerOnly =
-    (code: string, find: (id: string) => Promise<{ readonly settings: ClassSettings } | null>): Guard =>
+    (code: string, find: (id: string) => Promise<AnyClass | null>): Guard =>
     async ({ instructor, params }) => {
       const { id } = params as { readonly id?: string };
       const found = id === undefined ? null : await find(id);
-      if (found !== null && !canAccess(instructor, found.settings)) throw new HttpError(404, code);
+      if (found !== null && !canAccess(instructor, found)) throw new HttpError(404, code);
     };
   const ownsClass = ownerOnly('noClass', (id) => store.classBy('id', id));
   const classOwner: Guard = async (request) => {
@@ -38,7 +38,7 @@ function createGuards(accounts: InstructorAccounts, store: ClassStore): Readonly
     if (isCreation && !(await accounts.exists(request.instructor))) throw new HttpError(409, 'managedByLms');
     await ownsClass(request);
   };
-  const seatOwner = ownerOnly('noSeat', (id) => store.seatBy('id', id));
+  const seatOwner = ownerOnly('noSeat', async (id) => (await store.seatBy('id', id))?.class ?? null);
   const anyInstructor: Guard = async () => {};
   return {
     classes: classOwner,

@@ -1,5 +1,5 @@
 import type { FastifyRequest } from 'fastify';
-import type { ClassRecord } from '#classroom';
+import type { Course } from '../class-kinds.ts';
 import { GuessRateLimiter } from '../guess-rate-limiter.ts';
 import { HttpError } from '../requests.ts';
 import { constantTimeEquals } from '../secrets.ts';
@@ -13,7 +13,7 @@ import type { CourseRoster } from './course-roster.ts';
 export function createCourseAdmission(roster: CourseRoster) {
   const codes = new GuessRateLimiter();
 
-  const admitWithoutCode = async (course: ClassRecord, name: string): Promise<string> => {
+  const admitWithoutCode = async (course: Course, name: string): Promise<string> => {
     const knownId = await roster.findTraineeId(course.id, name);
     const token = course.isLocked || knownId !== null ? null : await roster.enroll(course.id, name);
     if (token !== null) return token;
@@ -24,7 +24,7 @@ export function createCourseAdmission(roster: CourseRoster) {
     return roster.tokenOf(traineeId);
   };
 
-  return async (request: FastifyRequest, course: ClassRecord, name: string, code = ''): Promise<string> => {
+  return async (request: FastifyRequest, course: Course, name: string, code = ''): Promise<string> => {
     if (code === '') return admitWithoutCode(course, name);
     const entered = code.replace(/[\s-]/g, '').toLowerCase();
     const traineeId = await codes.check(request, 'wrongCode', async () => {

@@ -1,12 +1,7 @@
-import {
-  type ClassRecord,
-  type CourseReview,
-  getLevelStorageKey,
-  isFinishedAttempt,
-  type Mistake,
-} from '#classroom';
+import { type CourseReview, getLevelStorageKey, isFinishedAttempt, type Mistake } from '#classroom';
 import { isCorrectAnswer } from '#exam';
 import type { LevelText } from '#levels';
+import type { Course, Lab } from '../class-kinds.ts';
 import type { ServerServices } from '../services.ts';
 import { loadActivities } from './course-record.ts';
 import { readLabRecords } from './lab-records.ts';
@@ -14,14 +9,11 @@ import { readLabRecords } from './lab-records.ts';
 type Topic = { readonly titles: Readonly<Record<string, string>>; correct: number; answers: number };
 
 /** Summarizes a course's mistakes, most frequent first, and its exam objectives, weakest first. */
-export async function buildCourseReview(
-  services: ServerServices,
-  course: ClassRecord,
-): Promise<CourseReview> {
+export async function buildCourseReview(services: ServerServices, course: Course): Promise<CourseReview> {
   const mistakes: CourseReview['mistakes'][number][] = [];
   const topics = new Map<string, Topic>();
   for (const activity of await loadActivities(services.store, course))
-    if (activity.settings.exam === undefined) mistakes.push(...(await countMistakes(services, activity)));
+    if (activity.kind === 'lab') mistakes.push(...(await countMistakes(services, activity)));
     else await countAnswers(services, activity.id, topics);
   return {
     mistakes: mistakes.sort((a, b) => b.trainees - a.trainees),
@@ -36,11 +28,8 @@ export async function buildCourseReview(
   };
 }
 
-async function countMistakes(
-  services: ServerServices,
-  { id, settings }: ClassRecord,
-): Promise<CourseReview['mistakes']> {
-  const records = [...(await readLabRecords(services, 'class', id)).values()];
+async function countMistakes(services: ServerServices, lab: Lab): Promise<CourseReview['mistakes']> {
+  const records = [...(await readLabRecords(services, 'class', lab.id)).values()];
   const finishers = records.filter(({ attempts }) => attempts.some(isFinishedAttempt));
   const found = new Map<string, { readonly mistake: Mistake; readonly trainees: Set<unknown> }>();
   for (const finisher of finishers)
@@ -50,12 +39,12 @@ async function countMistakes(
       found.set(key, entry);
       entry.trainees.add(finisher);
     }
-  const common = { activity: id, participants: records.length };
+  const common = { activity: lab.id, participants: records.length };
   const waiting = records.length - finishers.length;
   const unfinished =
     waiting === 0 ? [] : [{ ...common, kind: 'unfinished', titles: {}, trainees: waiting } as const];
   if (found.size === 0) return unfinished;
-  const level = await services.store.level(getLevelStorageKey(settings));
+  const level = await services.store.level(getLevelStorageKey(lab));
   const texts = Object.entries(level?.texts ?? {});
   const made = [...found.values()].map(({ mistake, trainees }) => ({
     ...common,

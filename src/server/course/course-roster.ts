@@ -1,12 +1,6 @@
 import { randomInt } from 'node:crypto';
-import {
-  type ClassRecord,
-  isPlaceholderName,
-  MAX_DISPLAY_NAME_LENGTH,
-  placeholderName,
-  type Seat,
-  toNameKey,
-} from '#classroom';
+import { isPlaceholderName, MAX_DISPLAY_NAME_LENGTH, placeholderName, toNameKey } from '#classroom';
+import { type Course, isExamSession, type SeatIn } from '../class-kinds.ts';
 import { createEnrollment, type HostedExamService } from '../exam/hosted-exam-service.ts';
 import { HttpError } from '../requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
@@ -109,7 +103,7 @@ export class CourseRoster {
    * Renames a trainee in the course and its activities. An unused roster entry with the name is replaced.
    * Returns false if another trainee has joined with the name.
    */
-  async rename({ id, classId }: Seat, name: string): Promise<boolean> {
+  async rename({ id, classId }: SeatIn<Course>, name: string): Promise<boolean> {
     const key = toNameKey(name);
     const other = (await this.list(classId)).find((one) => one.id !== id && toNameKey(one.name) === key);
     if (other?.hasJoined) return false;
@@ -128,13 +122,19 @@ export class CourseRoster {
    * Returns the credentials for a trainee's seat in an activity, and creates the seat if the activity is open.
    * A trainee can return to a closed activity to review their work.
    */
-  async enter(trainee: Seat, activityId: string): Promise<{ readonly pin: string; readonly token: string }> {
-    const activity = await this.store.classBy('id', activityId);
-    if (activity?.settings.parent?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
+  async enter(
+    trainee: SeatIn<Course>,
+    activityId: string,
+  ): Promise<{ readonly pin: string; readonly token: string }> {
+    const activity = await this.store.activityById(activityId);
+    if (activity?.parent?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
     const id = hashToken(`${activityId} ${trainee.id}`);
     if ((await this.store.seatBy('id', id)) === null) {
-      if (isClosed(activity.settings) || activity.isLocked) throw new HttpError(403, 'labClosed');
-      const links = { trainee: trainee.id, enrollment: activity.settings.exam && createEnrollment() };
+      if (isClosed(activity) || activity.isLocked) throw new HttpError(403, 'labClosed');
+      const links = {
+        trainee: trainee.id,
+        enrollment: isExamSession(activity) ? createEnrollment() : undefined,
+      };
       if (!(await this.addSeat({ id, classId: activityId, name: trainee.name }, links)))
         throw new HttpError(409, 'nameTaken');
     }
@@ -152,7 +152,7 @@ export class CourseRoster {
   }
 
   /** Adds an LMS learner to a course if necessary, and links their seat in an activity. */
-  async linkLmsSeat(course: ClassRecord, learner: string, seat: Pick<Seat, 'id' | 'name'>): Promise<void> {
+  async linkLmsSeat(course: Course, learner: string, seat: Pick<SeatIn, 'id' | 'name'>): Promise<void> {
     const id = hashToken(JSON.stringify([course.id, learner]));
     for (let number = 1; (await this.store.seatBy('id', id)) === null; number++) {
       const name = isPlaceholderName(seat.name)
@@ -174,7 +174,7 @@ export class CourseRoster {
       if (await this.store.renameSeat(trainee, numberName(name, number))) return;
   }
 
-  private addSeat(seat: Pick<Seat, 'id' | 'classId' | 'name'>, links: SeatLinks = {}): Promise<boolean> {
+  private addSeat(seat: Pick<SeatIn, 'id' | 'classId' | 'name'>, links: SeatLinks = {}): Promise<boolean> {
     const tokenHash = hashToken(this.tokenOf(seat.id));
     return this.store.addSeat({ ...seat, seed: randomInt(SEED_UPPER_BOUND) }, tokenHash, Date.now(), links);
   }

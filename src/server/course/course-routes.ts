@@ -7,10 +7,11 @@ import {
   newCourseSchema,
   plannedActivitySchema,
   rosterRequestSchema,
-  type Seat,
   seatNameRequestSchema,
 } from '#classroom';
 import { ownedBy } from '../accounts/access-control.ts';
+import { toClassRecord } from '../class-format.ts';
+import { type Course, isCourseSeat, type SeatIn } from '../class-kinds.ts';
 import { getTitlesByLanguage } from '../new-class.ts';
 import { type ById, getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
@@ -34,14 +35,14 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
   // An LMS controls the activities and trainees of its courses.
   const getEditable = async (id: string) => {
     const course = await courses.get(id);
-    if (course.settings.course.isLms) throw new HttpError(409, 'managedByLms');
+    if (course.isLms) throw new HttpError(409, 'managedByLms');
     return course;
   };
 
   app.get('/catalog', async () => buildCatalog(services));
 
   app.post('/courses', { bodyLimit: MAX_PLAN_BYTES }, async ({ body, instructor }) =>
-    courses.create(parseRequest(newCourseSchema, body), ownedBy(instructor)),
+    toClassRecord(await courses.create(parseRequest(newCourseSchema, body), ownedBy(instructor))),
   );
 
   app.get<ById>('/classes/:id/gradebook', async ({ params }) => {
@@ -69,7 +70,7 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
 
   app.post<ById>('/seats/:id/name', async ({ params, body }) => {
     const trainee = await store.seatBy('id', params.id);
-    if (trainee?.settings.course === undefined) throw new HttpError(404, 'noSeat');
+    if (!isCourseSeat(trainee)) throw new HttpError(404, 'noSeat');
     await getEditable(trainee.classId);
     if (!(await courses.roster.rename(trainee, parseRequest(seatNameRequestSchema, body).name)))
       throw new HttpError(409, 'nameTaken');
@@ -111,20 +112,17 @@ function buildCatalog({ levels, examSource }: ServerServices): CourseCatalog {
 /** Adds the routes that a trainee uses with the token of their seat in a course. */
 export function addTraineeCourseRoutes(app: FastifyInstance, services: ServerServices): void {
   const { store, courses } = services;
-  const traineeOf = async (request: FastifyRequest): Promise<Seat> => {
+  const traineeOf = async (request: FastifyRequest): Promise<SeatIn<Course>> => {
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
-    if (seat?.settings.course === undefined) throw new HttpError(404, 'noSeat');
+    if (!isCourseSeat(seat)) throw new HttpError(404, 'noSeat');
     return seat;
   };
 
-  app.get('/class/course', async (request) => {
-    const trainee = await traineeOf(request);
-    return buildCourseProgress(services, await courses.get(trainee.classId), trainee);
-  });
+  app.get('/class/course', async (request) => buildCourseProgress(services, await traineeOf(request)));
 
   // Browsers poll this route during a lab, so it reads only the trainee's seat.
   app.get('/class/course/current', async (request) => ({
-    current: (await traineeOf(request)).settings.course?.current ?? null,
+    current: (await traineeOf(request)).class.current,
   }));
 
   app.post<ById>('/class/course/activities/:id', async (request) => {

@@ -1,28 +1,25 @@
 import {
   type ActivityUpdate,
-  type ClassRecord,
-  type ClassSettings,
   DAY_MS,
   type GradingRule,
-  getExpiryTime,
   getLatestDeletionTime,
   MAX_COURSE_ACTIVITIES,
   type NewCourseRequest,
   type PlannedActivity,
 } from '#classroom';
-import { getOrCreateClass } from '../new-class.ts';
+import { type Activity, type AnyClass, type Course, listClassIds, withExpiry } from '../class-kinds.ts';
+import { getOrCreateClass, withParent } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { hashToken, newId } from '../secrets.ts';
+import { updateActivity, updateClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { updateClassSettings } from '../store/update-settings.ts';
 import { disconnectClass } from './activity-seats.ts';
-import { type Course, isClosed, isCourse, updateCourseSettings } from './course-record.ts';
+import { isClosed } from './course-record.ts';
 import { CourseRoster } from './course-roster.ts';
-import { type ActivitySources, draftActivity, toClassSettings } from './create-activity.ts';
+import { type ActivitySources, draftActivity, withActivitySettings } from './create-activity.ts';
 
 const LMS_RETENTION_MS = 365 * DAY_MS;
 const LMS_RETENTION_AFTER_LAUNCH_MS = 30 * DAY_MS;
-const NO_LEVEL = { levelId: '', levelHash: '', levelTitles: {}, seeds: 'own', clock: 'own' } as const;
 
 /** Manages courses and their activities. */
 export class CourseService {
@@ -46,42 +43,41 @@ export class CourseService {
    */
   async create(
     { title, rule, activities, keptDays, requestId }: NewCourseRequest,
-    ownership: Pick<ClassSettings, 'owner'>,
-  ): Promise<ClassRecord> {
+    ownership: Pick<Course, 'owner'>,
+  ): Promise<AnyClass> {
     const id =
       requestId === undefined ? newId() : hashToken(JSON.stringify(['request', ownership.owner, requestId]));
     const existing = await this.store.classBy('id', id);
     if (existing !== null) return existing;
     const created = Date.now();
-    const settings = { ...NO_LEVEL, ...ownership, title, keptUntil: created + keptDays * DAY_MS };
-    const drafts = activities.map((planned) => draftActivity(this.sources, { created, settings }, planned));
-    const course = { activities: drafts.map((draft) => draft.id), current: null, rule };
-    return getOrCreateClass(this.store, { id, created, settings: { ...settings, course } }, drafts);
+    const course = { ...ownership, title, keptUntil: created + keptDays * DAY_MS };
+    const drafts = activities.map((planned) => draftActivity(this.sources, course, planned));
+    const ids = drafts.map((draft) => draft.id);
+    const definition = { kind: 'course', ...course, activities: ids, current: null, rule } as const;
+    return getOrCreateClass(this.store, { id, created, definition }, drafts);
   }
 
   /** Returns a course, or throws a 404 error. */
   async get(id: string): Promise<Course> {
     const found = await this.store.classBy('id', id);
-    if (!isCourse(found)) throw new HttpError(404, 'noClass');
+    if (found?.kind !== 'course') throw new HttpError(404, 'noClass');
     return found;
   }
 
   async update(
-    { id, settings }: Course,
+    course: Course,
     { title, rule }: { readonly title?: string | undefined; readonly rule?: GradingRule | undefined },
   ) {
-    if (rule !== undefined) await updateCourseSettings(this.store, id, () => ({ rule }));
+    if (rule !== undefined) await updateCourse(this.store.db, course.id, () => ({ rule }));
     if (title === undefined) return;
-    for (const one of [id, ...settings.course.activities])
-      await updateClassSettings(this.store.db, one, () => ({ title }));
+    for (const id of listClassIds(course)) await updateClass(this.store.db, id, (one) => ({ ...one, title }));
   }
 
   async addActivity(course: Course, planned: PlannedActivity): Promise<void> {
-    if (course.settings.course.activities.length >= MAX_COURSE_ACTIVITIES)
+    if (course.activities.length >= MAX_COURSE_ACTIVITIES)
       throw new HttpError(400, 'tooManyActivities', MAX_COURSE_ACTIVITIES);
     const draft = draftActivity(this.sources, course, planned);
-    const parent = { courseId: course.id, coursePin: course.pin };
-    await getOrCreateClass(this.store, { ...draft, settings: { ...draft.settings, parent } });
+    await getOrCreateClass(this.store, withParent(draft, course));
     await this.append(course.id, draft.id);
   }
 
@@ -90,11 +86,11 @@ export class CourseService {
     id: string,
     { state, settings, position }: ActivityUpdate,
   ): Promise<void> {
-    const wasClosed = isClosed((await this.getActivity(course, id)).settings);
+    const wasClosed = isClosed(await this.getActivity(course, id));
     const { store, sources } = this;
     const now = sources.exams.now();
-    await updateClassSettings(store.db, id, (stored) => {
-      const updated = { ...stored, ...(settings && toClassSettings(stored, settings)) };
+    await updateActivity(store.db, id, (stored) => {
+      const updated = settings === undefined ? stored : withActivitySettings(stored, settings);
       if (state === undefined || (state === 'closed' && wasClosed)) return updated;
       const times = {
         openedAt: stored.grading?.openedAt ?? now,
@@ -105,7 +101,7 @@ export class CourseService {
     if (state !== undefined || settings !== undefined) await this.syncExamWindow(course, id);
     // Releasing an exam's review locks admission until the exam is closed and opened again.
     if (wasClosed && state !== undefined && state !== 'closed') await store.setLocked(id, false);
-    await updateCourseSettings(store, course.id, ({ activities, current }) => ({
+    await updateCourse(store.db, course.id, ({ activities, current }) => ({
       ...(state !== undefined && current?.id === id ? { current: null } : {}),
       ...(state === 'current' ? { current: { id, since: now } } : {}),
       ...(position === undefined ? {} : { activities: without(activities, id).toSpliced(position, 0, id) }),
@@ -116,7 +112,7 @@ export class CourseService {
     await this.getActivity(course, id);
     await disconnectClass(this.store, id);
     await this.store.removeClass(id);
-    await updateCourseSettings(this.store, course.id, ({ activities, current }) => ({
+    await updateCourse(this.store.db, course.id, ({ activities, current }) => ({
       activities: without(activities, id),
       current: current?.id === id ? null : current,
     }));
@@ -129,49 +125,51 @@ export class CourseService {
   async getOrCreateLmsCourse(id: string, title: string): Promise<Course> {
     await getOrCreateClass(this.store, {
       id,
-      settings: {
-        ...NO_LEVEL,
+      definition: {
+        kind: 'course',
         title,
         owner: id,
         keptUntil: Date.now() + LMS_RETENTION_MS,
-        course: { activities: [], current: null, rule: 'latest', isLms: true },
+        activities: [],
+        current: null,
+        rule: 'latest',
+        isLms: true,
       },
     });
     const minimum = Date.now() + LMS_RETENTION_AFTER_LAUNCH_MS;
-    if (getExpiryTime(await this.get(id)) < minimum)
-      await updateClassSettings(this.store.db, id, () => ({ keptUntil: minimum, warnedAt: undefined }));
+    await updateCourse(this.store.db, id, ({ keptUntil }) =>
+      keptUntil < minimum ? { keptUntil: minimum, warnedAt: undefined } : {},
+    );
     return this.get(id);
   }
 
   /** Makes an existing class or exam session an activity of an LMS course. */
-  async attachActivity(course: Course, { id }: ClassRecord, rule?: GradingRule): Promise<void> {
-    const keptUntil = getExpiryTime(course);
-    await updateClassSettings(this.store.db, id, ({ grading, exam }) => ({
+  async attachActivity(course: Course, { id }: Activity, rule?: GradingRule): Promise<void> {
+    await updateActivity(this.store.db, id, (activity) => ({
+      ...withExpiry(activity, course.keptUntil),
       owner: course.id,
-      keptUntil,
-      grading: { ...grading, rule },
-      ...(exam && { exam: { ...exam, keptUntil } }),
+      grading: { ...activity.grading, rule },
     }));
     await this.append(course.id, id);
   }
 
   private append(courseId: string, id: string): Promise<void> {
-    return updateCourseSettings(this.store, courseId, ({ activities }) =>
+    return updateCourse(this.store.db, courseId, ({ activities }) =>
       activities.includes(id) ? {} : { activities: [...activities, id] },
     );
   }
 
-  private async getActivity({ settings }: Course, id: string): Promise<ClassRecord> {
-    const found = settings.course.activities.includes(id) ? await this.store.classBy('id', id) : null;
+  private async getActivity({ activities }: Course, id: string): Promise<Activity> {
+    const found = activities.includes(id) ? await this.store.activityById(id) : null;
     if (found === null) throw new HttpError(404, 'noClass');
     return found;
   }
 
   /** Makes a quiz or exam close when the instructor closes it, when it is due or when its course is deleted. */
   async syncExamWindow(course: Course, id: string): Promise<void> {
-    const { exam, parent, grading = {} } = (await this.getActivity(course, id)).settings;
-    if (exam === undefined || parent === undefined) return;
-    const ends = [grading.closedAt, grading.dueAt, getLatestDeletionTime(course)].filter(
+    const { kind, parent, grading = {} } = await this.getActivity(course, id);
+    if (kind === 'lab' || parent === undefined) return;
+    const ends = [grading.closedAt, grading.dueAt, getLatestDeletionTime(course.keptUntil)].filter(
       (time) => time !== undefined,
     );
     const until = Math.min(...ends);

@@ -1,9 +1,6 @@
 import {
   type ActivitySettings,
-  type ClassRecord,
-  type ClassSettings,
   DEFAULT_LAB_OPTIONS,
-  getExpiryTime,
   getLatestDeletionTime,
   type InstructorCommandBody,
   type PlannedActivity,
@@ -12,6 +9,7 @@ import {
 } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
 import { QUIZ_EXAM_ID, type QuestionBank } from '#exam';
+import type { ActivityDefinition, Course } from '../class-kinds.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
 import { type LevelProvider, loadLevelOrThrow } from '../level-provider.ts';
@@ -28,57 +26,69 @@ export interface ActivitySources {
   readonly levels: LevelProvider;
 }
 
-/** Returns the class settings that store an activity's settings. */
-export function toClassSettings(
-  { exam, quiz, grading, schedule }: ClassSettings,
+type CourseFields = Pick<Course, 'title' | 'owner' | 'keptUntil'>;
+
+/** Replaces an activity's settings. Settings that do not apply to its kind are ignored. */
+export function withActivitySettings<Definition extends ActivityDefinition>(
+  activity: Definition,
   { day, start, minutes, dueAt, attempts, ...chosen }: ActivitySettings,
-): Partial<ClassSettings> {
+): Definition {
+  const { kind, grading, schedule } = activity;
   const {
     hints = DEFAULT_LAB_OPTIONS.hints,
     coach = DEFAULT_LAB_OPTIONS.coach,
     clusterView = DEFAULT_LAB_OPTIONS.clusterView,
     realTime = DEFAULT_LAB_OPTIONS.realTime,
   } = chosen;
-  const isLab = exam === undefined;
+  // A quiz's duration is its time limit, which cannot change.
+  const fixedMinutes = kind === 'quiz' ? schedule?.minutes : undefined;
   return {
-    // A quiz's duration is its time limit, which cannot change.
-    schedule: { day, start, minutes: (quiz && schedule?.minutes) ?? minutes },
-    grading: { ...grading, dueAt, attemptLimit: isLab ? attempts : undefined },
-    ...(isLab ? { options: { hints, coach, clusterView, realTime } } : {}),
+    ...activity,
+    schedule: { day, start, minutes: fixedMinutes ?? minutes },
+    grading: { ...grading, dueAt, attemptLimit: kind === 'lab' ? attempts : undefined },
+    ...(kind === 'lab' && { options: { hints, coach, clusterView, realTime } }),
   };
 }
 
-/** Drafts the closed class that holds an activity of a course. Throws if the activity is invalid. */
+/** Drafts a closed activity of a course. Throws if the activity is invalid. */
 export function draftActivity(
   sources: ActivitySources,
-  course: Pick<ClassRecord, 'created' | 'settings'>,
+  course: CourseFields,
   planned: PlannedActivity,
-): ClassDraft {
+): ClassDraft<ActivityDefinition> {
   const draft = draftContent(sources, course, planned);
-  const quiz = 'quiz' in planned && { quiz: { topics: planned.topics, questions: planned.questions } };
-  return { ...draft, settings: { ...draft.settings, ...toClassSettings(draft.settings, planned), ...quiz } };
+  return { ...draft, definition: withActivitySettings(draft.definition, planned) };
 }
 
 function draftContent(
   { exams, examSource, levels }: ActivitySources,
-  course: Pick<ClassRecord, 'created' | 'settings'>,
+  { title, owner, keptUntil }: CourseFields,
   planned: PlannedActivity,
-): ClassDraft {
-  const { title, owner } = course.settings;
-  const common = { keptUntil: getExpiryTime(course), ...(owner === undefined ? {} : { owner }) };
+): ClassDraft<ActivityDefinition> {
+  const common = { keptUntil, ...(owner === undefined ? {} : { owner }) };
   if ('lab' in planned) {
     const level = loadLevelOrThrow(levels, planned.lab, planned.level);
     const options = { ...common, title, levelId: planned.lab, seeds: 'own', clock: 'own' } as const;
     return { ...draftLab(newId(), level, options), commands: toCommands(planned) };
   }
-  const isQuiz = 'quiz' in planned;
-  const source = isQuiz
-    ? { ...examSource, getQuestionBank: () => createQuizBank(examSource, planned) }
-    : examSource;
-  const examId = isQuiz ? QUIZ_EXAM_ID : planned.exam;
-  const window = { from: exams.now(), until: getLatestDeletionTime(course), keptDays: 0 };
-  const request = { title, examId, password: '', draw: 'own', holdReview: !isQuiz, ...window } as const;
-  return draftExamSession(exams, source, request, common);
+  const window = { from: exams.now(), until: getLatestDeletionTime(keptUntil), keptDays: 0 };
+  const request = { title, password: '', draw: 'own', ...window } as const;
+  if ('exam' in planned)
+    return draftExamSession(
+      exams,
+      examSource,
+      { ...request, examId: planned.exam, holdReview: true },
+      common,
+    );
+  const source = { ...examSource, getQuestionBank: () => createQuizBank(examSource, planned) };
+  const draft = draftExamSession(
+    exams,
+    source,
+    { ...request, examId: QUIZ_EXAM_ID, holdReview: false },
+    common,
+  );
+  const { topics, questions } = planned;
+  return { ...draft, definition: { ...draft.definition, kind: 'quiz', topics, questions } };
 }
 
 function createQuizBank(source: QuizSource, planned: PlannedQuiz): QuestionBank {

@@ -1,44 +1,40 @@
 import {
-  type ClassRecord,
   type CoursePlan,
   getCanceledCommandNumbers,
   type PlannedActivity,
   type PlannedLab,
 } from '#classroom';
+import type { Activity, Course } from '../class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { type Course, loadActivities } from './course-record.ts';
+import { loadActivities } from './course-record.ts';
 
 /** Returns the plan from which a course with the same activities can be created. */
 export async function exportPlan(store: ClassStore, course: Course): Promise<CoursePlan> {
   const activities = (await loadActivities(store, course)).map((one) => toPlannedActivity(store, one));
-  const {
-    title,
-    course: { rule },
-  } = course.settings;
-  return { title, rule, activities: await Promise.all(activities) };
+  return { title: course.title, rule: course.rule, activities: await Promise.all(activities) };
 }
 
-async function toPlannedActivity(store: ClassStore, { id, settings }: ClassRecord): Promise<PlannedActivity> {
-  const { levelId, levelTitles, exam, quiz, schedule, options, grading } = settings;
-  if (quiz !== undefined) {
-    const [title = levelId] = Object.values(levelTitles);
-    return {
-      quiz: title,
-      ...schedule,
-      minutes: schedule?.minutes ?? 0,
-      topics: [...quiz.topics],
-      questions: quiz.questions,
-    };
+async function toPlannedActivity(store: ClassStore, activity: Activity): Promise<PlannedActivity> {
+  const { schedule } = activity;
+  switch (activity.kind) {
+    case 'lab': {
+      const lesson = await readLesson(store, activity.id);
+      return {
+        lab: activity.levelId,
+        ...schedule,
+        ...activity.options,
+        attempts: activity.grading?.attemptLimit,
+        ...(lesson.length > 0 ? { lesson } : {}),
+      };
+    }
+    case 'quiz': {
+      const { examId, titles, topics, questions } = activity;
+      const [title = examId] = Object.values(titles);
+      return { quiz: title, ...schedule, minutes: schedule?.minutes ?? 0, topics: [...topics], questions };
+    }
+    case 'exam':
+      return { exam: activity.examId, ...schedule };
   }
-  if (exam !== undefined) return { exam: levelId, ...schedule };
-  const lesson = await readLesson(store, id);
-  return {
-    lab: levelId,
-    ...schedule,
-    ...options,
-    attempts: grading?.attemptLimit,
-    ...(lesson.length > 0 ? { lesson } : {}),
-  };
 }
 
 /** Returns the messages and faults that are scheduled for everyone in a lab. */

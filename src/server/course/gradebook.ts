@@ -1,17 +1,17 @@
 import {
-  type ClassRecord,
   type CourseActivity,
   type CourseProgress,
   computeTotal,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
-  type Seat,
   selectCountedAttempt,
 } from '#classroom';
+import { toClassRecord } from '../class-format.ts';
+import type { AnyClass, Course, SeatIn } from '../class-kinds.ts';
 import type { ServerServices } from '../services.ts';
 import { type ActivitySeat, listActivitySeats } from './activity-seats.ts';
-import { type Course, describeActivity, isCourse, loadActivities } from './course-record.ts';
+import { describeActivity, loadActivities } from './course-record.ts';
 import type { Trainee } from './course-roster.ts';
 import { type LabRecord, readLabRecords } from './lab-records.ts';
 
@@ -19,28 +19,31 @@ import { type LabRecord, readLabRecords } from './lab-records.ts';
 type Column = ReadonlyMap<string, GradebookCell | null>;
 
 /** Builds the gradebook of a course, class or exam session from stored results. */
-export async function buildGradebook(services: ServerServices, record: ClassRecord): Promise<Gradebook> {
+export async function buildGradebook(services: ServerServices, record: AnyClass): Promise<Gradebook> {
   const { store, courses } = services;
-  const activities = await listActivities(services, record);
+  const course = record.kind === 'course' ? record : null;
+  const activities = (await loadActivities(store, record)).map((one) => describeActivity(one, course));
   const trainees = await courses.roster.list(record.id);
   const columns: Column[] = [];
   for (const activity of activities) {
-    const seats = isCourse(record)
-      ? await listActivitySeats(store.db, 'class', activity.id)
-      : trainees.map(({ id }) => ({ seat: id, classId: record.id, trainee: id }));
+    const seats =
+      course !== null
+        ? await listActivitySeats(store.db, 'class', activity.id)
+        : trainees.map(({ id }) => ({ seat: id, classId: record.id, trainee: id }));
     columns.push(await readColumn(services, activity, seats));
   }
-  const rows = trainees.map((trainee) => buildRow(services, record, trainee, activities, columns));
-  return { course: record, activities, rows };
+  const rows = trainees.map((trainee) => buildRow(services, course, trainee, activities, columns));
+  return { course: toClassRecord(record), activities, rows };
 }
 
 /** Builds one trainee's view of their course. */
 export async function buildCourseProgress(
   services: ServerServices,
-  course: Course,
-  { id, name }: Seat,
+  { id, name, class: course }: SeatIn<Course>,
 ): Promise<CourseProgress> {
-  const activities = await listActivities(services, course);
+  const activities = (await loadActivities(services.store, course)).map((one) =>
+    describeActivity(one, course),
+  );
   const seats = await listActivitySeats(services.store.db, 'trainee', id);
   const columns = await Promise.all(
     activities.map((one) =>
@@ -52,25 +55,19 @@ export async function buildCourseProgress(
     ),
   );
   const trainee = buildRow(services, course, { id, name, hasJoined: true }, activities, columns);
-  const {
-    title,
-    course: { rule },
-  } = course.settings;
+  const { title, rule } = course;
   return { title, rule, activities, trainee, clock: services.exams.now() };
 }
 
-const listActivities = async ({ store }: ServerServices, record: ClassRecord) =>
-  (await loadActivities(store, record)).map((one) => describeActivity(record.settings, one));
-
 function buildRow(
   { courses }: ServerServices,
-  { settings: { course } }: ClassRecord,
+  course: Course | null,
   trainee: Trainee,
   activities: readonly CourseActivity[],
   columns: readonly Column[],
 ): GradebookRow {
   const cells = columns.map((column) => column.get(trainee.id) ?? null);
-  const code = course === undefined || course.isLms ? '' : courses.roster.personalCodeOf(trainee.id);
+  const code = course === null || course.isLms ? '' : courses.roster.personalCodeOf(trainee.id);
   return { ...trainee, code, cells, total: computeTotal(activities, cells) };
 }
 

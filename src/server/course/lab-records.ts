@@ -1,5 +1,6 @@
 import type { AttemptResult } from '#classroom';
 import type { AttemptVerifier } from '../attempt-verifier.ts';
+import { isLabSeat } from '../class-kinds.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { fromJson } from '../store/json.ts';
 
@@ -51,7 +52,7 @@ export async function readLabRecords(
     const attempts = stored.get(id) ?? [];
     const isIncomplete = attempts.length < (past ?? 0) + Number(isFinished);
     const seat = isIncomplete ? await store.seatBy('id', id) : null;
-    if (seat === null) return [id, { ...status, attempts }];
+    if (!isLabSeat(seat)) return [id, { ...status, attempts }];
     const verified = await verifier.verifyThrough(seat, state);
     return [id, { ...status, attempts: verified.filter((one) => one.attempt < attempt || isFinished) }];
   });

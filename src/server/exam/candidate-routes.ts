@@ -1,6 +1,7 @@
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import type { Seat } from '#classroom';
 import type { ExamResultAmendments, ExamScore, HostedExamResult } from '#exam';
+import { type ExamSession, isExamSeat, type SeatIn } from '../class-kinds.ts';
 import { getBearerToken, HttpError, parseRequest } from '../requests.ts';
 import { hashToken } from '../secrets.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -18,13 +19,13 @@ export function addCandidateRoutes(
   exams: HostedExamService,
   grader: ExamGrader,
 ): void {
-  const seatOf = async (request: FastifyRequest): Promise<Seat> => {
+  const seatOf = async (request: FastifyRequest): Promise<SeatIn<ExamSession>> => {
     const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
-    if (seat?.settings.exam === undefined) throw new HttpError(404, 'noSeat');
+    if (!isExamSeat(seat)) throw new HttpError(404, 'noSeat');
     return seat;
   };
   // Rejects the request while the review is withheld, because results and appeals can reveal answer keys.
-  const reviewSeatOf = async (request: FastifyRequest): Promise<Seat> => {
+  const reviewSeatOf = async (request: FastifyRequest): Promise<SeatIn<ExamSession>> => {
     const seat = await seatOf(request);
     if (await exams.isReviewHeld(seat.classId)) throw new HttpError(409, 'reviewHeld');
     return seat;

@@ -1,5 +1,6 @@
 import type { FastifyInstance } from 'fastify';
-import { type CertificateLookupResult, isQuiz } from '#exam';
+import type { CertificateLookupResult } from '#exam';
+import { isExamSeat } from '../class-kinds.ts';
 import { GuessRateLimiter } from '../guess-rate-limiter.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { ExamGrader } from './exam-grader.ts';
@@ -28,7 +29,7 @@ export function addCertificateRoutes(
     const seat = await limiter.check(request, 'noCertificate', async () => {
       const id = await exams.store.findSeatByCode(code);
       const found = id === null ? null : await store.seatBy('id', id);
-      return found === null || isQuiz((await exams.getContent(found.classId)).exam) ? null : found;
+      return isExamSeat(found) && found.class.kind === 'exam' ? found : null;
     });
     // Use the latest result: withdrawing a question may have changed it since the certificate was printed.
     const newest = await marks.requireResult(seat);
@@ -38,11 +39,11 @@ export function addCertificateRoutes(
       ...(center ? { center } : {}),
       isChanged: newest.code !== code,
       name: seat.name,
-      titles: seat.settings.levelTitles,
+      titles: seat.class.titles,
       finishedAt,
       points: result.points,
       isPassed: result.isPassed,
-      keptUntil: seat.settings.exam?.keptUntil ?? 0,
+      keptUntil: seat.class.resultsKeptUntil,
     };
   });
 }

@@ -1,5 +1,4 @@
 import type { FastifyInstance } from 'fastify';
-import type { ClassRecord, Seat } from '#classroom';
 import {
   analyzeQuestions,
   awardsCertificate,
@@ -8,6 +7,8 @@ import {
   type QuestionAnalysis,
 } from '#exam';
 import { ownedBy } from '../accounts/access-control.ts';
+import { toClassRecord } from '../class-format.ts';
+import { type ExamSession, isExamSeat, isExamSession, type SeatIn } from '../class-kinds.ts';
 import { getOrCreateClass, getTitlesByLanguage } from '../new-class.ts';
 import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
@@ -27,15 +28,15 @@ import {
 import { draftExamSession, getExamSessionOverview } from './exam-session.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
 
-async function findSession(store: ClassStore, id: string): Promise<ClassRecord> {
+async function findSession(store: ClassStore, id: string): Promise<ExamSession> {
   const found = await store.classBy('id', id);
-  if (found?.settings.exam === undefined) throw new HttpError(404, 'noClass');
+  if (!isExamSession(found)) throw new HttpError(404, 'noClass');
   return found;
 }
 
-async function findSeat(store: ClassStore, id: string): Promise<Seat> {
+async function findSeat(store: ClassStore, id: string): Promise<SeatIn<ExamSession>> {
   const found = await store.seatBy('id', id);
-  if (found?.settings.exam === undefined) throw new HttpError(404, 'noSeat');
+  if (!isExamSeat(found)) throw new HttpError(404, 'noSeat');
   return found;
 }
 
@@ -54,12 +55,15 @@ export function addExamSessionRoutes(
     }),
   );
 
-  app.post('/exams', async ({ body, instructor }) =>
-    getOrCreateClass(
-      store,
-      draftExamSession(exams, source, parseRequest(newExamSessionSchema, body), ownedBy(instructor)),
-    ),
-  );
+  app.post('/exams', async ({ body, instructor }) => {
+    const draft = draftExamSession(
+      exams,
+      source,
+      parseRequest(newExamSessionSchema, body),
+      ownedBy(instructor),
+    );
+    return toClassRecord(await getOrCreateClass(store, draft));
+  });
 
   app.get<ById>('/exams/:id', async (request) =>
     getExamSessionOverview(store, exams, grader, await findSession(store, request.params.id)),
@@ -92,13 +96,13 @@ export function addExamSessionRoutes(
 }
 
 function addSessionControls(app: FastifyInstance, store: ClassStore, exams: HostedExamService): void {
-  const addControl = (name: string, apply: (session: ClassRecord, body: unknown) => Promise<void>) =>
+  const addControl = (name: string, apply: (session: ExamSession, body: unknown) => Promise<void>) =>
     app.post<ById>(`/exams/:id/${name}`, async ({ params, body }) => {
       await apply(await findSession(store, params.id), body);
       return {};
     });
-  const setClosingTime = ({ id, settings }: ClassRecord, until: number) => {
-    if (settings.parent !== undefined) throw new HttpError(409, 'controlledByCourse');
+  const setClosingTime = ({ id, parent }: ExamSession, until: number) => {
+    if (parent !== undefined) throw new HttpError(409, 'controlledByCourse');
     return exams.setClosingTime(id, until);
   };
 

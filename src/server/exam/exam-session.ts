@@ -1,4 +1,3 @@
-import type { ClassRecord, ClassSettings } from '#classroom';
 import {
   applyExamActions,
   type CandidateRow,
@@ -6,6 +5,7 @@ import {
   type ExamSessionSettings,
   isTaskComplete,
 } from '#exam';
+import type { ExamDefinition, ExamSession } from '../class-kinds.ts';
 import { type ClassDraft, getTitlesByLanguage } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
@@ -15,27 +15,26 @@ import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import { getLiveSessionDetails, getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
 
-/** Drafts an exam session, which is stored as a class with exam settings and the given ID and owner. */
+/** Drafts an exam session. Throws if its time window is invalid or its exam does not exist. */
 export function draftExamSession(
   exams: HostedExamService,
   source: Pick<ExamSource, 'getQuestionBank' | 'level'>,
   request: ExamSessionSettings,
-  { id = newId(), ...membership }: { readonly id?: string } & Pick<ClassSettings, 'owner' | 'keptUntil'>,
-): ClassDraft {
+  { id = newId(), ...membership }: { readonly id?: string } & Pick<ExamDefinition, 'owner' | 'keptUntil'>,
+): ClassDraft<ExamDefinition> {
   if (request.until <= request.from || request.until <= exams.now()) throw new HttpError(400, 'wrongWindow');
   const paper = collectExamSessionContent(source, request.examId);
   if (paper === null) throw new HttpError(404, 'noExam', request.examId);
-  const settings = {
+  const definition: ExamDefinition = {
+    kind: 'exam',
     ...membership,
     title: request.title,
-    levelId: request.examId,
-    levelHash: '',
-    levelTitles: getTitlesByLanguage(paper.exam.text),
+    examId: request.examId,
+    titles: getTitlesByLanguage(paper.exam.text),
     seeds: request.draw,
-    clock: 'own' as const,
-    exam: { keptUntil: membership.keptUntil ?? getRetentionEnd(request.until, request.keptDays) },
+    resultsKeptUntil: membership.keptUntil ?? getRetentionEnd(request.until, request.keptDays),
   };
-  return { id, settings, created: exams.now(), exam: { settings: toJson(request), paper: toJson(paper) } };
+  return { id, definition, created: exams.now(), exam: { settings: toJson(request), paper: toJson(paper) } };
 }
 
 /** Returns the status of every candidate in an exam session, and grades those who have finished. */
@@ -43,7 +42,7 @@ export async function getExamSessionOverview(
   store: ClassStore,
   exams: HostedExamService,
   grader: ExamGrader,
-  { id, pin, isLocked, settings: { parent } }: ClassRecord,
+  { id, pin, isLocked, parent }: ExamSession,
 ): Promise<ExamSessionOverview> {
   const [settings, { exam, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
   const [seats, requested, records] = await Promise.all([

@@ -9,11 +9,12 @@ import type {
   UnverifiedLabDecision,
   WithdrawnTask,
 } from '#exam';
+import { isExamSession } from '../class-kinds.ts';
+import { updateClass } from '../store/class-rows.ts';
 import { type Database, inBatches, type Queries } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';
 import { fromJson, toJson } from '../store/json.ts';
 import type { Tables } from '../store/tables.ts';
-import { updateClassSettings } from '../store/update-settings.ts';
 import type { ExamSessionContent } from './exam-content.ts';
 
 /** A candidate's enrollment and timing. Their actions are stored separately. */
@@ -101,10 +102,10 @@ export class ExamStore {
 
   /** Keeps a session until at least the given time. A session in a course expires with the course. */
   extendRetention(classId: string, keptUntil: number): Promise<void> {
-    return updateClassSettings(this.db, classId, (settings) =>
-      settings.parent === undefined && keptUntil > (settings.exam?.keptUntil ?? 0)
-        ? { ...settings, exam: { ...settings.exam, keptUntil } }
-        : settings,
+    return updateClass(this.db, classId, (one) =>
+      isExamSession(one) && one.parent === undefined && keptUntil > one.resultsKeptUntil
+        ? { ...one, resultsKeptUntil: keptUntil }
+        : one,
     );
   }
 

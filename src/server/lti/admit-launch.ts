@@ -1,5 +1,6 @@
 import type { FastifyInstance } from 'fastify';
-import type { ClassRecord, GradingRule } from '#classroom';
+import type { GradingRule } from '#classroom';
+import type { Activity } from '../class-kinds.ts';
 import { getBearerToken, HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import { assignLtiSeat, deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
@@ -20,15 +21,15 @@ const SIGN_IN_LIFETIME_MS = 5 * 60_000;
 async function updateGradebook(
   { services: { courses }, lti }: LtiContext,
   launch: LinkLaunch,
-  activity: ClassRecord,
+  activity: Activity,
   rule: GradingRule,
 ): Promise<string | null> {
   const id = deriveLmsCourseId(launch);
   if (id === null) return null;
-  const title = sanitizeName(launch.context?.title ?? '') || activity.settings.title;
+  const title = sanitizeName(launch.context?.title ?? '') || activity.title;
   const course = await courses.getOrCreateLmsCourse(id, title);
   // This course must not gain access to a class that another course owns.
-  if ((activity.settings.owner ?? id) !== id) return id;
+  if ((activity.owner ?? id) !== id) return id;
   await courses.attachActivity(course, activity, rule);
   for (const { learner, ...seat } of await lti.listUnlinkedSeats(activity.id))
     await courses.roster.linkLmsSeat(course, learner, seat);

@@ -1,5 +1,6 @@
 import { randomInt } from 'node:crypto';
-import { type ClassRecord, createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, placeholderName } from '#classroom';
+import { createTextLineSchema, MAX_DISPLAY_NAME_LENGTH, placeholderName } from '#classroom';
+import type { Activity } from '../class-kinds.ts';
 import { createEnrollment } from '../exam/hosted-exam-service.ts';
 import { hashToken, SEED_UPPER_BOUND } from '../secrets.ts';
 import type { ServerServices } from '../services.ts';
@@ -19,24 +20,24 @@ export function sanitizeName(given: string): string {
   return parsed.success ? parsed.data : '';
 }
 
-export const deriveLtiSeatId = (classRecord: ClassRecord, { user }: LinkLaunch): string =>
-  hashToken(JSON.stringify([classRecord.id, user]));
+export const deriveLtiSeatId = (activity: Activity, { user }: LinkLaunch): string =>
+  hashToken(JSON.stringify([activity.id, user]));
 
 /** Returns the token for the learner's seat, and creates the seat at their first launch. */
 export async function assignLtiSeat(
   { services, lti, secret }: LtiContext,
-  classRecord: ClassRecord,
+  activity: Activity,
   launch: LinkLaunch,
 ): Promise<string> {
-  const id = deriveLtiSeatId(classRecord, launch);
+  const id = deriveLtiSeatId(activity, launch);
   // The token is the same for every launch, so the learner's other browsers keep their access.
   const token = hashToken(`seat ${secret} ${id}`);
   const tokenHash = hashToken(token);
-  await addSeat(services, classRecord, { id, name: sanitizeName(launch.name), tokenHash });
+  await addSeat(services, activity, { id, name: sanitizeName(launch.name), tokenHash });
   const { client, user: learner, lineItem } = launch;
   await lti.seatLaunched(
     { seat: id, platform: getRegistrationId(client.platform), learner, lineItem },
-    { classId: classRecord.id, tokenHash },
+    { classId: activity.id, tokenHash },
   );
   return token;
 }
@@ -47,10 +48,10 @@ export async function assignLtiSeat(
  */
 async function addSeat(
   { store }: ServerServices,
-  { id: classId, settings, isLocked }: ClassRecord,
+  { id: classId, kind, isLocked }: Activity,
   { id, name, tokenHash }: { readonly id: string; readonly name: string; readonly tokenHash: string },
 ): Promise<void> {
-  const isExam = settings.exam !== undefined;
+  const isExam = kind !== 'lab';
   for (let tries = 1; (await store.seatBy('id', id)) === null; tries++) {
     // Releasing an exam's review locks admission, because the answers are then known.
     if (isExam && isLocked) throw new LaunchError('examLocked');

@@ -1,6 +1,7 @@
-import { type ClassRecord, DAY_MS, type GradingRule, gradingRules } from '#classroom';
+import { DAY_MS, type GradingRule, gradingRules } from '#classroom';
+import type { Activity, ExamDefinition, LabDefinition } from '../class-kinds.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
-import { draftLab, getOrCreateClass } from '../new-class.ts';
+import { type ClassDraft, draftLab, getOrCreateClass } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { hashToken, newPassword } from '../secrets.ts';
 import { deriveLtiSeatId, sanitizeName } from './assign-seat.ts';
@@ -25,32 +26,36 @@ export function getLinkRule({ client, custom }: LinkLaunch): GradingRule {
 }
 
 /** Returns the class or exam session behind an LMS link, and creates it at the first launch. */
-export async function getOrCreateLinkClass(context: LtiContext, launch: LinkLaunch): Promise<ClassRecord> {
+export async function getOrCreateLinkClass(context: LtiContext, launch: LinkLaunch): Promise<Activity> {
   const { client, deployment, link, custom } = launch;
   const { level = '', exam = '' } = custom;
   const isExam = level === '' && exam !== '';
   const content = isExam ? ['exam', exam] : [level];
   const { store } = context.services;
   const key = [getRegistrationId(client.platform), deployment, link.id, ...content];
-  const first = await store.classBy('id', hashToken(JSON.stringify(key)));
+  const first = await store.activityById(hashToken(JSON.stringify(key)));
   const courseId = deriveLmsCourseId(launch);
   // If a platform shares one link among courses, each further course gets its own class. Existing seats stay.
   const isForeign =
     first !== null &&
     courseId !== null &&
-    (first.settings.owner ?? courseId) !== courseId &&
+    (first.owner ?? courseId) !== courseId &&
     (await store.seatBy('id', deriveLtiSeatId(first, launch))) === null;
   const id = hashToken(JSON.stringify(isForeign ? [...key, courseId] : key));
-  const existing = await store.classBy('id', id);
-  return existing ?? (isExam ? createExam(context, id, exam, launch) : createLab(context, id, level, launch));
+  const existing = await store.activityById(id);
+  if (existing !== null) return existing;
+  const draft = isExam ? draftLinkExam(context, id, exam, launch) : draftLinkLab(context, id, level, launch);
+  const created = await getOrCreateClass(store, draft);
+  if (created.kind === 'course') throw new Error(`The ID of a link's class belongs to a course: ${id}`);
+  return created;
 }
 
-async function createLab(
-  { services, loadLevel }: LtiContext,
+function draftLinkLab(
+  { loadLevel }: LtiContext,
   id: string,
   levelId: string,
   { client, link }: LinkLaunch,
-): Promise<ClassRecord> {
+): ClassDraft<LabDefinition> {
   const level = loadLevel(levelId);
   if (level === null)
     throw new LaunchError(
@@ -58,18 +63,15 @@ async function createLab(
       `A link in ${client.platform.issuer} specifies the unknown level ${quote(levelId)}. Set its custom parameter to a valid level ID, such as level=01-first-cluster.`,
     );
   const title = sanitizeName(link.title ?? '') || sanitizeName(level.texts['en']?.title ?? '') || levelId;
-  return getOrCreateClass(
-    services.store,
-    draftLab(id, level, { title, levelId, seeds: 'own', clock: 'own' }),
-  );
+  return draftLab(id, level, { title, levelId, seeds: 'own', clock: 'own' });
 }
 
-async function createExam(
-  { services: { store, exams, examSource } }: LtiContext,
+function draftLinkExam(
+  { services: { exams, examSource } }: LtiContext,
   id: string,
   examId: string,
   { client, link, custom }: LinkLaunch,
-): Promise<ClassRecord> {
+): ClassDraft<ExamDefinition> {
   const from = exams.now();
   const settings = {
     title: sanitizeName(link.title ?? '') || examId,
@@ -83,7 +85,7 @@ async function createExam(
     holdReview: custom.review !== 'immediate',
   };
   try {
-    return await getOrCreateClass(store, draftExamSession(exams, examSource, settings, { id }));
+    return draftExamSession(exams, examSource, settings, { id });
   } catch (error) {
     if (!(error instanceof HttpError)) throw error;
     throw new LaunchError(

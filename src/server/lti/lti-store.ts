@@ -1,8 +1,9 @@
 import { type ExpressionBuilder, sql } from 'kysely';
-import type { ClassRecord, GradingRule } from '#classroom';
+import type { GradingRule } from '#classroom';
+import type { Activity } from '../class-kinds.ts';
+import { updateActivity } from '../store/class-rows.ts';
 import type { Database, Queries } from '../store/database.ts';
 import type { Tables } from '../store/tables.ts';
-import { updateClassSettings } from '../store/update-settings.ts';
 
 /** Makes a rejected grade due for delivery again. */
 const RETRY = { rejections: 0, retry_at: 0 };
@@ -82,9 +83,9 @@ export class LtiStore {
   }
 
   /** Sets the rule that selects the graded attempt. If it has changed, the class's scores are computed again. */
-  async setGradingRule({ id, settings }: ClassRecord, rule: GradingRule): Promise<void> {
-    if (rule === settings.grading?.rule) return;
-    await updateClassSettings(this.db, id, ({ grading }) => ({ grading: { ...grading, rule } }));
+  async setGradingRule({ id, grading }: Activity, rule: GradingRule): Promise<void> {
+    if (rule === grading?.rule) return;
+    await updateActivity(this.db, id, (one) => ({ ...one, grading: { ...one.grading, rule } }));
     await updateSeatsOf(this.db, id).set({ seen: '' }).execute();
   }
 

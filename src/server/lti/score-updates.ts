@@ -1,4 +1,4 @@
-import type { Seat } from '#classroom';
+import { isLabSeat, type Lab, type SeatIn } from '../class-kinds.ts';
 import type { ReportedDeskState } from '../store/tables.ts';
 import type { LtiContext } from './lti-context.ts';
 import type { LtiSeat } from './lti-store.ts';
@@ -14,23 +14,23 @@ export async function updateScore(context: LtiContext, stored: LtiSeat): Promise
   if (stored.seen === stored.state && stored.submittedAt > 0) return stored;
   const seat = await context.services.store.seatBy('id', stored.seat);
   if (seat === null) return stored;
-  const score = await (seat.settings.exam === undefined ? scoreLab : scoreExam)(context, seat, stored);
+  const score = await (isLabSeat(seat) ? scoreLab(context, seat, stored) : scoreExam(context, seat, stored));
   if (score === null) return stored;
   const { result, submittedAt } = score;
   await context.lti.saveResult(stored.seat, stored.state, result, submittedAt);
   return { ...stored, result, submittedAt, ...(result !== stored.result && { rejections: 0, retryAt: 0 }) };
 }
 
-async function scoreLab({ services }: LtiContext, seat: Seat, stored: LtiSeat): Promise<Score> {
+async function scoreLab({ services }: LtiContext, seat: SeatIn<Lab>, stored: LtiSeat): Promise<Score> {
   const newest = JSON.parse(stored.state) as ReportedDeskState;
   const attempts = await services.attempts.verifyThrough(seat, newest);
-  const score = computeLabScore(stored.result, attempts, seat.settings.grading);
+  const score = computeLabScore(stored.result, attempts, seat.class.grading);
   if (score === null) return { result: stored.result, submittedAt: stored.submittedAt || newest.heard };
   return { result: score.result, submittedAt: score.endedAt ?? newest.heard };
 }
 
 /** Returns null while the candidate is working, because an exam can expire without any stored change. */
-async function scoreExam({ services }: LtiContext, seat: Seat, stored: LtiSeat): Promise<Score | null> {
+async function scoreExam({ services }: LtiContext, seat: SeatIn, stored: LtiSeat): Promise<Score | null> {
   const { result, unverified } = await services.grader.gradingOf(seat);
   if (result === null) return unverified.length > 0 ? stored : null;
   const points = result.evidence.result.points / EXAM_POINTS_PER_PERCENT;

@@ -1,6 +1,4 @@
-import type { Selectable } from 'kysely';
 import {
-  type ClassRecord,
   getDeletionTime,
   getLevelStorageKey,
   type InstructorCommand,
@@ -8,17 +6,19 @@ import {
   type LogAck,
   type LogEntry,
   omitActivities,
-  type Seat,
 } from '#classroom';
 import type { CompiledLevel } from '#levels';
 import type { RecordedRun } from '#session';
+import { toClassRecord } from '../class-format.ts';
+import { type Activity, type AnyClass, listClassIds, type SeatIn } from '../class-kinds.ts';
 import { AttemptResultStore } from './attempt-result-store.ts';
+import { type ClassRow, fromClassRow, toSettingsColumn } from './class-rows.ts';
 import type { Database, Queries } from './database.ts';
 import { insertForSeat } from './insert-for-seat.ts';
 import { fromJson, toJson } from './json.ts';
 import { archiveState, type LogChunk, saveEntries, saveStates } from './log-chunks.ts';
 import { migrate } from './migrate.ts';
-import { CLASS_TABLES, type ReportedDeskState, SEAT_TABLES, type Tables } from './tables.ts';
+import { CLASS_TABLES, type ReportedDeskState, SEAT_TABLES } from './tables.ts';
 
 /** The random numbers that determine a candidate's tasks (`seed`) and the order of the answer options (`salt`). */
 export interface Enrollment {
@@ -71,25 +71,30 @@ export class ClassStore {
   }
 
   /** Adds a class. Returns false if a class with this ID or PIN already exists. */
-  async addClass({ id, pin, created, settings }: ClassRecord, db = this.db): Promise<boolean> {
+  async addClass(one: AnyClass, db = this.db): Promise<boolean> {
+    const { id, pin, created } = one;
     const added = await db
       .insertInto('classes')
-      .values({ id, pin, created, settings: toJson(settings), orders: 0 })
+      .values({ id, pin, created, settings: toSettingsColumn(one), orders: 0 })
       .onConflict((conflict) => conflict.doNothing())
       .returning('id')
       .executeTakeFirst();
     return added !== undefined;
   }
 
-  async classes(): Promise<readonly ClassRecord[]> {
-    return (await this.db.selectFrom('classes').selectAll().orderBy('created', 'desc').execute()).map(
-      classOf,
-    );
+  async classes(): Promise<readonly AnyClass[]> {
+    const rows = await this.db.selectFrom('classes').selectAll().orderBy('created', 'desc').execute();
+    return rows.map(fromClassRow);
   }
 
-  async classBy(column: 'id' | 'pin', value: string, db = this.db): Promise<ClassRecord | null> {
+  async classBy(column: 'id' | 'pin', value: string, db = this.db): Promise<AnyClass | null> {
     const row = await db.selectFrom('classes').selectAll().where(column, '=', value).executeTakeFirst();
-    return row === undefined ? null : classOf(row);
+    return row === undefined ? null : fromClassRow(row);
+  }
+
+  async activityById(id: string): Promise<Activity | null> {
+    const found = await this.classBy('id', id);
+    return found?.kind === 'course' ? null : found;
   }
 
   async setLocked(id: string, isLocked: boolean): Promise<void> {
@@ -102,7 +107,8 @@ export class ClassStore {
 
   /** Deletes a class and, if it is a course, its activities. */
   async removeClass(id: string): Promise<void> {
-    const ids = [...((await this.classBy('id', id))?.settings.course?.activities ?? []), id];
+    const found = await this.classBy('id', id);
+    const ids = found === null ? [id] : listClassIds(found);
     await this.db.transaction().execute(async (db) => {
       for (const table of CLASS_TABLES) await db.deleteFrom(table).where('class', 'in', ids).execute();
       await db.deleteFrom('classes').where('id', 'in', ids).execute();
@@ -111,17 +117,19 @@ export class ClassStore {
 
   /** Deletes the classes that are due for deletion, and any levels that are no longer used. */
   async removeOldClasses(now: number): Promise<void> {
-    const old = omitActivities(await this.classes()).filter((one) => getDeletionTime(one) < now);
+    const records = (await this.classes()).map(toClassRecord);
+    const old = omitActivities(records).filter((one) => getDeletionTime(one) < now);
     if (old.length === 0) return;
     for (const { id } of old) await this.removeClass(id);
-    const played = new Set((await this.classes()).map(({ settings }) => getLevelStorageKey(settings)));
+    const labs = (await this.classes()).filter((one) => one.kind === 'lab');
+    const played = new Set(labs.map(getLevelStorageKey));
     for (const { hash } of await this.db.selectFrom('levels').select('hash').execute())
       if (!played.has(hash)) await this.db.deleteFrom('levels').where('hash', '=', hash).execute();
   }
 
   /** Adds a seat and its links in one transaction. Returns false if the name is taken. */
   async addSeat(
-    { id, classId, name, seed }: Omit<Seat, 'settings'>,
+    { id, classId, name, seed }: Omit<SeatIn, 'class'>,
     tokenHash: string,
     joined: number,
     { trainee, enrollment }: SeatLinks = {},
@@ -140,7 +148,7 @@ export class ClassStore {
   }
 
   /** Renames a seat. Returns false if a seat in the class already has this name. */
-  async renameSeat({ id, classId }: Pick<Seat, 'id' | 'classId'>, name: string): Promise<boolean> {
+  async renameSeat({ id, classId }: Pick<SeatIn, 'id' | 'classId'>, name: string): Promise<boolean> {
     const columns = toNameColumns(name);
     const namesake = this.db
       .selectFrom('seats')
@@ -156,25 +164,25 @@ export class ClassStore {
     return numUpdatedRows > 0;
   }
 
-  async seatBy(column: 'id' | 'token' | 'asks', value: string): Promise<Seat | null> {
+  async seatBy(column: 'id' | 'token' | 'asks', value: string): Promise<SeatIn | null> {
     const row = await this.selectSeats().where(`seats.${column}`, '=', value).executeTakeFirst();
-    return row === undefined ? null : seatOf(row);
+    return row === undefined ? null : fromSeatRow(row);
   }
 
-  async seatsOf(classId: string): Promise<readonly Seat[]> {
+  async seatsOf(classId: string): Promise<readonly SeatIn[]> {
     const rows = await this.selectSeats()
       .where('class', '=', classId)
       .orderBy('joined')
       .orderBy('seats.id')
       .execute();
-    return rows.map(seatOf);
+    return rows.map(fromSeatRow);
   }
 
   private selectSeats() {
     return this.db
       .selectFrom('seats')
       .innerJoin('classes', 'classes.id', 'seats.class')
-      .select(['seats.id', 'class as classId', 'name', 'seed', 'settings']);
+      .select(['seats.id', 'class as classId', 'name', 'seed', 'pin', 'created', 'locked', 'settings']);
   }
 
   /**
@@ -334,15 +342,6 @@ export async function appendCommand(
 /** Returns the columns that store a seat's name. Names are unique within a class, regardless of letter case. */
 export const toNameColumns = (name: string) => ({ name, called: name.toLowerCase() });
 
-const classOf = ({ id, pin, created, locked, settings }: Selectable<Tables['classes']>): ClassRecord => ({
-  id,
-  pin,
-  created,
-  ...(locked === 1 ? { isLocked: true } : {}),
-  settings: fromJson(settings),
-});
-
-const seatOf = (row: Omit<Seat, 'settings'> & Pick<Tables['classes'], 'settings'>): Seat => ({
-  ...row,
-  settings: fromJson(row.settings),
-});
+function fromSeatRow({ id, classId, name, seed, ...classRow }: Omit<SeatIn, 'class'> & ClassRow): SeatIn {
+  return { id, classId, name, seed, class: fromClassRow({ ...classRow, id: classId }) };
+}

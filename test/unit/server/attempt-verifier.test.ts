@@ -2,6 +2,7 @@ import { afterAll, beforeAll, expect, it, onTestFinished, vi } from 'vitest';
 import { Desk } from '#classroom';
 import { createSession } from '#session';
 import { AttemptVerifier } from '../../../src/server/attempt-verifier.ts';
+import { isLabSeat } from '../../../src/server/class-kinds.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { pollUntil } from '../../support/class/crash-test.ts';
 import { DeskClient, type StoredSeat } from '../../support/class/desk-client.ts';
@@ -56,9 +57,11 @@ it('stores a result without an instructor watching, and does not replay it after
   const verifier = new InProcessVerifier();
   const verifierSpy = vi.spyOn(verifier, 'request');
   const state = (await server.store.state(client.seat.id)) ?? expect.fail();
-  expect(
-    await new AttemptVerifier(server.store, verifier, console).verifyThrough(client.seat, state),
-  ).toMatchObject(gold);
+  const seat = await server.store.seatBy('id', client.seat.id);
+  if (!isLabSeat(seat)) expect.fail();
+  expect(await new AttemptVerifier(server.store, verifier, console).verifyThrough(seat, state)).toMatchObject(
+    gold,
+  );
   expect(verifierSpy).not.toHaveBeenCalled();
 });
 

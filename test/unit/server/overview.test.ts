@@ -25,9 +25,9 @@ function deskAt(now: number, commandAt: number): Desk {
 /** Returns the overview for a class with one desk. Use `overrides` to make the desk report a false hash. */
 function overviewOf(current: () => Desk, overrides: () => { readonly hash?: string } = () => ({})) {
   const news = () => current().nextUpdate({ attempt: 1, seq: 0 });
-  const settings = { levelHash: level.hash };
+  const lab = { kind: 'lab', levelHash: level.hash };
   const store = {
-    seatsOf: async () => [{ id: 'a', classId: 'c', name: 'Anna', seed: SEED, settings }],
+    seatsOf: async () => [{ id: 'a', classId: 'c', name: 'Anna', seed: SEED, class: lab }],
     states: async () => new Map([['a', { ...news(), ...overrides(), seq: news().entries.length }]]),
     requestedSeats: async () => new Set(),
     level: async () => level,

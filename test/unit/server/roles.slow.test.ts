@@ -3,6 +3,7 @@ import type { FastifyInstance } from 'fastify';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { type ClassRecord, getLevelStorageKey } from '#classroom';
 import { InstructorAccounts } from '#server';
+import type { Lab } from '../../../src/server/class-kinds.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
@@ -64,9 +65,9 @@ async function createTenant(name: string, levelId: string): Promise<Tenant> {
   const member = await api.request<{ token: string }>('POST', 'join', { pin: single.pin, name });
   await Candidate.start(server.url, (await api.createExamSession({ title: name })).pin, name);
   await course.gradebook();
-  const classes = (await server.store.classes()).filter(({ settings }) => settings.owner === account.id);
+  const classes = (await server.store.classes()).filter(({ owner }) => owner === account.id);
   const seats = await Promise.all(classes.map(({ id }) => server.store.seatsOf(id)));
-  const lab = classes.find(({ id }) => id === course.activities[0]) as ClassRecord;
+  const lab = classes.find(({ id }) => id === course.activities[0]) as Lab;
   return {
     tokens: {
       instructor,
@@ -77,8 +78,8 @@ async function createTenant(name: string, levelId: string): Promise<Tenant> {
     },
     ids: [
       account.id,
-      getLevelStorageKey(lab.settings),
-      lab.settings.levelHash,
+      getLevelStorageKey(lab),
+      lab.levelHash,
       ...[...classes, ...seats.flat()].map(({ id }) => id),
     ],
     classes: classes.map(({ id }) => id),

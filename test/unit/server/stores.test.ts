@@ -10,14 +10,15 @@ import { toJson } from '../../../src/server/store/json.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import { findFreePort } from '../../support/serve-built-app.ts';
 
-const settings = {
+const common = {
+  id: 'c1',
+  pin: '123456',
+  created: 1_800_000_000_000,
   title: 'T',
-  levelId: 'l',
-  levelHash: 'h',
-  levelTitles: {},
+  titles: {},
   seeds: 'own',
-  clock: 'own',
 } as const;
+const lab = { ...common, kind: 'lab', levelId: 'l', levelHash: 'h', clock: 'own' } as const;
 const hostedExam: ExamSessionSettings = {
   title: 'June',
   examId: 'e',
@@ -27,7 +28,6 @@ const hostedExam: ExamSessionSettings = {
   draw: 'same',
   keptDays: 9,
 };
-const classRecord = { id: 'c1', pin: '123456', created: 1_800_000_000_000, settings };
 const entry = (seq: number): LogEntry => ({
   seq,
   at: ms(seq * 1000),
@@ -65,9 +65,9 @@ describe.each([
   afterAll(() => store?.database.close());
 
   it.runIf(isAvailable)('stores a class and rejects a duplicate PIN', async () => {
-    expect(await store.addClass(classRecord)).toBe(true);
-    expect(await store.addClass({ ...classRecord, id: 'c2' })).toBe(false);
-    expect(await store.classBy('pin', '123456')).toEqual(classRecord);
+    expect(await store.addClass(lab)).toBe(true);
+    expect(await store.addClass({ ...lab, id: 'c2' })).toBe(false);
+    expect(await store.classBy('pin', '123456')).toEqual(lab);
   });
 
   it.runIf(isAvailable)(
@@ -80,7 +80,7 @@ describe.each([
       expect([...(await store.requestedSeats('c1'))]).toEqual(['s1']);
       await store.grantSeatRequest('s1');
       expect(await store.seatBy('token', 'first')).toBeNull();
-      expect(await store.seatBy('token', 'second')).toMatchObject({ ...seat, settings });
+      expect(await store.seatBy('token', 'second')).toMatchObject({ ...seat, class: lab });
     },
   );
 
@@ -216,15 +216,15 @@ describe.each([
     'retains classes for 30 days and exam sessions until their certificates expire, if the owner was warned',
     async () => {
       const day = 24 * 3_600_000;
-      const exam = { keptUntil: classRecord.created + 100 * day };
-      const warned = { ...settings, warnedAt: classRecord.created + 20 * day };
-      await store.addClass({ ...classRecord, settings: warned });
-      await store.addClass({ ...classRecord, id: 'c3', pin: '333333', settings: { ...warned, exam } });
-      await store.removeOldClasses(classRecord.created + 29 * day);
+      const warnedAt = lab.created + 20 * day;
+      const exam = { kind: 'exam', examId: 'e', resultsKeptUntil: lab.created + 100 * day } as const;
+      await store.addClass({ ...lab, warnedAt });
+      await store.addClass({ ...common, ...exam, id: 'c3', pin: '333333', warnedAt });
+      await store.removeOldClasses(lab.created + 29 * day);
       expect(await store.classBy('id', 'c1')).not.toBeNull();
-      await store.removeOldClasses(classRecord.created + 31 * day);
+      await store.removeOldClasses(lab.created + 31 * day);
       expect((await store.classes()).map(({ id }) => id)).toEqual(['c3']);
-      await store.removeOldClasses(classRecord.created + 101 * day);
+      await store.removeOldClasses(lab.created + 101 * day);
       expect(await store.classes()).toEqual([]);
     },
   );
