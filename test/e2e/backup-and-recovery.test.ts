@@ -1,12 +1,12 @@
-import type { Browser } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import type { Session } from '#session';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /**
  * Returns a run in which NODE1 has a failed system disk and two ASR sets: one on tape and one on that disk.
@@ -38,13 +38,8 @@ function sessionWithoutAsrFloppy(): Session {
 const ASR = 'Automated System Recovery Wizard';
 
 describe('Automated System Recovery', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   async function openNode1Screen(session: Session) {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, session);
     const desk = new DesktopDriver(page);
     await desk.openScreen('NODE1');
@@ -95,7 +90,6 @@ describe('Automated System Recovery', () => {
       { type: 'writeRecoveryFloppy', node: 'NODE1' },
     ]);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('replaces a failed disk in the wiring list and restores the node by keyboard (A-7)', async () => {
@@ -135,11 +129,10 @@ describe('Automated System Recovery', () => {
     const { log } = await exportRun(page);
     expect(log.at(-1)?.command).toEqual({ type: 'restoreNode', node: 'NODE1', floppy: 1, media: 1 });
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('re-creates the floppy disk of a failed node on the other node (A-2)', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, sessionWithoutAsrFloppy());
     const desk = new DesktopDriver(page);
     await desk.openScreen('NODE2');
@@ -161,6 +154,5 @@ describe('Automated System Recovery', () => {
       backup: 1,
     });
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });

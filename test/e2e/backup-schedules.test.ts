@@ -1,18 +1,19 @@
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Session } from '#session';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import {
   corruptDatabaseSession,
   selectionRow,
   startBackupUtility,
 } from '../support/screens/backup-sessions.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const server = { node: 'NODE1', server: 'EVS1' } as const;
 
 async function openNode1(session: Session): Promise<DesktopDriver> {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, session);
   const driver = new DesktopDriver(page);
   await driver.openScreen('NODE1');
@@ -84,5 +85,4 @@ it('schedules, edits and deletes a backup, and cancels one of two running backup
     { type: 'cancelBackup', node: 'NODE1', job: expect.stringMatching(/^job:/) },
   ]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

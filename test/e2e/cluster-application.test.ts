@@ -1,28 +1,24 @@
-import type { Browser, Locator, Page } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
+import type { Locator, Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
 import type { CommandOf } from '#domain';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { answerMessageBox, button, clickNext, windowByTitle } from '../support/play/ui-steps.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /** Exchange is installed on both nodes, but no virtual server exists yet. */
 const builtCluster = () => sessionBeforeCommand(({ type }) => type === 'createGroup');
 const INITIAL_LOG_LENGTH = builtCluster().log().length;
 
 describe('the Cluster Application wizard', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   /** Opens Cluster Administrator on NODE1 and returns helpers for the wizard. */
   async function begin(createDriver: (page: Page) => UiDriver) {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, builtCluster());
     const desk = new DesktopDriver(page);
     await desk.openScreen('NODE1');
@@ -72,7 +68,6 @@ describe('the Cluster Application wizard', () => {
     expect(log).toHaveLength(INITIAL_LOG_LENGTH + 1);
     expect(log.at(-1)?.command).toEqual(expectedCommand);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('explains invalid input and changes nothing when canceled', async () => {
@@ -91,7 +86,6 @@ describe('the Cluster Application wizard', () => {
     await wizard.waitFor({ state: 'hidden' });
     expect((await exportRun(page)).log).toHaveLength(INITIAL_LOG_LENGTH);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 

@@ -1,20 +1,15 @@
-import type { Browser } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { describe, expect, it } from 'vitest';
+import { VIEWPORTS } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const THREE_MINUTES_MS = 180_000;
 
 describe('cluster.log', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('shows details on the surviving node that Event Viewer omits', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, sessionNearEvent('fault.struck', THREE_MINUTES_MS));
     const desk = new DesktopDriver(page);
     await desk.openScreen('NODE2');
@@ -73,6 +68,5 @@ describe('cluster.log', () => {
     await page.getByRole('menuitemcheckbox', { name: 'Only Warnings and Errors' }).click();
     await page.getByRole('button', { name: 'Clear Filter' }).waitFor();
     for (const text of await lines.allTextContents()) expect(text).toMatch(/ (WARN|ERR {2})/);
-    await page.context().close();
   });
 });

@@ -1,12 +1,13 @@
-import type { Browser, Page } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /** The cluster exists, but Exchange is not installed yet. */
 const builtCluster = () => sessionBeforeCommand(({ type }) => type === 'installExchange');
@@ -19,13 +20,8 @@ const expectedCommands: readonly Command[] = [
 ];
 
 describe('the command prompt', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   async function openNodeScreen(node: string): Promise<DesktopDriver> {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, builtCluster());
     const desk = new DesktopDriver(page);
     await desk.openScreen(node);
@@ -43,12 +39,10 @@ describe('the command prompt', () => {
     const typed = await lastCommands(prompt.page);
     expect(typed).toEqual(expectedCommands);
     expect(pageProblems(prompt.page)).toEqual([]);
-    await prompt.page.context().close();
 
     const menus = await openNodeScreen('NODE1');
     await repeatWithMenus(menus);
     expect(await lastCommands(menus.page)).toEqual(typed);
-    await menus.page.context().close();
   });
 
   it('supports history, Tab, Escape, Ctrl+C, cls and exit', async () => {
@@ -88,7 +82,6 @@ describe('the command prompt', () => {
     await page.getByRole('button', { name: 'Command Prompt', exact: true }).first().press('Enter');
     await line.and(page.locator(':focus')).waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('browses folders, redirects output, runs diskpart and starts a console', async () => {
@@ -114,7 +107,6 @@ describe('the command prompt', () => {
     await type(page, 'start eventvwr', null);
     await page.getByRole('dialog', { name: 'Event Viewer' }).waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('deletes a computer object and restores it with adrestore', async () => {
@@ -127,12 +119,11 @@ describe('the command prompt', () => {
     await type(page, 'y', /restore this object \(y\/n\)\? y.*EVS9 was restored/s);
     await type(page, 'dsquery computer -name EVS* -o rdn', /"EVS9"/);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 
 it('the command prompt shows the progress of eseutil, and Ctrl+C stops it (F2-9)', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, startVariant('43-log-drive-filling-up', 'drive-full'));
   const driver = new DesktopDriver(page);
   await driver.openScreen('NODE1');
@@ -159,7 +150,6 @@ it('the command prompt shows the progress of eseutil, and Ctrl+C stops it (F2-9)
     { type: 'stopDatabaseTool', program: 'eseutil' },
   ]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 async function openPrompt({ page }: DesktopDriver) {

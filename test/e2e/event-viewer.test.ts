@@ -1,20 +1,14 @@
-import type { Browser } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { workerBrowser } from '../support/browser.ts';
+import { describe, expect, it } from 'vitest';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const THREE_MINUTES_MS = 180_000;
 
 describe('Event Viewer', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('shows the full sequence of a failover on the surviving node', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, sessionNearEvent('fault.struck', THREE_MINUTES_MS));
     const desk = new DesktopDriver(page);
     await desk.openScreen('NODE2');
@@ -61,6 +55,5 @@ describe('Event Viewer', () => {
     await page.getByRole('button', { name: 'Clear Filter' }).waitFor();
     for (const row of (await list.getByRole('row').all()).slice(1))
       expect(await row.textContent()).toMatch(/Warning|Error/);
-    await page.context().close();
   });
 });

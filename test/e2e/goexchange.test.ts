@@ -1,6 +1,6 @@
 import type { Locator } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { createGoExchangeSession } from '../support/goexchange-session.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
@@ -12,7 +12,8 @@ import {
   openConsole,
 } from '../support/play/ui-steps.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const radioValues = (within: Locator) =>
   within.getByRole('radio').evaluateAll((radios) => radios.map((radio) => radio.getAttribute('value')));
@@ -27,7 +28,7 @@ async function skipUntil(driver: UiDriver, title: string): Promise<void> {
 }
 
 it('GOexchange ignores a virtual server that fails over until it is relicensed (X-2, X-4, X-5, GX-3, GX-4)', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, createGoExchangeSession());
   await new DesktopDriver(page).openScreen('NODE1');
   const driver = createKeyboardDriver(page);
@@ -67,5 +68,4 @@ it('GOexchange ignores a virtual server that fails over until it is relicensed (
   await answerMessageBox(driver, window, 'Yes');
   await skipUntil(driver, 'Complete maintenance on the EVS2 stores');
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

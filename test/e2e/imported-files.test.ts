@@ -1,8 +1,8 @@
-import type { Browser, Page } from 'playwright-core';
-import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { openGamePage } from '../support/screens/game-page.ts';
+import type { Page } from 'playwright-core';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { saveFileFor, sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /** Uploads raw bytes through the file import control. */
 async function uploadBytes(page: Page, buffer: Buffer): Promise<void> {
@@ -11,15 +11,10 @@ async function uploadBytes(page: Page, buffer: Buffer): Promise<void> {
 }
 
 describe('an imported file', () => {
-  let browser: Browser;
   let page: Page;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
   beforeEach(async () => {
-    page = await openGamePage(browser, inject('baseUrl'));
+    page = await sharedDesktopPage();
   });
-  afterEach(() => page.context().close());
 
   it('opens if it was saved as UTF-16', async () => {
     const save = JSON.stringify(saveFileFor(sessionBeforeCommand(({ type }) => type === 'createCluster')));

@@ -1,9 +1,10 @@
-import type { Browser, Locator, Page } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import type { Locator, Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand, sessionNearEvent } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { openClusterAdministrator } from '../support/screens/tours/cluster.ts';
 
 /** Drags one row onto another with the mouse. */
@@ -19,13 +20,8 @@ async function drag(page: Page, from: Locator, to: Locator): Promise<void> {
 }
 
 describe('keyboard and mouse input works as in the real consoles', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('F5 refreshes only the list, groups and resources can be dragged, and a click does not deselect', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     const built = sessionNearEvent('fault.struck', -300_000);
     await importRun(page, built);
     const desk = new DesktopDriver(page);
@@ -67,11 +63,10 @@ describe('keyboard and mouse input works as in the real consoles', () => {
     await sheet.getByRole('button', { name: 'Properties', exact: true }).click();
     await page.getByRole('dialog', { name: 'Internet Protocol (TCP/IP) Properties' }).waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('text-mode Setup accepts keys without a prior click and reports an empty drive', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, recoverySessionBeforeCommand('restoreNode'));
     await new DesktopDriver(page).openScreen('NODE1');
     await page.getByText('Operating system not found').waitFor();
@@ -82,6 +77,5 @@ describe('keyboard and mouse input works as in the real consoles', () => {
     await page.keyboard.press('Enter');
     await page.getByRole('alert').getByText('The drive is empty').waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });

@@ -1,26 +1,22 @@
-import type { Browser, Locator, Page } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import type { Locator, Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { button, clickNext, windowByTitle } from '../support/play/ui-steps.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { frontEndSession } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const INITIAL_LOG_LENGTH = frontEndSession().log().length;
 const field = (within: Locator, name: string) =>
   within.getByRole('textbox', { name: new RegExp(`^${name}:*$`) });
 
 describe('the Network Load Balancing Manager wizards', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   async function begin(createDriver: (page: Page) => UiDriver) {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, frontEndSession());
     const desk = new DesktopDriver(page);
     await desk.openScreen('WEB1');
@@ -72,7 +68,6 @@ describe('the Network Load Balancing Manager wizards', () => {
     const { log } = await exportRun(page);
     expect(log.slice(INITIAL_LOG_LENGTH).map(({ command }) => command)).toEqual(expectedCommands);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('explain invalid input and change nothing when canceled', async () => {
@@ -104,7 +99,6 @@ describe('the Network Load Balancing Manager wizards', () => {
     await driver.press(button(wizard, 'Cancel'));
     await wizard.waitFor({ state: 'hidden' });
     expect((await exportRun(page)).log).toHaveLength(INITIAL_LOG_LENGTH);
-    await page.context().close();
   });
 });
 

@@ -1,17 +1,18 @@
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { minutes } from '#kernel';
 import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { pageProblems } from '../support/browser.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 it('the on-call pager shows messages, mutes the manager and calls a technician', async () => {
   const session = createSession({ level: getBuiltInLevel('38-an-hour'), seed: 2 });
   const { reference } = session.level;
   const call = reference.findIndex(({ command }) => command.type === 'callTechnician');
   runScript(session, reference.slice(0, call), minutes(29));
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, session);
   const pager = page.getByRole('region', { name: 'Pager' });
   await pager.getByText('it can’t open my mailbox').waitFor();
@@ -27,5 +28,4 @@ it('the on-call pager shows messages, mutes the manager and calls a technician',
   await page.getByRole('button', { name: 'Call', exact: true }).press('Enter');
   await pager.getByText('A technician is on the way').waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

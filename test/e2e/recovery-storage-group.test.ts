@@ -1,22 +1,23 @@
 import type { Page } from 'playwright-core';
-import { describe, expect, inject, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Session } from '#session';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { skipAheadUntil } from '../support/play/ui-steps.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import {
   lostDatabaseSession,
   restoredToRecoveryGroupSession,
   smallStore,
 } from '../support/screens/recovery-sessions.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { SystemManagerDriver } from '../support/screens/system-manager-driver.ts';
 
 const { node, store } = smallStore;
 
 /** Performs the steps in System Manager and returns the commands that they submitted. */
 async function play(session: Session, steps: (driver: SystemManagerDriver, page: Page) => Promise<void>) {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, session);
   const driver = new SystemManagerDriver(page);
   await driver.openScreen(node);
@@ -24,7 +25,6 @@ async function play(session: Session, steps: (driver: SystemManagerDriver, page:
   await steps(driver, page);
   const { log } = await exportRun(page);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
   return log.slice(session.log().length).map(({ command }) => command);
 }
 

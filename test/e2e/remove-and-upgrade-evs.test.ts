@@ -1,6 +1,6 @@
-import type { Browser, Locator } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import type { Locator } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
 import {
@@ -13,19 +13,15 @@ import {
   skipAheadUntil,
   windowByTitle,
 } from '../support/play/ui-steps.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { exchange2000Session, sessionBeforeEvsRemoval } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 describe('removing and upgrading a virtual server', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('removes the virtual server from the System Attendant menu and uninstalls Exchange in level 11', {
     timeout: 240_000,
   }, async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, sessionBeforeEvsRemoval());
     const driver = createPointerDriver(page);
     await driver.openScreen('NODE3');
@@ -55,13 +51,12 @@ describe('removing and upgrading a virtual server', () => {
       { type: 'removeExchange', node: 'NODE3' },
     ]);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('upgrades the passive node and then the Exchange 2000 virtual server in level 24 (E-77)', {
     timeout: 240_000,
   }, async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, exchange2000Session());
     const driver = createPointerDriver(page);
     await driver.openScreen('NODE2');
@@ -97,7 +92,6 @@ describe('removing and upgrading a virtual server', () => {
       'upgradeVirtualServer',
     ]);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 

@@ -1,8 +1,8 @@
 import type { Locator } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import {
@@ -13,7 +13,8 @@ import {
   openConsole,
   windowByTitle,
 } from '../support/play/ui-steps.ts';
-import { blockRackScene, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const STORE = 'Mailbox Store (EVS1)';
 const GROUP = 'Recovery Storage Group';
@@ -113,8 +114,7 @@ async function testRestore(driver: UiDriver): Promise<void> {
 }
 
 it('completes level 42 at par by keyboard alone (D-21, D-40, D-50)', { timeout: 300_000 }, async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
-  await blockRackScene(page);
+  const page = await sharedDesktopPage();
   await importRun(page, createSession({ level, seed: 1 }));
   const driver = createKeyboardDriver(page);
   await driver.openScreen('NODE1');
@@ -134,5 +134,4 @@ it('completes level 42 at par by keyboard alone (D-21, D-40, D-50)', { timeout: 
   await page.getByText('Your downtime did not exceed par').waitFor();
   const blockedScene = /\/scene[^/]*\.js$|^console: Failed to load resource: net::ERR_FAILED$/;
   expect(pageProblems(page).filter((problem) => !blockedScene.test(problem))).toEqual([]);
-  await page.context().close();
 });

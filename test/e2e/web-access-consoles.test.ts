@@ -1,13 +1,14 @@
 import type { Locator } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
 import { answerMessageBox, button, openConsole } from '../support/play/ui-steps.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const OWA_NAME = 'webmail.corp.example';
 
@@ -101,7 +102,7 @@ it('finds, stops and repairs a hung front-end server (F2-60)', async () => {
     { type: 'injectFault', fault: 'webHang', target: { kind: 'node', node: 'WEB2' } },
     'instructor',
   );
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, session);
   const driver = createPointerDriver(page);
   await driver.openScreen('WEB2');
@@ -131,14 +132,13 @@ it('finds, stops and repairs a hung front-end server (F2-60)', async () => {
     { type: 'restartIis', node: 'WEB2' },
   ]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('repairs host headers, switch flooding and the ARP entry in the consoles (F2-41, F2-57, F2-58)', async () => {
   const session = createDesignSession('nlb');
   for (const fault of ['newOwaName', 'multicastArp', 'switchFlooding'] as const)
     session.submit({ type: 'injectFault', fault, target: { kind: 'cluster' } }, 'instructor');
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, session);
   const driver = createPointerDriver(page);
   await driver.openScreen('NODE1');
@@ -157,5 +157,4 @@ it('repairs host headers, switch flooding and the ARP entry in the consoles (F2-
     { type: 'setNlbMode', mode: 'unicast' },
   ]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

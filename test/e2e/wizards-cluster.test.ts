@@ -1,6 +1,6 @@
-import type { Browser, Locator } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import type { Locator } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { runAtPrompt } from '../support/play/prompt.ts';
 import type { UiDriver } from '../support/play/ui-driver.ts';
@@ -21,19 +21,15 @@ import {
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { singleNodeSession } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const PASSWORD = 'Heart-8eat';
 
 describe('the cluster lifecycle', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('renames, readdresses, removes, creates and extends a cluster through dialogs and wizards', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     const session = singleNodeSession();
     await importRun(page, session);
     const desk = new DesktopDriver(page);
@@ -50,7 +46,6 @@ describe('the cluster lifecycle', () => {
     expect(submitted).toMatchObject(expectedCommands);
     expect(submitted).toHaveLength(expectedCommands.length);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 

@@ -1,6 +1,5 @@
-import type { Browser } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { describe, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
 import { button, windowByTitle } from '../support/play/ui-steps.ts';
@@ -12,17 +11,13 @@ import {
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { degradedClusterSession } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 describe('Cluster Administrator dialogs and wizards in a degraded cluster', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('explain why an evicted, stopped or disconnected node cannot be used, and change nothing', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     const session = degradedClusterSession();
     await importRun(page, session);
     const desk = new DesktopDriver(page);
@@ -35,7 +30,6 @@ describe('Cluster Administrator dialogs and wizards in a degraded cluster', () =
     await checkMoveErrors(driver);
     expect((await exportRun(page)).log).toHaveLength(session.log().length);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 

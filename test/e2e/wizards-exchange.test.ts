@@ -1,10 +1,10 @@
-import type { Browser, Page } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { chooseAction, openComponentSelection } from '../support/play/exchange-setup.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { runAtPrompt } from '../support/play/prompt.ts';
@@ -18,8 +18,9 @@ import {
   goBack,
   goToNextPage,
 } from '../support/play/wizards.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { fullEvsSession, sessionBeforeDomainJoin } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const PASSWORD = 'Heart-8eat';
 
@@ -80,19 +81,13 @@ const runWithClockSkew = () =>
   submitInOrder(sessionBeforeDomainJoin(), [{ type: 'setClock', node: 'NODE2', aheadSeconds: 3_600 }]);
 
 describe('the Exchange wizards', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   /** Opens the run in a browser, performs the steps and returns the commands that they submitted. */
   async function play(session: Session, steps: (driver: UiDriver) => Promise<void>) {
-    const page: Page = await openGamePage(browser, inject('baseUrl'));
+    const page: Page = await sharedDesktopPage();
     await importRun(page, session);
     await steps(createPointerDriver(page));
     const { log } = await exportRun(page);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
     return log.slice(session.log().length).map(({ command }) => command);
   }
 

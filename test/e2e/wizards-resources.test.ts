@@ -1,6 +1,6 @@
-import type { Browser, Locator } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import type { Locator } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { rowWithText, type UiDriver } from '../support/play/ui-driver.ts';
 import { answerMessageBox, button, clickNext, windowByTitle } from '../support/play/ui-steps.ts';
@@ -13,7 +13,8 @@ import {
   goToNextPage,
 } from '../support/play/wizards.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { SYSTEM_ATTENDANT, sessionWithoutDataDisk } from '../support/screens/wizard-sessions.ts';
 
 /** An open Cluster Administrator window and the driver that operates it. */
@@ -25,13 +26,8 @@ interface AdminWindow {
 }
 
 describe('wizards and dialogs for groups and resources', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     const session = sessionWithoutDataDisk();
     const { length } = session.log();
     await importRun(page, session);
@@ -57,7 +53,6 @@ describe('wizards and dialogs for groups and resources', () => {
     expect(submitted).toMatchObject(expectedCommands);
     expect(submitted).toHaveLength(expectedCommands.length);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 

@@ -1,7 +1,7 @@
-import type { Browser, Locator, Page } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
+import type { Locator, Page } from 'playwright-core';
+import { describe, expect, it } from 'vitest';
 import type { Session } from '#session';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { openComponentSelection } from '../support/play/exchange-setup.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import { runAtPrompt } from '../support/play/prompt.ts';
@@ -23,8 +23,9 @@ import {
   goBack,
   goToNextPage,
 } from '../support/play/wizards.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { windowsSetupSession } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { sessionBeforeExchangeSetup, sessionWithBlankDisks } from '../support/screens/wizard-sessions.ts';
 
 /** Returns the commands submitted since the run was imported. */
@@ -33,13 +34,8 @@ async function commandsSince(page: Page, session: Session) {
 }
 
 describe('the Windows and Setup wizards', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('validate and retain input, change nothing when canceled and submit the expected commands', async () => {
-    let page = await openGamePage(browser, inject('baseUrl'));
+    let page = await sharedDesktopPage();
     let driver = createPointerDriver(page);
     const bare = sessionWithBlankDisks();
     await importRun(page, bare);
@@ -61,8 +57,7 @@ describe('the Windows and Setup wizards', () => {
 
     const unfinished = sessionBeforeExchangeSetup();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
-    page = await openGamePage(browser, inject('baseUrl'));
+    page = await sharedDesktopPage();
     driver = createPointerDriver(page);
     await importRun(page, unfinished);
     await driver.openScreen('NODE2');
@@ -80,11 +75,10 @@ describe('the Windows and Setup wizards', () => {
       { type: 'installExchange', node: 'NODE1', components: ['messaging', 'systemManagement'] },
     ]);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 
   it('Windows Setup validates and retains input, installs Windows and lets you cancel a reinstallation', async () => {
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     const driver = createPointerDriver(page);
     const bare = windowsSetupSession();
     await importRun(page, bare);
@@ -98,7 +92,6 @@ describe('the Windows and Setup wizards', () => {
       { type: 'installWindows', node: 'NODE1', edition: 'enterprise', name: 'NODE1', workgroup: 'ROOM' },
     ]);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });
 

@@ -1,12 +1,13 @@
-import { expect, inject, test } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { expect, test } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { startVariant } from '../support/level-variants.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 test('the workstation reproduces a complaint and confirms the fix', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, startVariant('32-every-second-click', 'web1-hangs'));
   const driver = new DesktopDriver(page);
   const sidebar = page.getByRole('complementary');
@@ -49,5 +50,4 @@ test('the workstation reproduces a complaint and confirms the fix', async () => 
     )
     .toBe(1);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -1,4 +1,4 @@
-import { type Browser, chromium, type Page } from 'playwright-core';
+import { type Browser, type BrowserContext, chromium, type Page } from 'playwright-core';
 import { findChromium } from './find-chromium.ts';
 
 /** The browser settings to emulate for a page. */
@@ -70,14 +70,22 @@ export async function launchWithGpuCompositing(...flags: readonly string[]): Pro
   });
 }
 
-/** Closes all pages. An open game keeps using CPU time. */
+const keptContexts = new WeakSet<BrowserContext>();
+
+/** Exempts a page from `closePages`. */
+export function keepOpen(page: Page): void {
+  keptContexts.add(page.context());
+}
+
+/** Closes the pages that earlier tests opened. An open game keeps using CPU time. */
 export async function closePages(browser: Browser): Promise<void> {
-  await Promise.all(browser.contexts().map((context) => context.close()));
+  const contexts = browser.contexts().filter((context) => !keptContexts.has(context));
+  await Promise.all(contexts.map((context) => context.close()));
 }
 
 let sharedBrowser: Promise<Browser> | undefined;
 
-/** Returns the browser that this worker's test files share, with no pages open. It exits with the worker. */
+/** Returns the browser that this worker's test files share, after `closePages`. It exits with the worker. */
 export async function workerBrowser(): Promise<Browser> {
   const existing = await sharedBrowser;
   if (existing?.isConnected() === true) {
@@ -124,4 +132,9 @@ export async function newPage(browser: Browser, options: PageOptions = {}): Prom
  */
 export function pageProblems(page: Page): readonly string[] {
   return problemsByPage.get(page) ?? [];
+}
+
+/** Forgets the problems recorded so far, before another test uses the page. */
+export function clearPageProblems(page: Page): void {
+  problemsByPage.get(page)?.splice(0);
 }

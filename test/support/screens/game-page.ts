@@ -64,6 +64,17 @@ export async function seedBrowserStore(page: Page, key: string, value: unknown):
   })`);
 }
 
+/** Waits for the storage writes that the page has started. A reload would abort them. */
+export async function waitForPendingWrites(page: Page): Promise<void> {
+  await page.evaluate(`new Promise((done) => {
+    const open = indexedDB.open('cluster-room');
+    open.onsuccess = () => {
+      open.result.transaction('kept').objectStore('kept').count().onsuccess = () => done();
+      open.result.close();
+    };
+  })`);
+}
+
 /** Waits until the stored run contains a command. Leaving the page sooner could lose the last write. */
 export async function waitForAutosave(page: Page): Promise<void> {
   const hasCommand = `new Promise((done) => {

@@ -1,0 +1,78 @@
+import type { Page } from 'playwright-core';
+import { inject, onTestFinished } from 'vitest';
+import { clearPageProblems, keepOpen, newPage, VIEWPORTS, workerBrowser } from '../browser.ts';
+
+/*
+ * Loading and compiling the game takes longer than most tests, so the tests in a worker share two pages. A
+ * test receives the page with empty storage and default settings. It must not close the page or patch it.
+ */
+
+type PageKind = 'game' | 'desktop';
+
+const pages = new Map<PageKind, Page>();
+
+/** Returns the shared page at a route such as `#/course`. */
+export const sharedGamePage = (hash = '#/'): Promise<Page> => borrowPage('game', hash);
+
+/**
+ * Like `sharedGamePage`, but the page draws neither the racks nor the cluster view, and a run opens with the
+ * wiring list. Use it for tests of consoles and panels, which would otherwise pay for every canvas frame.
+ */
+export const sharedDesktopPage = (hash = '#/'): Promise<Page> => borrowPage('desktop', hash);
+
+async function borrowPage(kind: PageKind, hash: string): Promise<Page> {
+  const existing = pages.get(kind);
+  const page = existing === undefined || existing.isClosed() ? await openPage(kind) : existing;
+  pages.set(kind, page);
+  onTestFinished(async ({ task }) => {
+    // A failed test can leave the page in any state.
+    if (task.result?.state === 'fail') return page.context().close();
+    for (const tab of page.context().pages()) if (tab !== page) await tab.close();
+    await leaveScreen(page);
+  });
+  await workerBrowser();
+  await leaveScreen(page);
+  await page.setViewportSize(VIEWPORTS.laptop);
+  await page.evaluate(deleteStoredData);
+  clearPageProblems(page);
+  await page.goto(`${inject('baseUrl')}${hash}`);
+  return page;
+}
+
+async function openPage(kind: PageKind): Promise<Page> {
+  const page = await newPage(await workerBrowser(), { reducedMotion: true });
+  keepOpen(page);
+  // Unlike an aborted request, a module that throws is not reported as a page problem.
+  const body = 'throw new Error("The rack room is turned off in this test");';
+  if (kind === 'desktop')
+    await page.route('**/scene*.js', (route) => route.fulfill({ contentType: 'text/javascript', body }));
+  await page.goto(inject('baseUrl'));
+  return page;
+}
+
+/** Opens a screen that shows no stored runs. Leaving the rack room stops and saves its run. */
+async function leaveScreen(page: Page): Promise<void> {
+  await page.evaluate("location.hash = '#/settings'");
+  await page.locator('main.settings').waitFor();
+}
+
+/** Runs in the page. The game keeps three values in memory, and resets them when another tab reports a change. */
+async function deleteStoredData(): Promise<void> {
+  sessionStorage.clear();
+  performance.clearMarks();
+  await new Promise((done, fail) => {
+    const open = indexedDB.open('cluster-room');
+    open.onerror = () => fail(open.error);
+    open.onsuccess = () => {
+      const write = open.result.transaction('kept', 'readwrite');
+      write.objectStore('kept').clear();
+      write.oncomplete = done;
+      write.onerror = () => fail(write.error);
+      open.result.close();
+    };
+  });
+  for (const key of ['settings', 'progress', 'own-levels'])
+    new BroadcastChannel(`cluster-room:${key}`).postMessage(null);
+  do await new Promise(requestAnimationFrame);
+  while (!/^en(?!-XA)/.test(document.documentElement.lang));
+}
