@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { gradingRules } from './class-record.ts';
-import { count, createTextLineSchema, hash, id, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH } from './fields.ts';
+import { count, createTextLineSchema, hash, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH } from './fields.ts';
+import { requestIdSchema } from './requests.ts';
 import { retentionDaysSchema } from './retention.ts';
 
 export const MAX_COURSE_ACTIVITIES = 50;
@@ -78,8 +79,7 @@ export type CoursePlan = z.infer<typeof coursePlanSchema>;
 
 export const newCourseSchema = z.extend(coursePlanSchema, {
   keptDays: retentionDaysSchema,
-  /** An idempotency key, which makes the request safe to repeat. */
-  requestId: z.optional(id),
+  requestId: requestIdSchema,
 });
 export type NewCourseRequest = z.infer<typeof newCourseSchema>;
 

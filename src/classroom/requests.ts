@@ -1,6 +1,9 @@
 import { z } from 'zod/mini';
 import { createTextLineSchema, hash, id, MAX_DISPLAY_NAME_LENGTH } from './fields.ts';
 
+/** An idempotency key, which makes a request safe to repeat. */
+export const requestIdSchema = z.optional(id);
+
 /** Validates a request to create a class. */
 export const newClassSchema = z.strictObject({
   title: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),

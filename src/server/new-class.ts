@@ -3,7 +3,7 @@ import type { InstructorCommandBody } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
 import type { ActivityDefinition, AnyClass, ClassDefinition, LabDefinition } from './class-kinds.ts';
-import { newPin } from './secrets.ts';
+import { hashToken, newId, newPin } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
 import type { Queries } from './store/database.ts';
 import { toJson } from './store/json.ts';
@@ -13,6 +13,13 @@ export const getTitlesByLanguage = (
   texts: Readonly<Record<string, { readonly title: string }>>,
 ): Record<string, string> =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
+
+/** Returns the ID of a new class. An owner's requests with the same `requestId` and `scope` get the same ID. */
+export const deriveClassId = (
+  scope: 'request' | 'examRequest',
+  owner: string | undefined,
+  requestId: string | undefined,
+): string => (requestId === undefined ? newId() : hashToken(JSON.stringify([scope, owner, requestId])));
 
 /** A validated class that has not been stored yet, with everything that is stored along with it. */
 export interface ClassDraft<Definition extends ClassDefinition = ClassDefinition> {

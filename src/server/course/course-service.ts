@@ -8,9 +8,9 @@ import {
   type PlannedActivity,
 } from '#classroom';
 import { type Activity, type AnyClass, type Course, listClassIds, withExpiry } from '../class-kinds.ts';
-import { getOrCreateClass, withParent } from '../new-class.ts';
+import { deriveClassId, getOrCreateClass, withParent } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
-import { hashToken, newId } from '../secrets.ts';
+import { newId } from '../secrets.ts';
 import { updateActivity, updateClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { disconnectClass } from './activity-seats.ts';
@@ -45,8 +45,7 @@ export class CourseService {
     { title, rule, activities, keptDays, requestId }: NewCourseRequest,
     ownership: Pick<Course, 'owner'>,
   ): Promise<AnyClass> {
-    const id =
-      requestId === undefined ? newId() : hashToken(JSON.stringify(['request', ownership.owner, requestId]));
+    const id = deriveClassId('request', ownership.owner, requestId);
     const existing = await this.store.classBy('id', id);
     if (existing !== null) return existing;
     const created = Date.now();

@@ -4,6 +4,7 @@ import {
   logEntrySchema,
   MAX_DISPLAY_NAME_LENGTH,
   MAX_TEXT_LENGTH,
+  requestIdSchema,
   rulesVersionFields,
 } from '#classroom';
 import { type ExamProgressUpdate, type ExamSessionSettings, MAX_CENTER_NAME_LENGTH } from '#exam';
@@ -34,8 +35,10 @@ export const progressUpdateSchema: z.ZodMiniType<ExamProgressUpdate> = z.strictO
   rooms: z.record(name, run),
 });
 
+type NewExamSessionRequest = ExamSessionSettings & { readonly requestId?: string | undefined };
+
 /** Validates a request to create an exam session. */
-export const newExamSessionSchema: z.ZodMiniType<ExamSessionSettings> = z.strictObject({
+export const newExamSessionSchema: z.ZodMiniType<NewExamSessionRequest> = z.strictObject({
   title: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
   examId: name,
   from: count,
@@ -44,6 +47,7 @@ export const newExamSessionSchema: z.ZodMiniType<ExamSessionSettings> = z.strict
   draw: z.enum(['same', 'own']),
   keptDays: z.int().check(z.minimum(1), z.maximum(3660)),
   holdReview: z.exactOptional(z.boolean()),
+  requestId: requestIdSchema,
 });
 
 export const labDecisionSchema = z.strictObject({ task: name, decision: z.enum(['exclude', 'noCredit']) });

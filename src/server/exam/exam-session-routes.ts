@@ -9,7 +9,7 @@ import {
 import { ownedBy } from '../accounts/access-control.ts';
 import { toClassRecord } from '../class-format.ts';
 import { type ExamSession, isExamSeat, isExamSession, type SeatIn } from '../class-kinds.ts';
-import { getOrCreateClass, getTitlesByLanguage } from '../new-class.ts';
+import { deriveClassId, getOrCreateClass, getTitlesByLanguage } from '../new-class.ts';
 import { type ById, HttpError, parseRequest } from '../requests.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import { getCandidateResult } from './candidate-routes.ts';
@@ -56,13 +56,13 @@ export function addExamSessionRoutes(
   );
 
   app.post('/exams', async ({ body, instructor }) => {
-    const draft = draftExamSession(
-      exams,
-      source,
-      parseRequest(newExamSessionSchema, body),
-      ownedBy(instructor),
-    );
-    return toClassRecord(await getOrCreateClass(store, draft));
+    const { requestId, ...settings } = parseRequest(newExamSessionSchema, body);
+    const ownership = ownedBy(instructor);
+    const id = deriveClassId('examRequest', ownership.owner, requestId);
+    const session =
+      (await store.classBy('id', id)) ??
+      (await getOrCreateClass(store, draftExamSession(exams, source, settings, { id, ...ownership })));
+    return toClassRecord(session);
   });
 
   app.get<ById>('/exams/:id', async (request) =>

@@ -51,6 +51,15 @@ for (const kind of ['SQLite', 'PostgreSQL'])
       expect(new Set(courses.map(({ id }) => id)).size).toBe(4);
     });
 
+    it('returns the same exam session for a repeated request, even if a course used its ID', async () => {
+      const request = { title: 'Final exam', requestId: 'exam' };
+      const course = await create(request);
+      const createSession = () => server.trainer.createExamSession(request);
+      const [first, second] = await Promise.all([createSession(), createSession()]);
+      expect([second, await createSession()]).toEqual([first, first]);
+      expect(first.id).not.toBe(course.id);
+    });
+
     it('stores nothing if an activity is invalid or a write fails, and can then be retried', async () => {
       const before = await countClasses();
       const request = { requestId: 'retried' };

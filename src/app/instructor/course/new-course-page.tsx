@@ -28,7 +28,7 @@ const DEFAULT_KEPT_DAYS = 180;
 export function NewCoursePage() {
   const { t } = useTranslation('courses');
   const { data: catalog, problem } = useInstructorQuery('catalog', catalogSchema);
-  const { plan, requestId, change, undo } = usePlanDraft();
+  const { plan, revision, change, undo } = usePlanDraft();
   if (catalog === undefined)
     return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
   return (
@@ -45,7 +45,7 @@ export function NewCoursePage() {
           activities={plan.activities}
           onChange={(activities) => change({ activities: [...activities] })}
         />
-        <CreateForm plan={plan} requestId={requestId} onTitle={(title) => change({ title })} />
+        <CreateForm plan={plan} revision={revision} onTitle={(title) => change({ title })} />
       </main>
     </div>
   );
@@ -106,11 +106,11 @@ function PlanSources({
 
 function CreateForm({
   plan,
-  requestId,
+  revision,
   onTitle,
 }: {
   readonly plan: CoursePlan;
-  readonly requestId: string | undefined;
+  readonly revision: string | undefined;
   readonly onTitle: (title: string) => void;
 }) {
   const { t } = useTranslation(['courses', 'class']);
@@ -121,6 +121,8 @@ function CreateForm({
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const keptDays = Number(new FormData(event.currentTarget).get('days'));
+    // A retry returns the same course only if neither the plan nor the retention period has changed.
+    const requestId = revision && `${revision}-${keptDays}`;
     setSubmitting(true);
     const activities = await Promise.all(plan.activities.map((one) => withLocalLevel(services, one)));
     const response = await api<ClassRecord>('POST', 'courses', { ...plan, activities, keptDays, requestId });

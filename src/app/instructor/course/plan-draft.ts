@@ -11,7 +11,7 @@ export const NEW_COURSE_ROUTE: Route = { screen: 'trainer', classId: NEW_COURSE_
 const KEY = 'course-draft';
 export const EMPTY_PLAN: PlanDraft = { title: '', rule: 'best', activities: [] };
 
-/** A plan and the ID of the request that creates it. The ID changes with the plan, but not on a retry. */
+/** A plan and a random ID that changes whenever the plan does. The request ID is derived from it. */
 type PlanDraft = CoursePlan & { readonly requestId?: string | undefined };
 
 const draftSchema = z.object({
@@ -51,7 +51,7 @@ export function usePlanDraft() {
   const [{ requestId, ...plan } = EMPTY_PLAN, ...earlier] = history;
   return {
     plan,
-    requestId,
+    revision: requestId,
     change: (change: Partial<CoursePlan>) =>
       show([{ ...plan, ...change }, ...('activities' in change ? history : earlier)]),
     undo: earlier.length === 0 ? null : () => show(earlier),

@@ -4,6 +4,7 @@ import type { ExamSessionSettings, HostableExam } from '#exam';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
 import type { ApiError } from '../../api/api-request.ts';
+import { createRequestId } from '../../api/request-id.ts';
 import { classRecordSchema } from '../../api/response-schemas.ts';
 import { validateResponse } from '../../api/use-api-query.ts';
 import { navigate } from '../../routes/use-route.ts';
@@ -34,17 +35,19 @@ export function NewExamSessionForm() {
   const id = useId();
   const { data, problem: loadProblem } = useInstructorQuery('exams', hostableExamsSchema);
   const [problem, setProblem] = useState<ApiError | null>(null);
+  // The ID changes with the settings, but not on a retry.
+  const [requestId, setRequestId] = useState(createRequestId);
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const settings = readSettings(new FormData(event.currentTarget));
-    const response = validateResponse(await api('POST', 'exams', settings), classRecordSchema);
+    const request = { ...readSettings(new FormData(event.currentTarget)), requestId };
+    const response = validateResponse(await api('POST', 'exams', request), classRecordSchema);
     if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'exam' });
     else setProblem(response.error);
   };
   return (
     <section aria-labelledby={id} className="app-card class-new">
       <h2 id={id}>{t('exam.new')}</h2>
-      <form onSubmit={(event) => void submit(event)}>
+      <form onChange={() => setRequestId(createRequestId())} onSubmit={(event) => void submit(event)}>
         <Fields exams={data?.exams ?? []} />
         {data === undefined && loadProblem === null && (
           <p role="status">{t('exam-session:report.loading')}</p>
