@@ -59,17 +59,21 @@ export async function findPlayedLevel(
 }
 
 /**
- * Finds the newest released question bank that satisfies a condition. Because a custom exam can draw retired
- * questions, each bank is also tried with the questions that were retired at the time.
+ * Loads the released question banks, newest first. Because a custom exam can draw retired questions, each bank
+ * is followed by a version that includes the questions that were retired at the time.
  */
+export async function* loadArchivedQuestionBanks(): AsyncGenerator<QuestionBank> {
+  for (const archive of archives) {
+    const { questions, retired } = await archive.questions();
+    yield questions;
+    if (retired) yield { ...questions, items: [...questions.items, ...retired] };
+  }
+}
+
+/** Finds the newest released question bank that satisfies a condition. */
 export async function findArchivedQuestionBank(
   matches: (bank: QuestionBank) => boolean,
 ): Promise<QuestionBank | null> {
-  for (const archive of archives) {
-    const { questions, retired } = await archive.questions();
-    if (matches(questions)) return questions;
-    const extended = retired && { ...questions, items: [...questions.items, ...retired] };
-    if (extended && matches(extended)) return extended;
-  }
+  for await (const bank of loadArchivedQuestionBanks()) if (matches(bank)) return bank;
   return null;
 }

@@ -1,3 +1,3 @@
-export { findArchivedQuestionBank, findPlayedLevel } from './archives.ts';
+export { findArchivedQuestionBank, findPlayedLevel, loadArchivedQuestionBanks } from './archives.ts';
 export { openAnySave } from './open-any-save.ts';
 export { replayEarlierRuleSegments, replayRun } from './replay-run.ts';
