@@ -14,7 +14,7 @@ import {
   wasDrawnFromBank,
 } from '#exam';
 import { jsonLimits } from '#files';
-import { findArchivedQuestionBank } from '#released';
+import { loadArchivedQuestionBanks } from '#released';
 import { checkEvidenceSignature, resolvePublicKey } from './check-signature.ts';
 import { replayEvidenceLab } from './evidence-labs.ts';
 import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
@@ -42,11 +42,10 @@ export async function runEvidenceCommand(
   const custom = folder === undefined ? null : readCustomQuestionBank(builtIn, folder);
   if (custom?.ok === false) return reportLevelErrors(output, custom.error);
   const current = selectBankForExam(evidenceFile.exam.id, builtIn, custom?.value ?? null);
-  const original = canRegradeWithBank(evidenceFile, current)
-    ? current
-    : // Several releases can have the same answer keys, but only one of them can verify the task selection.
-      ((await findReleasedBank(evidenceFile, folder, wasDrawnFromBank)) ??
-      (await findReleasedBank(evidenceFile, folder)));
+  const original = await selectOriginalBank(
+    evidenceFile,
+    listCandidateBanks(evidenceFile.exam.id, current, folder),
+  );
   const questionBank = original ?? current;
   const signature = checkEvidenceSignature(evidenceFile, expectedKey.value);
   // Anyone can sign a file, so only a key that the user has named can vouch for content that is no longer
@@ -76,19 +75,32 @@ export async function runEvidenceCommand(
   return isVerified ? exitCodes.ok : exitCodes.notWon;
 }
 
-/** Finds the released question bank that graded an exam. For a custom exam, it includes the custom content. */
-async function findReleasedBank(
+/** Yields the current bank, and then the bank that each release would use for the exam. */
+async function* listCandidateBanks(examId: string, current: QuestionBank, folder: string | undefined) {
+  yield current;
+  for await (const released of loadArchivedQuestionBanks()) {
+    // Only a custom exam needs the custom content, which must be validated against the release's own bank.
+    const isBuiltIn = released.exams.some(({ id }) => id === examId);
+    const custom = isBuiltIn || folder === undefined ? null : readCustomQuestionBank(released, folder);
+    yield selectBankForExam(examId, released, custom?.ok ? custom.value : null);
+  }
+}
+
+/**
+ * Selects a bank with the answer keys that graded the exam. Several banks can have them, so it prefers the one
+ * that the tasks were drawn from, which can also verify the task selection.
+ */
+async function selectOriginalBank(
   evidenceFile: ExamEvidence,
-  folder: string | undefined,
-  matches: (evidence: ExamEvidence, bank: QuestionBank) => boolean = () => true,
+  banks: AsyncIterable<QuestionBank>,
 ): Promise<QuestionBank | null> {
-  let candidate: QuestionBank | null = null;
-  const found = await findArchivedQuestionBank((released) => {
-    const custom = folder === undefined ? null : readCustomQuestionBank(released, folder);
-    candidate = selectBankForExam(evidenceFile.exam.id, released, custom?.ok === true ? custom.value : null);
-    return canRegradeWithBank(evidenceFile, candidate) && matches(evidenceFile, candidate);
-  });
-  return found === null ? null : candidate;
+  let fallback: QuestionBank | null = null;
+  for await (const bank of banks) {
+    if (!canRegradeWithBank(evidenceFile, bank)) continue;
+    if (wasDrawnFromBank(evidenceFile, bank)) return bank;
+    fallback ??= bank;
+  }
+  return fallback;
 }
 
 /** Reads an evidence file. If it is invalid, reports the error and returns null. */

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import {
   applyExamAction,
+  canRegradeWithBank,
   createExamAttempt,
   createExamEvidence,
   type ExamAttempt,
@@ -12,7 +13,7 @@ import {
   gradeExam,
 } from '#exam';
 import { ms } from '#kernel';
-import { openAnySave } from '#released';
+import { findArchivedQuestionBank, openAnySave } from '#released';
 import { createSession, runScript, type Session } from '#session';
 import { runSimCli } from '../../../src/cli/run.ts';
 import { loadLevel } from '../../../src/courseware/load-level.ts';
@@ -128,6 +129,22 @@ it("grades a lab from an earlier release under that release's rules", async () =
   );
   expect(result.rooms[releasedLab.id]).toBeGreaterThanOrEqual(70);
   expect(verdict).toMatch(/^0 [\s\S]*task selection was not verified[\s\S]*Played with rules version 9/);
+});
+
+it('verifies the task selection with the bank of the draw, even if the current bank has the same keys', async () => {
+  // Only a released bank that includes its retired questions has more questions than the current one.
+  const bank =
+    (await findArchivedQuestionBank(({ items }) => items.length > questionBank.items.length)) ??
+    expect.fail();
+  const planning = bank.exams.find(({ id }) => id === 'planning') ?? expect.fail();
+  const evidence = Array.from({ length: 30 }, (_, seed) => {
+    const sitting = applyExamAction(createExamAttempt(planning, bank, seed), { act: 'finish' }, 0);
+    const result = gradeExam(planning, sitting, bank, new Map());
+    return createExamEvidence(planning, bank, { begunAt: 1, finishedAt: 2, sitting, rooms: {}, result });
+  }).find((one) => canRegradeWithBank(one, questionBank));
+  const verdict = await runEvidenceCommand(JSON.stringify(evidence));
+  expect(verdict).toMatch(/^0 /);
+  expect(verdict).not.toContain('task selection was not verified');
 });
 
 it('rejects an invalid evidence file and explains why', async () => {
