@@ -68,7 +68,7 @@ async function recordClass({ id, pin, settings }: ClassRecord): Promise<Solution
   return rest;
 }
 
-/** Each candidate misses five questions. Two solve both labs and finish; the third is halfway through the last lab. */
+/** Each candidate misses five questions. Two solve every lab and finish; the third is halfway through the last lab. */
 async function recordExamSession({ pin }: ClassRecord) {
   const { items } = readQuestionBank();
   const missed = new Set<string>();
@@ -97,16 +97,26 @@ async function recordExamSession({ pin }: ClassRecord) {
   return { remaining, certificateCode, missedQuestion: [...missed][0] ?? '' };
 }
 
-/** Starts a solo exam and chooses the first option wherever there is one. */
-async function answerExam(page: Page, exam: string, questions: number): Promise<void> {
+/** Starts a solo exam and chooses the first option wherever there is one. The questions precede the labs. */
+async function answerExam(page: Page, exam: string): Promise<void> {
   await reloadAtRoute(page, `${server.url}/`, `#/practice/${exam}`);
   await button(page, 'Start exam').click();
-  for (let task = 1; task <= questions; task++) {
+  const startButton = page.getByRole('button', { name: /^Start (lab|task)$/ });
+  for (let task = 1; ; task++) {
     await page.getByText(`Task ${task} of`).waitFor();
+    if (await startButton.isVisible()) return;
     const options = page.locator('.question input');
     if ((await options.count()) > 0) await options.first().press('Space');
     await button(page, 'Next').click();
   }
+}
+
+async function startFirst(page: Page, kind: 'lab' | 'performance task'): Promise<void> {
+  await page
+    .getByRole('button', { name: new RegExp(`^Task \\d+, ${kind}`) })
+    .first()
+    .click();
+  await button(page, kind === 'lab' ? 'Start lab' : 'Start task').click();
 }
 
 async function download(page: Page, name: string): Promise<unknown> {
@@ -142,15 +152,17 @@ async function recordBrowser(page: Page, pin: string): Promise<void> {
   await settle();
   await page.getByRole('radio', { name: 'Pause' }).click();
   await settle();
-  await answerExam(page, 'exchange-clusters', 25);
-  await button(page, 'Enter the room').click();
+  await answerExam(page, 'exchange-clusters');
+  await startFirst(page, 'lab');
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await page.getByRole('radio', { name: /^10/ }).click();
   await settle();
   await button(page, 'Finish lab').click();
   await page.getByRole('dialog').getByRole('button', { name: 'Finish lab' }).click();
   files['evidence-unsigned'] = await finishExam(page);
-  await answerExam(page, 'availability', 20);
+  await answerExam(page, 'availability');
+  await startFirst(page, 'performance task');
+  await button(page, 'Skip 1 minute').click();
   await settle();
   await reloadAtRoute(page, `${server.url}/`, '#/settings');
   files['progress'] = await download(page, 'Export progress');
