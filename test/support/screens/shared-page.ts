@@ -36,6 +36,8 @@ async function borrowPage(kind: PageKind, hash: string): Promise<Page> {
   await page.evaluate(deleteStoredData);
   clearPageProblems(page);
   await page.goto(`${inject('baseUrl')}${hash}`);
+  // The settings screen has its own import button, which `importRun` must not find.
+  await page.locator('main.settings').waitFor({ state: 'detached' });
   return page;
 }
 
@@ -50,10 +52,11 @@ async function openPage(kind: PageKind): Promise<Page> {
   return page;
 }
 
-/** Opens a screen that shows no stored runs. Leaving the rack room stops and saves its run. */
+/** Opens a screen that shows no stored runs. Then closes the run, which stays in memory. */
 async function leaveScreen(page: Page): Promise<void> {
   await page.evaluate("location.hash = '#/settings'");
   await page.locator('main.settings').waitFor();
+  await page.evaluate(closeActiveRun);
 }
 
 /** Runs in the page. The game keeps three values in memory, and resets them when another tab reports a change. */
@@ -75,4 +78,13 @@ async function deleteStoredData(): Promise<void> {
     new BroadcastChannel(`cluster-room:${key}`).postMessage(null);
   do await new Promise(requestAnimationFrame);
   while (!/^en(?!-XA)/.test(document.documentElement.lang));
+}
+
+/** Runs in the page. The game saves and closes its run when another tab requests the run's lock. */
+async function closeActiveRun(): Promise<void> {
+  for (const { name = '' } of (await navigator.locks.query()).held ?? []) {
+    const levelId = name.replace('cluster-room:', '');
+    new BroadcastChannel('cluster-room:wanted').postMessage({ levelId, isUrgent: true });
+    await navigator.locks.request(name, { signal: AbortSignal.timeout(60_000) }, () => {});
+  }
 }
