@@ -7,8 +7,9 @@ import { createDesignSession } from '../../src/app/sandbox/designs/design-level.
 import { injectFaults } from '../../src/app/sandbox/faults/fault-commands.ts';
 import { resourceDefaults } from '../support/build-cluster.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
-import { blockRackScene, importRun } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { submitAndWait } from '../support/screens/recovery-sessions.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { desktopTour, pageTour } from '../support/screens/tours/tour.ts';
 
 const TOOLS = 'Administrative Tools';
@@ -55,27 +56,30 @@ function usbDiskSession(): Session {
   return submitAndWait(session, { type: 'growArrayDisk', disk: findDataDisk(session), byMb: 10_240 });
 }
 
-const array = pageTour('LUN management', async (page, check) => {
-  const session = createDesignSession('backups');
-  const disk = findDataDisk(session);
-  await blockRackScene(page);
-  await importRun(page, session);
-  await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
-  await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
-  const lun = page.getByRole('group', { name: `Disk ${disk},` });
-  await lun.getByLabel('Space to add (GB)').fill('25');
-  await page.keyboard.press('Enter');
-  await lun.getByText('25 GB unallocated').waitFor();
-  await check('expanded LUN');
-  const recreate = lun.getByRole('button', { name: 'Re-create' });
-  await recreate.press('Enter');
-  await page.keyboard.press('Escape');
-  await recreate.press('Enter');
-  const confirmation = page.getByRole('dialog', { name: `Re-create LUN ${disk}?` });
-  expect(await confirmation.textContent()).toContain('S:');
-  await confirmation.getByRole('button', { name: 'Re-create' }).press('Enter');
-  await lun.getByText('Volume S:').waitFor({ state: 'detached' });
-});
+const array = pageTour(
+  'LUN management',
+  async (page, check) => {
+    const session = createDesignSession('backups');
+    const disk = findDataDisk(session);
+    await importRun(page, session);
+    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+    await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
+    const lun = page.getByRole('group', { name: `Disk ${disk},` });
+    await lun.getByLabel('Space to add (GB)').fill('25');
+    await page.keyboard.press('Enter');
+    await lun.getByText('25 GB unallocated').waitFor();
+    await check('expanded LUN');
+    const recreate = lun.getByRole('button', { name: 'Re-create' });
+    await recreate.press('Enter');
+    await page.keyboard.press('Escape');
+    await recreate.press('Enter');
+    const confirmation = page.getByRole('dialog', { name: `Re-create LUN ${disk}?` });
+    expect(await confirmation.textContent()).toContain('S:');
+    await confirmation.getByRole('button', { name: 'Re-create' }).press('Enter');
+    await lun.getByText('Volume S:').waitFor({ state: 'detached' });
+  },
+  sharedDesktopPage,
+);
 
 const recovery = desktopTour(
   'Disk resource replacement',

@@ -6,7 +6,13 @@ import { readRetiredQuestions } from '../../src/courseware/questions/retired-que
 import { findSuccessors } from '../../src/courseware/questions/successors.ts';
 import { readJsonFixture } from '../released/fixtures.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
+import {
+  importText,
+  openGamePage,
+  reloadAtRoute,
+  seedBrowserStore,
+  waitForPendingWrites,
+} from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 const { items, objectives } = readQuestionBank();
@@ -14,6 +20,11 @@ const open = async (hash: string) => openGamePage(await workerBrowser(), inject(
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const link = (page: Page, name: string) => page.getByRole('link', { name });
 const heading = (page: Page, name: string) => page.getByRole('heading', { name, exact: true });
+
+async function reload(page: Page): Promise<void> {
+  await waitForPendingWrites(page);
+  await page.reload();
+}
 
 async function close(page: Page): Promise<void> {
   expect(pageProblems(page)).toEqual([]);
@@ -31,7 +42,7 @@ it('a newcomer takes the placement test, gets a study plan and moves it to anoth
   for (const [index] of objectives.entries()) {
     await page.getByText(`Question ${index + 1} of ${objectives.length}`).waitFor();
     if (index === 2) expect(await findScreenProblems(page, 'placement question')).toEqual([]);
-    if (index === 2) await page.reload();
+    if (index === 2) await reload(page);
     expect(await page.locator('.question-option[data-state]').count()).toBe(0);
     await button(page, 'I don’t know').press('Enter');
   }
@@ -79,7 +90,7 @@ it('a custom quiz shows live counts, survives a reload and feeds the readiness p
     await page.getByText(`Question ${number} of 5`).waitFor();
     await button(page, 'I don’t know').press('Enter');
     await page.getByText('You skipped this question.').waitFor();
-    if (number === 2) await page.reload();
+    if (number === 2) await reload(page);
     await button(page, number < 5 ? 'Next question' : 'Finish quiz').press('Enter');
   }
   await heading(page, 'Correct answers: 0 of 5').waitFor();

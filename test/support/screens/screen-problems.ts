@@ -45,9 +45,11 @@ export async function findScreenProblems(
   await checkView('phone', 'pseudo', () => axeViolations(page, part, SIZE_DEPENDENT_RULES));
   await resize(page, 'small');
   await checkView('small', 'pseudo');
-  await resize(page, 'laptop');
-  // A part only gains space at this size, but a whole page changes its layout.
-  if (part === undefined) await checkView('laptop', 'pseudo');
+  // A part only gains space at laptop size, but a whole page changes its layout.
+  if (part === undefined) {
+    await resize(page, 'laptop');
+    await checkView('laptop', 'pseudo');
+  } else await page.setViewportSize(VIEWPORTS.laptop);
   await switchPageLanguage(page, 'en');
   await checkView('laptop', 'en', () => axeViolations(page, part));
   return problems;

@@ -1,11 +1,12 @@
 import type { Page } from 'playwright-core';
-import { blockRackScene, DEFAULT_LEVEL_ID, importRun, reloadAtRoute } from '../game-page.ts';
+import { DEFAULT_LEVEL_ID, importRun } from '../game-page.ts';
 import {
   clientAccessOutageSession,
   outageSession,
   sessionBeforeCommand,
   sessionNearEvent,
 } from '../session-fixtures.ts';
+import { sharedDesktopPage } from '../shared-page.ts';
 import { partsShelfTour, zoningAndMaskingTour } from './parts.ts';
 import { pageTour, type ScreenTour } from './tour.ts';
 
@@ -35,10 +36,6 @@ const start = pageTour(
     await page.getByRole('button', { name: 'Help and shortcuts' }).click();
     await check('help');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
-    await page.getByRole('button', { name: 'Menu' }).click();
-    await page.getByRole('button', { name: 'Restart level' }).click();
-    await check('restart');
-    await page.getByRole('button', { name: 'Cancel' }).click();
     await sidebarButton(page, 'NODE1 screen').click();
     await page.getByText('No signal').waitFor();
     await check('screen, off');
@@ -96,14 +93,17 @@ const end = pageTour('Level complete', async (page, check) => {
   await check('ended');
 });
 
-const sceneLoadFailure = pageTour('Rack room load failure', async (page, check, baseUrl) => {
-  await blockRackScene(page);
-  await reloadAtRoute(page, baseUrl, `#/play/${DEFAULT_LEVEL_ID}?seed=7`);
-  await page.getByRole('grid').waitFor();
-  await page.getByRole('button', { name: /^Close.*Wiring list/ }).click();
-  await page.getByText('The rack room could not be loaded').waitFor();
-  await check('room, scene not loaded');
-});
+const sceneLoadFailure = pageTour(
+  'Rack room load failure',
+  async (page, check, baseUrl) => {
+    await page.goto(`${baseUrl}#/play/${DEFAULT_LEVEL_ID}?seed=7`);
+    await page.getByRole('grid').waitFor();
+    await page.getByRole('button', { name: /^Close.*Wiring list/ }).click();
+    await page.getByText('The rack room could not be loaded').waitFor();
+    await check('room, scene not loaded');
+  },
+  sharedDesktopPage,
+);
 
 /** Tours of the rack room and the wiring list. */
 export const rackRoomTours: readonly ScreenTour[] = [

@@ -1,10 +1,11 @@
 import type { Page } from 'playwright-core';
-import { expect } from 'vitest';
-import { VIEWPORTS } from '../../browser.ts';
+import { expect, inject } from 'vitest';
+import { VIEWPORTS, workerBrowser } from '../../browser.ts';
 import {
   DEFAULT_LEVEL_ID,
   importRun,
   importText,
+  openGamePage,
   reloadAtRoute,
   runRecord,
   seedBrowserStore,
@@ -18,53 +19,69 @@ const progressWithMedal = {
 };
 const halfwaySave = () => saveFileFor(sessionBeforeCommand(({ type }) => type === 'createCluster'));
 
+/** Follows a link to a route and waits for the next screen's main heading. */
+async function goToRoute(page: Page, baseUrl: string, hash: string): Promise<void> {
+  const heading = page.getByRole('heading', { level: 1 });
+  const previous = (await heading.textContent()) ?? '';
+  await page.goto(`${baseUrl}${hash}`);
+  await heading.filter({ hasNotText: previous }).waitFor();
+}
+
 /** Loads a route and waits for its main heading. */
 async function openRoute(page: Page, baseUrl: string, hash: string): Promise<void> {
   await reloadAtRoute(page, baseUrl, hash);
   await page.getByRole('heading', { level: 1 }).waitFor();
 }
 
+/** Tours that reload the game or block its files do not use the shared page. */
+const openOwnPage = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
+
 const firstVisit = pageTour('First visit', async (page, check, baseUrl) => {
   await importText(page, '{"format": "cluster-room-sa');
   await page.getByRole('alert').waitFor();
   await check('title, truncated file');
-  await openRoute(page, baseUrl, '#/course');
+  await goToRoute(page, baseUrl, '#/course');
   await page.getByRole('searchbox').fill('no such level');
   await check('course, no matches');
-  await openRoute(page, baseUrl, '#/exams');
+  await goToRoute(page, baseUrl, '#/exams');
   await check('exams');
-  await openRoute(page, baseUrl, '#/class');
+  await goToRoute(page, baseUrl, '#/class');
   await check('class, no class server');
-  await openRoute(page, baseUrl, '#/nowhere/at-all/?x=1');
+  await goToRoute(page, baseUrl, '#/nowhere/at-all/?x=1');
   await check('course, unknown route');
-  await openRoute(page, baseUrl, '#/handbook/quorum');
+  await goToRoute(page, baseUrl, '#/handbook/quorum');
   await check('handbook');
-  await openRoute(page, baseUrl, '#/handbook/database-repair');
+  await page.goto(`${baseUrl}#/handbook/database-repair`);
+  await page.locator('[data-page=database-repair]').waitFor();
   await check('handbook, procedures');
-  await openRoute(page, baseUrl, '#/settings');
+  await goToRoute(page, baseUrl, '#/settings');
   await check('settings');
   await page.getByRole('button', { name: 'Reset everything' }).click();
   await page.getByRole('dialog').waitFor();
   await check('settings, reset');
 });
 
-const savedRuns = pageTour('Saved and archived runs', async (page, check, baseUrl) => {
-  await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(halfwaySave()));
-  await page.reload();
-  await page.getByRole('link', { name: 'Continue' }).waitFor();
-  await check('title, with a run');
-  await openRoute(page, baseUrl, '#/course');
-  await page.getByRole('link', { name: 'Continue' }).waitFor();
-  await seedBrowserStore(page, 'progress', { version: 1, levels: progressWithMedal });
-  await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(saveFileFor(wonSession()), 'won'));
-  await page.reload();
-  await page.getByRole('link', { name: 'Last debrief' }).waitFor();
-  await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766400000000`, runRecord(halfwaySave()));
-  await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766300000000`, '{"cut off');
-  await page.reload();
-  await page.getByText('2 archived runs').click();
-  await check('course, with archived runs');
-});
+const savedRuns = pageTour(
+  'Saved and archived runs',
+  async (page, check, baseUrl) => {
+    await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(halfwaySave()));
+    await page.reload();
+    await page.getByRole('link', { name: 'Continue' }).waitFor();
+    await check('title, with a run');
+    await openRoute(page, baseUrl, '#/course');
+    await page.getByRole('link', { name: 'Continue' }).waitFor();
+    await seedBrowserStore(page, 'progress', { version: 1, levels: progressWithMedal });
+    await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(saveFileFor(wonSession()), 'won'));
+    await page.reload();
+    await page.getByRole('link', { name: 'Last debrief' }).waitFor();
+    await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766400000000`, runRecord(halfwaySave()));
+    await seedBrowserStore(page, `set-aside:${DEFAULT_LEVEL_ID}:1766300000000`, '{"cut off');
+    await page.reload();
+    await page.getByText('2 archived runs').click();
+    await check('course, with archived runs');
+  },
+  openOwnPage,
+);
 
 const loadErrors = pageTour(
   'Briefing and run load errors',
@@ -85,15 +102,19 @@ const loadErrors = pageTour(
     }
     await check('save problem');
   },
-  `#/brief/${DEFAULT_LEVEL_ID}`,
+  () => openOwnPage(`#/brief/${DEFAULT_LEVEL_ID}`),
 );
 
-const crashed = pageTour('Screen load failure', async (page, check, baseUrl) => {
-  await page.route('**/settings-screen*.js', (route) => route.abort());
-  await openRoute(page, baseUrl, '#/settings');
-  await page.getByRole('alert').waitFor();
-  await check('crash');
-});
+const crashed = pageTour(
+  'Screen load failure',
+  async (page, check, baseUrl) => {
+    await page.route('**/settings-screen*.js', (route) => route.abort());
+    await openRoute(page, baseUrl, '#/settings');
+    await page.getByRole('alert').waitFor();
+    await check('crash');
+  },
+  openOwnPage,
+);
 
 const wonDebrief = pageTour('Debrief of a completed level', async (page, check) => {
   await importRun(page, wonSession());

@@ -1,14 +1,12 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Page } from 'playwright-core';
 import type { Session } from '#session';
 import { DesktopDriver } from '../desktop-driver.ts';
-import { importRun, openGamePage, seedBrowserStore } from '../game-page.ts';
+import { importRun } from '../game-page.ts';
+import { sharedDesktopPage, sharedGamePage } from '../shared-page.ts';
 
-/** The browser, the game's URL and the callback that checks each screen in a tour. */
+/** The game's URL and the callback that checks each screen in a tour. */
 export interface TourContext {
-  readonly browser: Browser;
   readonly baseUrl: string;
-  /** Returns the page that a file's desktop tours share, at the title screen. */
-  desktopPage(): Promise<Page>;
   /** `part` is a selector for the region to check. It defaults to the whole page. */
   check(page: Page, screen: string, part?: string): Promise<void>;
 }
@@ -22,7 +20,7 @@ export interface ScreenTour {
 /** Selects the server screen and its menus, which are rendered outside the panel. */
 const SERVER_SCREEN = '.kvm-panel, .c-popover';
 
-/** Defines a tour that starts on a new page at a route such as `#/course`. */
+/** Defines a tour that starts at a route such as `#/course`, or on the page that `start` opens. */
 export function pageTour(
   name: string,
   steps: (
@@ -30,14 +28,13 @@ export function pageTour(
     check: (screen: string, part?: string) => Promise<void>,
     baseUrl: string,
   ) => Promise<void>,
-  hash?: string,
+  start: string | (() => Promise<Page>) = '#/',
 ): ScreenTour {
   return {
     name,
-    async run({ browser, baseUrl, check }) {
-      const page = await openGamePage(browser, baseUrl, hash);
+    async run({ baseUrl, check }) {
+      const page = await (typeof start === 'string' ? sharedGamePage(start) : start());
       await steps(page, (screen, part) => check(page, screen, part), baseUrl);
-      await page.context().close();
     },
   };
 }
@@ -51,17 +48,12 @@ export function desktopTour(
 ): ScreenTour {
   return {
     name,
-    async run({ desktopPage, check }) {
-      const page = await desktopPage();
-      const run = session();
-      // The game does not import a run while another run of the same level is in progress.
-      await seedBrowserStore(page, `run:${run.level.id}`, undefined);
-      await importRun(page, run);
+    async run({ check }) {
+      const page = await sharedDesktopPage();
+      await importRun(page, session());
       const driver = new DesktopDriver(page);
       await driver.openScreen(node);
       await steps(driver, (screen) => check(page, screen, SERVER_SCREEN));
-      await page.evaluate("location.hash = '#/'");
-      await page.locator('.play').waitFor({ state: 'detached' });
     },
   };
 }
