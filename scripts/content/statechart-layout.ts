@@ -1,4 +1,5 @@
-import elkModule, { type ElkExtendedEdge, type ElkNode, type LayoutOptions } from 'elkjs/lib/elk.bundled.js';
+import { createRequire } from 'node:module';
+import type { ELK, ElkExtendedEdge, ElkNode, LayoutOptions } from 'elkjs';
 import type { AnyStateMachine } from 'xstate';
 import {
   type ChartLabels,
@@ -21,6 +22,14 @@ import {
 import { readStateTree, readTransitions, type StateTree } from './statechart-definition.ts';
 
 type Connection = Pick<Arrow, 'source' | 'target' | 'transitions' | 'isSecondary'>;
+
+let elk: ELK | undefined;
+
+/** Loads the layout library on first use, because that takes a second and most builds use cached diagrams. */
+function getElk(): ELK {
+  elk ??= new (createRequire(import.meta.url)('elkjs/lib/elk.bundled.js'))() as ELK;
+  return elk;
+}
 
 /** A state with at least this many incoming arrows is a common exit, such as Stopped. */
 const COMMON_EXIT_ARROWS = 6;
@@ -168,7 +177,7 @@ async function layOut(
     if (!edges.has(id) || !connection.isSecondary)
       edges.set(id, { id, sources: [source], targets: [target], labels, layoutOptions });
   }
-  const graph: ElkNode = await new elkModule().layout({
+  const graph: ElkNode = await getElk().layout({
     id: 'root',
     layoutOptions: { ...SHARED_OPTIONS, ...style.root },
     children: tree.children.map((state) => toElkNode(state, languages, style.nested)),

@@ -7,6 +7,7 @@ import { productRoot } from '../../src/courseware/product-root.ts';
 import { machineSpecs } from '../../src/domain/engine/machine-specs.ts';
 import { translatedLanguageIds } from '../../src/i18n/languages.ts';
 import { exportJson, type Modules } from './modules.ts';
+import { layOutStatechart } from './statechart-layout.ts';
 
 type Statecharts = Readonly<Record<string, Statechart>>;
 
@@ -19,8 +20,6 @@ export function createTextLookup(texts: object): TextLookup {
 }
 
 async function layOutAll(): Promise<Statecharts> {
-  // The layout library is large, so it loads only if the cache is out of date.
-  const { layOutStatechart } = await import('./statechart-layout.ts');
   const lookups = translatedLanguageIds.map((language) => {
     const file = join(productRoot, 'src/i18n/locales', language, 'inspector.json');
     return createTextLookup(JSON.parse(readFileSync(file, 'utf8')));
