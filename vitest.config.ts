@@ -17,18 +17,23 @@ const CANVAS_TESTS = ['test/e2e/rack-*.test.ts'];
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
   CLUSTER_ROOM_CLASS: '2,28,20',
+  CLUSTER_VIEW_RUNS: '8',
+  DEBRIEF_RUNS: '16',
   EXTRA_WAYS: '40',
   GOOD_PRACTICE_SEEDS: '25',
+  GRADEBOOK_KILLS: '20',
   LEVEL_SEEDS: '50',
   LIVENESS_SEEDS: '10000',
   LMS_LEARNERS: '100',
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
+  VARIED_QUESTION_INTERVAL: '1',
 };
 /** The tests that read the `SOAK_SIZES` variables. */
 const SOAK_TESTS = [
   'test/{properties,server}/**/*.slow.test.ts',
   'test/levels/validate-levels.slow.test.ts',
+  'test/unit/exam/items.slow.test.ts',
   'test/unit/lms/learners*.test.ts',
 ];
 const SOAK_BROWSER_TESTS = ['test/e2e/classroom.test.ts'];

@@ -2,7 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { validateLevel } from '../../src/authoring/validate-level.ts';
 import { listBuiltInLevelIds, loadLevel } from '../../src/courseware/load-level.ts';
 
-const OPTIONS = { seeds: Number(process.env['LEVEL_SEEDS'] ?? 8), deepSeeds: 2 };
+const SEEDS = Number(process.env['LEVEL_SEEDS'] ?? 3);
+const OPTIONS = { seeds: SEEDS, deepSeeds: Math.ceil(SEEDS / 25) };
 
 describe.each(listBuiltInLevelIds())('level %s', (id) => {
   it(`passes validation on ${OPTIONS.seeds} seeds, including its idle, faulty and blind runs`, () => {

@@ -22,7 +22,7 @@ const restrictions = (['full', 'alarms', 'none'] as const).map((monitoring) =>
   getLevelDisclosure({ monitoring, tools: consoleIds }, true),
 );
 const WIDTHS = [350, 420, 600, 1100];
-const RANDOM_SEEDS = [1, 2, 3, 4];
+const RANDOM_RUNS = Number(process.env['CLUSTER_VIEW_RUNS'] ?? 1);
 const RANDOM_STEPS = 10;
 
 beforeAll(async () => {
@@ -76,6 +76,7 @@ describe('the cluster view agrees with the machines and reveals nothing that is 
   });
 
   it.each(designIds)('in random runs of the %s design', (design) => {
-    for (const seed of RANDOM_SEEDS) checkRun(playRandomly(design, seed * 100 + designIds.indexOf(design)));
+    for (let seed = 1; seed <= RANDOM_RUNS; seed++)
+      checkRun(playRandomly(design, seed * 100 + designIds.indexOf(design)));
   });
 });

@@ -33,7 +33,7 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { type RandomStep, randomSteps, resolveRandomStep } from './random-steps.ts';
 
 /** The number of runs per case. */
-const RUNS = 8;
+const RUNS = Number(process.env['DEBRIEF_RUNS'] ?? 2);
 
 const caseIds = listBuiltInLevelIds().filter((id) => getBuiltInLevel(id).setup.causes !== undefined);
 
@@ -174,10 +174,10 @@ describe('the debrief of a case with random extra actions', () => {
       });
       fc.assert(property, { seed: Number.parseInt(id, 10), numRuns: RUNS, endOnFailure: true });
     },
-    120_000,
+    RUNS * 60_000,
   );
 
   it('has checked enough mistakes to be meaningful', () => {
-    expect(mistakeCount).toBeGreaterThan(caseIds.length);
+    expect(mistakeCount).toBeGreaterThan((caseIds.length * RUNS) / 8);
   });
 });

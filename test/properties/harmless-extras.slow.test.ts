@@ -15,7 +15,7 @@ import {
 } from './harmless-extras.ts';
 
 /** The number of variations per level. Set `EXTRA_WAYS` to test more. */
-const VARIATION_COUNT = Number(process.env['EXTRA_WAYS'] ?? 16);
+const VARIATION_COUNT = Number(process.env['EXTRA_WAYS'] ?? 5);
 
 /** Patches the session to submit extra commands between its regular ones. */
 function addExtras(session: Session, extras: readonly ExtraAction[], done: Set<ExtraActionKind>): void {

@@ -1,11 +1,21 @@
 import { execFile } from 'node:child_process';
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { simVersion } from '#domain';
 
 const SOURCES = ['src', 'scripts', 'levels', 'items', 'exams', 'public', 'test', 'docs'];
+const SHARED_CACHE = resolve('.cache/next-release');
 
 /**
  * A temporary copy of the product that simulates a future release. It has new rules, stricter medal limits,
@@ -23,6 +33,9 @@ export class NextRelease {
     for (const name of [...SOURCES, ...files.map((file) => file.name)])
       cpSync(name, join(this.folder, name), { recursive: true });
     symlinkSync(resolve('node_modules'), join(this.folder, 'node_modules'), 'junction');
+    // Every copy has the same sources, so the copies share their compiled content.
+    mkdirSync(SHARED_CACHE, { recursive: true });
+    symlinkSync(SHARED_CACHE, join(this.folder, '.cache'), 'junction');
     this.changeRules();
     // Remove all reference solutions, which does not affect level hashes. Then extend the time limit of
     // even-numbered levels so that their hashes change.
@@ -45,12 +58,17 @@ export class NextRelease {
       `import { ${name} as target } from '../${module}';
       console.log(JSON.stringify((await target(...${JSON.stringify(args)})) ?? null));`,
     );
-    return JSON.parse(await this.node('--import', 'tsx', script)) as T;
+    return JSON.parse(await this.node('production', '--import', 'tsx', script)) as T;
+  }
+
+  /** Runs one of the copy's test files and returns the output. */
+  runTests(file: string): Promise<string> {
+    return this.node('test', 'node_modules/vitest/vitest.mjs', 'run', file);
   }
 
   /** Builds the browser game into `dist` in the copy. */
   async buildGame(): Promise<void> {
-    await this.node('node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error');
+    await this.node('production', 'node_modules/vite/bin/vite.js', 'build', '--logLevel', 'error');
   }
 
   remove(): void {
@@ -84,8 +102,8 @@ export class NextRelease {
     writeFileSync(file, after);
   }
 
-  private async node(...args: readonly string[]): Promise<string> {
-    const env = { ...process.env, NODE_ENV: 'production' };
+  private async node(mode: 'production' | 'test', ...args: readonly string[]): Promise<string> {
+    const env = { ...process.env, NODE_ENV: mode };
     const { stdout } = await promisify(execFile)(process.execPath, args, {
       cwd: this.folder,
       env,

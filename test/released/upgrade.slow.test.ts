@@ -54,6 +54,11 @@ it('finished saves keep their reports, and unfinished ones keep their level and 
   expect(await inNextRelease('resumeSaves')).toEqual(expected);
 });
 
+it('released SCORM data survives new rules, levels and answer keys', async () => {
+  // The SCORM code imports Vite virtual modules, so its tests run with Vitest inside the copy.
+  expect(await next.runTests('test/released/scorm.test.ts')).toMatch(/[1-9]\d* passed, 0 failed/);
+});
+
 it('class runs keep their results', async () => {
   expect(serverFixture.desks.map(({ doubt, row }) => doubt ?? row?.outcome)).toEqual([
     'won',

@@ -15,7 +15,7 @@ import { play } from '../support/class/solution.ts';
 import { hasPostgres, TemporaryPostgres } from '../support/class/temporary-postgres.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
 
-const KILLS = 20;
+const KILLS = Number(process.env['GRADEBOOK_KILLS'] ?? 4);
 const LABS = ['00-first-five-minutes', '28-the-red-light'];
 const NAMES = ['Anna', 'Bert', 'Cleo'];
 

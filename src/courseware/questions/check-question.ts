@@ -1,7 +1,7 @@
 import { ok, type Result } from '#kernel';
 import type { LevelError } from '#levels';
 import { isDecisionQuestion } from './quality/bank-statistics.ts';
-import { findQualityProblems } from './quality/question-checks.ts';
+import { findQualityProblems, findVariationProblems } from './quality/question-checks.ts';
 import type { LocatedQuestion } from './read-questions.ts';
 import { renderTextExhibit } from './render-exhibit.ts';
 import { type AnswerOutcome, contradictsKey, formatKeyError, simulateAnswers } from './validate-question.ts';
@@ -34,7 +34,7 @@ export function checkQuestion(
   const exhibit = renderTextExhibit(item, 'en');
   if (!exhibit.ok) keyErrors.push(`${item.id}: The exhibit cannot be rendered. ${exhibit.error}`);
   const skipsQuality = keysOnly || origin === 'retired' || keyErrors.length > 0;
-  const problems = skipsQuality ? [] : findQualityProblems(question);
+  const problems = skipsQuality ? [] : [...findQualityProblems(question), ...findVariationProblems(question)];
   const isChoice = item.kind !== 'sequence' && item.kind !== 'match';
   return ok({
     keyErrors,

@@ -9,6 +9,10 @@ import {
   missesTarget,
 } from '../../../src/courseware/questions/quality/bank-statistics.ts';
 import {
+  findQualityProblems,
+  findVariationProblems,
+} from '../../../src/courseware/questions/quality/question-checks.ts';
+import {
   readBuiltInQuestions,
   readQuestionBank,
 } from '../../../src/courseware/questions/read-question-bank.ts';
@@ -17,6 +21,9 @@ import {
   listRetiredQuestionFiles,
 } from '../../../src/courseware/questions/read-questions.ts';
 import { findAnswerKeyErrors } from '../../../src/courseware/questions/validate-question.ts';
+
+/** Variations take three times as long as all other checks together, so CI varies only every nth question. */
+const VARIED_INTERVAL = Number(process.env['VARIED_QUESTION_INTERVAL'] ?? 12);
 
 const read = (paths: readonly string[], origin: 'active' | 'retired') =>
   paths.map((path) => ({ name: basename(path), origin, items: readBuiltInQuestions([path]) }));
@@ -40,12 +47,18 @@ describe('built-in questions', () => {
     'in $origin $name pass validation',
     ({ items, origin }) => {
       const errors = items.flatMap((question): readonly unknown[] => {
-        const found = checkQuestion(question, origin);
-        return found.ok ? [...found.value.keyErrors, ...found.value.qualityErrors] : found.error;
+        const found = checkQuestion(question, origin, { keysOnly: true });
+        return found.ok ? found.value.keyErrors : found.error;
       });
       expect(errors).toEqual([]);
+      if (origin === 'active') expect(items.flatMap(findQualityProblems)).toEqual([]);
     },
   );
+
+  it('keep their answer keys on other seeds and with other unstated details', () => {
+    const sample = allQuestions.filter((_, index) => index % VARIED_INTERVAL === 0);
+    expect(sample.flatMap(findVariationProblems)).toEqual([]);
+  });
 
   it('meet the targets for size, style, blind scores and overlap between forms', () => {
     expect(allQuestions.length).toBeGreaterThanOrEqual(320);

@@ -69,7 +69,8 @@ const checkGoalNeedsAction: Check = ({ item, locate }) => {
     : [];
 };
 
-const checkVariations: Check = ({ item, locate }) =>
+/** Validates the answer key again on other seeds, and with each detail that the text does not state. */
+export const findVariationProblems: Check = ({ item, locate }) =>
   listVariations(item).flatMap((variation) => {
     const found = findAnswerKeyErrors(variation.item, locate);
     const [first] = found.ok ? found.value.map(formatKeyError) : found.error.map(formatLevelError);
@@ -111,9 +112,7 @@ const checks = [
   checkGoalNeedsAction,
   checkPipedOutput,
   checkFilteredExhibit,
-  checkVariations,
 ];
 
 /** Checks a question whose answer key is valid against the standard for built-in questions. */
-export const findQualityProblems = (question: LocatedQuestion): readonly string[] =>
-  checks.flatMap((check) => check(question));
+export const findQualityProblems: Check = (question) => checks.flatMap((check) => check(question));
