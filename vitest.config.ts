@@ -77,12 +77,10 @@ function browserProject(name: string, include: readonly string[], without: reado
 /** The projects for `npm test`, which never retries a test. */
 const FAST_TIER = [
   nodeProject('unit', ['test/**/*.test.{ts,tsx}'], [...BROWSER_TESTS, ...SLOW_TESTS]),
-  // The smoke test mostly waits for the build and the game clock, so it runs alongside the Node.js tests. It
-  // occupies a worker, which leaves a core free for the build and the browser.
+  // The smoke test runs alongside the Node.js tests. It occupies a worker, which leaves a core for the browser.
   {
     ...browserProject('smoke', SMOKE_TESTS),
     retry: 0,
-    hookTimeout: 300_000,
     maxWorkers: '100%',
     sequence: { groupOrder: GROUP.node },
   },

@@ -2,30 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { currentRulesMigrationPlan } from '#domain';
 import { FIRST_RECORDED_RULES_VERSION, openSave, type SaveFile } from '#session';
 import { loadArchivedEngine } from '../../src/released/archives.ts';
-import {
-  finishSolution,
-  listSavedLevelIds,
-  nextRules,
-  openSaveOrThrow,
-  readSaveFixture,
-  releasedVersions,
-} from './saved-runs.ts';
-
-describe.each(releasedVersions)('a save from rules version %s', (release) => {
-  it.each(listSavedLevelIds(release))('%s can be resumed and completed', async (id) => {
-    const session = await openSaveOrThrow(readSaveFixture(release, `${id}.middle`));
-    finishSolution(session, release, id);
-    expect(session.report()).toMatchObject({ outcome: 'won' });
-  });
-
-  it.each(listSavedLevelIds(release))('%s keeps its debrief after a rule change', async (id) => {
-    const current = await openSaveOrThrow(readSaveFixture(release, `${id}.end`));
-    const migrated = await openSaveOrThrow(readSaveFixture(release, `${id}.end`), nextRules);
-    expect(migrated.report()).toMatchObject({ outcome: 'won' });
-    expect(migrated.report()).toEqual(current.report());
-    expect(migrated.frame().world.events).toEqual(current.frame().world.events);
-  });
-});
+import { nextRules, openSaveOrThrow, readSaveFixture, releasedVersions } from './saved-runs.ts';
 
 it('every earlier rules version that a server may have stored has an archived engine', async () => {
   const versions = [...releasedVersions.map(Number), currentRulesMigrationPlan.version - 1].filter(

@@ -1,5 +1,6 @@
 import { execFile } from 'node:child_process';
 import { createServer } from 'node:net';
+import { promisify } from 'node:util';
 import { type Plugin, type PreviewServer, preview } from 'vite';
 import type { TestProject } from 'vitest/node';
 import { findChromium, hasBrowser } from './find-chromium.ts';
@@ -25,50 +26,33 @@ export default async function serveBuiltApp(project: TestProject): Promise<() =>
     return async () => {};
   }
   built.clusterRoom ??= buildForProduction();
-  const build = built.clusterRoom;
-  // The Node.js tests need no build, so `npm test` starts them without waiting for it.
-  const failure = project.name === 'smoke' ? null : await build;
-  if (failure !== null) throw new Error(failure);
-  const server = await servePreview([holdRequestsUntil(build)]);
+  // All tests wait for the build, because it fills the content cache that the Node.js tests also read.
+  await built.clusterRoom;
+  const server = await servePreview([skipCompression]);
   project.provide('baseUrl', getPreviewUrl(server));
-  return async () => {
-    await build;
-    await server.close();
-  };
+  return () => server.close();
 }
-
-/** Resolves to the output of a failed build, or to null if the build succeeds. */
-type Build = Promise<string | null>;
 
 /** Each browser test project reloads this module, so the shared build is cached globally. */
-const built = globalThis as { clusterRoom?: Build };
+const built = globalThis as { clusterRoom?: Promise<void> };
 
-/** Builds in a child process, because the test runner's process must keep serving modules to its workers. */
-function buildForProduction(): Build {
-  const args = ['--max-semi-space-size=64', '--import', 'tsx', 'scripts/build.ts'];
-  return new Promise((resolve) => {
-    execFile(process.execPath, args, { maxBuffer: 1 << 26 }, (error, stdout, stderr) => {
-      if (error === null) process.stderr.write(stdout + stderr);
-      resolve(error === null ? null : `The build failed. ${error.message}${stdout}`);
+/** Builds in a child process, because the build changes `NODE_ENV`. */
+async function buildForProduction(): Promise<void> {
+  const args = ['--import', 'tsx', 'scripts/build.ts'];
+  const { stdout, stderr } = await promisify(execFile)(process.execPath, args, { maxBuffer: 1 << 26 });
+  process.stderr.write(stdout + stderr);
+}
+
+/** Compressing every file for every page would waste CPU time. */
+const skipCompression: Plugin = {
+  name: 'skip-compression',
+  configurePreviewServer({ middlewares }) {
+    middlewares.use((request, _response, next) => {
+      delete request.headers['accept-encoding'];
+      next();
     });
-  });
-}
-
-/** Delays every response until the build ends. After a failed build, responds with the build output. */
-function holdRequestsUntil(build: Build): Plugin {
-  return {
-    name: 'hold-requests-until-built',
-    configurePreviewServer({ middlewares }) {
-      middlewares.use(async (request, response, next) => {
-        // Compressing every file for every page would waste CPU time.
-        delete request.headers['accept-encoding'];
-        const failure = await build;
-        if (failure === null) next();
-        else response.writeHead(500).end(failure);
-      });
-    },
-  };
-}
+  },
+};
 
 /** Serves `dist` on a free loopback port. */
 export async function servePreview(plugins: Plugin[] = []): Promise<PreviewServer> {

@@ -12,6 +12,20 @@ import {
 } from './saved-runs.ts';
 
 describe.each(releasedVersions)('a save from rules version %s', (release) => {
+  it.each(listSavedLevelIds(release))('%s can be resumed and completed', async (id) => {
+    const session = await openSaveOrThrow(readSaveFixture(release, `${id}.middle`));
+    finishSolution(session, release, id);
+    expect(session.report()).toMatchObject({ outcome: 'won' });
+  });
+
+  it.each(listSavedLevelIds(release))('%s keeps its debrief after a rule change', async (id) => {
+    const current = await openSaveOrThrow(readSaveFixture(release, `${id}.end`));
+    const migrated = await openSaveOrThrow(readSaveFixture(release, `${id}.end`), nextRules);
+    expect(migrated.report()).toMatchObject({ outcome: 'won' });
+    expect(migrated.report()).toEqual(current.report());
+    expect(migrated.frame().world.events).toEqual(current.frame().world.events);
+  });
+
   it.each(listSavedLevelIds(release))('%s can be completed after a rule change', async (id) => {
     const session = await openSaveOrThrow(readSaveFixture(release, `${id}.middle`), nextRules);
     expect(session.base).toMatchObject({ rules: Number(release), world: { simVersion: nextRules.version } });
