@@ -10,6 +10,10 @@ describe.each(listBuiltInLevelIds())('level %s', (id) => {
     const level = loadLevel(id);
     expect(level.ok ? [] : level.error).toEqual([]);
     if (!level.ok) return;
-    expect(validateLevel(level.value, OPTIONS)).toMatchObject({ faults: [], remarks: [] });
+    const sampled = validateLevel(level.value, OPTIONS);
+    // A medal can be attainable only on the second seed, which `sim levels` also plays.
+    const lacksMedal = sampled.faults.some(({ code }) => code === 'noMedal');
+    const result = lacksMedal ? validateLevel(level.value, { seeds: SEEDS, deepSeeds: 2 }) : sampled;
+    expect(result).toMatchObject({ faults: [], remarks: [] });
   }, 900_000);
 });

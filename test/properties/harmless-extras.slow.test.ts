@@ -14,8 +14,8 @@ import {
   swapAdjacentSteps,
 } from './harmless-extras.ts';
 
-/** The number of variations per level. Set `EXTRA_WAYS` to test more. */
-const VARIATION_COUNT = Number(process.env['EXTRA_WAYS'] ?? 5);
+/** The minimum number of variations per level. Set `EXTRA_WAYS` to test more. */
+const VARIATION_COUNT = Number(process.env['EXTRA_WAYS'] ?? 4);
 
 /** Patches the session to submit extra commands between its regular ones. */
 function addExtras(session: Session, extras: readonly ExtraAction[], done: Set<ExtraActionKind>): void {
@@ -60,17 +60,22 @@ describe.each(listBuiltInLevelIds())('level %s', (id) => {
     const level = getBuiltInLevel(id);
     const done = new Set<ExtraActionKind>();
     let played = 0;
-    fc.assert(
-      fc.property(solutionVariations(level.reference.length), (variation) => {
-        const end = play(level, variation, done);
-        if (end === null) return;
-        played += 1;
-        expect(end).toEqual({ refused: [], outcome: 'won', medal: 'gold', open: [] });
-      }),
-      { numRuns: VARIATION_COUNT, seed: 11 },
-    );
-    expect(played).toBeGreaterThan(VARIATION_COUNT / 3);
     // A variant's solution may have only one step, which leaves few opportunities for extra commands.
-    expect(done.size).toBeGreaterThanOrEqual(getBuiltInLevel(id).twists === undefined ? 3 : 2);
+    const requiredKinds = level.twists === undefined ? 3 : 2;
+    const variations = solutionVariations(level.reference.length);
+    for (const variation of fc.sample(variations, { numRuns: 4 * VARIATION_COUNT, seed: 11 })) {
+      const end = play(level, variation, done);
+      if (end === null) continue;
+      expect(end, JSON.stringify(variation)).toEqual({
+        refused: [],
+        outcome: 'won',
+        medal: 'gold',
+        open: [],
+      });
+      played += 1;
+      if (played >= VARIATION_COUNT && done.size >= requiredKinds) break;
+    }
+    expect(played).toBeGreaterThanOrEqual(VARIATION_COUNT);
+    expect(done.size).toBeGreaterThanOrEqual(requiredKinds);
   });
 });

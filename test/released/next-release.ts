@@ -35,7 +35,8 @@ export class NextRelease {
     symlinkSync(resolve('node_modules'), join(this.folder, 'node_modules'), 'junction');
     // Every copy has the same sources, so the copies share their compiled content.
     mkdirSync(SHARED_CACHE, { recursive: true });
-    symlinkSync(SHARED_CACHE, join(this.folder, '.cache'), 'junction');
+    mkdirSync(join(this.folder, '.cache'));
+    symlinkSync(SHARED_CACHE, join(this.folder, '.cache/content'), 'junction');
     this.changeRules();
     // Remove all reference solutions, which does not affect level hashes. Then extend the time limit of
     // even-numbered levels so that their hashes change.
