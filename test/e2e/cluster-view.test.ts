@@ -10,12 +10,12 @@ import { clusterStories, playStory, type StoryName } from '../support/cluster-st
 import { layoutProblems } from '../support/layout.ts';
 import { createNlbFarmSession } from '../support/nlb-farm.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const MOODLE_FRAME = { width: 768, height: 666 };
 
-const open = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
 const view = (page: Page) => page.getByRole('region', { name: 'Cluster view' });
 const object = (page: Page, name: string | RegExp) => view(page).getByRole('button', { name });
 const readObjects = (page: Page) =>
@@ -30,7 +30,7 @@ function sceneOf(name: StoryName, scene: number): Session {
 }
 
 async function openRun(session: Session): Promise<Page> {
-  const page = await open();
+  const page = await sharedGamePage();
   await importRun(page, session);
   await view(page).waitFor();
   return page;
@@ -48,7 +48,6 @@ it.each(Object.keys(clusterStories) as StoryName[])('shows the story %s at every
   await page.getByRole('radio', { name: 'Cluster', exact: true }).click();
   expect(await findScreenProblems(page, `cluster view, ${name}`, '.room')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('shows 32 NLB hosts at once, and names the array of each disk', async () => {
@@ -59,12 +58,10 @@ it('shows 32 NLB hosts at once, and names the array of each disk', async () => {
     await expect.poll(() => isInView(page, 'node:node:WEB32')).toBe(true);
     await expect.poll(() => axeViolations(page, '.room')).toEqual([]);
   }
-  await page.context().close();
 
   const pairs = await openRun(createSession({ level: getBuiltInLevel('16-pairs'), seed: 1 }));
   await object(pairs, /NODE3.*Connected to ARRAY2\.$/).waitFor();
   await object(pairs, /^Shared disk .*Storage array ARRAY2\.$/).waitFor();
-  await pairs.context().close();
 });
 
 it("shows a two-node cluster without scrolling in Moodle's frame", async () => {
@@ -77,7 +74,6 @@ it("shows a two-node cluster without scrolling in Moodle's frame", async () => {
     expect(await page.locator('.cluster-display').evaluate((d) => d.scrollHeight - d.clientHeight)).toBe(0);
     expect(await layoutProblems(page)).toEqual([]);
   }
-  await page.context().close();
 });
 
 it('gives a keyboard user the same information, and follows a failover step by step', async () => {
@@ -104,7 +100,6 @@ it('gives a keyboard user the same information, and follows a failover step by s
   await object(page, /^Quorum arbitration/).click();
   await view(page).getByRole('status').getByText('waits 7 seconds').waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('paints the same picture after an animated failover as after a reload with reduced motion', async () => {
@@ -155,7 +150,6 @@ it('shows a group move beside the console that started it, and remembers the lay
   await page.getByRole('radio', { name: 'Rack', exact: true }).click();
   await page.reload();
   await page.getByRole('radio', { name: 'Rack', exact: true, checked: true }).waitFor();
-  await page.context().close();
 });
 
 it('hides the cause during a troubleshooting level, and steps back through it in the debrief', async () => {
@@ -166,7 +160,6 @@ it('hides the cause during a troubleshooting level, and steps back through it in
   await object(page, /^Node NODE2: Down\.$/).waitFor();
   expect(await view(page).ariaSnapshot()).not.toMatch(/Resource|Service|heartbeat|Quorum/);
   runScript(run, instantiateLevel(level, 1).reference, level.setup.deadlineMs + 1);
-  await page.context().close();
 
   const debrief = await openRun(run);
   await debrief.getByRole('slider', { name: 'Timeline' }).press('End');
@@ -177,7 +170,6 @@ it('hides the cause during a troubleshooting level, and steps back through it in
   await store.click();
   await debrief.locator('.moment-inspector').getByText('Root cause').waitFor();
   expect(await findScreenProblems(debrief, 'debrief, cluster view and inspector', '.moment')).toEqual([]);
-  await debrief.context().close();
 });
 
 it('pauses at each step of the first failover and explains it', async () => {
@@ -198,5 +190,4 @@ it('pauses at each step of the first failover and explains it', async () => {
     await coach.getByRole('button', { name: 'Continue' }).click();
   }
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

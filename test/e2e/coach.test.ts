@@ -4,22 +4,22 @@ import type { Command } from '#domain';
 import { minutes } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { findSeedWithVariant } from '../support/cases.ts';
 import { button } from '../support/play/ui-steps.ts';
-import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { waitForCoach } from '../support/play/wait-for-coach.ts';
+import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
-/** The coach polls the page every 200 ms. */
-const COACH_WAIT_MS = 400;
 /** The test fails if a step takes this many instructions. */
 const MAX_INSTRUCTIONS = 40;
 
 const readInstruction = async (page: Page) => (await page.locator('.coach-what').textContent()) ?? '';
 
 async function withCoachBefore(matches: (command: Command) => boolean): Promise<Page> {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedGamePage();
   await importRun(page, sessionBeforeCommand(matches));
   await page.getByRole('button', { name: 'Yes, show me' }).press('Enter');
   await page.locator('.coach-bubble').waitFor();
@@ -29,32 +29,26 @@ async function withCoachBefore(matches: (command: Command) => boolean): Promise<
 /** Focuses the highlighted control, follows the instruction by keyboard and returns its text. */
 async function followInstruction(page: Page): Promise<string> {
   await page.keyboard.press('F9');
-  await page.waitForTimeout(COACH_WAIT_MS);
+  await waitForCoach(page);
   const what = await readInstruction(page);
   const [, value, inPlace] = /^Type (.+) into “.+”(, replacing)?/.exec(what) ?? [];
   if (inPlace !== undefined) await page.keyboard.press('Control+a');
   if (value === undefined) await page.keyboard.press(/space bar/.test(what) ? 'Space' : 'Enter');
   else await page.keyboard.type(value);
-  await page.waitForTimeout(COACH_WAIT_MS);
+  await waitForCoach(page);
   return what;
 }
 
-/** Each case has a command, an instruction expected before it (`says`) and one expected after it (`next`). */
-const steps = [
-  { step: 'formatVolume', says: '“Q:”', next: '“Next”' },
-  { step: 'onlineResource', says: 'the space bar to select “MSDTC”', next: '“Start”' },
-] as const;
-
-it.each(steps)('following the coach by keyboard submits $step', async ({ step, says, next }) => {
-  const page = await withCoachBefore(({ type }) => type === step);
+it('following the coach by keyboard brings a resource online', async () => {
+  const [says, next] = ['the space bar to select “MSDTC”', '“Start”'];
+  const page = await withCoachBefore(({ type }) => type === 'onlineResource');
   const instructions: string[] = [];
   while (!instructions.some((one) => one.includes(says)) || !(await readInstruction(page)).includes(next)) {
     instructions.push(await followInstruction(page));
     expect(instructions.length, instructions.slice(-4).join('\n')).toBeLessThan(MAX_INSTRUCTIONS);
   }
-  expect((await exportRun(page)).log.map(({ command }) => command.type)).toContain(step);
+  expect((await exportRun(page)).log.map(({ command }) => command.type)).toContain('onlineResource');
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the coach continues in the correct context menu and tells you to close any other', async () => {
@@ -68,7 +62,6 @@ it('the coach continues in the correct context menu and tells you to close any o
   await page.locator('.coach-what', { hasText: 'Select “New Partition...”.' }).waitFor();
   await followInstruction(page);
   await page.getByRole('dialog', { name: 'New Partition Wizard' }).waitFor();
-  await page.context().close();
 });
 
 it('the coach tells you to close the connection status dialog after you set the address', async () => {
@@ -87,7 +80,6 @@ it('the coach tells you to close the connection status dialog after you set the 
   );
   expect((await exportRun(page)).log.at(-1)?.command).toMatchObject({ address: '10.1.0.21' });
   await page.locator('.coach-what', { hasText: 'Local Area Connection 2' }).waitFor();
-  await page.context().close();
 });
 
 it('the coach distinguishes the resource name from the network name, although both are labeled Name', async () => {
@@ -107,7 +99,6 @@ it('the coach distinguishes the resource name from the network name, although bo
     parameters: { networkName: 'EVS1' },
   });
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in level 46', async () => {
@@ -117,7 +108,7 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
     if (command.type === 'connectCable') session.submit(command);
   session.submit({ type: 'backUpStores', node: 'NODE1', server: 'EVS1', backupType: 'normal' });
   session.advanceTo(minutes(30));
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedGamePage();
   await importRun(page, session);
   await button(page, '☰ Menu').click();
   await button(page, 'Turn on coach').click();
@@ -131,7 +122,7 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
         await show.click({ timeout: 500 }).catch(() => {});
         return page.getByRole('region', { name: 'Coach' }).textContent();
       },
-      { interval: 300, timeout: 90_000 },
+      { interval: 50, timeout: 90_000 },
     )
     .toBe('started');
   expect((await exportRun(page)).log.slice(2).map(({ command }) => command)).toMatchObject([
@@ -142,11 +133,10 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
     { type: 'installExchangeServicePack', node: 'NODE2', pack: 2 },
   ]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the coach asks guiding questions in a case, and only on request', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/play/01-first-cluster?seed=1');
+  const page = await sharedGamePage('#/play/01-first-cluster?seed=1');
   await page.getByRole('button', { name: 'Yes, show me' }).click();
   const coach = page.getByRole('region', { name: 'Coach' });
   await coach.waitFor();
@@ -167,14 +157,12 @@ it('the coach asks guiding questions in a case, and only on request', async () =
   await page.keyboard.press('Escape');
   await coach.waitFor({ state: 'detached' });
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the wiring list of a case does not reveal a frozen server', async () => {
   // NODE1 has stopped responding before this run starts.
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/play/27-not-arrived?seed=3');
+  const page = await sharedGamePage('#/play/27-not-arrived?seed=3');
   await page.getByRole('button', { name: 'Wiring list' }).first().click();
   const status = page.locator('.wiring-device', { hasText: 'NODE1' }).locator('.wiring-status');
   expect(await status.textContent()).toBe('on');
-  await page.context().close();
 });

@@ -1,13 +1,14 @@
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { pageProblems } from '../support/browser.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { playNeedlessRestart } from '../support/timed-run.ts';
 
 it('the debrief of a case explains the cause, the clues, the mistake and the fix before the score', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, playNeedlessRestart({ component: 'NODE1', cause: 'clockSkew' }));
   const mistake = page.getByRole('region', { name: 'Your costliest mistake' });
   await mistake.getByText('Restart a computer: NODE1').waitFor();
@@ -27,7 +28,6 @@ it('the debrief of a case explains the cause, the clues, the mistake and the fix
   await mistake.getByRole('button', { name: 'Show on timeline' }).press('Enter');
   expect(await page.getByRole('slider', { name: 'Timeline' }).getAttribute('aria-valuenow')).toBe('0');
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the debrief lists the paused node first and replays the failure with that weakness fixed', async () => {
@@ -35,7 +35,7 @@ it('the debrief lists the paused node first and replays the failure with that we
   const withoutResume = level.reference.filter(({ command }) => command.type !== 'resumeNode');
   const session = createSession({ level, seed: 1 });
   runScript(session, withoutResume, level.setup.deadlineMs + 1);
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedDesktopPage();
   await importRun(page, session);
   const first = page.getByRole('region', { name: 'Avoidable downtime' }).getByRole('listitem');
   await first
@@ -55,5 +55,4 @@ it('the debrief lists the paused node first and replays the failure with that we
   await page.getByRole('link', { name: 'View debrief' }).click();
   await page.getByRole('region', { name: 'Result' }).getByText('856.1', { exact: true }).waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -1,15 +1,15 @@
 import type { Page } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { handbookPages } from '../../src/app/handbook/pages.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { blockRackScene, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sessionNearEvent, wonSession } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 async function open(hash: string): Promise<Page> {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), hash);
-  await blockRackScene(page);
+  const page = await sharedDesktopPage(hash);
   return page;
 }
 
@@ -18,7 +18,7 @@ const waitForTopic = (page: Page, name: string) =>
   page.getByRole('article', { name, exact: true }).locator('h2:focus').waitFor();
 
 it('a search result opens a topic whose exercise links back to it', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await sharedDesktopPage('#/course');
   await page.getByRole('link', { name: 'Handbook', exact: true }).click();
   await page.getByRole('searchbox', { name: 'Search' }).fill('1049');
   await page.keyboard.press('Tab');
@@ -37,7 +37,6 @@ it('a search result opens a topic whose exercise links back to it', async () => 
   await page.getByRole('link', { name: 'Back', exact: true }).click();
   await waitForTopic(page, 'IP address and network name');
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('search finds symptoms, commands and error codes, and labels modern commands', async () => {
@@ -57,7 +56,6 @@ it('search finds symptoms, commands and error codes, and labels modern commands'
   await page.getByText('Syntax of w32tm').press('Enter');
   await page.getByRole('article').getByText('W32TM /RESYNC').waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('help for a console or an event opens over the run and pauses it', async () => {
@@ -92,11 +90,10 @@ it('help for a console or an event opens over the run and pauses it', async () =
   await page.keyboard.press('F1');
   await waitForTopic(page, 'Node states');
   expect(page.url()).toBe(address);
-  await page.context().close();
 });
 
 it('the dial-tone exercise runs to its end, and F1 follows the task in each console', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/handbook');
+  const page = await sharedDesktopPage('#/handbook');
   await page.getByRole('searchbox', { name: 'Search' }).fill('dial tone');
   await page.locator('.handbook-search li').first().getByRole('link').press('Enter');
   const title = 'Recovery storage group and dial-tone recovery';
@@ -136,7 +133,6 @@ it('the dial-tone exercise runs to its end, and F1 follows the task in each cons
   }
   await runStep(5);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('a debrief links to related handbook topics', async () => {
@@ -148,7 +144,6 @@ it('a debrief links to related handbook topics', async () => {
   await page.keyboard.press('Escape');
   await list.locator('a:focus').waitFor();
   expect(page.url()).toContain('#/debrief/');
-  await page.context().close();
 });
 
 it('diagram labels fit their boxes in both languages', async () => {
@@ -164,15 +159,13 @@ it('diagram labels fit their boxes in both languages', async () => {
       expect(await page.evaluate(tooWide), id).toEqual([]);
     }
   }
-  await page.context().close();
 });
 
 it('the skills page links to the level recommended for today', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await sharedDesktopPage('#/course');
   await page.getByRole('link', { name: 'Your skills', exact: true }).click();
   await page.getByRole('meter', { name: 'cabling' }).waitFor();
   await page.getByRole('link', { name: 'Today: Your first failover' }).click();
   await page.getByRole('heading', { level: 1, name: 'Your first failover' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -17,8 +17,8 @@ import { solvedLab } from '../support/class/solution.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
 
-/** The time available to candidates without extra time. */
-const WINDOW_MS = 60_000;
+/** The test shortens this window, so that it does not have to wait for the deadline. */
+const WINDOW_MS = 600_000;
 
 const { items } = readQuestionBank();
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-exam-'));
@@ -122,6 +122,8 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   const reopened = await anna.context().newPage();
   await reopened.goto(`${server.url}/#/class/${pin}`);
   await reopened.locator('.question input:checked').waitFor();
+  const until = Date.now() + 2000;
+  await api.request('POST', `trainer/exams/${id}/reopen`, { until });
   // Time has expired for everyone except Bert, whose answers still count.
   await reopened.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
   await answerOne(bert);
@@ -136,7 +138,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
     task.kind === 'item' ? task.answer : [],
   );
   expect(answers).toHaveLength(1);
-  expect(extended.evidence.finishedAt).toBeGreaterThan(now + WINDOW_MS);
+  expect(extended.evidence.finishedAt).toBeGreaterThan(until);
 
   const before = await Promise.all(eight.map((one) => one.result()));
   expect(before[0]?.evidence.result.points).toBeGreaterThan(before[1]?.evidence.result.points ?? 1000);

@@ -10,12 +10,13 @@ import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView, layoutProblems } from '../support/layout.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const inspectorOf = (page: Page) => page.getByRole('region', { name: 'Inspector' });
 const objectIn = (page: Page, key: string) => page.locator(`[data-selection^="${key}"]`).first();
 
 async function openRun(session: Session): Promise<Page> {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedGamePage();
   await importRun(page, session);
   return page;
 }
@@ -35,7 +36,9 @@ function failoverSession() {
 
 it('explains a starting resource, loads on first use and links to the console and the handbook', async () => {
   const { session, attendant } = failoverSession();
-  const page = await openRun(session);
+  // A shared page could have loaded the inspector already.
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  await importRun(page, session);
   const inspector = inspectorOf(page);
   await objectIn(page, attendant).waitFor();
   const downloads = await page.evaluate(() =>
@@ -73,7 +76,7 @@ it('explains a starting resource, loads on first use and links to the console an
 });
 
 it("switches between a node's statecharts and fits every screen size", async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/active-passive');
+  const page = await sharedGamePage('#/sandbox/active-passive');
   await objectIn(page, 'node:').press('Enter');
   const inspector = inspectorOf(page);
   await inspector.getByRole('img', { name: 'Cluster service statechart' }).waitFor();
@@ -86,7 +89,6 @@ it("switches between a node's statecharts and fits every screen size", async () 
   await inspector.getByRole('button', { name: 'Enlarge statechart' }).click();
   await page.getByRole('dialog').waitFor();
   expect([...(await layoutProblems(page)), ...(await axeViolations(page, 'dialog'))]).toEqual([]);
-  await page.context().close();
 });
 
 it('shows no causes or nested states in a troubleshooting level', async () => {
@@ -96,7 +98,6 @@ it('shows no causes or nested states in a troubleshooting level', async () => {
   await inspector.getByText('available in the debrief').waitFor();
   expect(await inspector.locator('[data-state]').count()).toBe(5);
   expect(await inspector.textContent()).not.toMatch(/Trigger|Root cause|Transition|Enlarge|Restarts/);
-  await page.context().close();
 });
 
 it('steps past state changes that a troubleshooting level hides', async () => {
@@ -115,7 +116,6 @@ it('steps past state changes that a troubleshooting level hides', async () => {
   session.advanceTo(ms(59_000));
   expect(hasStateChanged(before, session.frame().world)).toBe(true);
   expect(await exportRun(page)).toMatchObject({ at: 60_000 });
-  await page.context().close();
 });
 
 it('keeps the exam timer in view while the inspector is open', async () => {
@@ -142,11 +142,10 @@ it('keeps the exam timer in view while the inspector is open', async () => {
 });
 
 it('opens NLB Manager from the NLB cluster', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/nlb');
+  const page = await sharedGamePage('#/sandbox/nlb');
   await objectIn(page, 'nlb:').press('Enter');
   await inspectorOf(page).getByText('Converged').first().waitFor();
   await inspectorOf(page).getByRole('button', { name: 'Open in NLB Manager' }).click();
   await page.getByRole('dialog', { name: 'Network Load Balancing Manager' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -8,6 +8,7 @@ import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { DEFAULT_LEVEL_ID, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { outageSession, sessionNearEvent } from '../support/screens/session-fixtures.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const LAPTOPS = [{ width: 1366, height: 768 }, VIEWPORTS.laptop];
 /** Moodle's default frame, on a large screen and on a small laptop. */
@@ -17,6 +18,7 @@ const FRAMES = [
 ];
 const PLAY_ROUTE = `#/play/${DEFAULT_LEVEL_ID}?seed=7`;
 
+/** Opens a page that the test can patch. */
 const open = async (hash?: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
 
 /** Runs `check` in English and German at each size. */
@@ -69,7 +71,7 @@ async function countCards(page: Page) {
 }
 
 it('separates the top bar values and shows whole pager cards during an outage', async () => {
-  const page = await open();
+  const page = await sharedGamePage();
   await importRun(page, outageSession());
   const more = page.locator('.pager-more');
   await more.waitFor();
@@ -96,7 +98,7 @@ it('separates the top bar values and shows whole pager cards during an outage', 
 it('fits the top bar when a run ends during an outage', async () => {
   const lost = outageSession();
   lost.advanceTo(ms(hours(24)));
-  const page = await open();
+  const page = await sharedGamePage();
   await importRun(page, lost.fork(ms(lost.frame().world.now - 1000)));
   await page.getByRole('radio', { name: '60×' }).click();
   await page.getByRole('link', { name: 'View debrief' }).waitFor();
@@ -107,7 +109,7 @@ it('fits the top bar when a run ends during an outage', async () => {
 });
 
 it('runs at quarter speed and steps through a failover', async () => {
-  const page = await open();
+  const page = await sharedGamePage();
   await importRun(page, sessionNearEvent('fault.struck', -5000));
   await page.getByRole('button', { name: 'Step', exact: true }).click();
   await page.locator('.top-value dd[data-tone=alarm]').getByText('500').waitFor();
@@ -123,7 +125,7 @@ it('runs at quarter speed and steps through a failover', async () => {
 });
 
 it('keeps the coach clear of messages, the racks and open menus', async () => {
-  const page = await open();
+  const page = await sharedGamePage();
   await importRun(page, outageSession());
   await page.getByRole('button', { name: 'All racks' }).waitFor();
   await page.getByRole('button', { name: /^Undo/ }).click();
@@ -148,7 +150,7 @@ it('keeps the coach clear of messages, the racks and open menus', async () => {
 });
 
 it('keeps the coach off the room toolbar while it points at a button there', async () => {
-  const page = await open('#/play/00-first-five-minutes?seed=1');
+  const page = await sharedGamePage('#/play/00-first-five-minutes?seed=1');
   await page.setViewportSize(VIEWPORTS.small);
   await page.getByRole('button', { name: 'Show me' }).click();
   await page.locator('.coach-what').getByText('Front').waitFor();
@@ -162,7 +164,7 @@ it('keeps the coach off the room toolbar while it points at a button there', asy
 });
 
 it('uses the desktop layout in a Moodle frame, with server screens at full width', async () => {
-  const page = await open();
+  const page = await sharedGamePage();
   await importRun(page, sessionNearEvent('fault.struck', -1000));
   const expectNoProblems = () =>
     forEachView(page, FRAMES, async (view) => {
@@ -192,7 +194,7 @@ it('uses the desktop layout in a Moodle frame, with server screens at full width
 });
 
 it('shows the whole objective on a phone and keeps the empty pager small', async () => {
-  const page = await open(PLAY_ROUTE);
+  const page = await sharedGamePage(PLAY_ROUTE);
   await page.getByText('You have no messages.').waitFor();
   expect((await boxesOf(page, '.side-pager'))[0]?.height).toBeLessThan(45);
   await forEachView(page, [VIEWPORTS.phone], async (view) => {
