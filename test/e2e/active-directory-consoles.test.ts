@@ -49,6 +49,7 @@ const computers = desktopTour('Computer objects', brokenDirectorySession, 'NODE1
   await check('new computer');
   await driver.press('OK');
   await driver.row('EVS2').waitFor();
+  await check('computer objects');
   await driver.row('EVS2').dblclick();
   await driver.tab('Security');
   await checkBox(page, 'Allow Reset Password').press('Space');
@@ -79,6 +80,7 @@ const users = desktopTour('Users and groups', brokenDirectorySession, 'NODE1', a
   await driver.row('Exchange Domain Servers').dblclick();
   await addMember(driver, 'node2$');
   await page.getByRole('listbox', { name: 'Members:' }).getByText('NODE2').waitFor();
+  await check('exchange group');
   await driver.press('OK');
   await driver.pick('Action', 'New', 'User');
   await driver.fill('Full name:', 'Ada King');
@@ -115,6 +117,7 @@ const policies = desktopTour('Group Policy', brokenDirectorySession, 'NODE1', as
   await driver.press('Close Group Policy');
   await driver.start(TOOLS, 'Local Security Policy');
   await driver.row('Log on as a service').getByText('Cluster Nodes Policy').waitFor();
+  await check('right defined by policy');
   await driver.row('Log on as a service').dblclick();
   await addMember(driver, 'administrator');
   await page.getByText(/^Group Policy defines this right/).waitFor();

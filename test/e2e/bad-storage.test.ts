@@ -35,6 +35,7 @@ const STORAGE_FAILURES = [
     kind: 'never responds',
     script: 'IDBFactory.prototype.open = () => new EventTarget();',
   },
+  { kind: 'cannot be read', script: failing('IDBObjectStore.prototype.get', 'UnknownError') },
   { kind: 'is full', script: failing('IDBObjectStore.prototype.put', 'QuotaExceededError') },
 ];
 

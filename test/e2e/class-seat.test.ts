@@ -96,6 +96,7 @@ it('a message appears above the briefing, a console and the debrief until it is 
     'We will compare results next.',
     'Ten minutes left.',
   ]);
+  expect(await findScreenProblems(anna, 'message over debrief')).toEqual([]);
   await button(anna, 'Got it').click();
 
   await button(anna, 'Start next attempt').click();
@@ -177,6 +178,7 @@ it('a lab’s options apply when they change between visits, offline and on the 
   await anna.reload();
   await anna.getByText('The due date has passed.').waitFor();
   expect(await listAids(anna)).toEqual([]);
+  expect(await findScreenProblems(anna, 'lab without aids')).toEqual([]);
 
   await anna.route(`${server.url}/class/**`, (route) => route.abort());
   await anna.reload();

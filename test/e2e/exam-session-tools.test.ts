@@ -66,6 +66,7 @@ it('announces, extends, closes and reopens an exam session', async () => {
   await anna.getByText('You have been granted 12 extra minutes.').waitFor();
   await anna.reload();
   await anna.getByRole('alert').getByText('Phones <b>off</b>, please.').waitFor();
+  expect(await findScreenProblems(anna, 'exam lobby announcement')).toEqual([]);
   await press(anna, 'Dismiss');
   await press(anna, 'Start exam');
   await anna
@@ -132,6 +133,7 @@ it('shows papers, analyzes questions and prints one certificate per page', async
   await desk.getByText('1000 out of 1000 points (passed)').waitFor();
   await desk.getByText('Score: 100 out of 100 (Gold)').nth(1).waitFor();
   await desk.getByText('All requirements are met').nth(2).waitFor();
+  expect(await findScreenProblems(desk, 'exam paper')).toEqual([]);
   await follow(desk, 'Back to the session');
 
   await follow(desk, 'Question analysis');

@@ -2,6 +2,7 @@ import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, describe, expect, inject, it } from 'vitest';
 import { POWER_BUTTON_HOLD_MS, type Point } from '../../src/rack/model/index.ts';
 import { launchWithGpuCompositing, newPage, pageProblems } from '../support/browser.ts';
+import { LOSE_AND_RESTORE_WEBGL_SCRIPT } from '../support/lose-context.ts';
 import { exportRun, importRun } from '../support/screens/game-page.ts';
 import { recoverySessionBeforeCommand } from '../support/screens/session-fixtures.ts';
 
@@ -84,6 +85,19 @@ describe('the rack room in the game', () => {
     await expect.poll(isPortHidden, SLOW_POLL).toBe(true);
     await press('Rear view');
     await expect.poll(isPortHidden, SLOW_POLL).toBe(false);
+    expect(pageProblems(page)).toEqual([]);
+    await page.context().close();
+  });
+
+  it('keeps working after its WebGL context is restored', async () => {
+    const page = await openGame(browser);
+    await page.waitForFunction(PLAYABLE);
+    await page.evaluate(LOSE_AND_RESTORE_WEBGL_SCRIPT);
+    await tool(page, 'Port names').click();
+    await waitForLabels(page);
+    await page.getByText(CABLES(3)).waitFor();
+    await plug(page, 'NODE1/nic1', 'LAN-SW1/2');
+    await page.getByText(CABLES(4)).waitFor();
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();
   });

@@ -1,13 +1,19 @@
 import type { Page } from 'playwright-core';
-import { beforeEach, describe, expect, inject, it } from 'vitest';
+import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { openSave } from '#session';
 import germanValues from '../../src/i18n/locales/de/values.json' with { type: 'json' };
 import englishValues from '../../src/i18n/locales/en/values.json' with { type: 'json' };
-import { pageProblems, VIEWPORTS } from '../support/browser.ts';
+import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
-import { exportRun, importText, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
+import {
+  blockRackScene,
+  exportRun,
+  importText,
+  openGamePage,
+  reloadAtRoute,
+  seedBrowserStore,
+} from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
-import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const DESIGN = '#/sandbox/active-passive';
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
@@ -32,10 +38,11 @@ async function leaveDesign(page: Page): Promise<void> {
 describe('the sandbox', () => {
   let page: Page;
   beforeEach(async () => {
-    page = await sharedGamePage('#/sandbox');
+    page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
     await page.getByRole('link', { name: 'Start: Active/passive' }).click();
     await injectPowerLoss(page);
   });
+  afterEach(() => page.context().close());
 
   it('repairs, undoes and rewinds faults', async () => {
     expect(await button(page, /^Repair:/).count()).toBe(1);
@@ -140,6 +147,15 @@ describe('the sandbox', () => {
     expect(page.url()).toContain(DESIGN);
   });
 
+  it('hands the run over to a second tab', async () => {
+    const second = await page.context().newPage();
+    await blockRackScene(second);
+    await second.goto(inject('baseUrl') + DESIGN);
+    await button(second, 'Continue here').click();
+    await repairButton(second).waitFor();
+    await page.getByRole('heading', { name: 'This run is open in another tab' }).waitFor();
+  });
+
   it('offers to archive a damaged run', async () => {
     await leaveDesign(page);
     await seedBrowserStore(page, 'run:sandbox.nlb', '{"cut off');
@@ -150,11 +166,12 @@ describe('the sandbox', () => {
 });
 
 it('explains that the empty racks have no server screens yet', async () => {
-  const page = await sharedGamePage('#/sandbox/empty-racks');
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/empty-racks');
   await page.setViewportSize(VIEWPORTS.phone);
   await button(page, /^Screens$/).click();
   await page.getByText('No servers are installed.').waitFor();
   expect(await findScreenProblems(page, 'no servers', '.kvm-panel')).toEqual([]);
   await button(page, 'Open parts shelf').press('Enter');
   await page.getByRole('dialog', { name: 'Parts shelf' }).waitFor();
+  await page.context().close();
 });

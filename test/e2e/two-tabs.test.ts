@@ -49,8 +49,7 @@ describe.each([
     return page;
   };
 
-  // Progress is merged in a storage transaction, which does not depend on Web Locks.
-  it.runIf(hasLocks)('keep the medals earned in both', async () => {
+  it('keep the medals earned in both', async () => {
     const other = await openTab('#/course');
     const levels = ['02-two-of-everything', '20-glass-doors'];
     await importRun(one, almostWonSession('02-two-of-everything'));

@@ -54,6 +54,7 @@ const delegation = desktopTour(
     await driver.pick('Action', 'Delegate Exchange Control...');
     await page.getByRole('heading', { name: /Welcome to the Exchange Administration/ }).waitFor();
     await driver.next('Users or Groups');
+    await check('delegation users');
     await driver.press('Add...');
     await page.getByRole('dialog', { name: 'Delegate Control' }).waitFor();
     await page.getByRole('combobox').fill('corp\\domain admins');
@@ -62,6 +63,7 @@ const delegation = desktopTour(
     await driver.press('OK');
     await page.getByRole('option', { name: 'CORP\\Domain Admins: Exchange Administrator' }).waitFor();
     await driver.next(/Completing/);
+    await check('delegation summary');
     await driver.press('< Back');
     await page.getByRole('option', { name: 'CORP\\Domain Admins: Exchange Administrator' }).waitFor();
     await driver.press('Cancel');

@@ -20,6 +20,7 @@ const backingUp = desktopTour(
     await driver.press('Start');
     await driver.pick('All Programs', 'Accessories', 'System Tools', 'Backup');
     await page.getByRole('heading', { name: /Welcome to the Backup/ }).waitFor();
+    await check('backup wizard');
     await driver.next('What to Back Up');
     await check('what to back up');
     await driver.press('< Back');
@@ -64,10 +65,13 @@ const recovering = desktopTour(
     await page.getByText('Operating system not found').waitFor();
     await check('no operating system');
     await driver.press('ENTER=Boot from CD');
+    await check('setup welcome');
     await driver.press('ENTER=Set up Windows');
+    await check('setup, clean installation');
     await driver.press('F3=Back');
     await page.keyboard.press('F2');
     await page.getByRole('radio', { name: /NODE1|Tape/ }).waitFor();
+    await check('setup, floppy');
     await page.getByRole('radio', { name: /NODE1|Tape/ }).check();
     await page.keyboard.press('Enter');
     await page.getByText('Select the backup').waitFor();
@@ -103,6 +107,7 @@ const backingUpStores = desktopTour(
     await driver.tab('Backup');
     await driver.press('Start Backup');
     await page.getByText('Elapsed time').waitFor();
+    await check('store backup progress');
     await skipAheadUntil(driver, page.getByRole('dialog', { name: 'Backup Report' }));
     await check('store backup report');
   },
@@ -127,6 +132,7 @@ const restoringStore = desktopTour(
     await driver.press('Close');
     await driver.press('Details...');
     await skipAheadUntil(driver, page.getByText('restored to the recovery storage group'));
+    await check('store restore report');
   },
 );
 

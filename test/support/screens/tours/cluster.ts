@@ -31,6 +31,11 @@ const creating = desktopTour(
     await driver.start(TOOLS, CLUADMIN);
     await driver.page.getByRole('dialog', { name: 'Open Connection' }).waitFor();
     await check('open connection');
+    await driver.choose('Action', 'Open connection to cluster');
+    await driver.press('OK');
+    await driver.page.getByRole('alertdialog').waitFor();
+    await check('open connection, failed');
+    await driver.press('OK');
     await driver.press('Cancel');
     await check('cluster administrator, not connected');
     await driver.press('Open Connection...');
@@ -40,6 +45,7 @@ const creating = desktopTour(
     await check('new cluster name, empty');
     await driver.fill('Cluster name', 'MAILCLUS');
     await driver.next('Select Computer');
+    await check('new cluster computer');
     await driver.press('Advanced...');
     await check('new cluster advanced');
     await driver.press('Cancel');
@@ -53,6 +59,7 @@ const creating = desktopTour(
     await check('analysis details');
     await driver.press('Close');
     await driver.next('IP Address');
+    await check('new cluster address');
     await driver.fillAddress('IP address', '10.1.0.30');
     await driver.next('Cluster Service Account');
     await driver.fill('User name', 'svc-cluster');
@@ -67,6 +74,7 @@ const creating = desktopTour(
     await driver.next('Creating the Cluster');
     await driver.fastForward();
     await driver.page.getByText('Done. Click Next to continue.').waitFor();
+    await check('new cluster created');
     await driver.next(/Completing/);
     await check('new cluster completing');
   },
@@ -79,15 +87,22 @@ const adding = desktopTour(
   'NODE1',
   async (driver, check) => {
     await openClusterAdministrator(driver);
-    await driver.pick('File', 'New', 'Node');
+    await driver.pick('File');
+    await driver.page.getByRole('menu').waitFor();
+    await check('file menu');
+    await driver.pick('New', 'Node');
     await driver.next('Select Computers');
     await driver.fill('Computer name', 'NODE2');
     await driver.press('Add');
     await check('add nodes computers');
+    await runAnalysis(driver);
+    await driver.next('Cluster Service Account');
+    await driver.fill('Password', 'Heart-8eat');
+    await check('add nodes account');
   },
 );
 
-/** Covers New Group, and the New Resource pages that no property sheet in these tours repeats. */
+/** Covers New Group and New Resource, including the type-specific parameter pages. */
 const resources = desktopTour(
   'New Group, New Resource',
   () =>
@@ -99,15 +114,41 @@ const resources = desktopTour(
     await openClusterAdministrator(driver);
     await driver.pick('File', 'New', 'Group');
     await check('new group');
-    await driver.press('Cancel');
+    await driver.fill('Name', 'EVS2');
+    await driver.next('Preferred Owners');
+    await check('new group owners');
+    await driver.press('Finish');
+    await driver.page.getByRole('alertdialog').waitFor();
+    await driver.press('OK');
     const begin = async (type: string, name: string) => {
       await driver.page.getByRole('row', { name: 'EVS1' }).first().click();
       await driver.pick('File', 'New', 'Resource');
       await driver.fill('Name', name);
       await driver.choose('Resource type', type);
     };
-    await begin('Generic Service', 'Archive');
+    await begin('IP Address', 'Second Address');
     await check('new resource');
+    await driver.next('Possible Owners');
+    await check('new resource owners');
+    await driver.next('Dependencies');
+    await driver.next('TCP/IP Address Parameters');
+    await check('new resource tcpip');
+    await driver.press('Cancel');
+    await begin('Network Name', 'Second Name');
+    await driver.next('Possible Owners');
+    await driver.next('Dependencies');
+    await driver.page.getByRole('option', { name: 'EVS1 IP Address' }).first().click();
+    await driver.press('Add ->');
+    await driver.next('Network Name Parameters');
+    await check('new resource network name');
+    await driver.press('Cancel');
+    await begin('Physical Disk', 'Second Disk');
+    await driver.next('Possible Owners');
+    await driver.next('Dependencies');
+    await driver.next('Disk Parameters');
+    await check('new resource disk');
+    await driver.press('Cancel');
+    await begin('Generic Service', 'Archive');
     await driver.next('Possible Owners');
     await driver.next('Dependencies');
     await driver.next('Generic Service Parameters');
@@ -159,11 +200,10 @@ const attendant = desktopTour(
       await driver.press('Add ->');
     }
     await check('new resource dependencies, selected');
-    await driver.next('Exchange Administrative Group');
-    await check('new resource administrative group');
-    await driver.next('Exchange Routing Group');
-    await driver.next('Data Directory');
-    await check('new resource data directory');
+    for (const page of ['Exchange Administrative Group', 'Exchange Routing Group', 'Data Directory']) {
+      await driver.next(page);
+      await check(`new resource ${page}`);
+    }
     await driver.fill('Data directory', 'S:\\Exchsrvr');
     await driver.next('Summary');
     await check('new resource summary');
@@ -179,7 +219,7 @@ const SHEETS: readonly (readonly [path: readonly string[], object: string, tabs:
   [['EVS1'], 'EVS1 System Attendant', ['Parameters']],
 ];
 
-/** Covers a context menu with a submenu, and the tabs of the cluster, group and resource property sheets. */
+/** Covers the tabs of the cluster, group and resource property sheets. */
 const sheets = desktopTour(
   'Property sheets',
   () => sessionNearEvent('fault.struck', -1000),
@@ -193,11 +233,6 @@ const sheets = desktopTour(
     await driver.press('Cancel');
     const tree = driver.page.getByRole('treegrid', { name: 'Cluster tree' });
     const list = driver.page.getByRole('dialog', { name: /^Cluster Administrator/ }).getByRole('grid');
-    await driver.openContextMenu(tree.getByRole('row', { name: 'EVS1', exact: true }).first());
-    await driver.pick('Move Group');
-    await check('group menu');
-    await driver.escape();
-    await driver.escape();
     for (const [path, object, tabs] of SHEETS) {
       for (const name of path) await tree.getByRole('row', { name, exact: true }).first().click();
       if (object !== '') await list.getByRole('row', { name: object }).first().click();
@@ -246,6 +281,25 @@ const configuration = desktopTour(
   },
 );
 
+/** Covers a context menu with a submenu, and the resource list. */
+const contextMenus = desktopTour(
+  'Context menu and resource list',
+  () => sessionNearEvent('fault.struck', -1000),
+  'NODE2',
+  async (driver, check) => {
+    await openClusterAdministrator(driver);
+    const tree = driver.page.getByRole('treegrid', { name: 'Cluster tree' });
+    const treeRow = (name: string) => tree.getByRole('row', { name, exact: true }).first();
+    await driver.openContextMenu(treeRow('EVS1'));
+    await driver.page.getByRole('menuitem', { name: 'Move Group' }).click();
+    await check('group menu');
+    await driver.escape();
+    await driver.escape();
+    await treeRow('Resources').click();
+    await check('cluster administrator, resources');
+  },
+);
+
 /** Tours of Cluster Administrator. */
 export const clusterTours: readonly ScreenTour[] = [
   creating,
@@ -254,4 +308,5 @@ export const clusterTours: readonly ScreenTour[] = [
   attendant,
   sheets,
   configuration,
+  contextMenus,
 ];

@@ -36,6 +36,28 @@ const components = desktopTour(
     await page.keyboard.press('Space');
     await page.keyboard.press('Enter');
     await page.getByRole('heading', { name: 'Configuring Components' }).waitFor();
+    await check('windows components, in progress');
+  },
+);
+
+const forestPrep = desktopTour(
+  'ForestPrep',
+  () => sessionBeforeCommand(({ type }) => type === 'createCluster'),
+  'NODE1',
+  async (driver, check) => {
+    const { page } = driver;
+    await driver.start('Exchange CD', 'Setup');
+    await driver.next('License Agreement');
+    await page.getByText('I agree').click();
+    await driver.next('Component Selection');
+    await page.getByRole('button', { name: 'Action for Microsoft Exchange' }).first().click();
+    await page.getByRole('option', { name: 'ForestPrep', exact: true }).click();
+    await check('setup components, ForestPrep');
+    await driver.next('Prerequisites');
+    await driver.next('Installation Summary');
+    await driver.next('Component Progress');
+    await driver.fastForward();
+    await page.getByText('The forest has been prepared for Exchange.').waitFor();
   },
 );
 
@@ -46,6 +68,7 @@ const setup = desktopTour(
   async (driver, check) => {
     await driver.start('Exchange CD', 'Setup');
     await driver.page.getByRole('heading', { name: /Welcome to the Exchange/ }).waitFor();
+    await check('setup welcome');
     await driver.next('License Agreement');
     await check('setup license');
     await driver.page.getByText('I agree').click();
@@ -55,10 +78,14 @@ const setup = desktopTour(
     await driver.press('Next >');
     await driver.page.getByRole('alertdialog').waitFor();
     await driver.press('OK');
+    await check('setup summary');
     await driver.next('Component Progress');
     await check('setup progress');
+    await driver.fastForward();
+    await driver.page.getByRole('heading', { name: /Completing/ }).waitFor();
+    await check('setup completion');
   },
 );
 
 /** Tours of Exchange Setup and its prerequisites. */
-export const exchangeTours: readonly ScreenTour[] = [noNetwork, components, setup];
+export const exchangeTours: readonly ScreenTour[] = [noNetwork, components, forestPrep, setup];

@@ -23,6 +23,7 @@ const balancing = desktopTour(
     await driver.fillAddress('Subnet mask', '255.255.0.0');
     await driver.fill('Full Internet name', 'mail.corp.example');
     await driver.next('Cluster IP Addresses');
+    await check('nlb addresses');
     await driver.next('Port Rules');
     await check('nlb port rules');
     await driver.press('Add...');
@@ -44,6 +45,7 @@ const balancing = desktopTour(
     await driver.pick('Host Properties');
     await driver.tab('Port Rules');
     await driver.row('0').click();
+    await check('nlb host port rules');
     await driver.press('Edit...');
     await page.getByText('Equal', { exact: true }).last().click();
     await check('nlb host port rule');
@@ -58,10 +60,12 @@ const balancing = desktopTour(
     await page.getByText(/^Status of WEB1: /).waitFor();
     await check('nlb query result');
     await driver.pick('Cluster', 'Control Ports...');
+    await check('nlb cluster control ports');
     await driver.press('Close');
     await driver.openContextMenu(page.getByRole('row', { name: /mail.corp.example/ }));
     await driver.pick('Refresh');
     await driver.pick('Cluster', 'Cluster Properties');
+    await check('nlb properties');
     await driver.tab('Cluster IP Addresses');
     await driver.press('Add...');
     await driver.fillAddress('IP address:', '10.1.0.60');

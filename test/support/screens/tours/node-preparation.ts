@@ -6,7 +6,6 @@ import {
   sessionBeforeDomainJoin,
   twoServerSessionBeforeCommand,
 } from '../session-fixtures.ts';
-import { sharedDesktopPage } from '../shared-page.ts';
 import { desktopTour, pageTour, type ScreenTour } from './tour.ts';
 
 const TOOLS = 'Administrative Tools';
@@ -27,6 +26,7 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
   await driver.pick('Status');
   await check('connection status');
   await driver.tab('Support');
+  await check('connection status support');
   await driver.press('Repair');
   await page.getByRole('alertdialog').waitFor();
   await driver.press('OK');
@@ -48,6 +48,7 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
   await driver.tab('WINS');
   await driver.press('Add...');
   await driver.fillAddress('WINS server:', '10.1.0.10');
+  await check('wins server');
   await driver.press('Add');
   await page.getByRole('option', { name: '10.1.0.10', exact: true }).waitFor();
   await check('advanced tcpip wins');
@@ -57,40 +58,38 @@ const connections = desktopTour('Network Connections', unconfigured, 'NODE1', as
 });
 
 /** Tries an unreachable target portal, then sets up a persistent logon to an iSCSI array (T-18). */
-const initiator = pageTour(
-  'iSCSI Initiator',
-  async (page, check) => {
-    await importRun(page, iscsiArraySession());
-    await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
-    await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
-    await page.getByText('NODE1: initiator not logged on').first().waitFor();
-    await check('array with iSCSI ports', 'dialog');
-    await page.keyboard.press('Escape');
-    const driver = new DesktopDriver(page);
-    await driver.openScreen('NODE1');
-    await driver.start('Control Panel', 'iSCSI Initiator');
-    await page.getByLabel('Initiator node name').waitFor();
-    await driver.tab('Target Portals');
-    await driver.press('Add...');
-    await driver.fillAddress('IP address', '192.168.131.101');
-    await driver.press('OK');
-    await page.getByText('could not connect to a target portal').waitFor();
-    await page.getByRole('alertdialog').getByRole('button', { name: 'OK' }).click();
-    await driver.fillAddress('IP address', '192.168.130.101');
-    await driver.press('OK');
-    await driver.row('192.168.130.101').waitFor();
-    await driver.tab('Available Targets');
-    await driver.row('iqn.2003-01.com.example:array1').click();
-    await driver.press('Log On...');
-    await page.getByText('Automatically restore this connection').click();
-    await check('log on to target', '.kvm-panel');
-    await driver.press('OK');
-    await page.getByText('Connected', { exact: true }).waitFor();
-    await driver.tab('Persistent Targets');
-    await driver.row('iqn.2003-01.com.example:array1').waitFor();
-  },
-  sharedDesktopPage,
-);
+const initiator = pageTour('iSCSI Initiator', async (page, check) => {
+  await importRun(page, iscsiArraySession());
+  await page.getByRole('complementary').getByRole('button', { name: 'Open wiring list' }).click();
+  await page.getByRole('button', { name: 'Settings for ARRAY1' }).click();
+  await page.getByText('NODE1: initiator not logged on').first().waitFor();
+  await check('array with iSCSI ports');
+  await page.keyboard.press('Escape');
+  const driver = new DesktopDriver(page);
+  await driver.openScreen('NODE1');
+  await driver.start('Control Panel', 'iSCSI Initiator');
+  await page.getByLabel('Initiator node name').waitFor();
+  await driver.tab('Target Portals');
+  await driver.press('Add...');
+  await driver.fillAddress('IP address', '192.168.131.101');
+  await driver.press('OK');
+  await page.getByText('could not connect to a target portal').waitFor();
+  await check('target portal, unreachable', '.kvm-panel');
+  await page.getByRole('alertdialog').getByRole('button', { name: 'OK' }).click();
+  await driver.fillAddress('IP address', '192.168.130.101');
+  await driver.press('OK');
+  await driver.row('192.168.130.101').waitFor();
+  await driver.tab('Available Targets');
+  await driver.row('iqn.2003-01.com.example:array1').click();
+  await driver.press('Log On...');
+  await page.getByText('Automatically restore this connection').click();
+  await check('log on to target', '.kvm-panel');
+  await driver.press('OK');
+  await page.getByText('Connected', { exact: true }).waitFor();
+  await driver.tab('Persistent Targets');
+  await driver.row('iqn.2003-01.com.example:array1').waitFor();
+  await check('persistent targets', '.kvm-panel');
+});
 
 /** Changes the binding order with the keyboard (W-37). */
 const bindings = desktopTour('Binding order', unclustered, 'NODE1', async (driver, check) => {
@@ -128,17 +127,23 @@ const disks = desktopTour('Disk Management', unconfigured, 'NODE1', async (drive
   await driver.next('Select Disks to Initialize');
   await check('initialize select');
   await driver.next('Select Disks to Convert');
+  await check('initialize convert');
   await driver.next('Completing');
   await driver.press('Finish');
   await page.getByRole('option', { name: /^Disk 1.*Unallocated/ }).click({ button: 'right' });
   await page.getByRole('menu').waitFor();
   await driver.pick('New Partition...');
-  for (const heading of ['Select Partition Type', 'Specify Partition Size', 'Assign Drive'])
+  for (const heading of [
+    'Select Partition Type',
+    'Specify Partition Size',
+    'Assign Drive',
+    'Format Partition',
+  ]) {
     await driver.next(heading);
-  await check('partition drive letter');
-  await driver.next('Format Partition');
-  await check('partition format');
+    await check(`partition ${heading}`);
+  }
   await driver.next('Completing');
+  await check('partition completing');
   await driver.press('Finish');
   await driver.fastForward();
   const volume = page.getByRole('option', { name: /^Disk 1.*Healthy/ });
@@ -185,6 +190,7 @@ const dynamic = desktopTour('Dynamic disks', unclustered, 'NODE1', async (driver
   await answer('Yes');
   await choose('New Volume...');
   await driver.next('Select Volume Type');
+  await check('volume type');
   await driver.press('Cancel');
   // Use only the keyboard. Revert is the last menu item, and Enter confirms it.
   await disk.press('Shift+F10');
@@ -226,6 +232,7 @@ const joining = desktopTour('System Properties', sessionBeforeDomainJoin, 'NODE2
   await page.getByText('You must restart').waitFor();
   await page.keyboard.press('Enter');
   await page.getByText('The changes will take effect').waitFor();
+  await check('system computer name, joined');
   await page.getByRole('button', { name: 'OK', exact: true }).press('Enter');
   await page.getByText('Do you want to restart the computer now?').waitFor();
   await page.keyboard.press('Enter');

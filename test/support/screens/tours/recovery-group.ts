@@ -33,6 +33,9 @@ const creation = desktopTour(
     await driver.press('OK');
     await driver.command(driver.treeRow('Recovery Storage Group'), 'Add Database to Recover...');
     await check('add database to recover');
+    await driver.press('OK');
+    await driver.command(driver.treeRow(store).last(), 'Properties');
+    await check('recovered store properties');
   },
 );
 
@@ -48,6 +51,7 @@ const merge = desktopTour(
     await driver.next('Recover Mailbox Data');
     await check('recover mailbox data, destination');
     await driver.next('Task in Progress');
+    await check('recover mailbox data, progress');
     await driver.press('Finish');
   },
 );

@@ -36,6 +36,10 @@ const start = pageTour(
     await page.getByRole('button', { name: 'Help and shortcuts' }).click();
     await check('help');
     await page.getByRole('button', { name: 'Close', exact: true }).click();
+    await page.getByRole('button', { name: 'Menu' }).click();
+    await page.getByRole('button', { name: 'Restart level' }).click();
+    await check('restart');
+    await page.getByRole('button', { name: 'Cancel' }).click();
     await sidebarButton(page, 'NODE1 screen').click();
     await page.getByText('No signal').waitFor();
     await check('screen, off');

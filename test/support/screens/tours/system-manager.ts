@@ -50,6 +50,7 @@ const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', 
   await driver.press('Yes');
   await treeRow('Second Storage Group').click();
   await page.getByRole('gridcell', { name: 'Mounted' }).waitFor();
+  await check('system manager, stores');
 
   await treeRow('EVS1').click();
   await treeRow('Mailbox Store (EVS1)').click();
@@ -64,9 +65,11 @@ const manager = desktopTour('Exchange System Manager', fullEvsSession, 'NODE2', 
   await check('move, target');
   await driver.next('Corrupted Messages');
   await page.getByText('Skip corrupted items').click();
+  await check('move, corrupted messages');
   await driver.next('Task Schedule');
   await check('move, schedule');
   await driver.next('Completing');
+  await check('move, completing');
   await driver.press('Finish');
   await page.getByText('Mailboxes are being moved.').waitFor();
 });
@@ -98,6 +101,7 @@ const dialogs = desktopTour('System Manager dialogs', fullEvsSession, 'NODE1', a
   await page.keyboard.press('ArrowRight');
   await treeRow('SMTP').click();
   await page.keyboard.press('ArrowRight');
+  await check('system manager, protocols');
   await driver.openContextMenu(treeRow('Default SMTP Virtual Server'));
   await driver.pick('Properties');
   await driver.choose('IP address', '(All Unassigned)');
@@ -142,6 +146,7 @@ const organization = desktopTour(
     await page.keyboard.press('ArrowRight');
     await treeRow('Members').click();
     await page.getByRole('gridcell', { name: 'Master' }).waitFor();
+    await check('system manager, routing group members');
     await driver.openContextMenu(treeRow('First Organization (Exchange)'));
     await driver.pick('Properties');
     await page.getByText('Display administrative groups').click();

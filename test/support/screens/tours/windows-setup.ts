@@ -21,7 +21,9 @@ const setup = desktopTour(
     await check('windows setup, passwords differ');
     await driver.fill('Confirm password:', 'Adm1n-room');
     await driver.next('Networking Settings');
+    await check('windows setup, workgroup');
     await driver.next('Ready to Install');
+    await check('windows setup, ready');
     await driver.press('Install');
     await page.getByText('Formatting the system drive').waitFor();
     await check('windows setup, text mode');
@@ -51,6 +53,7 @@ const servicing = desktopTour(
     await check('service pack, cds');
     await driver.press('Next >');
     await page.getByText('Archiving the current files').waitFor();
+    await check('service pack, progress');
     await driver.start('Control Panel', 'Date and Time');
     await driver.fill('Time:', '23:61');
     await driver.fill('Time:', '23:59:00');

@@ -42,10 +42,16 @@ const directory = desktopTour(
     await driver.press('OK');
     await driver.fill('Confirm password:', 'Heart-8eat');
     await driver.next(/Summary/);
+    await check('new user summary');
     await driver.press('Finish');
     await driver.row('Cluster Service').dblclick();
+    await check('user properties general');
     await driver.tab('Account');
     await check('user properties account');
+    await driver.press('Cancel');
+    await driver.openContextMenu(driver.row('Cluster Service'));
+    await driver.pick('Reset Password...');
+    await check('reset password');
     await driver.press('Cancel');
     await driver.row('Cluster Service').click();
     await page.keyboard.press('Delete');
@@ -90,6 +96,7 @@ const viewer = desktopTour(
     await driver.fill('Event ID:', '4711');
     await driver.press('OK');
     await page.getByText('No events match the filter').waitFor();
+    await check('event viewer, nothing matches');
   },
 );
 
@@ -106,9 +113,11 @@ const clusterLog = desktopTour(
     await driver.fill('Find what:', 'arbitration started');
     await driver.press('Find Next');
     await page.getByText(/^Found: .*bus reset/).waitFor();
+    await check('find in cluster.log');
     await driver.press('Close');
     await check('cluster.log, line selected');
     await page.keyboard.press('Control+g');
+    await check('go to in cluster.log');
     await driver.fill('Line number', '3');
     await page.keyboard.press('Enter');
     await page.getByRole('dialog', { name: 'Go To Line' }).waitFor({ state: 'detached' });
@@ -137,7 +146,7 @@ const services = desktopTour(
     await driver.pick('Properties');
     await driver.page.getByRole('dialog', { name: 'Cluster Service Properties' }).waitFor();
     await check('service general');
-    for (const tab of ['Recovery', 'Dependencies']) {
+    for (const tab of ['Log On', 'Recovery', 'Dependencies']) {
       await driver.tab(tab);
       await check(`service ${tab}`);
     }
