@@ -15,15 +15,19 @@ export function compileLevelFiles(
   return compileParsedLevel(parseLevelFiles(createLevelFileReader(files, folder)));
 }
 
-/** Compiles a level whose files have already been parsed. */
-export function compileParsedLevel({
+/** Compiles a level whose files have already been parsed, and checks that its setup steps succeed. */
+export function compileParsedLevel(parsed: ParsedLevel): Result<LevelWithFaultyRuns, readonly LevelError[]> {
+  const compiled = compileWithoutSimulation(parsed);
+  if (!compiled.ok) return compiled;
+  const setupErrors = findLocatedSetupErrors(compiled.value, parsed.sources, parsed.locate);
+  return setupErrors.length > 0 ? err(setupErrors) : compiled;
+}
+
+/** Compiles a level whose files have already been parsed, but does not run its setup steps. */
+export function compileWithoutSimulation({
   sources,
   locate,
   problems,
 }: ParsedLevel): Result<LevelWithFaultyRuns, readonly LevelError[]> {
-  if (problems.length > 0) return err(problems);
-  const compiled = compileLevel(sources, locate);
-  if (!compiled.ok) return compiled;
-  const setupErrors = findLocatedSetupErrors(compiled.value, sources, locate);
-  return setupErrors.length > 0 ? err(setupErrors) : compiled;
+  return problems.length > 0 ? err(problems) : compileLevel(sources, locate);
 }

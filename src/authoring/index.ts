@@ -1,4 +1,4 @@
-export { compileLevelFiles, compileParsedLevel } from './compile-level-files.ts';
+export { compileLevelFiles, compileParsedLevel, compileWithoutSimulation } from './compile-level-files.ts';
 export { editYaml } from './edit-yaml.ts';
 export { compileForEditorPlayMode, type EditorPlayMode, editorPlayModes } from './editor-play-mode.ts';
 export { findSilverAndBronzeRuns, recordFaultyRun } from './faulty-runs.ts';

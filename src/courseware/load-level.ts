@@ -1,10 +1,9 @@
 import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
-import { compileParsedLevel } from '#authoring';
+import { compileParsedLevel, compileWithoutSimulation } from '#authoring';
 import { err, ok, type Result } from '#kernel';
 import {
   type CompiledLevel,
-  compileLevel,
   type LevelError,
   LevelErrorCollector,
   type LevelWithFaultyRuns,
@@ -60,10 +59,10 @@ const parseFolder = (folder: string) =>
 
 /** Does not simulate the setup steps, which would slow every build. `sim levels` and the tests run them. */
 function compileBuiltInLevel(id: string): Result<LevelWithFaultyRuns, readonly LevelError[]> {
-  const { sources, locate, problems } = parseFolder(join(levelsRoot, id));
-  const compiled = problems.length > 0 ? err(problems) : compileLevel(sources, locate);
+  const parsed = parseFolder(join(levelsRoot, id));
+  const compiled = compileWithoutSimulation(parsed);
   if (!compiled.ok) return compiled;
-  const errors = findBuiltInLevelErrors(compiled.value, id, locate);
+  const errors = findBuiltInLevelErrors(compiled.value, id, parsed.locate);
   return errors.length === 0 ? compiled : err(errors);
 }
 
