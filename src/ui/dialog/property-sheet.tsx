@@ -44,6 +44,7 @@ export function PropertySheet(props: PropertySheetProps): ReactNode {
           {props.onApply ? (
             <Button
               onPress={props.onApply}
+              keepsFocus
               isDisabled={props.canApply === false || !canOk}
               reason={props.blockedReason}
             >

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import { NumberField as AriaNumberField, Button, Group, Input } from 'react-aria-components';
 import { FieldLabel } from './field-label.tsx';
 import { FieldMessages } from './field-messages.tsx';
@@ -17,8 +17,17 @@ export interface NumberFieldProps extends FieldProps {
 /** A number format without thousands separators, as in the Windows Server 2003 consoles. */
 const plainNumbers = { useGrouping: false } as const;
 
-/** A numeric field with spin buttons. */
+/**
+ * A numeric field with spin buttons. A number that is out of range changes to the nearest limit, and an empty
+ * field returns to its previous value.
+ */
 export function NumberField(props: NumberFieldProps): ReactNode {
+  const { min = Number.NEGATIVE_INFINITY, max = Number.POSITIVE_INFINITY } = props;
+  // Enter corrects an invalid entry but does not submit the dialog, so that the user sees the correction.
+  const holdInvalidEntry = (event: KeyboardEvent<HTMLInputElement>) => {
+    const typed = Number.parseFloat(event.currentTarget.value);
+    if (event.key === 'Enter' && !(typed >= min && typed <= max)) event.preventDefault();
+  };
   return (
     <AriaNumberField
       {...toAriaFieldProps(props)}
@@ -27,7 +36,7 @@ export function NumberField(props: NumberFieldProps): ReactNode {
       isReadOnly={props.isReadOnly ?? false}
       autoFocus={props.shouldFocus ?? false}
       formatOptions={plainNumbers}
-      {...(props.onChange ? { onChange: props.onChange } : {})}
+      onChange={(value) => Number.isNaN(value) || props.onChange?.(value)}
       {...(props.min === undefined ? {} : { minValue: props.min })}
       {...(props.max === undefined ? {} : { maxValue: props.max })}
       {...(props.step === undefined ? {} : { step: props.step })}
@@ -35,7 +44,7 @@ export function NumberField(props: NumberFieldProps): ReactNode {
       <FieldLabel text={props.label} />
       <span className="c-number-row">
         <Group className="c-number">
-          <Input className="c-input" />
+          <Input className="c-input" onKeyDownCapture={holdInvalidEntry} />
           {/* These buttons are for the mouse only. Keyboard users press the arrow keys in the field. */}
           <span className="c-spin" aria-hidden="true">
             <Button slot="increment" className="c-spin-button">

@@ -120,7 +120,7 @@ function QuorumPage({ world, commands, fields, change }: ClusterSheetPageProps):
       <NumberField
         label={t('field.resetLog')}
         value={fields.maxLogSizeKb}
-        onChange={(maxLogSizeKb) => change({ maxLogSizeKb: Number.isNaN(maxLogSizeKb) ? 1 : maxLogSizeKb })}
+        onChange={(maxLogSizeKb) => change({ maxLogSizeKb })}
         min={1}
         max={999_999}
         unit={t('unit.kilobytes')}
