@@ -12,6 +12,7 @@ export const newClassSchema = z.strictObject({
   level: z.optional(z.looseObject({ id: z.string(), hash })),
   seeds: z.enum(['same', 'own']),
   clock: z.enum(['own', 'class']),
+  requestId: requestIdSchema,
 });
 export type NewClassRequest = z.infer<typeof newClassSchema>;
 

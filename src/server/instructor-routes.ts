@@ -6,9 +6,8 @@ import { toClassRecord, toSeatRecord } from './class-format.ts';
 import { hasParentCourse, listClassIds } from './class-kinds.ts';
 import { disconnectClass, listActivitySeats } from './course/activity-seats.ts';
 import { loadLevelOrThrow } from './level-provider.ts';
-import { draftLab, getOrCreateClass } from './new-class.ts';
+import { deriveClassId, draftLab, getOrCreateClass } from './new-class.ts';
 import { type ById, HttpError, parseRequest } from './requests.ts';
-import { newId } from './secrets.ts';
 import type { ServerServices } from './services.ts';
 import type { ClassStore } from './store/class-store.ts';
 
@@ -34,9 +33,13 @@ export function addClassRoutes(
   }));
 
   app.post('/classes', { bodyLimit: MAX_LEVEL_BYTES }, async (request) => {
-    const { level: uploaded, ...options } = parseRequest(newClassSchema, request.body);
+    const { level: uploaded, requestId, ...options } = parseRequest(newClassSchema, request.body);
     const level = loadLevelOrThrow(levels, options.levelId, uploaded);
-    const draft = draftLab(newId(), level, { ...options, ...ownedBy(request.instructor) });
+    const ownership = ownedBy(request.instructor);
+    const draft = draftLab(deriveClassId('lab', ownership.owner, requestId), level, {
+      ...options,
+      ...ownership,
+    });
     return toClassRecord(await getOrCreateClass(store, draft));
   });
 

@@ -14,12 +14,12 @@ export const getTitlesByLanguage = (
 ): Record<string, string> =>
   Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
 
-/** Returns the ID of a new class. An owner's requests with the same `requestId` and `scope` get the same ID. */
+/** Returns the ID of a new class. An owner's requests with the same `kind` and `requestId` get the same ID. */
 export const deriveClassId = (
-  scope: 'request' | 'examRequest',
+  kind: AnyClass['kind'],
   owner: string | undefined,
   requestId: string | undefined,
-): string => (requestId === undefined ? newId() : hashToken(JSON.stringify([scope, owner, requestId])));
+): string => (requestId === undefined ? newId() : hashToken(JSON.stringify([kind, owner, requestId])));
 
 /** A validated class that has not been stored yet, with everything that is stored along with it. */
 export interface ClassDraft<Definition extends ClassDefinition = ClassDefinition> {

@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { ClassRecord } from '#classroom';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
+import { createRequestId } from '../api/request-id.ts';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
@@ -22,20 +23,23 @@ export function NewClassForm() {
   const levels = useLevelChoices(catalog.data?.levels ?? []);
   const [levelId, setLevelId] = useState(levelIndex[1]?.id ?? '');
   const [problem, setProblem] = useState<ApiError | null>(null);
+  // The ID changes with the settings, but not on a retry.
+  const [requestId, setRequestId] = useState(createRequestId);
   const chosen = levels.find((level) => level.id === levelId);
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const { title, seeds, clock } = Object.fromEntries(new FormData(event.currentTarget));
     const upload = chosen?.isLocal ? { level: await loadAnyLevel(storage, levelId) } : {};
-    const response = await api<ClassRecord>('POST', 'classes', { title, levelId, seeds, clock, ...upload });
+    const request = { title, levelId, seeds, clock, requestId, ...upload };
+    const response = await api<ClassRecord>('POST', 'classes', request);
     if (response.ok) navigate({ screen: 'trainer', classId: response.value.id, view: 'desks' });
     else setProblem(response.error);
   };
   return (
     <section aria-labelledby={`${id}-title`} className="app-card class-new">
       <h2 id={`${id}-title`}>{t('trainer.newClass')}</h2>
-      <form onSubmit={(event) => void submit(event)}>
+      <form onChange={() => setRequestId(createRequestId())} onSubmit={(event) => void submit(event)}>
         <NameField label={t('trainer.name')} name="title" defaultValue={today} />
         <label htmlFor={id}>{t('trainer.level')}</label>
         <select

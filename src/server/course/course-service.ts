@@ -45,7 +45,7 @@ export class CourseService {
     { title, rule, activities, keptDays, requestId }: NewCourseRequest,
     ownership: Pick<Course, 'owner'>,
   ): Promise<AnyClass> {
-    const id = deriveClassId('request', ownership.owner, requestId);
+    const id = deriveClassId('course', ownership.owner, requestId);
     const existing = await this.store.classBy('id', id);
     if (existing !== null) return existing;
     const created = Date.now();

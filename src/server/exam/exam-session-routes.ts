@@ -58,7 +58,7 @@ export function addExamSessionRoutes(
   app.post('/exams', async ({ body, instructor }) => {
     const { requestId, ...settings } = parseRequest(newExamSessionSchema, body);
     const ownership = ownedBy(instructor);
-    const id = deriveClassId('examRequest', ownership.owner, requestId);
+    const id = deriveClassId('exam', ownership.owner, requestId);
     const session =
       (await store.classBy('id', id)) ??
       (await getOrCreateClass(store, draftExamSession(exams, source, settings, { id, ...ownership })));

@@ -60,6 +60,12 @@ for (const kind of ['SQLite', 'PostgreSQL'])
       expect(first.id).not.toBe(course.id);
     });
 
+    it('returns the same class for a repeated request', async () => {
+      const createClass = () => server.trainer.createClass({ requestId: 'class' });
+      const [first, second] = await Promise.all([createClass(), createClass()]);
+      expect([second, await createClass()]).toEqual([first, first]);
+    });
+
     it('stores nothing if an activity is invalid or a write fails, and can then be retried', async () => {
       const before = await countClasses();
       const request = { requestId: 'retried' };
