@@ -20,6 +20,7 @@ import {
   type TimedExamAction,
 } from '#exam';
 import type { CompiledLevel } from '#levels';
+import type { ExamSession, SeatIn } from '../class-kinds.ts';
 import { HttpError } from '../requests.ts';
 import type { Enrollment } from '../store/class-store.ts';
 import { type ExamSessionContent, stripSolutionAndHints } from './exam-content.ts';
@@ -52,7 +53,7 @@ interface Submissions {
   readonly arrivals: readonly LabRunReceipt[];
 }
 
-type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'> & Partial<Pick<Seat, 'settings'>>;
+type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
 
 /** Runs hosted exams: tracks each candidate's time, serves their tasks and records their submissions. */
 export class HostedExamService {
@@ -158,10 +159,10 @@ export class HostedExamService {
   }
 
   /** Returns everything that a candidate needs to resume the exam in any browser. */
-  async seat(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
+  async seat(seat: SeatIn<ExamSession>): Promise<OpenExamResponse<CompiledLevel>> {
     const { candidate, settings, content, submissions, now } = await this.getProgress(seat);
     const { title, from, until } = settings;
-    const parent = seat.settings?.parent;
+    const { parent } = seat.class;
     const runs = await this.store.runs(seat.id);
     return {
       facts: {
@@ -180,7 +181,7 @@ export class HostedExamService {
   }
 
   /** Starts a candidate's exam if the session is open. */
-  async begin(seat: ExamSeat): Promise<OpenExamResponse<CompiledLevel>> {
+  async begin(seat: SeatIn<ExamSession>): Promise<OpenExamResponse<CompiledLevel>> {
     const { from, until } = await this.settings(seat.classId);
     const now = this.now();
     const { begunAt } = await this.candidate(seat.id);
