@@ -1,4 +1,3 @@
-import type { Page } from 'playwright-core';
 import { describe, expect } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
 import { defineScreenTests } from '../support/screens/define-screen-tests.ts';
@@ -6,10 +5,6 @@ import { lostDatabaseSession, smallStore } from '../support/screens/recovery-ses
 import { partialUpdateSession } from '../support/screens/service-pack-sessions.ts';
 import { SystemManagerDriver } from '../support/screens/system-manager-driver.ts';
 import { desktopTour } from '../support/screens/tours/tour.ts';
-
-/** Lists page errors, except for the request for the rack scene, which `desktopTour` blocks. */
-const unexpectedProblems = (page: Page) =>
-  pageProblems(page).filter((problem) => !/assets\/scene-|net::ERR_FAILED/.test(problem));
 
 const blockedUpgrade = desktopTour(
   'Blocked upgrade',
@@ -38,7 +33,7 @@ const blockedUpgrade = desktopTour(
     await page.getByText(/^The upgrade of EVS2 is not responding/).waitFor({ state: 'detached' });
     // The remaining upgrade completes, so NODE2 can now run EVS2.
     await page.getByText(/does not match/).waitFor({ state: 'detached' });
-    expect(unexpectedProblems(page)).toEqual([]);
+    expect(pageProblems(page)).toEqual([]);
   },
 );
 
@@ -63,7 +58,7 @@ const canceledSetup = desktopTour('Canceled Setup', partialUpdateSession, 'NODE1
   await page.getByText(/^Setup was interrupted, and NODE1/).waitFor();
   await driver.start('Control Panel', 'Add or Remove Programs');
   await page.getByText(/Microsoft Exchange, .*Build 6944\.4.* Setup has not completed/).waitFor();
-  expect(unexpectedProblems(page)).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
 });
 
 const versions = desktopTour(
