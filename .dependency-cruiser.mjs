@@ -40,7 +40,7 @@ export const FOLDERS = {
   released: { imports: ['session', 'domain', 'kernel'], types: ['levels', 'exam'], npm: [] },
   content: { imports: [], types: ['domain', 'i18n'], npm: [] },
   i18n: { imports: [], types: [], npm: ['i18next'] },
-  ui: { imports: ['i18n'], types: [], npm: ['react', 'react-dom', 'react-aria-components'] },
+  ui: { imports: ['i18n'], types: [], npm: ['react', 'react-dom', 'react-aria-components', 'dequal'] },
   consoles: {
     imports: ['ui', 'i18n', 'content', 'prompt', 'session', 'domain/selectors'],
     types: ['domain', 'levels'],

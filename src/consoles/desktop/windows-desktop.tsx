@@ -1,4 +1,4 @@
-import { type ReactNode, Suspense, use, useCallback, useEffect, useMemo, useState } from 'react';
+import { memo, type ReactNode, Suspense, use, useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { clockOffset, findNodeByName, loggedOnUser } from '#domain/selectors';
@@ -127,8 +127,8 @@ function getLoggedOnUserName(world: World, name: string): string {
   return user?.split('\\').at(-1) ?? '';
 }
 
-/** Renders a console with the current world, so that world changes re-render only the window's content. */
-function RunningConsole({
+/** A world change renders only the window's content, and moving or resizing the window renders only its frame. */
+const RunningConsole = memo(function RunningConsole({
   id,
   session,
   node,
@@ -142,7 +142,7 @@ function RunningConsole({
   const world = useWorld(session);
   const { load: Console } = consoleRegistry[id];
   return <Console session={session} node={node} world={world} openConsole={openConsole} />;
-}
+});
 
 /** Shows the computer's system clock, which may be skewed (F-31). */
 function Clock({ session, node }: { session: Session; node: string }): ReactNode {

@@ -109,12 +109,7 @@ function columnsOf(rows: readonly ListRow[], t: Translate): readonly ListColumn<
   };
   return [
     { id: 'policy', label: t('policy.column'), text: (row) => row.name, width: 270 },
-    {
-      id: 'setting',
-      label: t('policy.setting'),
-      text: (row) => row.setting,
-      cell: (row) => <span className="k-wrapped-cell">{row.setting}</span>,
-    },
+    { id: 'setting', label: t('policy.setting'), text: (row) => row.setting, wraps: true },
     ...(hasSource ? [source] : []),
   ];
 }

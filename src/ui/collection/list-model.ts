@@ -1,19 +1,29 @@
-import type { ReactNode } from 'react';
 import type { IconName, IconOverlayName } from '../icon/icon.tsx';
 
-export interface ListColumn<Row> {
+/** The properties of a column that do not depend on the rows. */
+export interface ColumnLayout {
   readonly id: string;
   readonly label: string;
-  /** Returns the cell text. It is also the default sort key and, in the first column, the type-ahead text. */
-  readonly text: (row: Row) => string;
-  /** Renders custom content instead of the text. */
-  readonly cell?: (row: Row) => ReactNode;
-  /** Returns a sort key to use instead of the text. */
-  readonly sortBy?: (row: Row) => string | number;
   /** Width in pixels at the default text size. If omitted, the column fills the remaining space. */
   readonly width?: number;
   readonly align?: 'start' | 'end';
   readonly isSortable?: boolean;
+  /** Whether long text wraps instead of being truncated. */
+  readonly wraps?: boolean;
+}
+
+export interface ListColumn<Row> extends ColumnLayout {
+  /** Returns the cell text. It is also the default sort key and, in the first column, the type-ahead text. */
+  readonly text: (row: Row) => string;
+  /** Returns a sort key to use instead of the text. */
+  readonly sortBy?: (row: Row) => string | number;
+}
+
+/** A row as it is displayed, with one text per column. */
+export interface RowContent {
+  readonly id: string;
+  readonly icon: RowIcon | undefined;
+  readonly texts: readonly string[];
 }
 
 /** The icon at the start of a row's first cell. */

@@ -1,9 +1,18 @@
-import { type ReactNode, useState } from 'react';
-import { type Key, type Selection, Tree, TreeItem, TreeItemContent } from 'react-aria-components';
+import { dequal } from 'dequal/lite';
+import { memo, type ReactNode, useState } from 'react';
+import {
+  type Key,
+  type Selection,
+  Tree,
+  TreeItem,
+  TreeItemContent,
+  type TreeProps,
+} from 'react-aria-components';
 import { Icon } from '../icon/icon.tsx';
 import type { MenuEntry } from '../menu/menu-model.ts';
 import { useContextMenu } from '../menu/use-context-menu.tsx';
 import { VisuallyHidden } from '../shell/visually-hidden.tsx';
+import { useStableCallback } from '../use-stable-callback.ts';
 import { findRowKey } from './find-row-key.ts';
 import type { TreeNode } from './tree-model.ts';
 import { TreeToggle } from './tree-toggle.tsx';
@@ -36,34 +45,48 @@ export function TreeView(props: TreeViewProps): ReactNode {
     props.onSelect?.(id);
     return props.contextMenu(id);
   });
-  const onSelection = (selection: Selection) => {
+  const onSelectionChange = useStableCallback((selection: Selection) => {
     const [first] = selection === 'all' ? [] : selection;
     if (first !== undefined) props.onSelect?.(String(first));
-  };
+  });
+  const onExpandedChange = useStableCallback((keys: Set<Key>) => {
+    const ids = [...keys].map(String);
+    setOwnExpanded(ids);
+    props.onExpandedChange?.(ids);
+  });
+  const onAction = useStableCallback((key: Key) => props.onOpen?.(String(key)));
   return (
     <div className="c-tree-box c-sunken" {...menu.props}>
-      <Tree
-        className="c-tree"
+      <NodeTree
+        nodes={props.nodes}
         aria-label={props.label}
-        selectionMode="single"
-        selectionBehavior="replace"
-        disallowEmptySelection
         selectedKeys={props.selectedId ? [props.selectedId] : []}
-        onSelectionChange={onSelection}
+        onSelectionChange={onSelectionChange}
         expandedKeys={expanded}
-        onExpandedChange={(keys: Set<Key>) => {
-          const ids = [...keys].map(String);
-          setOwnExpanded(ids);
-          props.onExpandedChange?.(ids);
-        }}
-        {...(props.onOpen ? { onAction: (key: Key) => props.onOpen?.(String(key)) } : {})}
-      >
-        {renderTreeNodes(props.nodes)}
-      </Tree>
+        onExpandedChange={onExpandedChange}
+        {...(props.onOpen && { onAction })}
+      />
       {menu.menu}
     </div>
   );
 }
+
+type NodeTreeProps = TreeProps<never> & { readonly nodes: readonly TreeNode[] };
+
+/** Compares its props by value, for the same reason as `ListTable`. */
+const NodeTree = memo(function NodeTree({ nodes, ...props }: NodeTreeProps): ReactNode {
+  return (
+    <Tree
+      className="c-tree"
+      selectionMode="single"
+      selectionBehavior="replace"
+      disallowEmptySelection
+      {...props}
+    >
+      {renderTreeNodes(nodes)}
+    </Tree>
+  );
+}, dequal);
 
 /**
  * Renders nodes recursively. `renderMark` adds content before a node's icon. `guides` says whether each

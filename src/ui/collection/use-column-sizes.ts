@@ -1,6 +1,6 @@
 import { type ComponentProps, type RefObject, useRef, useState } from 'react';
 import type { Column, Key } from 'react-aria-components';
-import type { ListColumn } from './list-model.ts';
+import type { ColumnLayout, RowContent } from './list-model.ts';
 import { useFittedColumns } from './use-fitted-columns.ts';
 
 type ColumnSize = NonNullable<ComponentProps<typeof Column>['width']>;
@@ -11,20 +11,20 @@ const MIN_WIDTH = 40;
 const noRows: readonly never[] = [];
 
 /** Returns a key made of a list's label and columns, so that resizing does not carry over to another list. */
-function columnsKey<Row>(label: string, columns: readonly ListColumn<Row>[]): string {
+function columnsKey(label: string, columns: readonly ColumnLayout[]): string {
   return [label, ...columns.map(({ id, label: heading }) => `${id}=${heading}`)].join('|');
 }
 
 /** Uses the declared width, but leaves enough space for the header text, whose length varies by language. */
-function getDeclaredSize<Row>({ width }: ListColumn<Row>, heading: number | undefined): ColumnSizeProps {
+function getDeclaredSize({ width }: ColumnLayout, heading: number | undefined): ColumnSizeProps {
   return { minWidth: heading ?? MIN_WIDTH, defaultWidth: width ?? '1fr' };
 }
 
 /**
  * Uses the width set by the user, or else the content width. A column with no declared width fills the rest.
  */
-function getFittedSize<Row>(
-  { width }: ListColumn<Row>,
+function getFittedSize(
+  { width }: ColumnLayout,
   fitted: number | undefined,
   userWidth: ColumnSize | undefined,
 ): ColumnSizeProps {
@@ -35,16 +35,16 @@ function getFittedSize<Row>(
 }
 
 /** Computes column widths from the column definitions or, if `fits` is true, from the content. */
-export function useColumnSizes<Row>(
+export function useColumnSizes(
   label: string,
-  columns: readonly ListColumn<Row>[],
-  rows: readonly Row[],
+  columns: readonly ColumnLayout[],
+  rows: readonly RowContent[],
   fits: boolean,
 ): {
   readonly box: RefObject<HTMLDivElement | null>;
   /** Props for the table container, which reports when the user resizes a column. */
   readonly container: { readonly onResize?: (widths: Widths) => void };
-  readonly of: (column: ListColumn<Row>) => ColumnSizeProps;
+  readonly of: (column: ColumnLayout) => ColumnSizeProps;
 } {
   const box = useRef<HTMLDivElement>(null);
   const list = columnsKey(label, columns);

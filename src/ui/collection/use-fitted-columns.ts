@@ -1,5 +1,5 @@
 import { type RefObject, useLayoutEffect, useRef, useState } from 'react';
-import type { ListColumn } from './list-model.ts';
+import type { ColumnLayout, RowContent } from './list-model.ts';
 
 /** Maximum automatic column width, in pixels at the default text size. */
 const MAX_WIDTH = 260;
@@ -16,11 +16,11 @@ export type FittedColumnWidths = Readonly<Record<string, number>>;
 const none: FittedColumnWidths = {};
 
 /** Returns the width that each column's header and text need. Changing the `list` key resets the widths. */
-export function useFittedColumns<Row>(
+export function useFittedColumns(
   box: RefObject<HTMLElement | null>,
   list: string,
-  columns: readonly ListColumn<Row>[],
-  rows: readonly Row[],
+  columns: readonly ColumnLayout[],
+  rows: readonly RowContent[],
 ): FittedColumnWidths {
   const [fitted, setFitted] = useState({ list, widths: none });
   const measured = useRef(new Map<string, number>());
@@ -30,7 +30,7 @@ export function useFittedColumns<Row>(
     const before = fitted.list === list ? fitted.widths : none;
     const widths: Record<string, number> = { ...before };
     columns.forEach((column, index) => {
-      const texts = rows.slice(0, MAX_MEASURED_ROWS).map((row) => widthOf(column.text(row)));
+      const texts = rows.slice(0, MAX_MEASURED_ROWS).map((row) => widthOf(row.texts[index] ?? ''));
       const extra = CELL_PADDING + (index === 0 ? ICON_WIDTH : 0);
       const needed = Math.ceil(Math.max(widthOf(column.label) + SORT_INDICATOR_WIDTH, ...texts)) + extra;
       widths[column.id] = Math.max(before[column.id] ?? 0, Math.min(MAX_WIDTH, needed));

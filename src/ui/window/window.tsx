@@ -9,6 +9,7 @@ import {
   useState,
 } from 'react';
 import { classNames } from '../class-names.ts';
+import { useStableCallback } from '../use-stable-callback.ts';
 import { trackPointerDrag } from './drag.ts';
 import { TitleBar, type WindowHelp } from './title-bar.tsx';
 import { useRestoreFocus } from './use-last-focus.ts';
@@ -46,7 +47,7 @@ export function Window(props: WindowProps): ReactNode {
   useFocusWhenActive(element, isActive && state.mode !== 'minimised', focusLast);
 
   const setTitle = useCallback((title: string | null) => onTitle(id, title), [onTitle, id]);
-  const close = useCallback(() => onClose(id), [onClose, id]);
+  const close = useStableCallback(() => onClose(id));
   const context = useMemo<WindowContextValue>(
     () => ({ element, dialogHost, modals, focusLast, isCompact, setTitle, close }),
     [element, dialogHost, modals, focusLast, isCompact, setTitle, close],
