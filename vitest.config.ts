@@ -52,7 +52,7 @@ function nodeProject(name: string, include: readonly string[], without: readonly
     hookTimeout: 120_000,
     maxWorkers: '100%',
     // The engine allocates many short-lived objects. A larger young generation means fewer collections.
-    execArgv: ['--max-semi-space-size=64'],
+    execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
     sequence: { groupOrder: GROUP.node },
   };
 }

@@ -1,74 +1,51 @@
 import { readFileSync } from 'node:fs';
-import type { Browser, Page } from 'playwright-core';
-import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
-import { workerBrowser } from '../support/browser.ts';
-import {
-  blockRackScene,
-  DEFAULT_LEVEL_ID,
-  importRun,
-  openGamePage,
-  reloadAtRoute,
-  waitForAutosave,
-} from '../support/screens/game-page.ts';
+import { expect, inject, it } from 'vitest';
+import { DEFAULT_LEVEL_ID, importRun, reloadAtRoute, waitForAutosave } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
-describe('an archived run', () => {
-  let browser: Browser;
-  let page: Page;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-  /** Archives a run that has 15 cables by restarting the level. */
-  beforeEach(async () => {
-    page = await openGamePage(browser, inject('baseUrl'));
-    await blockRackScene(page);
-    await importRun(
-      page,
-      until(({ type }) => type === 'createCluster'),
-    );
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
-    await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
-    await page.getByText('15 cables are connected.').waitFor();
-    await page.getByRole('button', { name: '☰ Menu' }).click();
-    await page.getByRole('button', { name: 'Restart level' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
-    await page.getByText('15 cables are connected.').waitFor({ state: 'detached' });
-    await page.getByRole('button', { name: 'Open wiring list' }).click();
-    await page.getByRole('button', { name: 'Press the power button on DC1' }).click();
-    await waitForAutosave(page);
-    await reloadAtRoute(page, inject('baseUrl'), '#/course');
-    await page.getByText('1 archived run').click();
-  });
-  afterEach(() => page.context().close());
+it('a restart archives the run, which can be reopened, exported and deleted', async () => {
+  const page = await sharedDesktopPage();
+  await importRun(
+    page,
+    until(({ type }) => type === 'createCluster'),
+  );
+  await page.getByRole('button', { name: 'Open wiring list' }).click();
+  await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
+  await page.getByText('15 cables are connected.').waitFor();
+  await page.getByRole('button', { name: '☰ Menu' }).click();
+  await page.getByRole('button', { name: 'Restart level' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Restart', exact: true }).click();
+  await page.getByText('15 cables are connected.').waitFor({ state: 'detached' });
+  await page.getByRole('button', { name: 'Open wiring list' }).click();
+  await page.getByRole('button', { name: 'Press the power button on DC1' }).click();
+  await waitForAutosave(page);
+  await reloadAtRoute(page, inject('baseUrl'), '#/course');
+  await page.getByText('1 archived run').click();
 
+  // Opening the archived run archives the current one.
   const list = () => page.locator('.course-aside');
+  await list().getByRole('button', { name: 'Open' }).click();
+  await page.getByText('15 cables are connected.').waitFor();
+  await page.goBack();
+  await page.getByText('1 archived run').click();
 
-  it('can be reopened, which archives the current run', async () => {
-    await list().getByRole('button', { name: 'Open' }).click();
-    await page.getByText('15 cables are connected.').waitFor();
-    await page.goBack();
-    await page.getByText('1 archived run').waitFor();
-  });
+  const download = page.waitForEvent('download');
+  await list().getByRole('button', { name: 'Export' }).click();
+  const save: unknown = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
+  expect(save).toMatchObject({ format: 'cluster-room-save', levelId: DEFAULT_LEVEL_ID });
+  await list().getByRole('button', { name: 'Delete' }).click();
+  await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
+  await list().waitFor({ state: 'detached' });
+  await page.reload();
+  await page.getByRole('link', { name: 'Continue' }).waitFor();
+  expect(await list().count()).toBe(0);
 
-  it('can be exported and deleted', async () => {
-    const download = page.waitForEvent('download');
-    await list().getByRole('button', { name: 'Export' }).click();
-    const save: unknown = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
-    expect(save).toMatchObject({ format: 'cluster-room-save', levelId: DEFAULT_LEVEL_ID });
-    await list().getByRole('button', { name: 'Delete' }).click();
-    await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
-    await list().waitFor({ state: 'detached' });
-    await page.reload();
-    await page.getByRole('link', { name: 'Continue' }).waitFor();
-    expect(await list().count()).toBe(0);
-  });
-
-  it('pauses the current run when the player navigates back', async () => {
-    await page.getByRole('link', { name: 'Continue' }).click();
-    await page.getByRole('radio', { name: '60×' }).click();
-    await page.goBack();
-    await page.getByRole('heading', { name: 'Course map' }).waitFor();
-    await page.goForward();
-    await expect.poll(() => page.getByRole('radio', { name: 'Pause', exact: true }).isChecked()).toBe(true);
-  });
+  // Navigating back pauses the current run.
+  await page.getByRole('link', { name: 'Continue' }).click();
+  await page.getByRole('radio', { name: '60×' }).click();
+  await page.goBack();
+  await page.getByRole('heading', { name: 'Course map' }).waitFor();
+  await page.goForward();
+  await expect.poll(() => page.getByRole('radio', { name: 'Pause', exact: true }).isChecked()).toBe(true);
 });

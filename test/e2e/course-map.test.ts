@@ -1,9 +1,9 @@
-import { expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { openGamePage } from '../support/screens/game-page.ts';
+import { expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 it('the course map lists levels in teaching order and filters them by text and skill', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await sharedDesktopPage('#/course');
   const tiles = page.getByRole('article');
   const titles = () => tiles.getByRole('heading').allTextContents();
   const count = () => page.getByRole('search').getByRole('status').textContent();
@@ -37,5 +37,4 @@ it('the course map lists levels in teaching order and filters them by text and s
   await tiles.click();
   await page.getByRole('img', { name: /500 email users/ }).waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

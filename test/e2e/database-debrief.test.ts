@@ -2,15 +2,16 @@ import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { hours, ms } from '#kernel';
 import type { Session } from '#session';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { playDialToneLevel, repairBadPage } from '../support/database-runs.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function openRun(session: Session): Promise<Page> {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await sharedGamePage('#/course');
   await importRun(page, session);
   return page;
 }
@@ -25,7 +26,6 @@ it('does not declare mail lost during dial tone', async () => {
   await page.getByRole('heading', { name: 'Missing mail' }).waitFor();
   await page.getByText('found no unnecessary action').waitFor();
   expect(await page.getByText('Mail was lost in this run').count()).toBe(0);
-  await page.context().close();
 });
 
 it('blames lost mail on the repair, and not on the dismount before it', async () => {
@@ -42,7 +42,6 @@ it('blames lost mail on the repair, and not on the dismount before it', async ()
   await page.getByRole('rowheader', { name: 'Required for recovery' }).first().waitFor();
   await card.scrollIntoViewIfNeeded();
   expect(await findScreenProblems(page, 'debrief-repair')).toEqual([]);
-  await page.context().close();
 });
 
 it('skips to the time limit if a merge cannot finish, and then restarts from the briefing', async () => {
@@ -70,5 +69,4 @@ it('skips to the time limit if a merge cannot finish, and then restarts from the
   expect(await page.getByRole('link', { name: 'View debrief' }).count()).toBe(0);
   expect(await findScreenProblems(page, 'database-cards')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -4,9 +4,10 @@ import { minutes } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { operateDatabases } from '../support/backup-design.ts';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { importText, openGamePage } from '../support/screens/game-page.ts';
+import { pageProblems } from '../support/browser.ts';
+import { importText } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const select = (page: Page, field: string, label: string) =>
@@ -15,7 +16,7 @@ const waitForWall = (page: Page, text: RegExp) =>
   page.locator('.cluster-display > p').filter({ hasText: text }).waitFor({ state: 'attached' });
 
 it('shows the logs filling their drive while the tape drive is broken', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/backups');
+  const page = await sharedGamePage('#/sandbox/backups');
   await waitForWall(page, /Last full backup 10 h/);
   await button(page, '1 hour').click();
   await waitForWall(page, /Last full backup 11 h/);
@@ -31,7 +32,6 @@ it('shows the logs filling their drive while the tape drive is broken', async ()
   await waitForWall(page, /Public Folder Store \(EVS1\)\. Dismounted: database damaged/);
   expect(await findScreenProblems(page, 'sandbox-backups')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('reports the recovery time and the missing mail in the debrief', async () => {
@@ -41,7 +41,7 @@ it('reports the recovery time and the missing mail in the debrief', async () => 
   run.wait(minutes(4));
   run.mountDialTone();
   run.wait(minutes(6));
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/course');
+  const page = await sharedGamePage('#/course');
   await importText(page, JSON.stringify(run.session.save()));
   await page.getByRole('banner').getByText('Empty mailboxes').waitFor();
   await page.goto(`${inject('baseUrl')}#/debrief/${level.id}`);
@@ -51,5 +51,4 @@ it('reports the recovery time and the missing mail in the debrief', async () => 
   );
   await card.scrollIntoViewIfNeeded();
   expect(await findScreenProblems(page, 'debrief-recovery')).toEqual([]);
-  await page.context().close();
 });

@@ -1,11 +1,11 @@
 import type { Page } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
-import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { importRun, openGamePage } from '../support/screens/game-page.ts';
+import { expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
+import { waitForCoach } from '../support/play/wait-for-coach.ts';
+import { importRun } from '../support/screens/game-page.ts';
 import { sessionBeforeCommand } from '../support/screens/session-fixtures.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
-/** The coach polls the page every 200 ms. */
-const COACH_WAIT_MS = 250;
 /** The coach is considered stuck if this many steps repeat the same one or two instructions. */
 const MAX_REPEATS = 40;
 
@@ -43,7 +43,7 @@ async function followInstruction(
 }
 
 it('following the coach exactly with the mouse creates a cluster and adds the second node', async () => {
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+  const page = await sharedGamePage();
   await importRun(
     page,
     sessionBeforeCommand(({ type }) => type === 'createCluster'),
@@ -65,12 +65,11 @@ it('following the coach exactly with the mouse creates a cluster and adds the se
       instructions.length < MAX_REPEATS ? 0 : 2,
     );
     await followInstruction(page, seen);
-    await page.waitForTimeout(COACH_WAIT_MS);
+    await waitForCoach(page);
   }
   // Setting one control can take two steps, such as opening a list and choosing from it.
   expect(reasons.filter((why, index) => why === reasons[index - 1] && why === reasons[index - 2])).toEqual(
     [],
   );
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -5,7 +5,8 @@ import { createSession } from '#session';
 import { loadLevel } from '../../src/courseware/load-level.ts';
 import { newPage, type PageOptions, pageProblems, workerBrowser } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
-import { blockRackScene, importRun, openGamePage } from '../support/screens/game-page.ts';
+import { blockRackScene, importRun } from '../support/screens/game-page.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /** A level that starts with every server running. */
 const RUNNING_LEVEL = '#/play/17-two-at-work?seed=7';
@@ -108,12 +109,9 @@ describe('interface edge cases', () => {
   });
 
   it('a failed download of the rack room is not reported as a WebGL problem', async () => {
-    const page = await newPage(browser);
-    await blockRackScene(page);
-    await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
+    const page = await sharedDesktopPage(RUNNING_LEVEL);
     await page.getByText('The rack room could not be loaded').waitFor();
     expect(await page.getByText('WebGL').count()).toBe(0);
-    await page.context().close();
   });
 
   it('an action after the run has ended is rejected with a message', async () => {
@@ -121,7 +119,7 @@ describe('interface edge cases', () => {
     if (!level.ok) throw new Error('the level cannot be loaded');
     const session = createSession({ level: level.value, seed: 7 });
     session.advanceTo(ms(level.value.setup.deadlineMs - minutes(1)));
-    const page = await openGamePage(browser, inject('baseUrl'));
+    const page = await sharedDesktopPage();
     await importRun(page, session);
     await page.getByRole('radio', { name: '60×' }).click();
     await page.getByRole('link', { name: 'View debrief' }).waitFor();
@@ -129,6 +127,5 @@ describe('interface edge cases', () => {
     await page.getByRole('button', { name: 'Unplug NODE1 · NIC1', exact: true }).click();
     await page.getByText('The run has ended.').first().waitFor();
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });

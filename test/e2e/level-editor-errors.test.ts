@@ -1,11 +1,11 @@
 import type { Locator, Page } from 'playwright-core';
-import { expect, inject, test } from 'vitest';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { expect, test } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 async function createLevel(template?: string): Promise<Page> {
-  const page = await newPage(await workerBrowser());
-  await page.goto(`${inject('baseUrl')}#/course`);
+  const page = await sharedDesktopPage('#/course');
   if (template !== undefined)
     await page.locator('select', { has: page.getByText('Blank level') }).selectOption(template);
   await page.getByRole('button', { name: 'Create level' }).click();

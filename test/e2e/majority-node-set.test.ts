@@ -1,6 +1,5 @@
-import type { Browser } from 'playwright-core';
-import { beforeAll, describe, expect, inject, it } from 'vitest';
-import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { describe, expect, inject, it } from 'vitest';
+import { pageProblems, VIEWPORTS } from '../support/browser.ts';
 import { createPointerDriver } from '../support/play/pointer-driver.ts';
 import {
   answerMessageBox,
@@ -12,18 +11,15 @@ import {
   onlineResourceRow,
   openConsole,
 } from '../support/play/ui-steps.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 /** Plays level 13 from the course map until the former quorum disk fails. */
 describe('a majority node set', () => {
-  let browser: Browser;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-
   it('is configured in Cluster Administrator and survives the disk failure without downtime (T-3, Q-5)', {
     timeout: 180_000,
   }, async () => {
-    const page = await newPage(browser, { viewport: VIEWPORTS.phone });
+    const page = await sharedDesktopPage();
+    await page.setViewportSize(VIEWPORTS.phone);
     const driver = createPointerDriver(page);
     await page.goto(`${inject('baseUrl')}#/course`);
     await page.getByRole('region', { name: 'Row C: Cluster design' }).waitFor();
@@ -76,6 +72,5 @@ describe('a majority node set', () => {
     const lost = page.locator('.top-value').filter({ has: page.getByText('Downtime', { exact: true }) });
     expect(await lost.textContent()).toMatch(/\D0 user-min$/);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   });
 });

@@ -2,9 +2,9 @@ import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { layoutProblems } from '../support/layout.ts';
-import { blockRackScene, openGamePage } from '../support/screens/game-page.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
-const open = async (hash: string) => openGamePage(await workerBrowser(), inject('baseUrl'), hash);
+const open = async (hash: string) => sharedDesktopPage(hash);
 const barOf = (page: Page) => page.getByRole('navigation', { name: 'Main navigation' });
 const title = (page: Page, name: string) => page.getByRole('heading', { level: 1, name, exact: true });
 
@@ -31,7 +31,6 @@ it('the navigation bar opens each section by keyboard and marks the current page
     expect(await bar.locator('[aria-current=page]').allTextContents()).toEqual([link]);
   }
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the German navigation bar fits on a phone', async () => {
@@ -41,12 +40,10 @@ it('the German navigation bar fits on a phone', async () => {
   await bar.getByRole('link', { name: 'Einstellungen' }).waitFor();
   expect((await bar.boundingBox())?.height).toBeLessThan(100);
   expect(await layoutProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the navigation bar is hidden in the rack room and during an exam attempt', async () => {
   const page = await open('#/brief/01-first-cluster');
-  await blockRackScene(page);
   await barOf(page).waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.getByRole('radiogroup').first().waitFor();
@@ -60,7 +57,6 @@ it('the navigation bar is hidden in the rack room and during an exam attempt', a
   await page.goBack();
   await page.getByText('In progress').waitFor();
   await barOf(page).waitFor();
-  await page.context().close();
 });
 
 it('the class page explains what to do without a class server and links to the instructor sign-in', async () => {
@@ -73,5 +69,4 @@ it('the class page explains what to do without a class server and links to the i
   await page.getByRole('alert').getByText('No class server was found at this address.').waitFor();
   await page.getByRole('link', { name: 'Sign in as instructor' }).click();
   await title(page, 'Instructor dashboard').waitFor();
-  await page.context().close();
 });

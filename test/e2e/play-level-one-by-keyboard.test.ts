@@ -1,8 +1,9 @@
-import { expect, inject, it } from 'vitest';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
 import { exportRun, replayWithCli } from '../support/play/exported-run.ts';
 import { createKeyboardDriver } from '../support/play/keyboard-driver.ts';
 import { playLevelOne } from '../support/play/level-one.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const SEED = 11;
 const ONE_DIGIT = { minimumFractionDigits: 1, maximumFractionDigits: 1 };
@@ -10,8 +11,7 @@ const ONE_DIGIT = { minimumFractionDigits: 1, maximumFractionDigits: 1 };
 it('level 01 can be completed by keyboard, and its save replays identically in Node.js', {
   timeout: 900_000,
 }, async () => {
-  const page = await newPage(await workerBrowser());
-  await page.goto(inject('baseUrl'));
+  const page = await sharedDesktopPage();
   const driver = createKeyboardDriver(page);
   await playLevelOne(driver, SEED);
   const saved = await exportRun(driver);
@@ -23,5 +23,4 @@ it('level 01 can be completed by keyboard, and its save replays identically in N
   const shown = page.getByRole('region', { name: 'Result' }).getByText(lost, { exact: true });
   expect(await shown.count()).toBe(1);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

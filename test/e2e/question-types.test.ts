@@ -1,14 +1,15 @@
 import type { Page } from 'playwright-core';
-import { expect, inject, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { ExamQuestion } from '#exam';
 import {
   readCompiledQuestions,
   readQuestionBank,
 } from '../../src/courseware/questions/read-question-bank.ts';
-import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
+import { pageProblems } from '../support/browser.ts';
 import { isInView } from '../support/layout.ts';
 import { enterCorrectAnswer } from '../support/question-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const { items } = readQuestionBank();
 
@@ -18,8 +19,7 @@ const lengthOf = ({ text }: ExamQuestion) =>
 /** Of the questions that pass the filter, opens the one whose options are the most likely to overflow. */
 async function openLongest(matches: (item: ExamQuestion) => boolean): Promise<[Page, ExamQuestion]> {
   const item = items.filter(matches).toSorted((a, b) => lengthOf(b) - lengthOf(a))[0] ?? expect.fail();
-  const page = await newPage(await workerBrowser());
-  await page.goto(`${inject('baseUrl')}#/practice/question/${item.id}`);
+  const page = await sharedGamePage(`#/practice/question/${item.id}`);
   await page.locator('h1:focus').waitFor();
   return [page, item];
 }
@@ -37,7 +37,6 @@ it.each(['multiple', 'sequence', 'match', 'hotArea'])(
     await submitCorrectAnswer(page, item);
     expect(await findScreenProblems(page, `${kind} question`)).toEqual([]);
     expect(pageProblems(page)).toEqual([]);
-    await page.context().close();
   },
 );
 
@@ -50,7 +49,6 @@ it('a case study stays in view next to the answer options', async () => {
   expect(await findScreenProblems(page, 'a case study')).toEqual([]);
   await submitCorrectAnswer(page, item);
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });
 
 it('the correct option of a hot area question can be tried in the simulator', async () => {
@@ -75,5 +73,4 @@ it('the correct option of a hot area question can be tried in the simulator', as
   await page.getByRole('link', { name: 'Back', exact: true }).press('Enter');
   await page.getByText('Your answer is correct.', { exact: true }).waitFor();
   expect(pageProblems(page)).toEqual([]);
-  await page.context().close();
 });

@@ -1,10 +1,11 @@
-import type { Browser, Page } from 'playwright-core';
-import { afterEach, beforeAll, beforeEach, describe, expect, inject, it } from 'vitest';
+import type { Page } from 'playwright-core';
+import { describe, expect, inject, it } from 'vitest';
 import { ms } from '#kernel';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun, openGamePage } from '../support/screens/game-page.ts';
 import { sessionNearEvent, sessionBeforeCommand as until } from '../support/screens/session-fixtures.ts';
+import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
 const MARKUP = '<img src=x onerror="document.title=1">';
 /** Names cannot contain angle brackets, but they can contain HTML entities. */
@@ -19,17 +20,8 @@ async function clockOf(page: Page): Promise<number> {
 }
 
 describe('a running game', () => {
-  let browser: Browser;
-  let page: Page;
-  beforeAll(async () => {
-    browser = await workerBrowser();
-  });
-  beforeEach(async () => {
-    page = await openGamePage(browser, inject('baseUrl'));
-  });
-  afterEach(() => page.context().close());
-
   it('resumes after a reload and loses at most one second', async () => {
+    const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),
@@ -57,6 +49,7 @@ describe('a running game', () => {
   });
 
   it('shows markup in names as text', async () => {
+    const page = await sharedDesktopPage();
     const session = sessionNearEvent('fault.struck', -5000);
     const verdict = session.submit({
       type: 'createGroup',
@@ -81,6 +74,7 @@ describe('a running game', () => {
   });
 
   it('survives a console rendering error and can reopen the console', async () => {
+    const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
     await importRun(
       page,
       until((command) => command.type === 'createCluster'),
@@ -99,5 +93,6 @@ describe('a running game', () => {
     await page.unroute(/disk-management.*\.js/);
     await desk.press('Reopen');
     await page.getByRole('listbox', { name: 'Disks on NODE1' }).waitFor();
+    await page.context().close();
   });
 });

@@ -108,7 +108,7 @@ it('both trainees keep their seats when a request for a name in use is denied', 
   await (await joinAs(pin, 'Dora')).getByRole('alert').getByText('Admission is locked').waitFor();
 });
 
-it('a new exam session withholds the review and waits for a decision on unverifiable labs', async () => {
+it('a new exam session withholds the review, waits for a decision on unverifiable labs and issues a certificate', async () => {
   await instructor.getByLabel('Exam', { exact: true }).selectOption('availability');
   await press(instructor, 'Create session');
   const carla = await finishedCandidate(await readDisplayedPin(instructor));
@@ -124,12 +124,8 @@ it('a new exam session withholds the review and waits for a decision on unverifi
   await press(instructor, 'Release review');
   await confirm(instructor, 'Release review');
   await carla.getByText('the instructor excluded it from your score').first().waitFor();
-});
 
-it('the code printed on a certificate verifies it', async () => {
-  const { id, pin } = await api.createExamSession();
-  await instructor.goto(`${server.url}/#/trainer/${id}/exam`);
-  const carla = await finishedCandidate(pin);
+  // The code printed on the certificate verifies it.
   await carla.getByRole('link', { name: /certificate/i }).press('Enter');
   const labeled =
     (await carla.locator('.certificate footer').textContent())?.match(/(?<=: )\w{4}(?:-\w{4})+/g) ?? [];
