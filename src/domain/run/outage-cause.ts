@@ -38,6 +38,8 @@ const hasJustFailed = (tx: Tx, group: Group): boolean =>
 
 const latentFailures = new Set(Object.values(faultSpecs).flatMap(({ latentFailure }) => latentFailure ?? []));
 
+const failureOf = ({ type, data }: DomainEvent): string => (type === 'resource.failed' ? data.reason : type);
+
 /** Lists the faults that were injected during the run, have a latent effect, and have not been repaired. */
 const listLatentFaults = (world: World): readonly { readonly cause: Cause; readonly failure: string }[] =>
   world.events.flatMap(({ type, data, at, cause }) => {
@@ -52,12 +54,10 @@ export function findExposedFault(tx: Tx, evs: EvsId): Cause | undefined {
   // Every group waits while the quorum disk is being mounted (H-6).
   const awaited = world.charts.quorum?.value === 'mounting' ? quorumResource(world)?.group : undefined;
   const groups = [findEvsGroup(world, evs)?.name, awaited && world.entities.group[awaited]?.name];
-  const reasons = listLatestEvents(tx).flatMap(({ type, data }) => {
-    const reason = type === 'resource.failed' ? data.reason : type;
-    return latentFailures.has(reason) && 'group' in data && groups.includes(String(data.group))
-      ? [reason]
-      : [];
-  });
+  const reasons = listLatestEvents(tx)
+    .filter((event) => latentFailures.has(failureOf(event)))
+    .filter(({ data }) => 'group' in data && groups.includes(String(data.group)))
+    .map(failureOf);
   if (reasons.length === 0) return undefined;
   return listLatentFaults(tx.world).findLast(({ failure }) => reasons.includes(failure))?.cause;
 }

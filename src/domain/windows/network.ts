@@ -1,7 +1,7 @@
 import { isValidUnicastAddress, networkAddress, sameSubnet } from '../core/addresses.ts';
 import type { NodeId } from '../core/ids.ts';
-import { rows } from '../core/tables.ts';
-import type { World } from '../core/world.ts';
+import { memoizeByIdentity, rows } from '../core/tables.ts';
+import type { Entities, World } from '../core/world.ts';
 import { portLinkState, segmentHasUplink } from '../hardware/devices.ts';
 import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import { computerState } from './computers.ts';
@@ -26,17 +26,21 @@ export function nicHasLink(world: World, nic: Nic): boolean {
   return nic.disabled !== true && portLinkState(world, activeNicPort(world, nic)) === 'up';
 }
 
+const indexNicsByAddress = memoizeByIdentity((table: Entities['nic']) => {
+  const index = new Map<string, readonly Nic[]>();
+  for (const nic of Object.values(table)) index.set(nic.address, [...(index.get(nic.address) ?? []), nic]);
+  return index;
+});
+
 /**
  * Finds an earlier connection with the same IP address on the same segment. Windows disables the later
  * connection in a conflict (V-54).
  */
 export function findConflictingNic(world: World, nic: Nic): Nic | null {
   if (nic.address === '') return null;
-  for (const other of rows(world, 'nic')) {
+  for (const other of indexNicsByAddress(world.entities.nic).get(nic.address) ?? []) {
     if (other.id === nic.id) return null;
-    // Compare addresses first, because duplicates are rare and tracing cables costs more.
-    if (other.address !== nic.address || other.disabled === true || !isWindowsResponsive(world, other.node))
-      continue;
+    if (other.disabled === true || !isWindowsResponsive(world, other.node)) continue;
     if (nicHasLink(world, nic) && getNicSegmentId(world, other) === getNicSegmentId(world, nic)) return other;
   }
   return null;
