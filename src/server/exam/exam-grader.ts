@@ -28,7 +28,7 @@ import type { HostedExamService } from './hosted-exam-service.ts';
 import type { SigningKey } from './signing.ts';
 import { verifyLabs } from './verify-labs.ts';
 
-type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
+export type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
 
 export interface GradingOutcome {
   /** The latest signed result, or null if there is none yet. */
