@@ -1,10 +1,12 @@
 import type { Group, NodeId, Resource, World } from '#domain';
 import {
   chartStatePath,
+  clusterServiceChartId,
   countRecentFailovers,
   countRecentFailures,
   decideFailureResponse,
   findLastFailureReason,
+  groupChartId,
   groupState,
   isInformationStore,
   listGroupResources,
@@ -159,7 +161,10 @@ function describeGroup(world: World, group: Group, hasOutage: boolean): Activity
   if (starting.some(isReplaying)) return activity('replayingLogs', names);
   if (starting.length > 0) return activity('starting', { ...names, resources: listNames(starting) });
   if (!hasOutage) return null;
-  if (chartStatePath(world, `clussvc:${group.owner}`) !== 'up' && groupState(world, group) === 'Offline')
+  if (
+    chartStatePath(world, clusterServiceChartId(group.owner)) !== 'up' &&
+    groupState(world, group) === 'Offline'
+  )
     return activity('ownerDown', names);
   if (groupState(world, group) !== 'Online') return activity('groupOffline', names);
   const isCheckDue = resources.some(({ id }) => findTimerEnd(world, resourceChartId(id), 'health') !== null);
@@ -185,7 +190,7 @@ function describeFailure(world: World, group: Group, resource: Resource): Activi
   };
   const path = chartStatePath(world, resourceChartId(resource.id));
   const response = decideFailureResponse(world, resource, true);
-  const operation = chartStatePath(world, `group:${group.id}`);
+  const operation = chartStatePath(world, groupChartId(group.id));
   if (operation === 'movingOff')
     return response === 'moveGroup' ? activity('failingOver', params, reason) : null;
   if (path === 'failed.stoppingDependents' && response === 'moveGroup')

@@ -2,6 +2,7 @@ import type { DomainEvent, GroupId, ResourceId, World } from '#domain';
 import {
   chartStatePath,
   getClusterTiming,
+  groupChartId,
   NLB_HEARTBEAT_TIMEOUT_MS,
   quorumKind,
   rows,
@@ -156,7 +157,7 @@ function traceResourceFailure(world: World, failure: DomainEvent, events: Events
 
 function traceMove(world: World, first: DomainEvent, events: Events): Recovery {
   const group = first.subject as GroupId;
-  const isStopping = chartStatePath(world, `group:${group}`) === 'movingOff';
+  const isStopping = chartStatePath(world, groupChartId(group)) === 'movingOff';
   const arrival = events.find(({ type, subject }) => subject === group && type === 'group.bringingOnline');
   const movedAt = isStopping ? null : (arrival?.at ?? first.at);
   const { phases, startOrder } = traceStartup(world, group, movedAt, events);

@@ -2,6 +2,7 @@ import type { Group, Resource, World } from '#domain';
 import {
   chartStatePath,
   findNodeByName,
+  groupChartId,
   groupState,
   listGroupResources,
   resourceChartId,
@@ -33,7 +34,7 @@ function projectResource(world: World, resource: Resource, { internals }: Disclo
 
 /** Returns where a group came from, if it is starting as the result of a move. */
 function findPreviousOwner(world: World, group: Group): GroupView['cameFrom'] {
-  if (chartStatePath(world, `group:${group.id}`) !== 'comingOnline') return null;
+  if (chartStatePath(world, groupChartId(group.id)) !== 'comingOnline') return null;
   let arrivedAt: number | null = null;
   for (let index = world.events.length - 1; index >= 0; index -= 1) {
     const event = world.events[index];

@@ -2,6 +2,7 @@ import type { ClusterNetwork, ComputerNode, NodeId, World } from '#domain';
 import {
   canReachOverNetwork,
   chartStatePath,
+  clusterServiceChartId,
   deviceOperatingStatus,
   interfaceState,
   isDiskVisible,
@@ -71,7 +72,7 @@ function getCondition(world: World, node: ComputerNode, internals: boolean): Nod
   const status = deviceOperatingStatus(world, node.device);
   if (status !== 'on') return status;
   const service = node.clusterMember
-    ? serviceConditions[chartStatePath(world, `clussvc:${node.id}`)]
+    ? serviceConditions[chartStatePath(world, clusterServiceChartId(node.id))]
     : undefined;
   // Windows reports a hung service as started.
   return service === 'serviceHung' && !internals ? null : (service ?? null);

@@ -102,15 +102,11 @@ export {
 } from './cluster/resources/resources.ts';
 export {
   /** @deprecated */
-  interfaceChartId as interfaceChart,
-  /** @deprecated */
   isGroupBusy as groupBusy,
   /** @deprecated */
   isGroupStopping as groupLeaves,
   /** @deprecated */
   isRunningAsClusterMember as isActive,
-  /** @deprecated */
-  resourceChartId as resourceChart,
   /** @deprecated */
   resourceIdFromChartId as resourceIn,
   /** @deprecated */
@@ -123,7 +119,14 @@ export {
   listVirtualServerGroups as virtualServers,
 } from './cluster/virtual-servers.ts';
 export { /** @deprecated */ isValidUnicastAddress as isValidAddress } from './core/addresses.ts';
-export { /** @deprecated */ chartStatePath as chartPath } from './core/charts.ts';
+export {
+  /** @deprecated */
+  chartStatePath as chartPath,
+  /** @deprecated */
+  interfaceChartId as interfaceChart,
+  /** @deprecated */
+  resourceChartId as resourceChart,
+} from './core/charts.ts';
 export { /** @deprecated */ nameFromId as nameOf } from './core/ids.ts';
 export {
   /** @deprecated */

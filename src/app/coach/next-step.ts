@@ -1,6 +1,7 @@
 import type { Command, CommandOf, PortId, World } from '#domain';
 import {
   chartStatePath,
+  clusterServiceChartId,
   computerState,
   findCableAtPort,
   findNicOnNetwork,
@@ -68,7 +69,8 @@ function hasPendingOperation(world: World): boolean {
     rows(world, 'job').some(({ state }) => state === 'running') ||
     rows(world, 'node').some(
       ({ id }) =>
-        moves(computerState(world, id)) || STARTUP_STATES.includes(chartStatePath(world, `clussvc:${id}`)),
+        moves(computerState(world, id)) ||
+        STARTUP_STATES.includes(chartStatePath(world, clusterServiceChartId(id))),
     ) ||
     rows(world, 'group').some(({ id }) => isGroupBusy(world, id))
   );

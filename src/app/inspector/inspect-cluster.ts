@@ -4,6 +4,7 @@ import {
   countRecentFailovers,
   countRecentFailures,
   findLastFailureReason,
+  groupChartId,
   groupState,
   interfaceChartId,
   interfaceState,
@@ -38,7 +39,7 @@ function describeFailback(policy: FailbackPolicy): string {
 export function inspectGroup({ world, shows }: InspectionContext, id: GroupId): Inspection | null {
   const group = world.entities.group[id];
   if (group === undefined) return null;
-  const chart = `group:${id}`;
+  const chart = groupChartId(id);
   const target = world.charts[chart]?.context.target ?? null;
   const limit = {
     threshold: group.failoverThreshold,

@@ -1,5 +1,7 @@
 import type { ComputerNode, DeviceId, DiskId, NodeId } from '#domain';
 import {
+  clusterServiceChartId,
+  computerChartId,
   findDiskResource,
   groupState,
   hasPower,
@@ -8,6 +10,7 @@ import {
   listLiveFeedsForDevice,
   listNodesWithDiskMounted,
   nodeState,
+  resourceChartId,
   resourceState,
   rows,
   storagePathCount,
@@ -47,13 +50,16 @@ export function inspectNode(context: InspectionContext, id: NodeId): Inspection 
   if (node === undefined) return null;
   const isMember = listClusterNodes(world).includes(node);
   const isHost = world.nlb?.hosts.some((host) => host.node === id) === true;
-  const computer = `computer:${id}`;
+  const computer = computerChartId(id);
   const isSilent = model.nodes.some((one) => one.id === id && one.isSilent);
   const hostLink = isHost ? ({ id: 'nlb-manager' } as const) : null;
   return {
     name: node.name,
     status: isMember && shows.clusterStates ? (isSilent ? 'silent' : nodeState(world, id)) : null,
-    charts: when(shows.internals, ...(isMember ? [`clussvc:${id}`, computer, 'membership'] : [computer])),
+    charts: when(
+      shows.internals,
+      ...(isMember ? [clusterServiceChartId(id), computer, 'membership'] : [computer]),
+    ),
     facts: [...(isMember ? describeMember(context, node) : []), ...describeNlbHost(context, id)],
     console: isMember ? { id: 'cluster-administrator', object: { kind: 'node', id } } : hostLink,
     page: isHost ? 'convergence' : 'node-states',
@@ -80,7 +86,7 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
   return {
     name: resource?.name ?? t('inspector:value.disk', { name: disk.number }),
     status: shows.internals && disk.broken ? 'broken' : state,
-    charts: when(shows.resources && resource !== undefined, `resource:${resource?.id}`),
+    charts: shows.resources && resource !== undefined ? [resourceChartId(resource.id)] : [],
     facts: [
       ...when(shows.resources && resource !== undefined, fact('owner', formatNodeNames(world, [owner]))),
       ...when(

@@ -1,5 +1,5 @@
 import { spawnStatechart } from '../core/chart-runner.ts';
-import { groupChartId } from '../core/charts.ts';
+import { groupChartId, interfaceChartId } from '../core/charts.ts';
 import type { DiskId, GroupId, NetworkId, NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -8,7 +8,6 @@ import { requiredClusterServiceRights } from '../windows/security.ts';
 import { detectNetworks } from './analysis/analysis.ts';
 import { listClusterNodes } from './members.ts';
 import { interfaceMachineSpec } from './membership/interface-actions.ts';
-import { interfaceChartId } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
 
 /** Returns the name, with a numeric suffix if another network already has it. */

@@ -1,4 +1,4 @@
-import { chartStatePath } from '../core/charts.ts';
+import { chartStatePath, interfaceChartId } from '../core/charts.ts';
 import type { NetworkId, NodeId } from '../core/ids.ts';
 import { areSeparated, blocksExternalPing, isBlockedByFirewall } from '../core/network-environment.ts';
 import { memoizeByIdentity, rows } from '../core/tables.ts';
@@ -14,12 +14,7 @@ import {
 import type { Nic } from '../windows/world.ts';
 import { listClusterNodes } from './members.ts';
 import type { InterfaceDiagnosis } from './membership/interface-machine.ts';
-import {
-  type InterfaceState,
-  interfaceChartId,
-  isRunningAsClusterMember,
-  type NetworkState,
-} from './states.ts';
+import { type InterfaceState, isRunningAsClusterMember, type NetworkState } from './states.ts';
 import type { ClusterNetwork } from './world.ts';
 
 /** Groups the connections that have an address by computer, and works out the subnet of each. */
@@ -156,11 +151,11 @@ export function diagnoseInterface(
   if (peers.length === 0) return { verdict: linked ? 'up' : 'failed', mediaLost };
   if (reached.length === peers.length) return { verdict: 'up', mediaLost };
   const alive = reached.length > 0 || (linked && passesEchoTest(world, nic)); // W-17: the echo test
-  const healthyUnreachedPeers = peers.filter(
+  const missesHealthyPeer = peers.some(
     (other) => !reached.includes(other) && hasConnectivity(world, other, peers, network),
   );
-  if (alive) return { verdict: healthyUnreachedPeers.length > 0 ? 'unreachable' : 'up', mediaLost }; // W-14, W-15, W-18
-  return { verdict: healthyUnreachedPeers.length > 0 ? 'failed' : 'unreachable', mediaLost }; // W-13, W-18, W-19
+  if (alive) return { verdict: missesHealthyPeer ? 'unreachable' : 'up', mediaLost }; // W-14, W-15, W-18
+  return { verdict: missesHealthyPeer ? 'failed' : 'unreachable', mediaLost }; // W-13, W-18, W-19
 }
 
 /** Whether a member's interface can reach an external host or another member. */

@@ -1,4 +1,5 @@
 import type { SimTime } from '#kernel';
+import { interfaceChartId, resourceChartId } from '../core/charts.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import {
@@ -14,13 +15,7 @@ import { isFixQuorumMode } from './resources/core-resources.ts';
 import { canCurrentlyFailHealthCheck, predictHealthFailure } from './resources/health.ts';
 import { settleVolumeChecks } from './resources/volume-checks.ts';
 import { syncNetworksWithAdapters } from './settle-networks.ts';
-import {
-  interfaceChartId,
-  isRunningAsClusterMember,
-  listSteppedResources,
-  resourceChartId,
-  resourceState,
-} from './states.ts';
+import { isRunningAsClusterMember, listSteppedResources, resourceState } from './states.ts';
 import type { Resource } from './world.ts';
 
 /** Whether a CONNECTIVITY event is already queued for the statechart. */

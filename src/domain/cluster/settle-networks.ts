@@ -1,3 +1,4 @@
+import { interfaceChartId } from '../core/charts.ts';
 import type { ResourceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
@@ -6,7 +7,6 @@ import { networkAddress } from '../windows/network.ts';
 import { addDetectedNetworks, startInterfaceMonitoring } from './cluster-setup.ts';
 import { findNicOnNetwork, listOperationalMemberIds } from './connectivity.ts';
 import { listClusterNodes } from './members.ts';
-import { interfaceChartId } from './states.ts';
 import type { ClusterNetwork, ResourceParameters } from './world.ts';
 
 /** Finds the cluster network that matches the address and mask. */

@@ -1,5 +1,5 @@
 import { chartStatePath, clusterServiceChartId, groupChartId } from '../core/charts.ts';
-import type { GroupId, NetworkId, NodeId, ResourceId } from '../core/ids.ts';
+import type { GroupId, NodeId, ResourceId } from '../core/ids.ts';
 import { resourceState } from '../core/resource-state.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
@@ -7,7 +7,6 @@ import { listGroupResources } from './resources/resources.ts';
 import type { Group, Resource } from './world.ts';
 
 // Windows also reads resource states, because a node has a cluster disk or address only while it is online.
-export { resourceChartId } from '../core/charts.ts';
 export * from '../core/resource-state.ts';
 
 /** Node states as shown in Cluster Administrator (N-1 to N-5). */
@@ -72,8 +71,4 @@ export function isGroupBusy(world: World, group: GroupId): boolean {
  */
 export function isGroupStopping(world: World, group: GroupId): boolean {
   return ['movingOff', 'goingOffline', 'givingUp'].includes(chartStatePath(world, groupChartId(group)));
-}
-
-export function interfaceChartId(node: NodeId, network: NetworkId): string {
-  return `interface:${node}|${network}`;
 }

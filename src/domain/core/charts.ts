@@ -1,5 +1,5 @@
 import { toStatePath } from '#kernel';
-import type { GroupId, NodeId, ResourceId } from './ids.ts';
+import type { GroupId, NetworkId, NodeId, ResourceId } from './ids.ts';
 import { memoizeByText } from './tables.ts';
 import type { World } from './world.ts';
 
@@ -24,3 +24,4 @@ export const computerChartId = createChartIdLookup<NodeId>('computer');
 export const clusterServiceChartId = createChartIdLookup<NodeId>('clussvc');
 export const groupChartId = createChartIdLookup<GroupId>('group');
 export const resourceChartId = createChartIdLookup<ResourceId>('resource');
+export const interfaceChartId = (node: NodeId, network: NetworkId): string => `interface:${node}|${network}`;

@@ -1,5 +1,5 @@
 import type { QueuedEvent } from '#kernel';
-import { resourceChartId } from '../cluster/states.ts';
+import { resourceChartId } from '../core/charts.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';

@@ -1,7 +1,7 @@
 import { INFORMATION_STORE_TYPE, isInformationStore } from '../cluster/resources/resource-types.ts';
-import { isRunningAsClusterMember, resourceChartId } from '../cluster/states.ts';
+import { isRunningAsClusterMember } from '../cluster/states.ts';
 import type { Resource, ResourceTypeName } from '../cluster/world.ts';
-import { chartStatePath, clusterServiceChartId } from '../core/charts.ts';
+import { chartStatePath, clusterServiceChartId, resourceChartId } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
 import { rows, sameName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';

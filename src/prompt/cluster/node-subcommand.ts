@@ -6,6 +6,7 @@ import {
   nodeState,
   type World,
 } from '#domain';
+import { clusterServiceChartId } from '#domain/selectors';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,
@@ -147,7 +148,7 @@ function change(
 /** Whether the Cluster service on a node is in a stable state, rather than starting or stopping. */
 export function isClusterServiceSettled(world: World, node: ComputerNode | undefined): boolean {
   if (node === undefined) return true;
-  const path = chartStatePath(world, `clussvc:${node.id}`);
+  const path = chartStatePath(world, clusterServiceChartId(node.id));
   return ['up', 'paused', 'stopped', 'waitingForRestart', 'hung', ''].includes(path);
 }
 

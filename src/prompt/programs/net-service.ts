@@ -1,4 +1,5 @@
 import { chartStatePath, findNodeByName, sameName, serviceRows, type World } from '#domain';
+import { clusterServiceChartId } from '#domain/selectors';
 import { isClusterServiceSettled } from '../cluster/node-subcommand.ts';
 import type { WindowsErrorCode } from '../errors.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
@@ -100,7 +101,7 @@ export function handleNetStop(call: ProgramCall, args: readonly string[]): Progr
 
 function isStarted(world: World, name: string): boolean {
   const node = findNodeByName(world, name);
-  const path = node === undefined ? '' : chartStatePath(world, `clussvc:${node.id}`);
+  const path = node === undefined ? '' : chartStatePath(world, clusterServiceChartId(node.id));
   return !['stopped', 'waitingForRestart', ''].includes(path);
 }
 

@@ -1,4 +1,4 @@
-import { clusterServiceChartId } from '../../core/charts.ts';
+import { clusterServiceChartId, interfaceChartId } from '../../core/charts.ts';
 import { runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { NodeId } from '../../core/ids.ts';
@@ -9,7 +9,6 @@ import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { canExchangeHeartbeats, listOperationalMemberIds } from '../connectivity.ts';
 import { failOverOrphanedGroup, orphanedGroups } from '../groups/failover.ts';
-import { interfaceChartId } from '../states.ts';
 import { checkClusterReachable, checkNodeIsMember, checkNodeState } from './cluster-checks.ts';
 import { isSingleNodeCluster, nodeRemovalWarnings, removeLastNodeAndCluster } from './node-removal.ts';
 

@@ -1,6 +1,7 @@
+import { resourceChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { resourceChartId, resourceState } from '../states.ts';
+import { resourceState } from '../states.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface FailResource {

@@ -1,8 +1,9 @@
+import { resourceChartId } from '../../core/charts.ts';
 import { rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import { listDirectDependents } from '../resources/resources.ts';
-import { resourceChartId, resourceState } from '../states.ts';
+import { resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 

@@ -1,8 +1,9 @@
+import { resourceChartId } from '../../core/charts.ts';
 import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { isGroupStopping, resourceChartId, resourceState } from '../states.ts';
+import { isGroupStopping, resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import {
   checkClusterReachable,

@@ -1,10 +1,10 @@
 import { z } from 'zod/mini';
+import { resourceChartId } from '../../core/charts.ts';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { findResourceBlockingDeletion, listResourceAndDependents } from '../resources/resource-removal.ts';
 import { listDirectDependents } from '../resources/resources.ts';
-import { resourceChartId } from '../states.ts';
 import { checkClusterReachable, checkResourceExists, getResourceByName } from './cluster-checks.ts';
 
 export interface ReplaceDiskResource {

@@ -1,10 +1,11 @@
 import { minutes } from '#kernel';
+import { resourceChartId } from '../../core/charts.ts';
 import type { FaultSpec } from '../../core/fault-spec.ts';
 import { computerTargetKinds } from '../../core/fault-spec.ts';
 import { findNodeByName, findResourceByName, rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { isRunningAsClusterMember, resourceChartId, resourceState } from '../states.ts';
+import { isRunningAsClusterMember, resourceState } from '../states.ts';
 import type { Resource, ResourceProcessFault } from '../world.ts';
 import { isTargetMember } from './service-faults.ts';
 

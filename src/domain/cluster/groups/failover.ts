@@ -1,5 +1,5 @@
 import { invariant, ms } from '#kernel';
-import { chartStatePath, clusterServiceChartId, groupChartId } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId, groupChartId, resourceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -12,7 +12,7 @@ import {
 } from '../connectivity.ts';
 import { listClusterNodes, quorumResource } from '../members.ts';
 import { listGroupPossibleOwners, listGroupResources } from '../resources/resources.ts';
-import { resourceChartId, resourceState } from '../states.ts';
+import { resourceState } from '../states.ts';
 import type { Group } from '../world.ts';
 import { type FailoverTrigger, selectFailoverCandidates } from './target-choice.ts';
 

@@ -1,5 +1,5 @@
 import { invariant } from '#kernel';
-import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
+import { chartStatePath, clusterServiceChartId, resourceChartId } from '../../core/charts.ts';
 import type { GroupId, NodeId, ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -7,7 +7,7 @@ import type { World } from '../../core/world.ts';
 import { listAgreedMemberIds } from '../connectivity.ts';
 import { quorumKind } from '../membership/quorum-kind.ts';
 import { listGroupResources } from '../resources/resources.ts';
-import { groupState, isRunningAsClusterMember, resourceChartId, resourceState } from '../states.ts';
+import { groupState, isRunningAsClusterMember, resourceState } from '../states.ts';
 import type { Group, Resource } from '../world.ts';
 import {
   changeGroupOwner,

@@ -1,4 +1,4 @@
-import { groupChartId } from '../../core/charts.ts';
+import { groupChartId, resourceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
@@ -29,13 +29,7 @@ import { isFixQuorumMode, listClusterIpAndNameResources } from '../resources/cor
 import { logQuorumDiskProblem, logResourceFailure } from '../resources/failure-events.ts';
 import { findOnlineBlocker } from '../resources/health.ts';
 import { listGroupResources } from '../resources/resources.ts';
-import {
-  groupState,
-  isGroupBusy,
-  isRunningAsClusterMember,
-  resourceChartId,
-  resourceState,
-} from '../states.ts';
+import { groupState, isGroupBusy, isRunningAsClusterMember, resourceState } from '../states.ts';
 import { getWatchdogDelayMs } from '../stored-properties.ts';
 import type { Group, Resource } from '../world.ts';
 import { clockSkewPreventsJoin } from './clock-skew.ts';

@@ -1,4 +1,5 @@
 import { addDelay, ms, type SimTime } from '#kernel';
+import { resourceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -14,7 +15,6 @@ import {
 import { portsOfNic } from '../../windows/nic-teams.ts';
 import { findVolumeLock } from '../../windows/volume-locks.ts';
 import { findNicOnNetwork, interfaceState, isInterfaceIsolated } from '../connectivity.ts';
-import { resourceChartId } from '../states.ts';
 import type { Resource, ResourceProcessFault } from '../world.ts';
 import { findMissingRequirement, getResourceConfig } from './completeness.ts';
 import { findComputerObject, findComputerObjectProblem } from './computer-objects.ts';

@@ -1,6 +1,12 @@
 import { invariant, type SimTime } from '#kernel';
 import { spawnStatechart } from '../../core/chart-runner.ts';
-import { chartStatePath, clusterServiceChartId, getTopLevelState, groupChartId } from '../../core/charts.ts';
+import {
+  chartStatePath,
+  clusterServiceChartId,
+  getTopLevelState,
+  groupChartId,
+  resourceChartId,
+} from '../../core/charts.ts';
 import type { ResourceId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -13,7 +19,6 @@ import {
   isGroupBusy,
   isGroupStopping,
   isRunningAsClusterMember,
-  resourceChartId,
   resourceIdFromChartId,
   resourceState,
 } from '../states.ts';

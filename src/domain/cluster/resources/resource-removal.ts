@@ -1,6 +1,7 @@
+import { resourceChartId } from '../../core/charts.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { resourceChartId, resourceState } from '../states.ts';
+import { resourceState } from '../states.ts';
 import type { Resource } from '../world.ts';
 import { deleteCheckpointCopies } from './registry-checkpoints.ts';
 import type { ResourceDll } from './resource-dll.ts';

@@ -1,4 +1,4 @@
-import { chartStatePath } from '../../core/charts.ts';
+import { chartStatePath, resourceChartId } from '../../core/charts.ts';
 import type { DiskId, NodeId } from '../../core/ids.ts';
 import { findDiskByLetter, rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -16,7 +16,7 @@ import {
 import { clearDirtyBit, volumeAccessPath } from '../../windows/volumes.ts';
 import type { Job, JobOf } from '../../windows/world.ts';
 import { quorumResource } from '../members.ts';
-import { resourceChartId, resourceState } from '../states.ts';
+import { resourceState } from '../states.ts';
 import { listStoredProperties } from '../stored-properties.ts';
 import type { Resource } from '../world.ts';
 

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
 import { minutes } from '#kernel';
-import { resourceChartId, resourceState } from '../../cluster/states.ts';
+import { resourceState } from '../../cluster/states.ts';
 import { deliverStatechartEvent } from '../../core/chart-runner.ts';
-import { computerChartId } from '../../core/charts.ts';
+import { computerChartId, resourceChartId } from '../../core/charts.ts';
 import {
   assertDefined,
   type CheckResult,

@@ -1,5 +1,5 @@
 import { hours, ms, type SimTime } from '#kernel';
-import { resourceChartId } from '../../cluster/states.ts';
+import { resourceChartId } from '../../core/charts.ts';
 import type { World } from '../../core/world.ts';
 import { findInformationStore } from '../exchange-resources.ts';
 import { databaseMb, type StoreWithStorageGroup, storesOf } from '../stores.ts';
