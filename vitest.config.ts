@@ -12,7 +12,7 @@ const BROWSER_TESTS = ['test/e2e/**/*.test.{ts,tsx}'];
 /** The only browser test in `npm test`. */
 const SMOKE_TESTS = ['test/e2e/first-five-minutes.test.ts'];
 /** These tests count frames and compare screenshots, so nothing else can run at the same time. */
-const CANVAS_TESTS = ['test/e2e/rack-*.test.ts'];
+const CANVAS_TESTS = ['test/e2e/rack-canvas.test.ts'];
 
 /** The sizes for `npm run test:soak`. A variable that is already set takes precedence. */
 const SOAK_SIZES = {
@@ -51,7 +51,8 @@ function nodeProject(name: string, include: readonly string[], without: readonly
     testTimeout: 300_000,
     hookTimeout: 120_000,
     maxWorkers: '100%',
-    // The engine allocates many short-lived objects. A larger young generation means fewer collections.
+    // The engine allocates many short-lived objects. A larger young generation means fewer collections, and
+    // no core is free for a helper thread.
     execArgv: ['--max-semi-space-size=64', '--single-threaded-gc'],
     sequence: { groupOrder: GROUP.node },
   };
@@ -69,7 +70,8 @@ function browserProject(name: string, include: readonly string[], without: reado
     retry: 1,
     testTimeout: 900_000,
     hookTimeout: 120_000,
-    maxWorkers: 2,
+    // A browser test often waits for a timer or a server, so a third worker keeps two cores busy.
+    maxWorkers: 3,
     sequence: { groupOrder: GROUP.browser },
   };
 }

@@ -3,7 +3,9 @@ import { validateLevel } from '../../src/authoring/validate-level.ts';
 import { listBuiltInLevelIds, loadLevel } from '../../src/courseware/load-level.ts';
 
 const SEEDS = Number(process.env['LEVEL_SEEDS'] ?? 3);
-const OPTIONS = { seeds: SEEDS, deepSeeds: Math.ceil(SEEDS / 25) };
+/** The idle, faulty and blind runs cost the most, so they use only a sample of the seeds. */
+const SEEDS_PER_DEEP_SEED = 25;
+const OPTIONS = { seeds: SEEDS, deepSeeds: Math.ceil(SEEDS / SEEDS_PER_DEEP_SEED) };
 
 describe.each(listBuiltInLevelIds())('level %s', (id) => {
   it(`passes validation on ${OPTIONS.seeds} seeds, including its idle, faulty and blind runs`, () => {
