@@ -1,5 +1,4 @@
 import type { FastifyBaseLogger } from 'fastify';
-import type { Seat } from '#classroom';
 import {
   applyExamActions,
   type CandidatePaperReview,
@@ -24,11 +23,9 @@ import { newVerificationCode } from '../secrets.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import type { ExamSessionContent } from './exam-content.ts';
 import type { CandidateRecord, ResultRecord } from './exam-store.ts';
-import type { HostedExamService } from './hosted-exam-service.ts';
+import type { ExamSeat, HostedExamService } from './hosted-exam-service.ts';
 import type { SigningKey } from './signing.ts';
 import { verifyLabs } from './verify-labs.ts';
-
-export type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
 
 export interface GradingOutcome {
   /** The latest signed result, or null if there is none yet. */

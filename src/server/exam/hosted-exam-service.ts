@@ -24,7 +24,6 @@ import type { ExamSession, SeatIn } from '../class-kinds.ts';
 import { HttpError } from '../requests.ts';
 import type { Enrollment } from '../store/class-store.ts';
 import { type ExamSessionContent, stripSolutionAndHints } from './exam-content.ts';
-import type { ExamSeat } from './exam-grader.ts';
 import type { CandidateRecord, ExamStore, LabRunReceipt } from './exam-store.ts';
 
 /** Seeds are unsigned 32-bit numbers. */
@@ -53,6 +52,8 @@ interface Submissions {
   readonly acts: readonly ReceivedExamAction[];
   readonly arrivals: readonly LabRunReceipt[];
 }
+
+export type ExamSeat = Pick<Seat, 'id' | 'classId' | 'name'>;
 
 /** Runs hosted exams: tracks each candidate's time, serves their tasks and records their submissions. */
 export class HostedExamService {
