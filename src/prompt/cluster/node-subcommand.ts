@@ -1,12 +1,12 @@
 import {
   type ComputerNode,
   chartStatePath,
+  clusterServiceChartId,
   findNodeByName,
   listClusterNodes,
   nodeState,
   type World,
 } from '#domain';
-import { clusterServiceChartId } from '#domain/selectors';
 import type { ProgramResponse } from '../prompt-types.ts';
 import {
   blankLine,

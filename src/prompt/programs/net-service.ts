@@ -1,5 +1,11 @@
-import { chartStatePath, findNodeByName, sameName, serviceRows, type World } from '#domain';
-import { clusterServiceChartId } from '#domain/selectors';
+import {
+  chartStatePath,
+  clusterServiceChartId,
+  findNodeByName,
+  sameName,
+  serviceRows,
+  type World,
+} from '#domain';
 import { isClusterServiceSettled } from '../cluster/node-subcommand.ts';
 import type { WindowsErrorCode } from '../errors.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
