@@ -4,6 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   checkDiskManageable,
+  checkHasVolume,
   concurrentAccessWarnings,
   getDiskByNumber,
 } from '../../windows/commands/disk-support.ts';
@@ -31,7 +32,7 @@ export const addMountPoint: CommandSpec<AddMountPoint> = {
   query(world, { node, disk, path }) {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
-      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkHasVolume(world, disk),
       () =>
         rejectIf(getDiskByNumber(world, disk).volume?.mountedAt !== undefined, 'mount.alreadyMounted', {
           disk,

@@ -1,11 +1,12 @@
 import { z } from 'zod/mini';
-import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
+import { assertDefined, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { dismountStoresWithMissingPaths } from '../../exchange/store-paths.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   checkDiskManageable,
   checkDriveLetterAvailable,
+  checkHasVolume,
   checkLetterFreeLocally,
   concurrentAccessWarnings,
   getDiskByNumber,
@@ -38,7 +39,7 @@ export const changeDriveLetter: CommandSpec<ChangeDriveLetter> = {
   query(world, { node, disk, letter }) {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
-      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkHasVolume(world, disk),
       () => checkLetterFreeLocally(world, node, letter),
       () => checkDriveLetterAvailable(world, letter, disk),
     ]);

@@ -4,6 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   checkDiskManageable,
+  checkHasVolume,
   checkNotClusterDisk,
   checkVolumeNotLocked,
   concurrentAccessWarnings,
@@ -31,7 +32,7 @@ export const convertFileSystem: CommandSpec<ConvertFileSystem> = {
       () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
       () => checkVolumeNotLocked(world, disk),
-      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkHasVolume(world, disk),
       () =>
         rejectIf(getDiskByNumber(world, disk).volume?.fileSystem === 'RAW', 'volume.unreadable', { disk }),
       () =>

@@ -1,8 +1,9 @@
 import { z } from 'zod/mini';
-import { rejectIf, runChecks } from '../../core/checks.ts';
+import { runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import {
   checkDiskManageable,
+  checkHasVolume,
   checkNotClusterDisk,
   checkVolumeNotLocked,
   concurrentAccessWarnings,
@@ -29,7 +30,7 @@ export const deleteVolume: CommandSpec<DeleteVolume> = {
       () => checkDiskManageable(world, node, disk),
       () => checkNotClusterDisk(world, node, disk),
       () => checkVolumeNotLocked(world, disk),
-      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkHasVolume(world, disk),
     ]);
     if (!verdict.ok) return verdict;
     const volume = volumeAccessPath(world, getDiskByNumber(world, disk));

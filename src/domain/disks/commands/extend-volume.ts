@@ -4,6 +4,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   checkDiskManageable,
+  checkHasVolume,
   checkVolumeNotLocked,
   getDiskByNumber,
 } from '../../windows/commands/disk-support.ts';
@@ -27,7 +28,7 @@ export const extendVolume: CommandSpec<ExtendVolume> = {
   query(world, { node, disk }) {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
-      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkHasVolume(world, disk),
       () =>
         rejectIf(getDiskByNumber(world, disk).volume?.fileSystem !== 'NTFS', 'volume.notExtendable', {
           disk,

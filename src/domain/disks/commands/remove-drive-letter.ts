@@ -10,6 +10,7 @@ import type { Disk } from '../../hardware/world.ts';
 import { getNodeByName } from '../../windows/commands/computer-checks.ts';
 import {
   checkDiskManageable,
+  checkHasVolume,
   checkVolumeNotLocked,
   getDiskByNumber,
   listExchangeFilesOnDriveWarnings,
@@ -70,7 +71,7 @@ export const removeDriveLetter: CommandSpec<RemoveDriveLetter> = {
   query(world, { node, disk }) {
     const verdict = runChecks([
       () => checkDiskManageable(world, node, disk),
-      () => rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk }),
+      () => checkHasVolume(world, disk),
       () => checkHasDriveLetter(world, node, disk),
       () => checkVolumeNotLocked(world, disk),
     ]);

@@ -61,6 +61,10 @@ export function checkNotClusterDisk(world: World, node: string, disk: number): C
   return rejectIf(isResource, 'disk.heldByCluster', { node, disk });
 }
 
+export function checkHasVolume(world: World, disk: number): CheckResult {
+  return rejectIf(getDiskByNumber(world, disk).volume === null, 'disk.noVolume', { disk });
+}
+
 /** Checks that no computer is formatting or repairing the disk. */
 export function checkVolumeNotLocked(world: World, disk: number): CheckResult {
   const job = findVolumeLock(world, findDiskByNumber(world, disk)?.id);
