@@ -4,13 +4,15 @@ import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/brow
 import { layoutProblems } from '../support/layout.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
-const open = async (hash: string) => sharedDesktopPage(hash);
 const barOf = (page: Page) => page.getByRole('navigation', { name: 'Main navigation' });
 const title = (page: Page, name: string) => page.getByRole('heading', { level: 1, name, exact: true });
 
 it('the navigation bar opens each section by keyboard and marks the current page', async () => {
-  const page = await open('#/');
+  const page = await sharedDesktopPage('#/');
+  // The first Tab press starts at the top only after a page load.
+  await page.reload();
   const bar = barOf(page);
+  await bar.waitFor();
   await page.keyboard.press('Tab');
   expect(await page.locator(':focus').textContent()).toBe('Skip to content');
   await page.keyboard.press('Enter');
@@ -43,7 +45,7 @@ it('the German navigation bar fits on a phone', async () => {
 });
 
 it('the navigation bar is hidden in the rack room and during an exam attempt', async () => {
-  const page = await open('#/brief/01-first-cluster');
+  const page = await sharedDesktopPage('#/brief/01-first-cluster');
   await barOf(page).waitFor();
   await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.getByRole('radiogroup').first().waitFor();
@@ -60,7 +62,7 @@ it('the navigation bar is hidden in the rack room and during an exam attempt', a
 });
 
 it('the class page explains what to do without a class server and links to the instructor sign-in', async () => {
-  const page = await open('#/class');
+  const page = await sharedDesktopPage('#/class');
   await page.getByText('This page is not hosted on a class server.').waitFor();
   expect(await page.locator('.class-join').textContent()).toMatch(/show it to the class.*certificate/);
   await page.getByLabel('PIN', { exact: true }).fill('123456');
