@@ -109,9 +109,12 @@ describe('interface edge cases', () => {
   });
 
   it('a failed download of the rack room is not reported as a WebGL problem', async () => {
-    const page = await sharedDesktopPage(RUNNING_LEVEL);
+    const page = await newPage(browser);
+    await blockRackScene(page);
+    await page.goto(`${inject('baseUrl')}${RUNNING_LEVEL}`);
     await page.getByText('The rack room could not be loaded').waitFor();
     expect(await page.getByText('WebGL').count()).toBe(0);
+    await page.context().close();
   });
 
   it('an action after the run has ended is rejected with a message', async () => {
