@@ -1,4 +1,4 @@
-import { type RefObject, useEffect, useRef } from 'react';
+import { type RefObject, useEffect, useEffectEvent } from 'react';
 import type { SetupKeyboardKey, TextModePageId } from './setup-pages.ts';
 
 const keyNames: Readonly<Record<string, SetupKeyboardKey>> = { Enter: 'enter', F2: 'f2', F3: 'f3' };
@@ -12,10 +12,7 @@ export function useSetupKeys(
   page: TextModePageId,
   press: (key: SetupKeyboardKey) => void,
 ): void {
-  const latest = useRef(press);
-  useEffect(() => {
-    latest.current = press;
-  });
+  const onPress = useEffectEvent(press);
   // biome-ignore lint/correctness/useExhaustiveDependencies: refocus whenever the page changes
   useEffect(() => {
     const { current } = screen;
@@ -31,7 +28,7 @@ export function useSetupKeys(
       if (!current.contains(target) && !target.contains(current)) return;
       if (key === 'enter' && target.closest('button') !== null) return;
       event.preventDefault();
-      latest.current(key);
+      onPress(key);
     };
     document.addEventListener('keydown', onKeyDown);
     return () => document.removeEventListener('keydown', onKeyDown);

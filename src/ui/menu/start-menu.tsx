@@ -1,4 +1,4 @@
-import { type ReactNode, type RefObject, useEffect, useRef, useState } from 'react';
+import { type ReactNode, type RefObject, useEffect, useEffectEvent, useRef, useState } from 'react';
 import { Button, MenuTrigger } from 'react-aria-components';
 import { Icon } from '../icon/icon.tsx';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
@@ -44,10 +44,7 @@ function useCloseOnOutsidePress(
   close: () => void,
 ): RefObject<boolean> {
   const stayClosed = useRef(false);
-  const latest = useRef(close);
-  useEffect(() => {
-    latest.current = close;
-  });
+  const onClose = useEffectEvent(close);
   useEffect(() => {
     if (!isOpen) return;
     const onPointerDown = ({ target, pointerType }: PointerEvent) => {
@@ -56,7 +53,7 @@ function useCloseOnOutsidePress(
       if (isButton && pointerType === 'touch') return; // Touch presses are handled on release.
       stayClosed.current = isButton;
       document.addEventListener('pointerup', () => (stayClosed.current = false), { once: true });
-      latest.current();
+      onClose();
     };
     document.addEventListener('pointerdown', onPointerDown, true);
     return () => document.removeEventListener('pointerdown', onPointerDown, true);

@@ -1,4 +1,4 @@
-import { type CSSProperties, useEffect, useRef, useState } from 'react';
+import { type CSSProperties, useEffect, useEffectEvent, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { POWER_BUTTON_HOLD_MS } from '#rack/model';
 import { announce } from '../../shell/announcements.ts';
@@ -15,14 +15,13 @@ export function HoldPowerButton(props: { readonly device: string; readonly onHel
   const { device } = props;
   const [secondsLeft, setSecondsLeft] = useState<number | null>(null);
   const isHeld = secondsLeft !== null;
-  const latest = useRef(props);
-  latest.current = props;
+  const onHeld = useEffectEvent(props.onHeld);
   useEffect(() => {
     if (secondsLeft === null) return;
     const timer = setTimeout(() => {
       if (secondsLeft > 1) return setSecondsLeft(secondsLeft - 1);
       setSecondsLeft(null);
-      latest.current.onHeld();
+      onHeld();
     }, SECOND_MS);
     return () => clearTimeout(timer);
   }, [secondsLeft]);

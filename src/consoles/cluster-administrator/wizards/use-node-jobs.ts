@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import type { Command, JobId, World } from '#domain';
 import type { Session } from '#session';
 import { getRejectionMessage } from '../../shared/reason-text.ts';
@@ -36,14 +36,11 @@ export function useAddNodeJobs(
   const current = parts[started.length - 1];
   const isIdle = started.length === 0 || current === undefined || isNodeFinished(current);
   const next = nodes[started.length];
-  const latest = useRef(commandFor);
-  useEffect(() => {
-    latest.current = commandFor;
-  });
+  const getCommand = useEffectEvent(commandFor);
   useEffect(() => {
     if (!isActive || !isIdle || next === undefined || sent.current > started.length) return;
     sent.current = started.length + 1;
-    const verdict = session.submit(latest.current(next));
+    const verdict = session.submit(getCommand(next));
     const jobId = verdict.ok ? findLatestJobId(session.frame().world, 'addNode', next) : null;
     const problem = verdict.ok ? null : getRejectionMessage(verdict);
     setStarted((before) => [...before, { node: next, jobId, problem }]);
