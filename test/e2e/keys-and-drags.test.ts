@@ -65,6 +65,26 @@ describe('keyboard and mouse input works as in the real consoles', () => {
     expect(pageProblems(page)).toEqual([]);
   });
 
+  it('Enter connects to the cluster, and the list keeps the focus when a row is deleted', async () => {
+    const page = await sharedDesktopPage();
+    const session = sessionNearEvent('fault.struck', -300_000);
+    session.submit({ type: 'createGroup', group: 'Spare', description: '', preferredOwners: [] });
+    await importRun(page, session);
+    const desk = new DesktopDriver(page);
+    await desk.openScreen('NODE1');
+    await desk.start('Administrative Tools', 'Cluster Administrator');
+    await page.locator('[role=combobox]:focus').waitFor();
+    await page.keyboard.press('Enter');
+    await page.getByRole('treegrid').getByRole('row', { name: 'Groups', exact: true }).first().click();
+    const spare = page.getByRole('grid').getByRole('row', { name: 'Spare' });
+    await spare.click();
+    await page.keyboard.press('Delete');
+    await page.getByRole('button', { name: 'Yes', exact: true }).press('Enter');
+    await spare.waitFor({ state: 'detached' });
+    await page.locator('.c-list-row:focus-within').waitFor();
+    expect(pageProblems(page)).toEqual([]);
+  });
+
   it('text-mode Setup accepts keys without a prior click and reports an empty drive', async () => {
     const page = await sharedDesktopPage();
     await importRun(page, recoverySessionBeforeCommand('restoreNode'));

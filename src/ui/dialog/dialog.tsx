@@ -156,8 +156,9 @@ function useOwnerInert(owner: WindowContextValue | null, hold: ModalStack['hold'
   }, [hold, focusLast, id]);
 }
 
+/** A drop-down list is a button. Its native `select` element is hidden and must not receive the focus. */
 const FIRST_FIELD =
-  'input:not([type=hidden]):not([tabindex="-1"]):not(:disabled), textarea, select, [role=combobox], [role=listbox], [data-autofocus]';
+  ':is(input, textarea, button[aria-haspopup=listbox]):not([type=hidden], [tabindex="-1"], :disabled), [role=listbox]';
 const DEFAULT_BUTTON = 'button[data-default]:not(:disabled)';
 const FIRST_BUTTON = '.c-dialog-buttons button:not(:disabled)';
 

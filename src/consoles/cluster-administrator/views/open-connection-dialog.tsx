@@ -58,6 +58,7 @@ export function OpenConnectionDialog({
         label={t('openConnection.name')}
         value={name}
         onChange={setName}
+        shouldFocus
         isDisabled={action === 'create'}
         options={listSuggestedConnectionNames(world).map((id) => ({ id, label: id }))}
         description={t('openConnection.hint')}
