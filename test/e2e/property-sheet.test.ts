@@ -27,9 +27,12 @@ it('a property sheet shows a corrected number before saving it, and keeps the fo
     await threshold.press('Enter');
     expect(await threshold.inputValue()).toBe(corrected);
   }
+  await sheet.getByText('The maximum is 9999.').waitFor();
   await sheet.getByRole('button', { name: 'Apply' }).press('Enter');
   await page.keyboard.press('Escape');
   await sheet.waitFor({ state: 'detached' });
+  await driver.pick('File', 'Exit');
+  await tree.waitFor({ state: 'detached' });
   expect((await exportRun(page)).log.slice(session.log().length)).toMatchObject([
     { command: { group: 'EVS1', failoverThreshold: 9999 } },
   ]);

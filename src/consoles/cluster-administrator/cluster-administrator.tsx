@@ -8,6 +8,7 @@ import {
   MessageBox,
   StatusBar,
   ToolBar,
+  useCloseWindow,
   useRefreshFlash,
   useSetWindowTitle,
 } from '#ui';
@@ -76,6 +77,7 @@ export function ClusterAdministrator(props: ConsoleProps): ReactNode {
     setShown,
     disconnect: () => setConnection(null),
     refresh: useRefreshFlash(),
+    exit: useCloseWindow(),
   };
   return (
     <ConsoleFrame

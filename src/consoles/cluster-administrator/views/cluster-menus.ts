@@ -23,6 +23,7 @@ export interface ClusterMenuBarContext {
   readonly setShown: (shown: BarVisibility) => void;
   readonly disconnect: () => void;
   readonly refresh: () => void;
+  readonly exit: () => void;
 }
 
 /** Builds the File and View menus. */
@@ -48,6 +49,8 @@ export function buildClusterMenuBar(context: ClusterMenuBarContext): readonly Me
           ...(isConnected ? {} : { isDisabled: true, reason: t('status.notConnected') }),
           onAction: context.disconnect,
         },
+        { id: 'exitLine', kind: 'separator' },
+        { id: 'exit', label: t('menu.exit'), onAction: context.exit },
       ],
     },
     {
