@@ -127,7 +127,7 @@ function dayOf(clockMs: number): number {
 
 function toBound(at: number | null, defaultTime: number, startsAtMs: number): TimeRangeBound {
   const clock = startsAtMs + (at ?? defaultTime);
-  const seconds = Math.floor((clock % DAY_MS) / SECOND_MS);
+  const seconds = Math.floor((clock - dayOf(clock) * DAY_MS) / SECOND_MS);
   const parts = [Math.floor(seconds / 3600), Math.floor(seconds / 60) % 60, seconds % 60];
   const time = parts.map((part) => String(part).padStart(2, '0')).join(':');
   return { isSet: at !== null, day: dayOf(clock), time };

@@ -51,6 +51,11 @@ describe('Event Viewer filter', () => {
     expect(isFilterActive(formToFilter(initialForm, NINE))).toBe(false);
   });
 
+  it('suggests a valid time for events before the first Monday', () => {
+    const { from } = filterToForm(emptyEventFilter, [event('1.1069', -24 * HOUR + 1000, {})], NINE);
+    expect(from).toEqual({ isSet: false, day: -1, time: '09:00:01' });
+  });
+
   it('filters by type, source and event ID', () => {
     expect(ids({ ...initialForm, levels: ['warning', 'information'] })).toEqual(['1.6005', '2.1123']);
     expect(ids({ ...initialForm, source: 'EventLog' })).toEqual(['1.6005']);
