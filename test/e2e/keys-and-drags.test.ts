@@ -82,6 +82,10 @@ describe('keyboard and mouse input works as in the real consoles', () => {
     await page.getByRole('button', { name: 'Yes', exact: true }).press('Enter');
     await spare.waitFor({ state: 'detached' });
     await page.locator('.c-list-row:focus-within').waitFor();
+    await desk.pick('File', 'Exit');
+    await page.locator('.c-desktop-icon', { hasText: 'Cluster Administrator' }).press('Enter');
+    await page.locator('[role=combobox]:focus').press('Enter');
+    await page.locator('[role=treegrid]:focus-within').waitFor();
     expect(pageProblems(page)).toEqual([]);
   });
 

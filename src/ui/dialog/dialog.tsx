@@ -135,14 +135,15 @@ function DialogFrame({ owner, ownerModals, id, ...props }: DialogFrameProps): Re
 const noop = () => {};
 
 function useOwnerInert(owner: WindowContextValue | null, hold: ModalStack['hold'], id: string): void {
-  const focusLast = owner?.focusLast;
+  const { focusLast, element } = owner ?? {};
   const previous = useRef<HTMLElement | null>(null);
   // Capture the focused element during the first render. By the time effects run, focus has already moved.
   if (previous.current === null && document.activeElement instanceof HTMLElement) {
     previous.current = document.activeElement;
   }
   useEffect(() => {
-    const back = previous.current;
+    // A dialog that opens together with its window must not return the focus to the desktop.
+    const back = element?.contains(previous.current) === false ? null : previous.current;
     const release = hold(id);
     return () => {
       release();
@@ -153,7 +154,7 @@ function useOwnerInert(owner: WindowContextValue | null, hold: ModalStack['hold'
         else focusLast?.();
       });
     };
-  }, [hold, focusLast, id]);
+  }, [hold, focusLast, element, id]);
 }
 
 /** A drop-down list is a button. Its native `select` element is hidden and must not receive the focus. */
@@ -164,7 +165,8 @@ const FIRST_BUTTON = '.c-dialog-buttons button:not(:disabled)';
 
 function useInitialFocus(element: HTMLElement | null): void {
   useEffect(() => {
-    if (element === null || element.contains(document.activeElement)) return;
+    // A window that opens with a dialog has already focused the dialog's frame, which does not count.
+    if (element === null || [...element.children].some((one) => one.contains(document.activeElement))) return;
     const content = element.querySelector('.c-dialog-content');
     const first = (selector: string) =>
       [...(content?.querySelectorAll<HTMLElement>(selector) ?? [])].find(

@@ -29,7 +29,7 @@ export function ComboBox(props: ComboBoxProps): ReactNode {
     >
       <FieldLabel text={props.label} />
       <Group className="c-combo">
-        <Input className="c-input" spellCheck={false} />
+        <Input className="c-input" data-autofocus={props.shouldFocus || undefined} spellCheck={false} />
         <Button className="c-combo-button">
           <DropDownArrow />
         </Button>

@@ -143,11 +143,8 @@ function DesktopIcons({ icons, label }: { icons: readonly DesktopIcon[]; label: 
             type="button"
             className="c-desktop-icon"
             onDoubleClick={icon.onOpen}
-            onKeyDown={(event) => {
-              if (event.key === 'Enter') icon.onOpen();
-            }}
             onClick={(event) => {
-              // Screen reader and touch users cannot double-click, so a single click opens the icon.
+              // Keyboard and touch users cannot double-click, so a single click opens the icon.
               const { detail } = event;
               const { pointerType } = event.nativeEvent as globalThis.PointerEvent;
               if (detail === 0 || pointerType === 'touch') icon.onOpen();
