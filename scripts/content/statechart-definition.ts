@@ -19,9 +19,13 @@ function withDescendants(node: AnyStateNode): readonly AnyStateNode[] {
   return [node, ...childrenOf(node).flatMap(withDescendants)];
 }
 
+/** Returns the state that is drawn for a node. A transient state is represented by the state that contains it. */
+const toDrawnState = (node: AnyStateNode): AnyStateNode =>
+  node.parent === undefined || childrenOf(node.parent).includes(node) ? node : node.parent;
+
 function initialLeaf(node: AnyStateNode): AnyStateNode {
   const [inner] = node.type === 'compound' ? node.initial.target : [];
-  return inner === undefined ? node : initialLeaf(inner);
+  return inner === undefined ? toDrawnState(node) : initialLeaf(inner);
 }
 
 /** Returns the innermost states in which an event reaches `node`, because no nested state always handles it. */
@@ -51,7 +55,7 @@ export function readTransitions(machine: AnyStateMachine): readonly TransitionDe
       alternatives.flatMap(({ target = [], guard }, index) =>
         target.map((state) => ({
           source: pathOf(node),
-          target: pathOf(state),
+          target: pathOf(toDrawnState(state)),
           from: listReceivingLeaves(node, type),
           to: pathOf(initialLeaf(state)),
           event: parseDelayName(type) ?? type,

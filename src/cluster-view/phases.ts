@@ -3,11 +3,12 @@ import {
   chartStatePath,
   getClusterTiming,
   groupChartId,
+  NLB_CHART_ID,
   NLB_HEARTBEAT_TIMEOUT_MS,
   quorumKind,
   rows,
 } from '#domain/selectors';
-import { findDelayEnd, findTimerEnd } from './timers.ts';
+import { findDelayEnd } from './timers.ts';
 
 export type PhaseId =
   | 'heartbeats'
@@ -72,7 +73,7 @@ function startsRecovery(event: DomainEvent): boolean {
 export function findLatestRecovery(world: World): Recovery | null {
   const regroupAt = findDelayEnd(world, 'membership', 'nodeLostMs');
   if (regroupAt !== null) return traceNodeFailure(world, regroupAt, []);
-  const convergenceAt = world.nlb?.phase === 'missing' ? findTimerEnd(world, 'nlb', 'nlb') : null;
+  const convergenceAt = findDelayEnd(world, NLB_CHART_ID, 'nlbHeartbeatMs');
   if (convergenceAt !== null) return traceConvergence(convergenceAt - NLB_HEARTBEAT_TIMEOUT_MS, []);
   const index = findRecoveryStart(world);
   const first = world.events[index];

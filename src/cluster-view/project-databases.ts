@@ -1,4 +1,4 @@
-import type { ExchangeVirtualServer, Job, StorageGroup, StoreWithStorageGroup, World } from '#domain';
+import type { ExchangeVirtualServer, Job, StoreWithStorageGroup, World } from '#domain';
 import {
   findDiskContainingPath,
   findFileProblem,
@@ -7,6 +7,8 @@ import {
   getBackupState,
   getDismountReason,
   getMailCompleteness,
+  getStoreState,
+  hasDatabaseJob,
   predictFreeSpaceTime,
   rows,
   storesOf,
@@ -16,31 +18,41 @@ import { type Disclosure, showsDiskSpace, showsStores } from './disclosure.ts';
 import type { DatabaseJobView, LogDiskView, ServerDatabasesView, StoreProblemView } from './view-model.ts';
 
 /**
- * A fault starts the tracking of a storage group. A restricted view therefore shows only the groups that were
- * tracked before the run began, because a new gauge would reveal the fault.
+ * The default job needs no attention, so a server that relies on it appears only when there is other database
+ * work. A restricted view never adds a server during the run, because a new gauge would reveal the fault.
  */
-const isShown = ({ logs }: StorageGroup, { internals }: Disclosure): boolean =>
-  logs !== undefined && (internals || logs.trackedSince <= 0);
+function isShown(world: World, evs: ExchangeVirtualServer, { internals }: Disclosure): boolean {
+  if (evs.backupPolicy === 'none' || !internals) return evs.backupPolicy === 'none';
+  return (
+    evs.backups.some((backup) => backup.job !== null || getBackupState(backup) === 'errors') ||
+    evs.tapeFailed ||
+    storesOf(evs).some(({ store }) => store.file?.badPage === true) ||
+    evs.lowSpaceDisks.length > 0 ||
+    evs.storageGroups.some(({ logs }) => logs.flood !== undefined) ||
+    rows(world, 'job').some((job) => projectJob(evs, job).length > 0)
+  );
+}
+
+const listShownServers = (world: World, disclosure: Disclosure): readonly ExchangeVirtualServer[] =>
+  rows(world, 'evs').filter((evs) => isShown(world, evs, disclosure));
 
 export function projectDatabases(world: World, disclosure: Disclosure): readonly ServerDatabasesView[] {
   if (!showsStores(disclosure)) return [];
-  return rows(world, 'evs')
-    .filter(({ storageGroups }) => storageGroups.some((group) => isShown(group, disclosure)))
-    .map((evs) => {
-      const times = storesOf(evs).map((placed) => findLastBackupTime(evs, placed));
-      const known = times.filter((time) => time !== null);
-      const last = evs.backups?.findLast(({ endedAt }) => endedAt !== undefined);
-      return {
-        name: evs.name,
-        fullBackupAt: known.length === 0 || known.length < times.length ? null : Math.min(...known),
-        lastBackup:
-          last?.endedAt === undefined
-            ? null
-            : { endedAt: last.endedAt, hasErrors: getBackupState(last) === 'errors' },
-        jobs: rows(world, 'job').flatMap((job) => projectJob(evs, job)),
-        stores: listStoreProblems(world, evs, disclosure.internals),
-      };
-    });
+  return listShownServers(world, disclosure).map((evs) => {
+    const times = storesOf(evs).map((placed) => findLastBackupTime(evs, placed));
+    const known = times.filter((time) => time !== null);
+    const last = evs.backups.findLast(({ endedAt }) => endedAt !== undefined);
+    return {
+      name: evs.name,
+      fullBackupAt: known.length === 0 || known.length < times.length ? null : Math.min(...known),
+      lastBackup:
+        last?.endedAt === undefined
+          ? null
+          : { endedAt: last.endedAt, hasErrors: getBackupState(last) === 'errors' },
+      jobs: rows(world, 'job').flatMap((job) => projectJob(evs, job)),
+      stores: listStoreProblems(world, evs, disclosure.internals),
+    };
+  });
 }
 
 function projectJob(evs: ExchangeVirtualServer, job: Job): readonly DatabaseJobView[] {
@@ -63,9 +75,9 @@ export function listStoreProblems(
 ): readonly StoreProblemView[] {
   return storesOf(evs)
     .flatMap((placed): readonly StoreProblemView[] => {
-      const { name, mailboxes, operation } = placed.store;
+      const { name, mailboxes } = placed.store;
       const reason = getDismountReason(world, evs, placed);
-      if (reason === 'serverDown' || operation !== undefined) return [];
+      if (reason === 'serverDown' || hasDatabaseJob(world, placed.store)) return [];
       if (reason !== null)
         return [{ name, mailboxes, problem: showsCauses ? findCause(world, evs, placed) : 'dismounted' }];
       const isEmpty = mailboxes > 0 && getMailCompleteness(placed.store, world.now) === 'none';
@@ -74,8 +86,13 @@ export function listStoreProblems(
     .toSorted((a, b) => b.mailboxes - a.mailboxes);
 }
 
-const fileProblems: Readonly<Record<string, StoreProblemView['problem']>> = {
-  'database.needsHardRecovery': 'needsHardRecovery',
+const problemByState: Readonly<Record<string, StoreProblemView['problem']>> = {
+  'dismounted.damaged': 'damaged',
+  'dismounted.missing': 'filesMissing',
+  'dismounted.restored': 'needsHardRecovery',
+};
+
+const problemByReason: Readonly<Record<string, StoreProblemView['problem']>> = {
   'database.logMissing': 'logMissing',
   'database.driveFull': 'dataDriveFull',
 };
@@ -85,17 +102,19 @@ function findCause(
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): StoreProblemView['problem'] {
-  const reason = getDismountReason(world, evs, placed);
-  if (reason === 'logDriveFull' || reason === 'damaged') return reason;
-  if (placed.store.filesMissing === true) return 'filesMissing';
-  return fileProblems[findFileProblem(world, evs, placed)?.reason ?? ''] ?? 'dismounted';
+  if (placed.group.halted === true) return 'logDriveFull';
+  return (
+    problemByState[getStoreState(world, placed.store)] ??
+    problemByReason[findFileProblem(world, evs, placed)?.reason ?? ''] ??
+    'dismounted'
+  );
 }
 
-/** Returns the current space on the disks that hold tracked logs. No console predicts when a disk fills up. */
+/** Returns the current space on the disks that hold the logs. No console predicts when a disk fills up. */
 export function projectLogDisks(world: World, disclosure: Disclosure): readonly LogDiskView[] {
   if (!showsDiskSpace(disclosure)) return [];
-  const disks = rows(world, 'evs')
-    .flatMap(({ storageGroups }) => storageGroups.filter((group) => isShown(group, disclosure)))
+  const disks = listShownServers(world, disclosure)
+    .flatMap(({ storageGroups }) => storageGroups)
     .flatMap(({ logPath }) => findDiskContainingPath(world, logPath) ?? []);
   return [...new Set(disks)].map((disk) => {
     const freeMb = freeDiskSpaceMb(world, disk);

@@ -56,6 +56,7 @@ const sectionByField: Readonly<Record<string, string>> = {
   backupKind: 'backupKind',
   backupType: 'backupType',
   backupProblem: 'backupProblem',
+  mountProblem: 'mountProblem',
   tool: 'databaseTool',
   media: 'media',
   right: 'userRight',

@@ -149,6 +149,8 @@ const translatedEventIds = {
   18: 1,
   1507: 1,
   1805: 1,
+  69: 1,
+  619: 1,
 } satisfies Record<EventId, 1>;
 
 /** The localized text that Event Viewer shows for an event. */
@@ -188,6 +190,7 @@ const variants: readonly (WindowsEventSelector & { readonly to?: string; readonl
   { eventId: 9519, type: 'database.damaged', text: 'storeNotStarted' },
   { eventId: 9519, type: 'database.driveFull', text: 'storeNotStarted' },
   { eventId: 9519, type: 'database.notMounted', text: 'storeNotStarted' },
+  { eventId: 9519, type: 'database.mountFailed', text: 'mountFailed' },
   { eventId: 9519, type: 'exchange.drivePathMissing', text: 'databasePathMissing' },
   { eventId: 1034, type: 'resource.signatureNotFound', text: 'signatureNotFound' },
   { eventId: 1035, type: 'resource.volumeUnreadable', text: 'volumeUnreadable' },
@@ -212,7 +215,9 @@ export function describeWindowsEvent(
   const params = Object.fromEntries(
     Object.entries(event.params).map(([key, value]) => [
       key,
-      key === 'backupProblem' ? localizeEnumValue(key, String(value), translate) : toParam(value),
+      key === 'backupProblem' || key === 'mountProblem'
+        ? localizeEnumValue(key, String(value), translate)
+        : toParam(value),
     ]),
   );
   const keyPrefix = getKeyPrefix(event, params.to);

@@ -21,6 +21,7 @@ export type * from './core/timing.ts';
 export { CopyOnWriteTables } from './core/tx.ts';
 export type * from './core/world.ts';
 export * from './deprecated.ts';
+export * from './deprecated-databases.ts';
 export * from './deprecated-exchange.ts';
 export * from './deprecated-windows.ts';
 export {

@@ -136,6 +136,7 @@ export function toSetup(level: LevelFile): WorldSetup {
     accounts: level.accounts,
     mailUsers: level.mailUsers,
     ...(level.mailboxes === undefined ? {} : { mailboxes: toMailboxLayouts(level.mailboxes) }),
+    ...(level.backups === undefined ? {} : { backupPolicy: level.backups }),
     ...(level.clients === undefined ? {} : { clients: level.clients }),
     ...(level.frontEnds === undefined ? {} : { frontEnds: level.frontEnds }),
     ...(level.webAccess === undefined ? {} : { webAccess: level.webAccess }),

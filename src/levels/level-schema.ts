@@ -114,6 +114,8 @@ const setupSteps = z
   })
   .describe('The setup steps that create the initial state before the level starts.');
 
+const backupPolicySchema = z.enum(['nightly', 'none']).optional();
+
 /** The schema for `level.yaml`. Durations and sizes remain strings until `compileLevel` converts them. */
 export const levelSchema = z.strictObject({
   id: z
@@ -142,6 +144,9 @@ export const levelSchema = z.strictObject({
   deadline: durationSchema.describe('The time limit for completing the level.'),
   horizon: durationSchema.describe('The service period over which availability is calculated.'),
   mailUsers: z.int().min(1).max(100_000),
+  backups: backupPolicySchema.describe(
+    'Whether a default job backs up each server every night. By default, it does unless the level is about databases.',
+  ),
   mailboxes: z
     .record(
       z.string().min(1).max(15),
@@ -151,6 +156,7 @@ export const levelSchema = z.strictObject({
         storeSize: size
           .optional()
           .describe('The size of each mailbox store. By default, each mailbox takes 40 MB.'),
+        backups: backupPolicySchema.describe("Overrides the level's backups key for this server."),
         logsSince: durationSchema
           .optional()
           .describe('How long before the start the transaction logs begin to accumulate.'),

@@ -25,7 +25,7 @@ import { expandNlbHosts } from './nlb-schema.ts';
 import { groupPropertiesCommand, omitUndefined, scriptResourceCommand } from './properties.ts';
 import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
 import { expandNameShorthand, expandNumberedGroups, sortByDependencies } from './shorthand.ts';
-import { planEvsStorage } from './store-sizes.ts';
+import { getScenarioBackupPolicy, planEvsStorage } from './store-sizes.ts';
 import type { VirtualServerStepArgs } from './subjects/application-wizard.ts';
 
 /** The lengths of history to try, in days, until the `longAgo` steps finish before time 0. */
@@ -204,13 +204,14 @@ function storesPlan(
   { given, steps }: Pick<TestScenario, 'given' | 'steps'>,
   evs: readonly GivenEvs[],
   clusterDisks: number,
-): Pick<LabInventory, 'mailboxes' | 'disksMb'> {
+): Pick<LabInventory, 'mailboxes' | 'disksMb' | 'backupPolicy'> {
   const plans = evs.map((one) => [one.name, planEvsStorage(one, { given, steps })] as const);
   const ofGroups = (given.groups ?? [])
     .flatMap(expandNumberedGroups)
     .flatMap(({ resources = [] }) => resources);
   const first = clusterDisks + ofGroups.filter(needsNewDisk).length + 1;
   return {
+    backupPolicy: getScenarioBackupPolicy({ given, steps }),
     mailboxes: Object.fromEntries(plans.map(([name, { layout }]) => [name, layout])),
     disksMb: Object.fromEntries(
       plans

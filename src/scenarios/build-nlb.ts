@@ -1,7 +1,8 @@
 import {
   type Command,
   defaultPortRule,
-  findNlbHostByName,
+  findNlbHostState,
+  getNlbPhase,
   isWindowsRunning,
   nlbHostStatus,
   type World,
@@ -95,7 +96,7 @@ export function maskCommands(world: World, isMasked: boolean): readonly Command[
 }
 
 function setState(builder: LabBuilder, { name, state }: GivenHost): void {
-  const now = findNlbHostByName(builder.world, name)?.state;
+  const now = findNlbHostState(builder.world, name);
   if (state === undefined || state === now) return;
   const action = { started: 'start', stopped: 'stop', suspended: 'suspend' } as const;
   builder.submitWhenAllowed({ type: 'controlNlbHost', node: name, action: action[state] });
@@ -104,7 +105,11 @@ function setState(builder: LabBuilder, { name, state }: GivenHost): void {
 function waitForConvergence(builder: LabBuilder): void {
   builder.waitUntil('the hosts have converged', () => {
     const { nlb } = builder.world;
-    return nlb?.phase === 'converged' && nlb.hosts.every((host) => isSettled(builder.world, nlb, host));
+    return (
+      nlb !== undefined &&
+      getNlbPhase(builder.world) === 'converged' &&
+      nlb.hosts.every((host) => isSettled(builder.world, nlb, host))
+    );
   });
 }
 

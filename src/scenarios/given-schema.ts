@@ -3,6 +3,8 @@ import { browserLocations, clientKinds, exchangePrerequisiteComponents, windowsE
 import { clockSchema, countSchema, nameSchema, namesSchema, sizeSchema, spanSchema } from './fields.ts';
 import { nlbSchema } from './nlb-schema.ts';
 
+const backupPolicySchema = z.enum(['nightly', 'none']);
+
 const hour = z.number().int().min(0).max(23);
 
 export const networkRoleSchema = z.enum(['all', 'internal', 'client', 'disabled']);
@@ -66,6 +68,7 @@ export const evsSchema = z.strictObject({
   free: sizeSchema.optional(),
   logDrive: sizeSchema.optional(),
   circularLogging: z.boolean().optional(),
+  backups: backupPolicySchema.optional(),
   possibleOwners: namesSchema.optional(),
   ...groupProperties,
 });
@@ -101,6 +104,8 @@ export const givenSchema = z.strictObject({
   /** The total number of computer objects that the Cluster service account has created. */
   objectsMade: countSchema.max(100).optional(),
   startsAt: clockSchema.optional(),
+  /** Whether a default job backs up each EVS every night. */
+  backups: backupPolicySchema.optional(),
   seed: z.number().int().min(0).max(0xffffffff).optional(),
   /** The cluster nodes. Empty if the scenario has only an NLB cluster or non-clustered computers. */
   nodes: z.array(nodeSchema).max(8),

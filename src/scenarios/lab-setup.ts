@@ -1,3 +1,4 @@
+import type { BackupPolicy } from '#domain';
 import {
   type CableKind,
   type ClientShares,
@@ -44,6 +45,8 @@ export interface LabInventory {
   readonly disks: number;
   /** Size overrides, by disk number. */
   readonly disksMb?: Readonly<Record<number, number>>;
+  /** The backup policy of a server that the scenario's steps create. Defaults to `nightly`. */
+  readonly backupPolicy?: BackupPolicy;
   /** Additional, unformatted shared disks. */
   readonly spareDisks: NonNullable<InitialState['spareDisks']>;
   /** Computers that are not joined to the domain. */
@@ -173,6 +176,7 @@ export function createLabWorldSetup(plan: LabInventory): WorldSetup {
     },
     accounts: [],
     mailUsers: 0,
+    backupPolicy: plan.backupPolicy ?? 'nightly',
     mailboxes,
     ...(plan.clients === null ? {} : { clients: plan.clients }),
     ...(plan.nlbHosts.length > 0 ? { frontEnds: plan.nlbHosts } : {}),

@@ -1,7 +1,7 @@
 import { beginRun, createBaseWorld, createWorld, type World, withNamedServicesInstalled } from '#domain';
 import { invariant, ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { instantiateLevel } from './instantiate-level.ts';
+import { getBackupPolicy, instantiateLevel } from './instantiate-level.ts';
 import { memoizeByLevelAndSeed } from './memoize.ts';
 import { worldToScriptTarget } from './play-script.ts';
 import { runStepwise, type ScriptResult } from './script-runner.ts';
@@ -12,12 +12,14 @@ interface SetupResult {
   readonly run: ScriptResult;
 }
 
+const toWorldSetup = (level: CompiledLevel) => ({ ...level.setup, backupPolicy: getBackupPolicy(level) });
+
 /** Installs the services that the level's setup steps, colleagues and reference solution name. */
 const withLevelServices = (world: World, { setup, past, reference }: CompiledLevel): World =>
   withNamedServicesInstalled(world, [setup.colleagues, past, reference]);
 
 const setupStepper = memoizeByLevelAndSeed((level: CompiledLevel, seed) => {
-  const base = createBaseWorld(level.setup, seed, ms(-(level.past?.lengthMs ?? 0)));
+  const base = createBaseWorld(toWorldSetup(level), seed, ms(-(level.past?.lengthMs ?? 0)));
   const target = worldToScriptTarget(withLevelServices(base, level));
   const steps = runStepwise(target, level.past?.steps ?? [], 0);
   let setup: SetupResult | null = null;
@@ -53,7 +55,7 @@ export function runSetupSteps(level: CompiledLevel, seed: number): SetupResult {
 export const getInitialWorld = memoizeByLevelAndSeed((template: CompiledLevel, seed) => {
   const level = instantiateLevel(template, seed);
   return level.past === null
-    ? withLevelServices(createWorld(level.setup, seed), level)
+    ? withLevelServices(createWorld(toWorldSetup(level), seed), level)
     : createWorldAfterSetup(level, seed);
 });
 

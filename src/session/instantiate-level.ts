@@ -1,4 +1,4 @@
-import { faultIdStartedBy, type World } from '#domain';
+import { type BackupPolicy, faultIdStartedBy, getDefaultBackupPolicy, type World } from '#domain';
 import { shuffled } from '#kernel';
 import {
   applyCausesToTexts,
@@ -24,6 +24,8 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
   const { causes } = level.setup;
   const setup = {
     ...level.setup,
+    // The policy is the same for every seed, so that it does not reveal the variant.
+    ...(getBackupPolicy(level) === 'none' ? { backupPolicy: 'none' as const } : {}),
     faults,
     ...(colleagues.length === 0 ? {} : { colleagues }),
     ...(causes === undefined ? {} : { causes: filterByVariants(ids, causes) }),
@@ -49,6 +51,10 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
     ),
   };
 });
+
+/** Returns a level's backup policy: the one that it states, or the one that follows from its contents. */
+export const getBackupPolicy = ({ setup, past, twists }: CompiledLevel): BackupPolicy =>
+  setup.backupPolicy ?? getDefaultBackupPolicy([setup, past, twists]);
 
 /** Removes items that apply only to a variant that was not selected. */
 export function filterByVariants<T extends { readonly for?: string }>(

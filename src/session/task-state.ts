@@ -135,7 +135,7 @@ const storageGroup: Describe = (world, name) => {
     row && {
       logPath: row.logPath,
       databases: row.stores.map(({ database }) => database),
-      mounted: row.stores.every(({ dismounted }) => dismounted !== true),
+      mounted: row.stores.every((store) => !select.isKeptDismounted(world, store)),
     }
   );
 };

@@ -1,9 +1,11 @@
+import type { ConvergenceFacts, NlbHostFacts } from '../../src/domain/balancing/nlb-machines.ts';
 import type { GroupFacts } from '../../src/domain/cluster/groups/group-machine.ts';
 import type { ClusterServiceFacts } from '../../src/domain/cluster/membership/cluster-service-machine.ts';
 import type { InterfaceFacts } from '../../src/domain/cluster/membership/interface-machine.ts';
 import type { MembershipFacts } from '../../src/domain/cluster/membership/membership-machine.ts';
 import type { QuorumFacts } from '../../src/domain/cluster/membership/quorum-machine.ts';
 import type { ResourceFacts } from '../../src/domain/cluster/resources/resource-machine.ts';
+import type { StoreFacts } from '../../src/domain/exchange/databases/store-machine.ts';
 import type { ComputerFacts } from '../../src/domain/windows/computer-machine.ts';
 import type { EventDomain } from './explore-machine.ts';
 
@@ -49,6 +51,7 @@ export const eventDomains: Readonly<Record<string, EventDomain>> = {
     facts: { deviceOn: booleans, bootable: booleans, bare: booleans } satisfies FactTable<ComputerFacts>,
     inputs: [undefined, { running: true }, { running: true, bare: true }],
   },
+  convergence: { facts: { sameHosts: booleans, rulesMatch: booleans } satisfies FactTable<ConvergenceFacts> },
   group: {
     facts: {
       settled: booleans,
@@ -73,6 +76,12 @@ export const eventDomains: Readonly<Record<string, EventDomain>> = {
     },
     inputs: [undefined, { members: ['node:A', 'node:B'] }],
   },
+  nlbHost: {
+    facts: {
+      initialState: ['started', 'stopped', 'suspended'],
+      retainSuspended: booleans,
+    } satisfies FactTable<NlbHostFacts>,
+  },
   power: { facts: settling, inputs: [undefined, { live: true }] },
   quorum: {
     facts: { defended: booleans, challengerAble: booleans } satisfies FactTable<QuorumFacts>,
@@ -80,4 +89,18 @@ export const eventDomains: Readonly<Record<string, EventDomain>> = {
     inputs: [undefined, { owner: 'node:A' }],
   },
   resource: { facts: resource, fields: { FAIL: { reason: ['initiated', 'crashed'] } } },
+  store: {
+    facts: {
+      files: ['clean', 'dirty', 'restored', 'damaged', 'missing'],
+      isServiceReady: booleans,
+      areFilesUsable: booleans,
+      isInRecoveryGroup: booleans,
+    } satisfies FactTable<StoreFacts>,
+    fields: {
+      RESTORE: { job: ['job:1'] },
+      RUN_TOOL: { job: ['job:1'] },
+      MERGE: { job: ['job:1'] },
+      MAINTAIN: { agent: ['node:A'] },
+    },
+  },
 };

@@ -1,6 +1,7 @@
 import { expect } from 'vitest';
 import { type ClusterSnapshot, type Disclosure, fullDisclosure, getClusterSnapshot } from '#cluster-view';
 import type { NodeId, World } from '#domain';
+import { getNlbPhase } from '#domain';
 import { type ChartState, ms, toStatePath } from '#kernel';
 import { createSession, type Session } from '#session';
 import { layoutWall } from '../../src/app/cluster-view/layout-wall.ts';
@@ -56,7 +57,7 @@ export function expectAgreementWithMachines(world: World): void {
       .toSorted(),
     quorumOwner: model.quorum === null ? null : (world.charts['quorum']?.context['owner'] as NodeId | null),
     challenge: quorumState === 'contested' || quorumState === 'mounting' ? quorumState : null,
-    nlb: [world.nlb?.phase, world.nlb?.hosts.length],
+    nlb: [getNlbPhase(world) ?? undefined, world.nlb?.hosts.length],
     isMissingHeartbeats: pathOf(world, 'membership') === 'suspecting',
   };
   expect(actual, `at ${world.now} ms`).toEqual(expected);

@@ -14,6 +14,14 @@ const stableStates: Readonly<Record<string, readonly string[]>> = {
   power: ['on', 'off'],
   quorum: ['held', 'free', 'contested', 'mounting'],
   resource: ['offline', 'online', 'failed.given'],
+  store: [
+    'waiting',
+    'mounted.idle',
+    ...['clean', 'dirty', 'restored', 'damaged', 'missing'].map((files) => `dismounted.${files}`),
+  ],
+  nlbHost: ['down', 'started.converging', 'started.converged', 'stopped', 'suspended'],
+  // Hosts whose port rules differ never converge (B-9).
+  convergence: ['converged', 'converging'],
 };
 
 /**

@@ -15,7 +15,7 @@ cases:
 
   - id: D-6-logs-share-the-database-disk-by-default
     cites: [D-6]
-    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, free: 50GB }] }
     steps:
       - expect: { volume: { resource: Disk (EVS1) }, free: { atLeast: 49.9GB, atMost: 50.1GB } }
       - wait: 2d

@@ -49,10 +49,7 @@ export function useWallLayout(
 
 /** Returns the simulated minute while logs are growing, which changes no row of the world. Otherwise null. */
 function getMinute(world: World): number | null {
-  const isTracked = rows(world, 'evs').some((evs) =>
-    evs.storageGroups.some(({ logs }) => logs !== undefined),
-  );
-  return isTracked ? Math.floor(world.now / 60_000) : null;
+  return rows(world, 'evs').length > 0 ? Math.floor(world.now / 60_000) : null;
 }
 
 function hasCountdown({ model }: ClusterSnapshot): boolean {

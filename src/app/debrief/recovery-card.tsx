@@ -20,7 +20,7 @@ export function RecoveryCard({ session, world }: { readonly session: Session; re
   if (recoveries.length === 0 && losses.length === 0) return null;
   const weight = formatPercent(EMPTY_MAILBOX_WEIGHT_PERCENT / 100, 0);
   const isUnfinished = recoveries.some(({ completeAt }) => completeAt === null);
-  const noLoss = world.ledger.dataLoss === true ? 'untracked' : isUnfinished ? 'undecided' : 'none';
+  const noLoss = isUnfinished ? 'undecided' : 'none';
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="recovery-title">
       <h2 id="recovery-title">{t('recovery.title')}</h2>

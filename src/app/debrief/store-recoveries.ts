@@ -1,5 +1,6 @@
 import type { ExchangeVirtualServer, StoreWithStorageGroup, World } from '#domain';
 import {
+  findFileProblem,
   getDismountReason,
   getMailCompleteness,
   getStoreDismountReason,
@@ -36,7 +37,9 @@ interface Progress {
 
 /** The events that can accompany the loss or return of a store, apart from an outage of its whole server. */
 const STORE_EVENTS =
-  /^(?:database|store|logs\.missing|mail\.destroyed|exchange\.(?:logDriveFull|remounted))\b/;
+  /^(?:database|store|file|logs\.missing|mail\.destroyed|exchange\.(?:logDriveFull|remounted))\b/;
+/** The events of which at least one accompanies the loss of a store. */
+const LOSS_EVENTS = /^(?:database\.(?!moved)|file\.|logs\.missing|mail\.destroyed|exchange\.logDriveFull)/;
 
 function getState(world: World, evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): StoreState {
   if (getDismountReason(world, evs, placed) !== null) return 'unavailable';
@@ -53,11 +56,12 @@ function begin(
 ): Progress | undefined {
   const { group, store } = placed;
   const reason = getStoreDismountReason(world, evs, placed);
-  const isLost = reason === 'damaged' || reason === 'logDriveFull' || reason === 'dismounted';
-  if (store.mailboxes === 0 || group.logs === undefined) return undefined;
+  const isPlanned = evs.backupPolicy === 'nightly' && findFileProblem(world, evs, placed) === null;
+  const isLost = reason === 'damaged' || reason === 'logDriveFull' || (reason === 'dismounted' && !isPlanned);
+  if (store.mailboxes === 0) return undefined;
   if (!isLost && getMailCompleteness(store, world.now) === 'all') return undefined;
   // A store can be lost before the run begins.
-  const lostAt = isFirst && isLost ? (store.usage?.at(-1)?.at ?? world.now) : world.now;
+  const lostAt = isFirst && isLost ? (store.usage.at(-1)?.at ?? world.now) : world.now;
   const names = { server: evs.name, storageGroup: group.name, store: store.name, mailboxes: store.mailboxes };
   const recovery = { ...names, lostAt, serviceAt: null, completeAt: null, unavailableMs: 0, emptyMs: 0 };
   return { recovery, state: 'unavailable', at: lostAt };
@@ -79,8 +83,10 @@ function advance({ recovery, state: before, at: from }: Progress, state: StoreSt
 
 /** Lists the store recoveries up to `final`, oldest first. It inspects the run whenever a store may have changed. */
 export function listStoreRecoveries(session: Session, final: World): readonly StoreRecovery[] {
-  if (!listScoredEvss(final).some((evs) => evs.storageGroups.some(({ logs }) => logs !== undefined)))
-    return [];
+  const canHaveRecoveries =
+    listScoredEvss(final).some(({ backupPolicy }) => backupPolicy === 'none') ||
+    final.events.some(({ type, severity }) => severity !== 'debug' && LOSS_EVENTS.test(type));
+  if (!canHaveRecoveries) return [];
   const start = session.base?.world.now ?? 0;
   const events = final.events.filter(({ type, severity }) => severity !== 'debug' && STORE_EVENTS.test(type));
   const storeTimes = new Set([start, ...events.map(({ at }) => at), final.now]);

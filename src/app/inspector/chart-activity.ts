@@ -29,6 +29,8 @@ const KNOWN_DELAYS: readonly string[] = [
   'quorumMountMs',
   'serviceRestartMs',
   'serviceHangMs',
+  'nlbHeartbeatMs',
+  'convergenceMs',
 ];
 
 const lookUp: TextLookup = (key) =>

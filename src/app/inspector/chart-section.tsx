@@ -15,6 +15,7 @@ import {
 } from './chart-activity.ts';
 import type { ChartLabels } from './chart-labels.ts';
 import { FactList } from './fact-list.tsx';
+import { findStoreName } from './inspect-stores.ts';
 import type { Inspection } from './inspection.ts';
 import type { Statechart, TransitionDefinition } from './statechart.ts';
 import { StatechartDiagram, type StatechartDiagramProps } from './statechart-diagram.tsx';
@@ -26,10 +27,12 @@ interface ChartSectionProps {
   readonly showsInternals: boolean;
 }
 
-/** A network has one interface chart for each node, so those charts are named after their nodes. */
+/** An object can have many charts for interfaces or stores, so those are named after their node or store. */
 function getChartName(world: World, chart: string): string {
   const node = listClusterNodes(world).find(({ id }) => chart.startsWith(`interface:${id}|`));
-  return node?.name ?? getChartLabels(world.charts[chart]?.machine ?? '').title;
+  return (
+    node?.name ?? findStoreName(world, chart) ?? getChartLabels(world.charts[chart]?.machine ?? '').title
+  );
 }
 
 /** Shows one of an object's statecharts, and lets the user switch to the others. */

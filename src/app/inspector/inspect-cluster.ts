@@ -8,6 +8,7 @@ import {
   groupState,
   interfaceChartId,
   interfaceState,
+  isInformationStore,
   listAgreedMemberIds,
   listClusterNodes,
   networkState,
@@ -18,6 +19,7 @@ import {
   resourceState,
 } from '#domain/selectors';
 import { t, translate } from '#i18n';
+import { describeStores, listStoreCharts } from './inspect-stores.ts';
 import {
   describeStatus,
   type Fact,
@@ -36,7 +38,8 @@ function describeFailback(policy: FailbackPolicy): string {
     : t(`inspector:failback.${policy.kind}`);
 }
 
-export function inspectGroup({ world, shows }: InspectionContext, id: GroupId): Inspection | null {
+export function inspectGroup(context: InspectionContext, id: GroupId): Inspection | null {
+  const { world, shows } = context;
   const group = world.entities.group[id];
   if (group === undefined) return null;
   const chart = groupChartId(id);
@@ -56,7 +59,7 @@ export function inspectGroup({ world, shows }: InspectionContext, id: GroupId): 
   return {
     name: group.name,
     status: shows.clusterStates ? groupState(world, group) : null,
-    charts: when(shows.internals, chart),
+    charts: when(shows.internals, chart, ...listStoreCharts(world, group)),
     facts: [
       ...when(shows.clusterStates, fact('owner', formatNodeNames(world, [group.owner]))),
       ...when(shows.internals && target !== null, fact('moveTarget', formatNodeNames(world, [target]))),
@@ -66,6 +69,7 @@ export function inspectGroup({ world, shows }: InspectionContext, id: GroupId): 
         failovers,
         fact('failback', describeFailback(group.failback)),
       ),
+      ...describeStores(context, group),
     ],
     console: { id: 'cluster-administrator', object: { kind: 'group', id } },
     page: 'group',
@@ -97,11 +101,15 @@ export function inspectResource(context: InspectionContext, id: ResourceId): Ins
   const resource = world.entities.resource[id];
   if (resource === undefined) return null;
   const group = world.entities.group[resource.group];
+  const served = isInformationStore(resource) ? group : undefined;
   return {
     name: resource.name,
     typeName: resource.resourceType,
     status: shows.resources ? resourceState(world, id) : null,
-    charts: when(shows.resources, resourceChartId(id)),
+    charts: [
+      ...when(shows.resources, resourceChartId(id)),
+      ...when(shows.internals, ...listStoreCharts(world, served)),
+    ],
     facts: [
       ...(shows.internals ? describeFailure(world, resource) : []),
       ...when(
@@ -112,6 +120,7 @@ export function inspectResource(context: InspectionContext, id: ResourceId): Ins
         fact('group', formatNames([group])),
         fact('owner', formatNodeNames(world, [group?.owner])),
       ),
+      ...describeStores(context, served),
     ],
     console: { id: 'cluster-administrator', object: { kind: 'resource', id } },
     page: 'resource-states',

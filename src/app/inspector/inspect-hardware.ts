@@ -9,6 +9,7 @@ import {
   listClusterNodes,
   listLiveFeedsForDevice,
   listNodesWithDiskMounted,
+  nlbHostChartId,
   nodeState,
   resourceChartId,
   resourceState,
@@ -58,6 +59,7 @@ export function inspectNode(context: InspectionContext, id: NodeId): Inspection 
     status: isMember && shows.clusterStates ? (isSilent ? 'silent' : nodeState(world, id)) : null,
     charts: when(
       shows.internals,
+      nlbHostChartId(id),
       ...(isMember ? [clusterServiceChartId(id), computer, 'membership'] : [computer]),
     ),
     facts: [...(isMember ? describeMember(context, node) : []), ...describeNlbHost(context, id)],

@@ -1,24 +1,14 @@
-import type { NodeId, World } from '#domain';
-import { formatNumber, formatPercent, t } from '#i18n';
+import type { NodeId } from '#domain';
+import { getNlbPhase, NLB_CHART_ID } from '#domain/selectors';
+import { formatNumber, formatPercent } from '#i18n';
 import {
   describeStatus,
   type Fact,
   fact,
-  formatSeconds,
   type Inspection,
   type InspectionContext,
   when,
 } from './inspection.ts';
-
-function describeTimer(
-  world: World,
-  timerId: string,
-  id: 'heartbeatTimeout' | 'convergence' | 'drain',
-): readonly Fact[] {
-  return world.queue
-    .filter((item) => item.to === 'nlb' && item.timerId === timerId)
-    .map(({ at }) => fact(id, t('inspector:value.remaining', { time: formatSeconds(at - world.now) })));
-}
 
 /** Returns a server's NLB properties, or nothing if it is not an NLB host. */
 export function describeNlbHost({ world, model, shows }: InspectionContext, node: NodeId): readonly Fact[] {
@@ -30,7 +20,7 @@ export function describeNlbHost({ world, model, shows }: InspectionContext, node
   return [
     fact('nlbStatus', value, tone),
     fact('priority', formatNumber(priority)),
-    ...when(shows.internals, share, ...describeTimer(world, `drain:${node}`, 'drain')),
+    ...when(shows.internals, share),
   ];
 }
 
@@ -44,15 +34,9 @@ export function inspectNlb({ world, model, shows }: InspectionContext): Inspecti
   }));
   return {
     name: nlb.name,
-    status: shows.internals ? nlb.phase : null,
-    charts: [],
-    facts: [
-      ...when(
-        shows.internals,
-        ...describeTimer(world, 'nlb', nlb.phase === 'missing' ? 'heartbeatTimeout' : 'convergence'),
-      ),
-      ...when(shows.nlbStates, fact('address', nlb.address), ...hosts),
-    ],
+    status: shows.internals ? getNlbPhase(world) : null,
+    charts: when(shows.internals, NLB_CHART_ID),
+    facts: when(shows.nlbStates, fact('address', nlb.address), ...hosts),
     console: { id: 'nlb-manager' },
     page: 'convergence',
   };

@@ -5,7 +5,7 @@ export interface TransitionDefinition {
   readonly target: string;
   /** The innermost states from which the transition can be taken. */
   readonly from: readonly string[];
-  /** The innermost state in which the transition ends. */
+  /** The innermost state in which the transition is known to end. Guards can select a state within it. */
   readonly to: string;
   /** The event type, or the name of the delay if `isTimer` is true. */
   readonly event: string;
@@ -78,6 +78,6 @@ export function findDefinitions(
 ): readonly TransitionDefinition[] {
   const event = parseDelayName(taken.event) ?? taken.event;
   return transitions.filter(
-    (one) => one.event === event && one.to === taken.to && one.from.includes(taken.from),
+    (one) => one.event === event && isWithinState(taken.to, one.to) && one.from.includes(taken.from),
   );
 }

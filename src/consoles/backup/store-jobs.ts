@@ -3,10 +3,10 @@ import { findEvsByName, findStoreByName, isStoreRunning, RECOVERY_GROUP_NAME, ro
 
 /**
  * Identifies a store backup or restore. A backup is identified by its number, because its report outlives
- * its job.
+ * its job. The backups of the default job share a number, so they also need their start time.
  */
 export type StoreJobRef =
-  | { readonly kind: 'backup'; readonly server: string; readonly number: number }
+  | { readonly kind: 'backup'; readonly server: string; readonly number: number; readonly startedAt?: number }
   | { readonly kind: 'restore'; readonly job: Job['id'] };
 
 export type StoreJob = JobOf<'backUpStores' | 'restoreStore'>;
@@ -19,12 +19,14 @@ export const toStoreJobRef = (job: StoreJob): StoreJobRef =>
 
 export const findBackup = (world: World, ref: StoreJobRef): StoreBackup | undefined =>
   ref.kind === 'backup'
-    ? findEvsByName(world, ref.server)?.backups?.find(({ number }) => number === ref.number)
+    ? findEvsByName(world, ref.server)?.backups.find(
+        ({ number, startedAt }) => number === ref.number && startedAt === (ref.startedAt ?? startedAt),
+      )
     : undefined;
 
 export function findStoreJob(world: World, ref: StoreJobRef): StoreJob | undefined {
   const id = ref.kind === 'restore' ? ref.job : findBackup(world, ref)?.job;
-  const job = id === undefined ? undefined : world.entities.job[id];
+  const job = id == null ? undefined : world.entities.job[id];
   return job !== undefined && isStoreJob(job) ? job : undefined;
 }
 

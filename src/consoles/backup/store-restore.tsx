@@ -27,11 +27,15 @@ export function StoreRestore({ evs, onStart, onShow, ...context }: StoreRestoreP
   const [backupId, setBackupId] = useState<string | null>(null);
   const [storeId, setStoreId] = useState<string | null>(null);
   const [restoring, setRestoring] = useState<{ backup: StoreBackup; entry: BackedUpStore } | null>(null);
-  const backups = (evs.backups ?? []).map((one) => ({ ...one, id: String(one.number) })).toReversed();
+  const backups = evs.backups.map((one) => ({ ...one, id: `${one.number}@${one.startedAt}` })).toReversed();
   const backup = backups.find(({ id }) => id === backupId) ?? backups[0];
   const stores = (backup?.stores ?? []).map((one) => ({ ...one, id: `${one.storageGroup}/${one.store}` }));
   const entry = stores.find(({ id }) => id === storeId);
-  const show = (id: string | undefined) => onShow({ kind: 'backup', server: evs.name, number: Number(id) });
+  const show = (id: string | undefined) => {
+    const row = backups.find((one) => one.id === id);
+    if (row !== undefined)
+      onShow({ kind: 'backup', server: evs.name, number: row.number, startedAt: row.startedAt });
+  };
   const restore = (row: StoreRow | undefined) =>
     setRestoring(backup === undefined || row?.saved === undefined ? null : { backup, entry: row });
   return (
@@ -100,7 +104,7 @@ function useBackupColumns(world: World): readonly ListColumn<BackupRow>[] {
       id: 'startedAt',
       label: t('column.started'),
       text: ({ startedAt }) => formatTimestamp(world, startedAt),
-      sortBy: ({ number }) => number,
+      sortBy: ({ startedAt }) => startedAt,
     },
     { id: 'type', label: t('column.type'), text: ({ backupType }) => t(`type.${backupType}`) },
     { id: 'result', label: t('column.result'), text: (row) => t(`report.state.${getBackupState(row)}`) },
@@ -114,7 +118,7 @@ function useStoreColumns(): readonly ListColumn<StoreRow>[] {
     if (saved === undefined) return t(problem === undefined ? 'report.state.running' : 'report.notSaved');
     return saved.image === undefined
       ? t('report.logsOnly')
-      : t('report.database', { size: formatNumber(saved.image.sizeMb) });
+      : t('report.database', { size: formatNumber(saved.image.file.sizeMb) });
   };
   return [
     { id: 'store', label: t('column.store'), text: ({ store }) => store },

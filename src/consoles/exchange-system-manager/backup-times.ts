@@ -5,8 +5,8 @@ import { findLastBackupTime, listWindowsEvents, rows, type StoreWithStorageGroup
 const FULL_BACKUP_ENDED = 213;
 
 /**
- * Returns the end of a store's last full backup, or null if it has never been backed up. The nightly backups
- * of an untracked storage group exist only as routine events, so their time is read from the event logs.
+ * Returns the end of a store's last full backup, or null if it has never been backed up. The backups
+ * before the simulated log history exist only as routine events, so their time is read from the event logs.
  */
 export function findLastFullBackupTime(
   world: World,
@@ -26,7 +26,7 @@ function findLastRoutineBackupTime(
     storageGroup: group.name,
     store: store.name,
   });
-  const until = group.logs?.trackedSince ?? Number.POSITIVE_INFINITY;
+  const until = group.logs.startsAt;
   const times = rows(world, 'node').flatMap(({ name }) =>
     listWindowsEvents(world, name)
       .filter(({ type, eventId }) => type === 'routine' && eventId === FULL_BACKUP_ENDED)

@@ -6,7 +6,6 @@ import {
   getMailCompleteness,
   type StoreWithStorageGroup,
   unusedDatabaseMb,
-  withDatabaseSize,
 } from '#domain/selectors';
 
 /** The figures in the Mailboxes pane. */
@@ -24,8 +23,7 @@ export function getMailboxSizes(
 ): MailboxSizes {
   const count = findOriginalStore(evs, placed)?.store.mailboxes ?? 0;
   if (getDismountReason(world, evs, placed) !== null) return { count, sizes: null };
-  const fileMb = databaseMb(placed.store);
-  const totalMb = fileMb - unusedDatabaseMb(withDatabaseSize({ ...placed.store, mailboxes: count }, fileMb));
+  const totalMb = databaseMb(placed.store) - unusedDatabaseMb(placed.store);
   const averageKb = Math.round((totalMb * 1024) / Math.max(1, count));
   const isEmpty = getMailCompleteness(placed.store, world.now) === 'none';
   return { count, sizes: { totalMb, averageKb, isEmpty } };

@@ -180,7 +180,7 @@ function StoreDetails({ world, evs, group, store }: StoreSheetProps): ReactNode 
         label={t('store.size')}
         labelPlacement="side"
         value={t('store.megabytes', {
-          size: formatNumber(store.filesMissing === true ? 0 : databaseMb(store)),
+          size: formatNumber(databaseMb(store)),
         })}
         isReadOnly
       />

@@ -2,7 +2,7 @@ import type { TFunction } from 'i18next';
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Command, NlbCluster, NlbHost, World } from '#domain';
-import { findNlbHostByName } from '#domain/selectors';
+import { findNlbHostByName, getNlbPhase } from '#domain/selectors';
 import {
   ConsoleFrame,
   type ListColumn,
@@ -75,7 +75,7 @@ export function NlbManager({ session, world, node: from }: ConsoleProps): ReactN
           others={[{ id: 'host', label: t('menu.host'), entries: menuForHost(selected) }]}
         />
       }
-      statusBar={<StatusBar parts={[describePhase(nlb, t)]} />}
+      statusBar={<StatusBar parts={[describePhase(world, t)]} />}
     >
       <SplitPane
         direction="column"
@@ -135,9 +135,10 @@ interface HostRow extends HostStatusReport {
   readonly address: string;
 }
 
-function describePhase(nlb: NlbCluster | undefined, t: Translate): string {
-  if (nlb === undefined) return t('status.none');
-  return t(nlb.phase === 'converged' && nlb.isSplit === true ? 'status.partitioned' : `phase.${nlb.phase}`);
+function describePhase(world: World, t: Translate): string {
+  const phase = getNlbPhase(world);
+  if (phase === null) return t('status.none');
+  return t(phase === 'converged' && world.nlb?.isSplit === true ? 'status.partitioned' : `phase.${phase}`);
 }
 
 function hostRow(world: World, nlb: NlbCluster, host: NlbHost, from: string): HostRow {

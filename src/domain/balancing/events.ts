@@ -6,6 +6,8 @@ export interface BalancingEvents {
   'nlb.hostRemoved': { nlb: string; node: string };
   'nlb.hostControlled': { node: string; action: string };
   'nlb.portControlled': { node: string; action: string; port: number | 'all' };
+  /** `members` lists the remaining hosts, separated by commas (J-43). */
+  'nlb.hostLeft': { nlb: string; host: string; members: string };
   'nlb.converging': { nlb: string };
   /** `members` lists the converged hosts, separated by commas. Older saves do not have it. */
   'nlb.converged': { nlb: string; hosts: number; members?: string; defaultHost?: string };

@@ -1,3 +1,4 @@
+import { chartStatePath, NLB_CHART_ID, nlbHostChartId } from '../core/charts.ts';
 import type { NodeId } from '../core/ids.ts';
 import { type BrowserLocation, browserLocations } from '../core/network-environment.ts';
 import { findNodeByName } from '../core/tables.ts';
@@ -6,7 +7,16 @@ import { isWindowsRunning } from '../windows/computers.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { areHostsSeparated, findLearnedHost, getBrowserShare, resolvesClusterAddress } from './lan.ts';
-import type { NlbCluster, NlbHost, NlbHostAction, NlbHostPort, NlbPortAction, NlbPortRule } from './world.ts';
+import type {
+  NlbCluster,
+  NlbHost,
+  NlbHostAction,
+  NlbHostPort,
+  NlbHostState,
+  NlbPhase,
+  NlbPortAction,
+  NlbPortRule,
+} from './world.ts';
 
 /** The port rule that a new NLB cluster starts with (B-15). */
 export const defaultPortRule: NlbPortRule = {
@@ -39,6 +49,18 @@ export type NlbHostStatus =
   | 'misconfigured'
   | 'unreachable';
 
+/** Returns a host's administrative state. While Windows is down, it is the state before Windows stopped. */
+export const getNlbHostState = ({ charts }: World, { node }: NlbHost): NlbHostState =>
+  charts[nlbHostChartId(node)]?.context.lastState as NlbHostState;
+
+/** Returns the phase of convergence, or null if there is no NLB cluster. */
+export const getNlbPhase = ({ charts }: World): NlbPhase | null =>
+  (charts[NLB_CHART_ID]?.value as NlbPhase | undefined) ?? null;
+
+/** Whether a host receives the traffic to the cluster addresses (B-23). */
+export const isHostBalancing = (world: World, host: NlbHost): boolean =>
+  ['started', 'draining'].includes(getNlbHostState(world, host));
+
 /** Whether Windows is running on the host and its NLB adapter has a link. */
 function isHostReachable(world: World, { node, nic }: NlbHost): boolean {
   const row = world.entities.nic[nic];
@@ -48,7 +70,7 @@ function isHostReachable(world: World, { node, nic }: NlbHost): boolean {
 /** Returns the hosts that are started and reachable, in the order in which they were added. */
 export function listActiveNlbHostIds(world: World, nlb: NlbCluster): readonly NodeId[] {
   return nlb.hosts
-    .filter((host) => host.state === 'started' && isHostReachable(world, host))
+    .filter((host) => getNlbHostState(world, host) === 'started' && isHostReachable(world, host))
     .map(({ node }) => node);
 }
 
@@ -60,11 +82,14 @@ export const listNlbHostNodes = ({ nlb, entities }: World): readonly ComputerNod
 export const findDefaultNlbHost = ({ hosts }: NlbCluster, members: readonly NodeId[]): NlbHost | undefined =>
   hosts.filter(({ node }) => members.includes(node)).toSorted((a, b) => a.priority - b.priority)[0];
 
-export function nlbHostStatus(world: World, nlb: NlbCluster, host: NlbHost): NlbHostStatus {
+export function nlbHostStatus(world: World, _nlb: NlbCluster, host: NlbHost): NlbHostStatus {
   if (!isHostReachable(world, host)) return 'unreachable';
-  if (host.state !== 'started') return host.state;
+  const state = getNlbHostState(world, host);
+  if (state !== 'started') return state;
   if (host.rules !== undefined) return 'misconfigured';
-  return nlb.map.includes(host.node) && nlb.phase !== 'converging' ? 'converged' : 'converging';
+  return chartStatePath(world, nlbHostChartId(host.node)) === 'started.converged'
+    ? 'converged'
+    : 'converging';
 }
 
 /** Returns the hosts included in the last convergence, highest priority first. */
@@ -148,7 +173,7 @@ export function hostTrafficShare(world: World, nlb: NlbCluster, host: NlbHost, p
   const map = nlb.map.filter((other) => !areHostsSeparated(world, nlb, host.node, other));
   const shares = trafficSharesForPort({ ...nlb, map }, port);
   const own = shares.filter(({ node }) => node === host.node);
-  const acceptsConnections = host.state === 'started' && isHostReachable(world, host);
+  const acceptsConnections = getNlbHostState(world, host) === 'started' && isHostReachable(world, host);
   return acceptsConnections && own.length > 0 ? totalWeight(own) / totalWeight(shares) : 0;
 }
 
@@ -159,7 +184,7 @@ function isFrontEnd(world: World, { node }: NlbHost): boolean {
 /** Whether a host answers the Outlook Web Access connections that NLB passes to it (B-21, B-23). */
 export function canServeOwa(world: World, host: NlbHost): boolean {
   return (
-    (host.state === 'started' || host.state === 'draining') &&
+    isHostBalancing(world, host) &&
     isHostReachable(world, host) &&
     isFrontEnd(world, host) &&
     world.entities.node[host.node]?.webHung !== true
@@ -197,6 +222,12 @@ export function failedOwaConnectionFraction(
 export function findNlbHostByName(world: World, name: string): NlbHost | undefined {
   const node = findNodeByName(world, name);
   return world.nlb?.hosts.find((host) => host.node === node?.id);
+}
+
+/** Returns the state of the host with this computer name, or undefined if there is none. */
+export function findNlbHostState(world: World, name: string): NlbHostState | undefined {
+  const host = findNlbHostByName(world, name);
+  return host && getNlbHostState(world, host);
 }
 
 /** Returns the MAC address that NLB derives from the cluster's primary address (B-18). */

@@ -9,7 +9,7 @@ import { changeRouterArp, plugNlbHosts, setNlbMode } from './commands/nlb-lan.ts
 import { setNlbAddresses } from './commands/set-nlb-addresses.ts';
 import { setNlbHostPort } from './commands/set-nlb-host-port.ts';
 import { setNlbPortRules } from './commands/set-nlb-port-rules.ts';
-import { convergeOnNlbMembershipChange, handleNlbTimer } from './convergence.ts';
+import { convergenceMachineSpec, nlbHostMachineSpec, settleNlb } from './convergence.ts';
 import { expireArpCache } from './lan.ts';
 
 /** Network Load Balancing. */
@@ -28,6 +28,7 @@ export const balancingSubject = {
     setNlbHostPort,
     controlNlbPort,
   },
-  handlers: { nlb: handleNlbTimer, arp: expireArpCache },
-  settle: [convergeOnNlbMembershipChange],
+  machines: { convergence: convergenceMachineSpec, nlbHost: nlbHostMachineSpec },
+  handlers: { arp: expireArpCache },
+  settle: [settleNlb],
 } satisfies Subject;

@@ -24,6 +24,9 @@ export interface NlbPortRule {
 /** A host's administrative state, regardless of whether the host is reachable. */
 export type NlbHostState = 'started' | 'draining' | 'stopped' | 'suspended';
 
+/** `missing` means that a host has missed heartbeats but has not timed out yet (B-3, B-4). */
+export type NlbPhase = 'converged' | 'missing' | 'converging';
+
 /** A host control action (B-23 to B-25). */
 export type NlbHostAction = 'start' | 'stop' | 'drainstop' | 'suspend' | 'resume';
 
@@ -49,14 +52,11 @@ export interface NlbHost {
   readonly priority: number;
   /** The state that the host enters when Windows starts (B-19). */
   readonly initialState: 'started' | 'stopped' | 'suspended';
-  readonly state: NlbHostState;
   /** Whether a suspended host remains suspended after a restart, overriding `initialState` (B-19). */
   readonly retainSuspended?: boolean;
   /** Set only if the host's rules differ from the cluster's, which prevents it from joining (B-9, B-20). */
   readonly rules?: readonly NlbPortRule[];
   readonly ports?: readonly NlbHostPort[];
-  /** Whether Windows has stopped since `state` was set. If so, the next boot resets `state`. */
-  readonly wentDown: boolean;
 }
 
 /** An NLB cluster. Its hosts coordinate packet filtering and need no shared storage or quorum (B-1). */
@@ -75,10 +75,8 @@ export interface NlbCluster {
   readonly map: readonly NodeId[];
   /** The target membership of the convergence in progress. Equals `map` at other times. */
   readonly aim: readonly NodeId[];
-  /** `missing` means that a host has missed heartbeats but has not timed out yet (B-3, B-4). */
-  readonly phase: 'converged' | 'missing' | 'converging';
   /** Whether a network partition has split the hosts into separate clusters (J-16). */
-  readonly isSplit?: boolean;
+  readonly isSplit: boolean;
   /** The mode whose MAC address the router's static ARP entry holds, if it has one (J-7). */
   readonly staticArp?: NlbMode;
   /** The earlier mode whose MAC address the subnet's clients or the router still have cached (J-10). */

@@ -25,3 +25,5 @@ export const clusterServiceChartId = createChartIdLookup<NodeId>('clussvc');
 export const groupChartId = createChartIdLookup<GroupId>('group');
 export const resourceChartId = createChartIdLookup<ResourceId>('resource');
 export const interfaceChartId = (node: NodeId, network: NetworkId): string => `interface:${node}|${network}`;
+export const nlbHostChartId = createChartIdLookup<NodeId>('nlbHost');
+export const NLB_CHART_ID = 'nlb';

@@ -1,6 +1,6 @@
 import type { z } from 'zod/mini';
 import type { Actor } from '#kernel';
-import type { Verdict } from './reasons.ts';
+import type { ReasonCode, Verdict } from './reasons.ts';
 import type { Tx } from './tx.ts';
 import type { World } from './world.ts';
 
@@ -50,4 +50,6 @@ export interface CommandSpec<C extends BaseCommand> {
   readonly query: (world: World, command: C) => Verdict;
   /** Applies the command. Called only immediately after `query` has allowed it. */
   readonly execute: (tx: Tx, command: C) => void;
+  /** Logs a failed attempt, if the real product does. Called only after `query` has rejected the command. */
+  readonly logRejection?: (tx: Tx, command: C, reason: ReasonCode) => void;
 }

@@ -23,6 +23,8 @@ export type GroupId = `grp:${string}`;
 export type ResourceId = `res:${string}`;
 /** An Exchange virtual server. */
 export type EvsId = `evs:${string}`;
+/** A mailbox or public folder store. It is also the ID of the store's statechart. */
+export type StoreId = `store:${string}`;
 /** A long-running operation that reports progress, such as formatting a disk or running Setup. */
 export type JobId = `job:${string}`;
 /** A fault that a level schedules or an instructor injects. */

@@ -400,6 +400,7 @@ export const reasonCodes = [
   'database.guidMismatch',
   'database.otherStore',
   'database.repairLosesMail',
+  'database.repairChangesCopy',
   'database.noToolRunning',
   'logs.circularLogging',
   'logs.noneSelected',
@@ -450,6 +451,10 @@ export const reasonCodes = [
   // GOexchange commands and for stores under GOexchange maintenance
   'store.inMaintenance',
   'store.damaged',
+  'database.streamMissing',
+  'database.streamLeftBehind',
+  'database.notInStore',
+  'database.noneInFolder',
   'goexchange.notInstalled',
   'goexchange.installed',
   'goexchange.noServerHere',

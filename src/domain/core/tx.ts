@@ -77,15 +77,16 @@ export class Tx {
   touched = false;
   /** Receives each statechart transition that this transaction takes. */
   readonly observer: TransitionObserver | undefined;
+  /** The world as it was when this transaction began. Only its entities and top-level fields are reliable. */
+  readonly worldBefore: World;
 
-  private readonly before: World;
   private readonly stepped = new Map<string, Set<string>>();
   private readonly own: CopyOnWriteTables;
 
   /** Starts a transaction. `own` holds the tables that earlier transactions in the batch already copied. */
   constructor(world: World, cause: Cause, own = new CopyOnWriteTables(), observer?: TransitionObserver) {
     this.world = world;
-    this.before = world;
+    this.worldBefore = world;
     this.cause = cause;
     this.own = own;
     this.observer = observer;
@@ -93,26 +94,26 @@ export class Tx {
 
   /** Whether this transaction changed any of these tables. */
   changed(...kinds: readonly EntityKind[]): boolean {
-    return kinds.some((kind) => this.world.entities[kind] !== this.before.entities[kind]);
+    return kinds.some((kind) => this.world.entities[kind] !== this.worldBefore.entities[kind]);
   }
 
   /** Whether this transaction changed any table other than these. */
   changedBeside(...kinds: readonly EntityKind[]): boolean {
     const { entities } = this.world;
     return (Object.keys(entities) as EntityKind[]).some(
-      (kind) => !kinds.includes(kind) && entities[kind] !== this.before.entities[kind],
+      (kind) => !kinds.includes(kind) && entities[kind] !== this.worldBefore.entities[kind],
     );
   }
 
   /** Whether this transaction changed the cluster configuration or the network environment. */
   changedAround(): boolean {
     const { cluster, surroundings } = this.world;
-    return cluster !== this.before.cluster || surroundings !== this.before.surroundings;
+    return cluster !== this.worldBefore.cluster || surroundings !== this.worldBefore.surroundings;
   }
 
   /** Whether this transaction changed the Active Directory state. */
   changedDirectory(): boolean {
-    return this.world.directory !== this.before.directory;
+    return this.world.directory !== this.worldBefore.directory;
   }
 
   /** Whether this transaction started, updated or removed an instance of any of these state machines. */
@@ -129,8 +130,8 @@ export class Tx {
   changedOnlyCharts(...machines: readonly string[]): boolean {
     const { entities, nlb } = this.world;
     const isRestUnchanged =
-      entities === this.before.entities &&
-      nlb === this.before.nlb &&
+      entities === this.worldBefore.entities &&
+      nlb === this.worldBefore.nlb &&
       !this.changedAround() &&
       !this.changedDirectory();
     return isRestUnchanged && this.stepped.size > 0 && this.ranOnly(...machines);

@@ -2,6 +2,7 @@ import type { ChartState, QueueItem, RngState, SimTime } from '#kernel';
 import type { NlbCluster } from '../balancing/world.ts';
 import type { Cluster, ClusterNetwork, Group, Resource } from '../cluster/world.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
+import type { BackupPolicy } from '../exchange/databases/world.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout } from '../exchange/world.ts';
 import type { IssuedLicense, PurchasedLicenses } from '../goexchange/world.ts';
 import type { Cable, Device, Disk, Port } from '../hardware/world.ts';
@@ -75,6 +76,8 @@ export interface World {
   readonly cluster: Cluster | null;
   /** The number of users whose mailboxes are assigned to the first EVS that is created. */
   readonly mailUsers: number;
+  /** The backup policy of a new EVS, unless its mailboxes specify one. */
+  readonly backupPolicy: BackupPolicy;
   /** Predefined mailboxes, by EVS name. */
   readonly mailboxes: Readonly<Record<string, InitialMailboxLayout>>;
   /** The share of users for each client type. Absent if the level does not specify it. */

@@ -46,6 +46,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
     cluster: null,
     mailUsers: setup.mailUsers,
     mailboxes: setup.mailboxes ?? {},
+    backupPolicy: setup.backupPolicy ?? 'nightly',
     ...(setup.clients === undefined ? {} : { clients: setup.clients }),
     ...(setup.frontEnds === undefined ? {} : { frontEnds: setup.frontEnds }),
     ...(setup.windowsCds === undefined ? {} : { windowsCds: setup.windowsCds }),

@@ -15,7 +15,7 @@ import { validateCommand } from './validate-command.ts';
  * The version of the simulation rules. When a rule changes, increment it and add a migration for older saves
  * to `migrations.ts`.
  */
-export const simVersion = 11;
+export const simVersion = 12;
 
 /** Delivering more events than this at one timestamp is treated as an infinite loop. */
 const MAX_DELIVERIES_PER_TIMESTAMP = 10_000;
@@ -105,8 +105,10 @@ export function executeCommand(
   if (verdict.ok) {
     tx.emit('command.accepted', command.type, { seq, command: command.type }, 'debug');
     getCommandSpec(command.type).execute(tx, command as never);
-  } else
+  } else {
     tx.emit('command.refused', command.type, { seq, command: command.type, reason: verdict.reason }, 'debug');
+    getCommandSpec(command.type).logRejection?.(tx, command as never, verdict.reason);
+  }
   settleDerivedState(tx);
   return { world: advanceWorldTo(tx.world, tx.world.now, own, observer), verdict };
 }

@@ -1,7 +1,8 @@
 import type { World } from '../core/world.ts';
-import { withFullLogDrive } from '../exchange/databases/disk-space.ts';
 import { withNamedServicesInstalled } from '../windows/installed-services.ts';
 import { simVersion } from './engine.ts';
+import { migrateDatabases } from './version-12/databases.ts';
+import { migrateNlb } from './version-12/nlb.ts';
 
 /** A world saved under older rules, as plain JSON. Only the migrations in this file interpret its fields. */
 export type OldWorld = Readonly<Record<string, unknown>>;
@@ -51,30 +52,23 @@ function migrateToVersion10(old: OldWorld): OldWorld {
   return computerObjects.length === 0 ? old : { ...old, directory: { ...directory, computerObjects } };
 }
 
-/** Version 10 marked a log drive as full without any logs on it. Version 11 derives that from the logs. */
-function withLogsOnFullDrives(old: OldWorld): OldWorld {
-  const world = old as unknown as World;
-  const servers = Object.values(world.entities.evs).map((evs) => {
-    const storageGroups = evs.storageGroups.map((group) =>
-      group.halted === true ? withFullLogDrive(world, evs, group) : group,
-    );
-    return [evs.id, { ...evs, storageGroups }];
-  });
-  return { ...old, entities: { ...world.entities, evs: Object.fromEntries(servers) } };
-}
-
 /**
  * Version 11 requires the service of a Generic Service resource to be installed. A migrated run has no
  * `incident`, so it ends as it would have.
  */
 function migrateToVersion11(old: OldWorld): OldWorld {
-  return withNamedServicesInstalled(withLogsOnFullDrives(old), [old.entities, old.goal]);
+  return withNamedServicesInstalled(old, [old.entities, old.goal]);
+}
+
+/** Version 12 has one database model, and statecharts for stores and for NLB (ADR 0019). */
+function migrateToVersion12(old: OldWorld): OldWorld {
+  return { ...migrateNlb(migrateDatabases(old as unknown as World)) };
 }
 
 /** The rules version and migrations of this build. */
 export const currentRulesMigrationPlan: RulesMigrationPlan = {
   version: simVersion,
-  migrations: { 9: migrateToVersion10, 10: migrateToVersion11 },
+  migrations: { 9: migrateToVersion10, 10: migrateToVersion11, 11: migrateToVersion12 },
 };
 
 /** Migrates a world from version `from` to `rules.version`. Returns null if a migration is missing. */

@@ -1,6 +1,7 @@
 import type { NetworkEnvironment } from '../core/network-environment.ts';
 import type { TimingProfile } from '../core/timing.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
+import type { BackupPolicy } from '../exchange/databases/world.ts';
 import type { InitialMailboxLayout } from '../exchange/world.ts';
 import type { PurchasedLicenses } from '../goexchange/world.ts';
 import type { DeviceSetup } from '../hardware/device-setup.ts';
@@ -49,6 +50,8 @@ export interface WorldSetup {
    * mailboxes.
    */
   readonly mailboxes?: Readonly<Record<string, InitialMailboxLayout>>;
+  /** The backup policy of each EVS whose mailboxes do not specify one. Defaults to `nightly`. */
+  readonly backupPolicy?: BackupPolicy;
   /** The mix of mail clients. If absent, everyone uses Outlook. */
   readonly clients?: ClientShares;
   /** Names of the front-end servers (B-29). */

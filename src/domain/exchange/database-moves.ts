@@ -10,8 +10,8 @@ import { addLogFiles, transferLogFiles } from './databases/log-transfers.ts';
 import { findLooseLogs, replaceLooseFile } from './databases/loose-files.ts';
 import { freeSpaceAtPathMb } from './free-space.ts';
 import { mailServiceState } from './mail-state.ts';
-import { patchStorageGroup, patchStore } from './store-updates.ts';
-import { databaseMb, driveLetterOfPath, findStorageGroupByName } from './stores.ts';
+import { updateGroup, updateStore } from './store-updates.ts';
+import { databaseMb, driveLetterOfPath, findStorageGroupByName, findStoreByName } from './stores.ts';
 import type { MessageStore, StorageGroup } from './world.ts';
 
 /** The destination of a move: a store's database path, or a storage group's log and system paths. */
@@ -58,7 +58,7 @@ function withNewLogs(group: StorageGroup, { logPath, systemPath }: NewPaths): St
 function settleMovedLogs(tx: Tx, id: EvsId, before: StorageGroup): void {
   const evs = tx.get('evs', id);
   const group = findStorageGroupByName(evs, before.name);
-  if (group?.logs === undefined || group.logPath === before.logPath) return;
+  if (group === undefined || group.logPath === before.logPath) return;
   const [from, to] = [{ path: before.logPath }, { path: group.logPath }];
   const existing = findLooseLogs(evs, group, to);
   if (existing?.signature === group.logs.signature) addLogFiles(tx, evs, group, to, existing);
@@ -83,9 +83,10 @@ export function finishMoveDatabase(tx: Tx, job: JobOf<'moveDatabase'>): string |
   if (evs === undefined || group === undefined) return 'exchange.serverGone';
   if (mailServiceState(tx.world, evs.id) === 'down') return 'exchange.storeUnavailable';
   const { store, database } = paths;
-  if (store !== undefined && database !== undefined)
-    patchStore(tx, evs, paths.storageGroup, store, (one) => ({ ...one, database }));
-  else patchStorageGroup(tx, evs, paths.storageGroup, (one) => withNewLogs(one, paths));
+  const placed = findStoreByName(evs, group.name, store ?? '');
+  if (placed !== undefined && database !== undefined)
+    updateStore(tx, evs.id, placed, (one) => ({ ...one, database }));
+  else updateGroup(tx, evs.id, paths.storageGroup, (one) => withNewLogs(one, paths));
   settleMovedLogs(tx, evs.id, group);
   const path = database ?? paths.logPath ?? '';
   tx.emit('database.moved', evs.id, { server: evs.name, store: store ?? group.name, path });

@@ -29,12 +29,10 @@ export function freeDiskSpaceMb(world: World, disk: Disk, at: number = world.now
   let usedMb = disk.sizeMb * NTFS_OVERHEAD;
   const isOnDisk = (path: string) => findDiskContainingPath(world, path)?.id === disk.id;
   for (const evs of rows(world, 'evs')) {
-    for (const file of evs.looseFiles ?? []) if (isOnDisk(file.path)) usedMb += looseFileMb(file);
+    for (const file of evs.looseFiles) if (isOnDisk(file.path)) usedMb += looseFileMb(file);
     for (const group of listAllStorageGroups(evs)) {
       if (isOnDisk(group.logPath)) usedMb += logFolderMb(world, group, at);
-      for (const store of group.stores)
-        if (store.filesMissing !== true && isOnDisk(store.database))
-          usedMb += databaseMb(store) + (store.halfFileMb ?? 0);
+      for (const store of group.stores) if (isOnDisk(store.database)) usedMb += databaseMb(store);
     }
   }
   const freeMb = Math.floor(disk.sizeMb - usedMb);

@@ -8,6 +8,7 @@ import type { World } from '../core/world.ts';
 import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
 import { isNicReachableByUsers } from '../windows/network.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
+import { isKeptDismounted } from './databases/store-state.ts';
 import type { ExchangeVirtualServer } from './world.ts';
 
 /** The resource types that must be online for users to access their mailboxes (E-22, impact 1). */
@@ -28,9 +29,9 @@ function isUnusedDisk(
   if (resourceType !== 'Physical Disk' || listDirectDependents(world, id).length > 0) return false;
   const holdsFiles = evs.storageGroups.some(({ logPath, systemPath, stores }) =>
     stores.some(
-      ({ database, dismounted }) =>
-        dismounted !== true &&
-        [logPath, systemPath, database].some(
+      (store) =>
+        !isKeptDismounted(world, store) &&
+        [logPath, systemPath, store.database].some(
           (path) => findDiskContainingPath(world, path)?.id === parameters.disk,
         ),
     ),

@@ -4,11 +4,11 @@ import { findEvsByName, findNodeByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { JobOf } from '../windows/world.ts';
 import { getMailCompleteness } from './databases/database-files.ts';
-import { updateGroup } from './databases/tracking.ts';
+import { withMailAdded, withMailboxRemoved } from './databases/database-sizes.ts';
 import { withLogsWritten } from './databases/transaction-logs.ts';
 import type { DatabaseFile } from './databases/world.ts';
-import { patchStore } from './store-updates.ts';
-import { findStorageGroupByName, findStoreByName, getDismountReason, MAILBOX_MB } from './stores.ts';
+import { updateGroup, updateStore } from './store-updates.ts';
+import { findStoreByName, getDismountReason, MAILBOX_MB } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from './world.ts';
 
 /** On average, one in this many mailboxes contains corrupted items [SIM]. */
@@ -69,7 +69,7 @@ export function beginMailboxMove(
     moved: 0,
     left: 0,
     skippedItems: 0,
-    known: placed?.store.corruptMailboxes?.length ?? 0,
+    known: placed?.store.corruptMailboxes.length ?? 0,
     problem: null,
   };
   const moving = { code: 'mailboxes.move', at: addDelay(now, ms(begin)) } as const;
@@ -138,7 +138,7 @@ function mailboxesLeft(tx: Tx, state: MoveState): number {
   return from === undefined ? 0 : countUntried(from.placed.store) + state.known;
 }
 
-const countUntried = ({ mailboxes, corruptMailboxes = [] }: MessageStore): number =>
+const countUntried = ({ mailboxes, corruptMailboxes }: MessageStore): number =>
   mailboxes - corruptMailboxes.length;
 
 /** Attempts to move one mailbox. Mailboxes that failed in an earlier move are attempted last. */
@@ -147,35 +147,37 @@ function moveOneMailbox(tx: Tx, state: MoveState): MoveState {
   if (from === undefined) return state;
   const { store } = from.placed;
   const isUntried = countUntried(store) > 0;
-  const [first = 0, ...rest] = store.corruptMailboxes ?? [];
+  const [first = 0, ...rest] = store.corruptMailboxes;
   const items = isUntried ? drawCorruptItems(tx, from.evs) : first;
   const known = isUntried ? state.known : state.known - 1;
-  const corrupt = isUntried ? (store.corruptMailboxes ?? []) : rest;
+  const corrupt = isUntried ? store.corruptMailboxes : rest;
   if (items > state.skipCorrupt) {
     changeSource(tx, state, store.mailboxes, [...corrupt, items]);
     return { ...state, known, left: state.left + 1 };
   }
   changeSource(tx, state, store.mailboxes - 1, corrupt);
-  const to = findEvsByName(tx.world, state.toServer);
-  if (to !== undefined) receiveMailbox(tx, to, state, getMailCompleteness(store, tx.world.now) === 'all');
+  receiveMailbox(tx, state, getMailCompleteness(store, tx.world.now) === 'all');
   return { ...state, known, moved: state.moved + 1, skippedItems: state.skippedItems + items };
 }
 
 /** A mailbox brings its own losses with it. Those of an empty database no longer affect anyone. */
 function withReceivedMailbox(file: DatabaseFile, mailboxes: number, isComplete: boolean): DatabaseFile {
-  const { mailGaps: _gaps, itemsDiscarded: _items, ...intact } = file;
-  return { ...(mailboxes === 0 ? intact : file), ...(isComplete ? {} : { itemsDiscarded: true }) };
+  const { itemsDiscarded: _items, ...intact } = { ...file, mailGaps: [] };
+  return {
+    ...withMailAdded(mailboxes === 0 ? intact : file, MAILBOX_MB),
+    ...(isComplete ? {} : { itemsDiscarded: true }),
+  };
 }
 
 /** Adds a mailbox to the target store, which writes all of its contents to the logs (D-6). */
-function receiveMailbox(tx: Tx, to: ExchangeVirtualServer, move: Move, isComplete: boolean): void {
-  const isTracked = findStorageGroupByName(to, move.toStorageGroup)?.logs !== undefined;
-  if (isTracked || !isComplete)
-    updateGroup(tx, to.id, move.toStorageGroup, (group) => withLogsWritten(tx.world, group, MAILBOX_MB));
-  patchStore(tx, tx.get('evs', to.id), move.toStorageGroup, move.toStore, (one) => ({
+function receiveMailbox(tx: Tx, move: Move, isComplete: boolean): void {
+  const to = locateStore(tx, move.toServer, move.toStorageGroup, move.toStore);
+  if (to === undefined) return;
+  updateGroup(tx, to.evs.id, move.toStorageGroup, (group) => withLogsWritten(tx.world, group, MAILBOX_MB));
+  updateStore(tx, to.evs.id, to.placed, (one) => ({
     ...one,
     mailboxes: one.mailboxes + 1,
-    ...(one.file === undefined ? {} : { file: withReceivedMailbox(one.file, one.mailboxes, isComplete) }),
+    file: one.file && withReceivedMailbox(one.file, one.mailboxes, isComplete),
   }));
 }
 
@@ -184,12 +186,18 @@ function drawCorruptItems(tx: Tx, { name }: ExchangeVirtualServer): number {
   return tx.draw(stream, [1, CORRUPT_MAILBOX_ODDS]) === 1 ? tx.draw(stream, CORRUPT_ITEM_RANGE) : 0;
 }
 
-function changeSource(tx: Tx, state: MoveState, mailboxes: number, corrupt: readonly number[]): void {
-  const evs = findEvsByName(tx.world, state.server);
-  if (evs === undefined) return;
-  patchStore(tx, evs, state.storageGroup, state.store, ({ corruptMailboxes: _old, ...one }) => ({
+function changeSource(
+  tx: Tx,
+  state: MoveState,
+  mailboxes: number,
+  corruptMailboxes: readonly number[],
+): void {
+  const from = locateStore(tx, state.server, state.storageGroup, state.store);
+  if (from === undefined) return;
+  updateStore(tx, from.evs.id, from.placed, (one) => ({
     ...one,
     mailboxes,
-    ...(corrupt.length === 0 ? {} : { corruptMailboxes: corrupt }),
+    corruptMailboxes,
+    file: one.file && mailboxes < one.mailboxes ? withMailboxRemoved(one.file, one.mailboxes) : one.file,
   }));
 }

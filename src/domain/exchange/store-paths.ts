@@ -6,7 +6,8 @@ import type { World } from '../core/world.ts';
 import { findDiskResource } from '../windows/storage.ts';
 import { findVolumeLock } from '../windows/volume-locks.ts';
 import { findDiskContainingPath } from '../windows/volumes.ts';
-import { patchStores } from './store-updates.ts';
+import { signalStore } from './databases/store-actions.ts';
+import { isKeptDismounted } from './databases/store-state.ts';
 import { getDismountReason, type StoreWithStorageGroup, storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
 
@@ -53,7 +54,7 @@ function dismountUnresolved(
   if (first === undefined) return;
   const path = findUnresolvedStorePath(tx.world, first.group, first.store) ?? '';
   const stores = lost.map(({ store }) => store);
-  patchStores(tx, evs, stores, (store) => ({ ...store, dismounted: true }));
+  for (const store of stores) signalStore(tx, store, { type: 'DISMOUNT' });
   tx.emit('store.pathLost', evs.id, { server: evs.name, path, stores: stores.length }, 'error');
 }
 
@@ -74,6 +75,6 @@ export function keepStoresWithMissingPathsDismounted(tx: Tx, evs: ExchangeVirtua
   dismountUnresolved(
     tx,
     evs,
-    storesOf(evs).filter(({ store }) => store.dismounted !== true),
+    storesOf(evs).filter(({ store }) => !isKeptDismounted(tx.world, store)),
   );
 }

@@ -3,6 +3,8 @@ import { findDiskByLetter, memoizeByIdentity, rows, sameName } from '../core/tab
 import type { World } from '../core/world.ts';
 import { listJobsByKind } from '../windows/computers.ts';
 import type { Job, JobOf } from '../windows/world.ts';
+import { EMPTY_DATABASE_MB } from './databases/database-sizes.ts';
+import { isInMaintenance, isKeptDismounted } from './databases/store-state.ts';
 import { findSystemAttendant } from './exchange-resources.ts';
 import { mailServiceState } from './mail-state.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from './world.ts';
@@ -20,6 +22,10 @@ export const MAX_STORES_PER_SERVER = 20;
 export interface StoreWithStorageGroup {
   readonly group: StorageGroup;
   readonly store: MessageStore;
+}
+
+export interface LocatedStore extends StoreWithStorageGroup {
+  readonly evs: ExchangeVirtualServer;
 }
 
 export const RECOVERY_GROUP_NAME = 'Recovery Storage Group';
@@ -49,8 +55,12 @@ export function findStoreByName(
 }
 
 /** Lists a server's stores, including those in its recovery storage group. */
-export const listAllStores = (evs: ExchangeVirtualServer): readonly StoreWithStorageGroup[] =>
-  listAllStorageGroups(evs).flatMap((group) => group.stores.map((store) => ({ group, store })));
+export function listAllStores(evs: ExchangeVirtualServer): readonly StoreWithStorageGroup[] {
+  const group = evs.recoveryGroup;
+  return group === undefined
+    ? storesOf(evs)
+    : [...storesOf(evs), ...group.stores.map((store) => ({ group, store }))];
+}
 
 /** Returns the store that a store in the recovery storage group is a copy of. Any other store is its own original. */
 export const findOriginalStore = (
@@ -97,18 +107,28 @@ function databaseJob(
   );
 }
 
+/** Returns the reason that a store's storage group cannot run it, or null. */
+export function findStorageGroupBlocker(
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): DismountReason | null {
+  if (placed.group.halted === true) return 'logDriveFull';
+  if (placed.group.surplus === true) return 'nodeFull';
+  return databaseJob(world, evs, placed) === undefined ? null : 'moving';
+}
+
 /** Returns the reason that the store would be dismounted even if its server were up, or null. */
 export function getStoreDismountReason(
   world: World,
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): DismountReason | null {
-  if (placed.store.maintainedBy !== undefined) return 'maintenance';
-  if (placed.group.halted === true) return 'logDriveFull';
-  if (placed.group.surplus === true) return 'nodeFull';
-  if (databaseJob(world, evs, placed) !== undefined) return 'moving';
-  if (placed.store.damaged === true) return 'damaged';
-  return placed.store.dismounted === true ? 'dismounted' : null;
+  if (isInMaintenance(world, placed.store)) return 'maintenance';
+  const blocker = findStorageGroupBlocker(world, evs, placed);
+  if (blocker !== null) return blocker;
+  if (placed.store.file?.damaged === true) return 'damaged';
+  return isKeptDismounted(world, placed.store) ? 'dismounted' : null;
 }
 
 /** Returns the reason that a store is not mounted, or null if it is mounted. */
@@ -183,9 +203,9 @@ export function isStorageGroupBeingMoved(
 /** The size of a mailbox, based on the reference server in F-50 [SIM]. */
 export const MAILBOX_MB = 40;
 
-/** Returns the size of a store's `.edb` and `.stm` files in MB. */
-export function databaseMb({ mailboxes, extraMb = 0 }: Pick<MessageStore, 'mailboxes' | 'extraMb'>): number {
-  return 8 + Math.max(0, mailboxes * MAILBOX_MB + extraMb);
+/** Returns the size of a store's `.edb` and `.stm` files in MB, or the standard size for a number of mailboxes. */
+export function databaseMb(store: MessageStore | Pick<MessageStore, 'mailboxes'>): number {
+  return 'file' in store ? (store.file?.sizeMb ?? 0) : EMPTY_DATABASE_MB + store.mailboxes * MAILBOX_MB;
 }
 
 /**

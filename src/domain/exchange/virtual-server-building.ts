@@ -5,8 +5,14 @@ import type { ResourceId } from '../core/ids.ts';
 import { findEvsByName, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { createDatabaseFile } from './databases/database-sizes.ts';
+import { queueDefaultBackup } from './databases/default-backup.ts';
+import { queueOnlineMaintenance } from './databases/online-maintenance.ts';
+import { startStore } from './databases/store-actions.ts';
 import { findEvsInGroup, listNonOrphanedEvss } from './exchange-resources.ts';
-import { createInitialStorageGroups, putStorageGroups } from './store-updates.ts';
+import { createInitialStorageGroups } from './new-stores.ts';
+import { putStorageGroups } from './store-updates.ts';
+import { storesOf } from './stores.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout } from './world.ts';
 
 /** A resource that is created automatically with the System Attendant. */
@@ -100,7 +106,7 @@ export function provisionEvs(tx: Tx, attendant: Resource, group: Group, networkN
 
 function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string): void {
   const id = `evs:${name}` as const;
-  const { users, storageGroups, storeMb, logsFromMs } = mailboxesFor(tx.world, name);
+  const layout = mailboxesFor(tx.world, name);
   clearAbandonedMailboxes(tx);
   tx.put('evs', id, {
     id,
@@ -109,18 +115,19 @@ function addServer(tx: Tx, { parameters }: Resource, group: Group, name: string)
     administrativeGroup: parameters.administrativeGroup ?? '',
     routingGroup: parameters.routingGroup ?? '',
     dataDirectory: parameters.dataDirectory ?? '',
-    users,
-    storageGroups: createInitialStorageGroups(
-      name,
-      parameters.dataDirectory ?? '',
-      users,
-      storageGroups,
-      storeMb,
-    ),
+    users: layout.users,
+    storageGroups: createInitialStorageGroups(tx.world, name, parameters.dataDirectory ?? '', layout),
+    backupPolicy: layout.backupPolicy ?? tx.world.backupPolicy,
+    backups: [],
+    backupSchedules: [],
+    looseFiles: [],
+    tapeFailed: false,
+    lowSpaceDisks: [],
     inServiceSince: null,
   });
-  if (logsFromMs !== undefined)
-    tx.schedule('databases', { type: 'TRACK', evs: id }, Math.max(0, logsFromMs - tx.world.now));
+  for (const { store } of storesOf(tx.get('evs', id))) startStore(tx, store);
+  queueDefaultBackup(tx, tx.get('evs', id));
+  queueOnlineMaintenance(tx, id);
   tx.emit('evs.created', id, { evs: name, group: group.name });
 }
 
@@ -167,7 +174,12 @@ function clearAbandonedMailboxes(tx: Tx): void {
         row,
         row.storageGroups.map((one) => ({
           ...one,
-          stores: one.stores.map(({ corruptMailboxes: _corrupt, ...store }) => ({ ...store, mailboxes: 0 })),
+          stores: one.stores.map((store) => ({
+            ...store,
+            mailboxes: 0,
+            corruptMailboxes: [],
+            file: store.file && createDatabaseFile(tx.world.now),
+          })),
         })),
       );
 }

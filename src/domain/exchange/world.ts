@@ -1,10 +1,16 @@
 import type { SimTime } from '#kernel';
-import type { DeviceId, EvsId, NodeId } from '../core/ids.ts';
+import type { DeviceId, EvsId, NodeId, StoreId } from '../core/ids.ts';
 import type { ServicePack } from '../windows/world.ts';
-import type { LogStream, ServerDatabaseFields, StoreDatabaseFields } from './databases/world.ts';
+import type {
+  BackupPolicy,
+  LogStream,
+  ServerDatabaseFields,
+  StoreDatabaseFields,
+} from './databases/world.ts';
 
-/** A mailbox or public folder database (L-7). */
+/** A mailbox or public folder database (L-7). Its statechart records whether it is mounted or in use. */
 export interface MessageStore extends StoreDatabaseFields {
+  readonly id: StoreId;
   /** The store name, which is unique within its storage group. */
   readonly name: string;
   readonly storeKind: 'mailbox' | 'public';
@@ -12,34 +18,15 @@ export interface MessageStore extends StoreDatabaseFields {
   readonly database: string;
   /** The number of mailboxes. Always 0 for a public folder store. */
   readonly mailboxes: number;
-  /** Whether the store was dismounted or has never been mounted. */
-  readonly dismounted?: boolean;
-  /** Whether the files were moved, deleted or erased with their volume. The next mount creates empty files. */
-  readonly filesMissing?: boolean;
   /**
    * The number of corrupted items in each mailbox that an earlier move skipped. These mailboxes are moved
    * last.
    */
-  readonly corruptMailboxes?: readonly number[];
+  readonly corruptMailboxes: readonly number[];
   /** The server that hosts the default public store. Defaults to this store's own server. */
   readonly publicServer?: EvsId;
-  /** The difference in MB from the standard size for this number of mailboxes. Can be negative. */
-  readonly extraMb?: number;
-  /** The node whose GOexchange agent has dismounted the store for maintenance (GX-28). */
-  readonly maintainedBy?: NodeId;
-  /** The time of the last error correction (GX-29). */
-  readonly correctedAt?: SimTime;
-  /** Whether the database has been rebuilt to remove its unused space (GX-30). */
-  readonly defragmented?: boolean;
-  /** The time at which Preventative Maintenance last completed (GX-17). */
-  readonly maintainedAt?: SimTime;
-  /** The size of the partial file left by a defragmentation that lost disk access (GX-48). */
-  readonly halfFileMb?: number;
-  /**
-   * Whether the database is unusable, for example after an interrupted repair (D-83, GX-48). It cannot be
-   * mounted until it is repaired or restored.
-   */
-  readonly damaged?: boolean;
+  /** The time at which Preventative Maintenance last completed (GX-17), or null if it never has. */
+  readonly maintainedAt: SimTime | null;
 }
 
 /** A storage group: databases that share one set of transaction logs (L-5, L-7). */
@@ -51,8 +38,9 @@ export interface StorageGroup {
   /** The folder for the checkpoint file and the temporary database. */
   readonly systemPath: string;
   readonly stores: readonly MessageStore[];
-  /** The log sequence. Absent until the simulation tracks the group (ADR 0019). */
-  readonly logs?: LogStream;
+  readonly logs: LogStream;
+  /** Whether the checkpoint file is in the system folder. Mounting a store creates it (D-4). */
+  readonly hasCheckpoint: boolean;
   /** Whether committed logs are dropped without a backup (D-5). */
   readonly circularLogging?: true;
   /**
@@ -94,8 +82,10 @@ export interface InitialMailboxLayout {
   readonly storageGroups: number;
   /** The size of each mailbox store. Defaults to the standard size for its number of mailboxes. */
   readonly storeMb?: number;
-  /** The time from which logs accumulate. Without it, they do so from the first backup or database fault. */
+  /** The start of the simulated log history. For the default, see `getLogHistoryStart`. */
   readonly logsFromMs?: number;
+  /** Defaults to the world's policy. */
+  readonly backupPolicy?: BackupPolicy;
 }
 
 /** An Exchange Virtual Server (EVS) as it is registered in the Exchange organization (E-1, E-2). */

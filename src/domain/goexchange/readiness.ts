@@ -1,6 +1,7 @@
 import { resourceState } from '../cluster/states.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { getPartialCopyMb } from '../exchange/databases/loose-files.ts';
 import { findFileProblem } from '../exchange/databases/mounting.ts';
 import { findInformationStore, ownsMta } from '../exchange/exchange-resources.ts';
 import { freeDiskSpaceMb } from '../exchange/free-space.ts';
@@ -22,11 +23,12 @@ import type { MaintenanceJob, MaintenanceResult, MaintenanceScript, StoreName } 
  * Whether the store's disk has the free space that defragmentation needs: 110% of the database size (D-78). A
  * partial file from an earlier run counts as free because it is overwritten.
  */
-function hasSpaceToDefragment(world: World, store: MessageStore): boolean {
+function hasSpaceToDefragment(world: World, evs: ExchangeVirtualServer, store: MessageStore): boolean {
   const disk = findDiskContainingPath(world, store.database);
   return (
     disk !== undefined &&
-    (freeDiskSpaceMb(world, disk) + (store.halfFileMb ?? 0)) * 10 >= databaseMb(store) * 11
+    (freeDiskSpaceMb(world, disk) + getPartialCopyMb(evs, { path: store.database })) * 10 >=
+      databaseMb(store) * 11
   );
 }
 
@@ -47,7 +49,7 @@ export function findMaintenanceBlocker(
   const unlicensed = findLicenseProblem(world, node);
   if (unlicensed !== null) return unlicensed;
   if (script === 'mta') return ownsMta(world, evs) ? null : 'noMta';
-  const stores = findStoresByName(evs, names).filter(({ filesMissing }) => filesMissing !== true);
+  const stores = findStoresByName(evs, names).filter(({ file }) => file !== null);
   if (stores.length < names.length) return 'storeGone';
   if (
     storesOf(evs).some(
@@ -57,7 +59,7 @@ export function findMaintenanceBlocker(
     )
   )
     return 'storeBusy';
-  return script === 'preventive' && !stores.every((store) => hasSpaceToDefragment(world, store))
+  return script === 'preventive' && !stores.every((store) => hasSpaceToDefragment(world, evs, store))
     ? 'noRoom'
     : null;
 }
@@ -82,7 +84,7 @@ const storesInUse = (evs: ExchangeVirtualServer): readonly MessageStore[] =>
  */
 export function areAllMailboxStoresMaintained(evs: ExchangeVirtualServer): boolean {
   const stores = storesInUse(evs);
-  return stores.length > 0 && stores.every(({ maintainedAt = -1 }) => maintainedAt >= 0);
+  return stores.length > 0 && stores.every(({ maintainedAt }) => maintainedAt !== null && maintainedAt >= 0);
 }
 
 /**

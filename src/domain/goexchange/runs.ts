@@ -3,7 +3,12 @@ import type { NodeId } from '../core/ids.ts';
 import { findEvsByName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { unusedDatabaseMb } from '../exchange/databases/database-files.ts';
-import { patchStores } from '../exchange/store-updates.ts';
+import { setPartialCopy, toLooseDatabase } from '../exchange/databases/loose-files.ts';
+import { locateStore } from '../exchange/databases/operations.ts';
+import { signalStore } from '../exchange/databases/store-actions.ts';
+import { getStoreContext } from '../exchange/databases/store-state.ts';
+import { updateDatabase, updateStore } from '../exchange/store-updates.ts';
+import type { LocatedStore } from '../exchange/stores.ts';
 import { databaseMb } from '../exchange/stores.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
 import { listNodesWithDiskMounted } from '../windows/storage.ts';
@@ -19,15 +24,10 @@ import {
   listIgnoredEvsNames,
   listJobStoreNames,
 } from './agents.ts';
-import {
-  phaseEffects,
-  type StoreWithReport,
-  withDamagedStore,
-  withPartialDefragFile,
-} from './phase-effects.ts';
+import { phaseEffects } from './phase-effects.ts';
 import { findMaintenanceBlocker } from './readiness.ts';
 import { computePhaseEndTimes, maintenanceEndTime } from './scripts.ts';
-import type { MaintenanceJob, MaintenanceResult, MaintenanceRun } from './world.ts';
+import type { MaintenanceJob, MaintenanceResult, MaintenanceRun, StoreReport } from './world.ts';
 
 const timerOf = (node: NodeId): string => `run:${node}`;
 
@@ -38,16 +38,14 @@ function patchRun(tx: Tx, node: NodeId, fields: Partial<MaintenanceRun>): void {
   patchAgent(tx, node, ({ runs }) => ({ runs: runs.with(-1, { ...getCurrentRun(tx, node), ...fields }) }));
 }
 
-/** Applies `work` to each store in the current run that still exists. */
-function updateRunStores(tx: Tx, node: NodeId, work: (before: StoreWithReport) => StoreWithReport): void {
+type StoreWork = (located: LocatedStore, report: StoreReport) => StoreReport;
+
+/** Applies `work` to each store in the current run that still exists, and records the reports that it returns. */
+function updateRunStores(tx: Tx, node: NodeId, work: StoreWork): void {
   const run = getCurrentRun(tx, node);
   const stores = run.stores.map((report) => {
-    const evs = findEvsByName(tx.world, run.evs);
-    const [store] = findStoresByName(evs, [report]);
-    if (evs === undefined || store === undefined) return report;
-    const updated = work({ store, report });
-    patchStores(tx, evs, [store], () => updated.store);
-    return updated.report;
+    const located = locateStore(tx.world, { server: run.evs, ...report });
+    return located === undefined ? report : work(located, report);
   });
   patchRun(tx, node, { stores });
 }
@@ -56,8 +54,16 @@ function updateRunStores(tx: Tx, node: NodeId, work: (before: StoreWithReport) =
  * Applies `work` only to the stores that this agent has dismounted. A run restored from a node backup has
  * none.
  */
-function updateLockedStores(tx: Tx, node: NodeId, work: (before: StoreWithReport) => StoreWithReport): void {
-  updateRunStores(tx, node, (before) => (before.store.maintainedBy === node ? work(before) : before));
+function updateLockedStores(tx: Tx, node: NodeId, work: StoreWork): void {
+  updateRunStores(tx, node, (located, report) =>
+    getStoreContext(tx.world, located.store).agent === node ? work(located, report) : report,
+  );
+}
+
+/** Sets how much of its new file a defragmentation has left next to a store's database (GX-48). */
+function leavePartialCopy(tx: Tx, located: LocatedStore, fraction: number): void {
+  const database = toLooseDatabase(tx.world, located.evs, located);
+  if (database !== undefined) setPartialCopy(tx, located.evs, database, fraction);
 }
 
 /** Starts a job (GX-25). The end time of every phase is computed and queued up front. */
@@ -96,11 +102,12 @@ export function beginMaintenance(tx: Tx, node: ComputerNode, job: MaintenanceJob
 export function endMaintenance(tx: Tx, node: NodeId, result: MaintenanceResult): void {
   const { job, evs, script } = getCurrentRun(tx, node);
   const { now } = tx.world;
-  const done = result === 'completed' && script === 'preventive' ? { maintainedAt: now } : {};
-  updateLockedStores(tx, node, ({ store: { maintainedBy: _node, ...store }, report }) => ({
-    store: { ...store, ...done },
-    report,
-  }));
+  updateLockedStores(tx, node, (located, report) => {
+    if (result === 'completed' && script === 'preventive')
+      updateStore(tx, located.evs.id, located, (store) => ({ ...store, maintainedAt: now }));
+    signalStore(tx, located.store, { type: 'RELEASE' });
+    return report;
+  });
   patchRun(tx, node, { result, endedAt: now });
   tx.cancel('goexchange', timerOf(node));
   const data = { node: tx.get('node', node).name, job, evs };
@@ -115,10 +122,10 @@ export function endMaintenance(tx: Tx, node: NodeId, result: MaintenanceResult):
 function lockStores(tx: Tx, node: ComputerNode): void {
   const license = assertDefined(findNodeLicense(tx.world, node));
   if (license.runs !== undefined) setNodeLicense(tx, node.id, { ...license, runs: license.runs - 1 });
-  updateRunStores(tx, node.id, ({ store, report }) => ({
-    store: { ...store, maintainedBy: node.id },
-    report,
-  }));
+  updateRunStores(tx, node.id, ({ store }, report) => {
+    signalStore(tx, store, { type: 'MAINTAIN', agent: node.id });
+    return report;
+  });
 }
 
 /**
@@ -133,7 +140,15 @@ export function finishMaintenancePhase(tx: Tx, node: ComputerNode): void {
   if (problem === null && phase === 'services') lockStores(tx, node);
   const work = phaseEffects[phase];
   if (work !== undefined)
-    updateLockedStores(tx, node.id, (before) => work(before, tx.world.now, () => tx.nextNumber()));
+    updateLockedStores(tx, node.id, (located, before) => {
+      if (located.store.file === null) return before;
+      const { file, report } = work({ file: located.store.file, report: before }, tx.world.now, () =>
+        tx.nextNumber(),
+      );
+      updateDatabase(tx, located.evs.id, located, () => file);
+      if (phase === 'defragment') leavePartialCopy(tx, located, 0);
+      return report;
+    });
   if (problem !== null || next === undefined) endMaintenance(tx, node.id, problem ?? 'completed');
   else patchRun(tx, node.id, { phase: next.phase });
 }
@@ -145,16 +160,10 @@ export function finishMaintenancePhase(tx: Tx, node: ComputerNode): void {
 function findInterruption({ world }: Tx, node: ComputerNode, run: MaintenanceRun): MaintenanceResult | null {
   if (!isWindowsRunning(world, node.id)) return 'nodeLost';
   if (run.phase === 'check') return null;
-  const hasFiles = findStoresByName(findEvsByName(world, run.evs), run.stores).every(
-    ({ database, filesMissing }) => {
-      const disk = findDiskContainingPath(world, database);
-      return (
-        filesMissing !== true &&
-        disk !== undefined &&
-        listNodesWithDiskMounted(world, disk.id).includes(node.id)
-      );
-    },
-  );
+  const hasFiles = findStoresByName(findEvsByName(world, run.evs), run.stores).every(({ database, file }) => {
+    const disk = findDiskContainingPath(world, database);
+    return file !== null && disk !== undefined && listNodesWithDiskMounted(world, disk.id).includes(node.id);
+  });
   return hasFiles && hostsDesignatedEvs(world, node) ? null : 'diskLost';
 }
 
@@ -170,11 +179,16 @@ export function abortInterruptedMaintenance(tx: Tx, node: ComputerNode): void {
     const index = run.phases.findIndex(({ phase }) => phase === run.phase);
     const from = assertDefined(run.phases[index - 1]).endsAt;
     const fraction = (tx.world.now - from) / Math.max(1, assertDefined(run.phases[index]).endsAt - from);
-    updateLockedStores(tx, node.id, (before) => withPartialDefragFile(before, fraction));
+    updateLockedStores(tx, node.id, (located, report) => {
+      leavePartialCopy(tx, located, fraction);
+      return { ...report, left: 'halfFile' };
+    });
   }
   if (run.phase === 'correct' || run.phase === 'correctAgain')
-    updateLockedStores(tx, node.id, (before) =>
-      tx.draw('goexchange', [0, 1]) === 1 ? withDamagedStore(before) : before,
-    );
+    updateLockedStores(tx, node.id, (located, report) => {
+      if (tx.draw('goexchange', [0, 1]) === 0) return report;
+      updateDatabase(tx, located.evs.id, located, (file) => ({ ...file, damaged: true }));
+      return { ...report, left: 'damage' };
+    });
   endMaintenance(tx, node.id, interruption);
 }

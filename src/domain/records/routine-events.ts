@@ -95,12 +95,12 @@ export function generateRoutineEvents(
   return found;
 }
 
-/** Returns a predicate that tests whether the node hosted an untracked Exchange Virtual Server at a given time. */
+/** Returns a predicate that tests whether the node hosted an Exchange Virtual Server before its log history began. */
 function createEvsHostingCheck(world: World, node: string): (at: SimTime) => boolean {
   const servers = rows(world, 'evs').map(({ group, storageGroups }) => ({
     group: world.entities.group[group]?.name,
-    // A tracked server logs its real backups and maintenance.
-    until: Math.min(...storageGroups.map(({ logs }) => logs?.trackedSince ?? Number.POSITIVE_INFINITY)),
+    // From then on, the server logs its real backups and maintenance.
+    until: Math.min(...storageGroups.map(({ logs }) => logs.startsAt)),
   }));
   const groups = new Set(servers.map(({ group }) => group));
   const changes = world.events.flatMap(({ type, at, data }) =>

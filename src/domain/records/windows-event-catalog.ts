@@ -322,6 +322,10 @@ const catalog = {
     { eventId: 9519, ...store, ...error, ...onNode, status: 112 }, // V-77
   ],
   'database.notMounted': [{ eventId: 9519, ...store, ...error, ...onNode }], // V-77
+  'database.mountFailed': [
+    { eventId: 619, ...ese, ...error, when: (data) => data.mountProblem === 'database.needsHardRecovery' }, // D-121
+    { eventId: 9519, ...store, ...error, ...onNode }, // V-77
+  ],
   'database.defragStarted': [{ eventId: 700, ...ese, ...information }], // D-99
   'database.defragFinished': [
     { eventId: 701, ...ese, ...information }, // D-99
@@ -351,6 +355,7 @@ const catalog = {
     { eventId: 23, ...wlbs, ...onNode, when: (data) => data.action === 'enable' }, // J-22
     { eventId: 24, ...wlbs, ...onNode, when: (data) => data.action !== 'enable' }, // J-22
   ],
+  'nlb.hostLeft': [{ eventId: 69, ...wlbs, loggedOn: 'members' }], // J-43
   'nlb.converged': [
     { eventId: 28, ...wlbs, loggedOn: 'members' }, // J-20
     { eventId: 29, ...wlbs, loggedOn: 'defaultHost' }, // J-20

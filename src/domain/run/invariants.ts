@@ -7,6 +7,7 @@ import type { ResourceId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { getLossWeightedUserCount, lostUserMs } from '../exchange/availability.ts';
+import { getStoreContext } from '../exchange/databases/store-state.ts';
 import {
   countMailboxes,
   MAX_STORAGE_GROUPS,
@@ -145,13 +146,14 @@ const stores: Check = (world) =>
  */
 const maintenance: Check = (world) =>
   rows(world, 'evs').flatMap((evs) =>
-    storesOf(evs).flatMap(({ store: { name, maintainedBy } }) => {
-      if (maintainedBy === undefined) return [];
+    storesOf(evs).flatMap(({ store }) => {
+      const maintainedBy = getStoreContext(world, store).agent;
+      if (maintainedBy === null) return [];
       const node = world.entities.node[maintainedBy];
       const runs = node !== undefined && findActiveMaintenanceRun(node)?.evs === evs.name;
       return runs && world.entities.group[evs.group]?.owner === maintainedBy
         ? []
-        : [`${name} is kept dismounted by ${maintainedBy}, which is not maintaining it`];
+        : [`${store.name} is kept dismounted by ${maintainedBy}, which is not maintaining it`];
     }),
   );
 

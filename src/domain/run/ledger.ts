@@ -56,6 +56,4 @@ export interface Ledger {
   readonly riskSince: SimTime | null;
   /** The current risks. During an outage, this holds the risks from before the outage. */
   readonly riskReasons: readonly RiskReason[];
-  /** Set if an untracked store, which has no backup, has lost its database. See also `hasLostMail`. */
-  readonly dataLoss?: boolean;
 }

@@ -1,3 +1,4 @@
+import { getNlbPhase } from '../balancing/hosts.ts';
 import { isNodeOperational } from '../cluster/connectivity.ts';
 import { groupState, isRunningAsClusterMember, listSteppedResources } from '../cluster/states.ts';
 import { groupChartId } from '../core/charts.ts';
@@ -14,6 +15,7 @@ import {
   listScoredEvss,
 } from '../exchange/availability.ts';
 import { sumAffectedUsers, sumWeightedUsers } from '../exchange/clients.ts';
+import { hasDatabaseJob } from '../exchange/databases/store-state.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import { listAllStores } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
@@ -43,7 +45,7 @@ function isClusterRecovering(world: World, evs: EvsId): boolean {
   const quorumBusy = ['contested', 'mounting'].includes(String(world.charts.quorum?.value));
   const groupBusy = world.charts[groupChartId(group.id)]?.value !== 'idle';
   return (
-    world.nlb?.phase === 'converging' ||
+    getNlbPhase(world) === 'converging' ||
     regroup ||
     quorumBusy ||
     (isRunningAsClusterMember(world, group.owner) && (groupBusy || groupState(world, group) === 'Pending'))
@@ -52,7 +54,9 @@ function isClusterRecovering(world: World, evs: EvsId): boolean {
 
 /** Whether a node or an NLB host is left that could detect a failure. */
 function canDetectFailure(world: World): boolean {
-  return world.nlb?.phase === 'missing' || rows(world, 'node').some(({ id }) => isNodeOperational(world, id));
+  return (
+    getNlbPhase(world) === 'missing' || rows(world, 'node').some(({ id }) => isNodeOperational(world, id))
+  );
 }
 
 /**
@@ -62,7 +66,7 @@ function isUndetected(world: World): boolean {
   const isMembershipUnchanged = ['stable', 'suspecting'].includes(String(world.charts.membership?.value));
   const isCheckPending = world.queue.some((item) => item.timerId === 'health' || item.to === 'membership');
   return (
-    world.nlb?.phase === 'missing' || (isMembershipUnchanged && isCheckPending && canDetectFailure(world))
+    getNlbPhase(world) === 'missing' || (isMembershipUnchanged && isCheckPending && canDetectFailure(world))
   );
 }
 
@@ -71,7 +75,7 @@ function isRepairRunning(world: World, evs: EvsId): boolean {
   const row = world.entities.evs[evs];
   return (
     isTechnicianBusy(world) ||
-    (row !== undefined && listAllStores(row).some(({ store }) => store.operation !== undefined))
+    (row !== undefined && listAllStores(row).some(({ store }) => hasDatabaseJob(world, store)))
   );
 }
 

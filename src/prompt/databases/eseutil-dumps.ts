@@ -1,13 +1,14 @@
 import {
   type DatabaseFile,
+  type DatabaseImage,
+  type ExchangeVirtualServer,
   findOriginalStore,
   findSavedStore,
+  findStorageGroupByName,
   formatLogFileName,
   formatLogGeneration,
-  getCheckpointLog,
   getCurrentLog,
   getLogPrefix,
-  getLogStream,
   getShutdownState,
   listAllStores,
   listMissingLogs,
@@ -16,8 +17,6 @@ import {
   type StoreBackupType,
   sameName,
   subtractRanges,
-  unusedDatabaseMb,
-  validateCommand,
 } from '#domain';
 import { formatTimestamp } from '../calendar.ts';
 import { parentOf } from '../files/paths.ts';
@@ -28,6 +27,7 @@ import {
   checkReadable,
   type FoundFile,
   fileNotFound,
+  findDatabaseOf,
   findExchangeFile,
   findRestoreEnvironment,
   isOfKind,
@@ -56,6 +56,9 @@ const formatSignature = (owner: string, signature: number): string =>
 const formatTime = ({ world, reader }: ProgramContext, at: number): string =>
   formatTimestamp(reader, world.startsAtMs + at);
 
+export const wrongFileType = ({ path }: FoundFile): PromptOutputAndExitCode =>
+  jetFailure('FileInvalidType', databaseLine('eseutil.wrongFileType', { path }));
+
 /** Creates a dump of a single file. */
 function dumpFile<Kind extends FileOrigin['kind']>(
   kind: Kind,
@@ -64,21 +67,17 @@ function dumpFile<Kind extends FileOrigin['kind']>(
   return (context, target) => {
     const file = findExchangeFile(context, target);
     if (file === undefined) return fileNotFound(context, target);
-    if (!isOfKind(kind)(file))
-      return jetFailure('FileInvalidType', databaseLine('eseutil.wrongFileType', { path: file.path }));
-    return checkReadable(context, file) ?? checkUnlocked(context, file) ?? describe(context, file);
+    if (!isOfKind(kind)(file)) return wrongFileType(file);
+    return checkReadable(context, file) ?? checkUnlocked(file) ?? describe(context, file);
   };
 }
 
-/** A database header can be read whenever the engine would let a checksum run (D-74). */
-function checkUnlocked({ world, at }: ProgramContext, { origin, path }: FoundFile) {
-  if (origin.kind === 'log' && origin.isLocked)
+/** The checkpoint file can be read while it is in use, but an open log or database cannot (D-67, D-74). */
+function checkUnlocked({ origin, path }: FoundFile): PromptOutputAndExitCode | null {
+  if (origin.kind === 'restoreEnvironment' || !origin.isLocked) return null;
+  if (origin.kind === 'log')
     return jetFailure('FileAccessDenied', databaseLine('eseutil.logInUse', { path }));
-  if (origin.kind !== 'database' || origin.placed === undefined) return null;
-  const { group, store } = origin.placed;
-  const names = { node: at.node, server: origin.evs.name, storageGroup: group.name, store: store.name };
-  const verdict = validateCommand(world, { type: 'runDatabaseTool', ...names, tool: 'checksum' });
-  return verdict.ok || verdict.reason === 'run.ended' ? null : jetRejection(verdict);
+  return origin.file.kind === 'checkpoint' ? null : jetRejection({ reason: 'file.inUse', params: { path } });
 }
 
 function getRequiredLogs({ requiredLogs, pendingRestore }: DatabaseFile): Range {
@@ -86,10 +85,14 @@ function getRequiredLogs({ requiredLogs, pendingRestore }: DatabaseFile): Range 
 }
 
 /** Describes the latest backup of this very database. A repair or defragmentation clears the entry (D-81). */
-function describeBackup(context: ProgramContext, { origin }: FoundFile<'database'>, type: StoreBackupType) {
-  const { evs, image } = origin;
+function describeBackup(
+  context: ProgramContext,
+  evs: ExchangeVirtualServer,
+  image: DatabaseImage,
+  type: StoreBackupType,
+) {
   const owners = listAllStores(evs).filter(({ store }) => store.name === image.store);
-  const entries = (evs.backups ?? []).flatMap((backup) => {
+  const entries = evs.backups.flatMap((backup) => {
     const saved = owners.flatMap((owner) => findSavedStore(backup, owner) ?? [])[0];
     return backup.backupType === type && saved?.signature === image.file.signature
       ? [`${formatTime(context, backup.endedAt ?? backup.startedAt)}, Log Gen: ${formatRange(saved.logs)}`]
@@ -99,49 +102,62 @@ function describeBackup(context: ProgramContext, { origin }: FoundFile<'database
 }
 
 /** `/mh` shows whether a database was shut down cleanly, and which logs it requires (D-74). */
-export const dumpHeader = dumpFile('database', (context, file) => {
-  const { image } = file.origin;
+export const dumpHeader = dumpFile('data', (context, found) => {
+  const { evs, file } = found.origin;
+  const image = findDatabaseOf(context.world, found)?.image;
+  const common = {
+    Database: found.path,
+    'File Type': file.kind === 'stream' ? 'Streaming File' : 'Database',
+  };
+  const detached = { 'Last Detach': formatTime(context, found.writtenAt) };
+  if (image === undefined)
+    return file.kind === 'stream' ? jetSuccess(fields({ ...common, ...detached })) : wrongFileType(found);
   return jetSuccess(
     fields({
-      Database: file.path,
-      'File Type': sameName(file.path, file.origin.path) ? 'Database' : 'Streaming File',
+      ...common,
       'DB Signature': formatSignature(image.store, image.file.signature),
       cbDbPage: 4096,
       State: getShutdownState(image.file) === 'clean' ? 'Clean Shutdown' : 'Dirty Shutdown',
       'Log Required': formatRange(getRequiredLogs(image.file)),
       'Streaming File': 'Yes',
-      'Last Detach': formatTime(context, file.writtenAt),
-      'Previous Full Backup': describeBackup(context, file, 'normal'),
-      'Previous Incremental Backup': describeBackup(context, file, 'incremental'),
+      ...detached,
+      'Previous Full Backup': describeBackup(context, evs, image, 'normal'),
+      'Previous Incremental Backup': describeBackup(context, evs, image, 'incremental'),
     }),
   );
 });
 
 /** `/ms` shows how much space an offline defragmentation would reclaim (D-71). */
-export const dumpSpace = dumpFile('database', (_, { origin: { placed, image }, path }) => {
-  if (placed === undefined) return jetFailure('InvalidPath', databaseLine('eseutil.notInStore', { path }));
-  const freeMb = unusedDatabaseMb(placed.store);
+export const dumpSpace = dumpFile('data', ({ world }, found) => {
+  const file = findDatabaseOf(world, found)?.image.file;
+  if (file === undefined) return wrongFileType(found);
   return jetSuccess(
-    fields({ Database: path, Owned: image.sizeMb * PAGES_PER_MB, Available: freeMb * PAGES_PER_MB }),
+    fields({
+      Database: found.path,
+      Owned: file.sizeMb * PAGES_PER_MB,
+      Available: file.unusedMb * PAGES_PER_MB,
+    }),
     blankLine,
-    databaseLine('eseutil.freePages', { freeMb }),
+    databaseLine('eseutil.freePages', { freeMb: file.unusedMb }),
   );
 });
 
 /** `/mk` shows the oldest log that a database still needs (D-4, D-67). */
-export const dumpCheckpoint = dumpFile('checkpoint', ({ world }, { origin: { evs, group }, path }) => {
-  const checkpoint = getCheckpointLog(world, group);
-  const file = formatLogFileName(getLogPrefix(evs, group), checkpoint, getCurrentLog(world, group));
+export const dumpCheckpoint = dumpFile('data', ({ world }, found) => {
+  const { evs, file } = found.origin;
+  const group = file.kind === 'checkpoint' ? findStorageGroupByName(evs, file.storageGroup) : undefined;
+  if (file.kind !== 'checkpoint' || group === undefined) return wrongFileType(found);
+  const name = formatLogFileName(getLogPrefix(evs, group), file.log, getCurrentLog(world, group));
   return jetSuccess(
     fields({
-      'Checkpoint file': path,
-      Checkpoint: `(${formatLogGeneration(checkpoint)},8,0)`,
-      Signature: formatSignature(group.name, getLogStream(world, group).signature),
+      'Checkpoint file': found.path,
+      Checkpoint: `(${formatLogGeneration(file.log)},8,0)`,
+      Signature: formatSignature(group.name, file.signature),
       'Log file path': group.logPath,
       'Circular logging': group.circularLogging === true ? 'on' : 'off',
     }),
     blankLine,
-    databaseLine('eseutil.checkpoint', { file }),
+    databaseLine('eseutil.checkpoint', { file: name }),
   );
 });
 
@@ -174,7 +190,10 @@ export const dumpLogs: Dump = (context, target) => {
   const logs = listExchangeFiles(
     context,
     folder,
-    ({ origin }) => origin.kind === 'log' && sameName(getLogPrefix(origin.evs, origin.group), prefix),
+    ({ origin }) =>
+      origin.kind === 'log' &&
+      origin.mask === undefined &&
+      sameName(getLogPrefix(origin.evs, origin.group), prefix),
   ).filter(isOfKind('log'));
   const [sample] = logs;
   if (sample === undefined) return fileNotFound(context, `${target}*.log`);

@@ -1,11 +1,10 @@
+import type { Command } from '#domain';
 import {
   type DatabaseTool,
-  databaseMb,
   type ExchangeVirtualServer,
-  findEvsByName,
   findNodeByName,
   findOriginalStore,
-  findStoreByName,
+  findToolDatabase,
   formatLogFileName,
   getCurrentLog,
   getLogPrefix,
@@ -17,7 +16,7 @@ import {
   type World,
 } from '#domain';
 import { askToProceed } from '../confirmation.ts';
-import { parentOf, resolveWindowsPath } from '../files/paths.ts';
+import { resolveWindowsPath } from '../files/paths.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, notRecognizedResponse, outputResponse } from '../responses.ts';
@@ -31,8 +30,17 @@ import {
   dumpSpace,
   noRestoreEnvironment,
   PAGES_PER_MB,
+  wrongFileType,
 } from './eseutil-dumps.ts';
-import { fileNotFound, findExchangeFile, findRestoreEnvironment, splitTypedPath } from './find-files.ts';
+import {
+  fileNotFound,
+  findDatabaseOf,
+  findExchangeFile,
+  findRestoreEnvironment,
+  isOfKind,
+  listExchangeFiles,
+  splitTypedPath,
+} from './find-files.ts';
 import { jetFailure, jetRejection, jetSuccess } from './jet-errors.ts';
 import { databaseLine } from './messages.ts';
 import { type ToolCommand, type ToolJob, type ToolReport, toolResponse } from './tool-jobs.ts';
@@ -52,11 +60,8 @@ export const toToolCommand = (
   tool,
 });
 
-function getSizeMb(world: World, { payload }: ToolJob): number {
-  const evs = findEvsByName(world, payload.server);
-  const placed = evs && findStoreByName(evs, payload.storageGroup, payload.store);
-  return placed === undefined ? 0 : databaseMb(placed.store);
-}
+const getSizeMb = (world: World, { payload }: ToolJob): number =>
+  findToolDatabase(world, payload)?.image.file.sizeMb ?? 0;
 
 /** The reports of the modes that read the whole database (D-77 to D-82). */
 const reports = {
@@ -81,16 +86,22 @@ const runTool =
   (call, { target, switches }) => {
     const file = findExchangeFile(call, target);
     if (file === undefined) return fileNotFound(call, target);
-    const { origin, path } = file;
-    if (origin.kind !== 'database')
-      return jetFailure('FileInvalidType', databaseLine('eseutil.wrongFileType', { path }));
-    const { evs, placed } = origin;
-    if (placed === undefined) return jetFailure('InvalidPath', databaseLine('eseutil.notInStore', { path }));
+    const database = isOfKind('data')(file) ? findDatabaseOf(call.world, file) : undefined;
+    if (database === undefined) return wrongFileType(file);
+    const { path, placed, storageGroup, image } = database;
+    const { evs } = file.origin;
     const typedTemp = switches.get('t');
     const temp = typedTemp ? { tempPath: resolveWindowsPath(call.at, typedTemp) } : {};
-    const command = { ...toToolCommand(call.at.node, { evs, placed }, tool), ...temp };
+    const copy = { server: evs.name, storageGroup, store: image.store, path };
+    const command: ToolCommand = {
+      ...(placed === undefined
+        ? { type: 'runDatabaseTool', node: call.at.node, ...copy, tool }
+        : toToolCommand(call.at.node, { evs, placed }, tool)),
+      ...temp,
+      ...(switches.has('createstm') ? { createStream: true } : {}),
+    };
     const heading = [
-      databaseLine(`eseutil.mode.${tool}`, { path: origin.path }),
+      databaseLine(`eseutil.mode.${tool}`, { path }),
       ...(temp.tempPath === undefined ? [] : [databaseLine('eseutil.temporary', { path: temp.tempPath })]),
     ];
     const start: Program = ({ world }) => toolResponse(world, command, heading, reports[tool]);
@@ -133,33 +144,45 @@ const hardRecovery: ModeHandler = (call, { target, switches }) => {
   );
 };
 
-/** `/r` finds the storage group by its log prefix and its log folder, which `/l` can specify (D-76). */
-const softRecovery: ModeHandler = ({ world, at }, { target, switches }) => {
-  const [targetFolder, prefix] = splitTypedPath(target);
-  const typedFolder = switches.get('l') ?? targetFolder;
-  const folder = resolveWindowsPath(at, typedFolder);
-  const candidates = rows(world, 'evs')
+/** Finds the storage group whose logs with a prefix are in a folder. A script need not name the folder. */
+function findLogOwner(call: ProgramCall, typedFolder: string, prefix: string) {
+  const folder = resolveWindowsPath(call.at, typedFolder);
+  const groups = rows(call.world, 'evs')
     .flatMap((evs) => listAllStorageGroups(evs).map((group) => ({ evs, group })))
     .filter(({ evs, group }) => sameName(getLogPrefix(evs, group), prefix));
-  const fallback = typedFolder === '' && at.isUnattended === true ? candidates[0] : undefined;
-  const found = candidates.find(({ group }) => sameName(group.logPath, folder)) ?? fallback;
-  if (found === undefined)
+  const own = groups.find(({ group }) => sameName(group.logPath, folder));
+  const owner = own ?? (typedFolder === '' && call.at.isUnattended === true ? groups[0] : undefined);
+  if (owner !== undefined) return { ...owner, folder: owner.group.logPath };
+  const [log] = listExchangeFiles(call, typedFolder, ({ name }) => sameName(name.slice(0, 3), prefix)).filter(
+    isOfKind('log'),
+  );
+  return log && { evs: log.origin.evs, group: log.origin.group, folder };
+}
+
+/** `/r` replays the logs in the folder after `/l` into the databases in the folder after `/d` (D-76). */
+const softRecovery: ModeHandler = (call, { target, switches }) => {
+  const { world, at } = call;
+  const [targetFolder, prefix] = splitTypedPath(target);
+  const typedFolder = switches.get('l') ?? targetFolder;
+  const found = findLogOwner(call, typedFolder, prefix);
+  if (found === undefined) {
+    const folder = resolveWindowsPath(at, typedFolder);
     return jetFailure('MissingLogFile', databaseLine('eseutil.noLogFolder', { prefix, folder }));
-  const { evs, group } = found;
-  const databases = switches.get('d') ? resolveWindowsPath(at, switches.get('d') ?? '') : undefined;
-  if (
-    databases !== undefined &&
-    !group.stores.some(({ database }) =>
-      [database, parentOf(database)].some((path) => sameName(path, databases)),
-    )
-  )
-    return jetFailure('FileNotFound', databaseLine('eseutil.noDatabases', { prefix, folder: databases }));
+  }
+  const { evs, group, folder } = found;
+  // Without a path, `/d` stands for the current folder.
+  const databases = switches.has('d') ? resolveWindowsPath(at, switches.get('d') ?? '') : undefined;
+  const command: Command = {
+    type: 'replayLogs',
+    node: at.node,
+    server: evs.name,
+    storageGroup: group.name,
+    ...(folder === group.logPath ? {} : { logFolder: folder }),
+    ...(databases === undefined ? {} : { databaseFolder: databases.replace(/\\[^\\]+\.edb$/i, '') }),
+  };
   return {
-    commands: [{ type: 'replayLogs', node: at.node, server: evs.name, storageGroup: group.name }],
-    opening: [
-      databaseLine('eseutil.mode.softRecovery', { prefix: prefix.toUpperCase(), folder: group.logPath }),
-      blankLine,
-    ],
+    commands: [command],
+    opening: [databaseLine('eseutil.mode.softRecovery', { prefix: prefix.toUpperCase(), folder }), blankLine],
     outcome: ([verdict], after) => {
       if (verdict?.ok === false) return jetRejection(verdict);
       const earlier = new Set(world.events);

@@ -1,4 +1,15 @@
-import { findNodeByName, isInFolder, sameName } from '#domain';
+import {
+  type DataFile,
+  findNodeByName,
+  findStoreAt,
+  isAtLocation,
+  isInFolder,
+  listDatabases,
+  type StoreWithStorageGroup,
+  sameName,
+  toStreamingPath,
+  type World,
+} from '#domain';
 import { listExchangeFolders } from '../files/exchange-files.ts';
 import { openFolder } from '../files/file-access.ts';
 import { baseNameOf, parentOf, resolveWindowsPath } from '../files/paths.ts';
@@ -56,6 +67,22 @@ export function splitTypedPath(typed: string): readonly [folder: string, name: s
 export function findExchangeFile(context: ProgramContext, typed: string): FoundFile | undefined {
   const [folder, name] = splitTypedPath(typed);
   return listExchangeFiles(context, folder, (file) => sameName(file.name, name))[0];
+}
+
+/** A database, and the store that uses it if there is one. */
+export type FoundDatabase = Extract<DataFile, { kind: 'database' }> & {
+  readonly placed: StoreWithStorageGroup | undefined;
+};
+
+/** Returns the database that an `.edb` or `.stm` file is part of. */
+export function findDatabaseOf(world: World, { origin }: FoundFile<'data'>): FoundDatabase | undefined {
+  const { evs, file } = origin;
+  const database = listDatabases(world, evs).find(
+    (one) =>
+      isAtLocation(one, file) ||
+      (one.image.file.streamMb !== null && isAtLocation({ ...one, path: toStreamingPath(one.path) }, file)),
+  );
+  return database && { ...database, placed: findStoreAt(evs, database) };
 }
 
 /** Finds `restore.env`, given its path, its folder or the temporary location that was entered in Backup. */

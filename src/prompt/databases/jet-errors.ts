@@ -18,6 +18,7 @@ const jetErrors = {
   DiskFull: -1808,
   FileNotFound: -1811,
   FileInvalidType: -1812,
+  SLVStreamingFileMissing: -2204,
 } as const;
 
 export type JetError = keyof typeof jetErrors;
@@ -29,6 +30,8 @@ const errorByReason: Readonly<Partial<Record<ReasonCode, JetError>>> = {
   'database.dirty': 'DatabaseDirtyShutdown',
   'database.logMissing': 'RequiredLogFilesMissing',
   'database.noRestorePending': 'FileNotFound',
+  'database.streamMissing': 'SLVStreamingFileMissing',
+  'database.noneInFolder': 'FileNotFound',
   'store.damaged': 'DatabaseCorrupted',
   'file.notFound': 'FileNotFound',
   'file.noSpace': 'DiskFull',

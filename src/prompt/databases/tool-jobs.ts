@@ -43,7 +43,9 @@ function reportJob(world: World, job: ToolJob, report: ToolReport): PromptOutput
   if (job.state === 'running') return { output: [], exitCode: IO_PENDING };
   const events = world.events.filter(({ data }) => 'job' in data && data.job === job.id);
   const failure = events.find((event) => event.type === 'job.failed');
-  const errors = events.find((event) => event.type === 'database.toolFinished')?.data.errors ?? 0;
+  const errors =
+    events.find((event) => event.type === 'database.toolFinished' || event.type === 'database.copyProcessed')
+      ?.data.errors ?? 0;
   const { output, exitCode } = interruptions[failure?.data.reason ?? '']?.() ?? report(errors, world, job);
   const { percent } = measureProgress(job, failure?.at ?? job.endsAt);
   return { output: [progressDots(percent), blankLine, ...output], exitCode };

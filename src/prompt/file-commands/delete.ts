@@ -11,28 +11,30 @@ import { type FileSelection, selectFiles } from './file-selection.ts';
 function toCommands({ folder, logs, dataFiles }: FileSelection): readonly Command[] {
   const node = folder.node.name;
   return [
-    ...logs.map((one): Command => ({ type: 'deleteLogFiles', node, ...one, folder: folder.localPath })),
-    ...dataFiles.map(({ server, path }): Command => ({ type: 'deleteDataFile', node, server, path })),
+    ...logs.map(
+      ({ fields }): Command => ({ type: 'deleteLogFiles', node, ...fields, folder: folder.localPath }),
+    ),
+    ...dataFiles.map((file): Command => ({ type: 'deleteDataFile', node, ...file, singleFile: true })),
   ];
 }
 
-/** A database can be named twice, as in `del priv1.edb priv1.stm`. */
+/** A file can be named twice, as in `del priv1.edb *.edb`. */
 const withoutDuplicates = (commands: readonly Command[]): readonly Command[] => [
   ...new Map(commands.map((command) => [JSON.stringify(command), command])).values(),
 ];
 
 function deleteFiles(call: ProgramCall, paths: readonly string[]): ProgramResponse {
-  const sources: [string, FileSelection][] = [];
+  const selections: FileSelection[] = [];
   let { at } = call;
   for (const typed of paths) {
     const selection = selectFiles(call, typed);
     if (typeof selection === 'string') return failure(fileErrorLine(selection));
-    sources.push([typed, selection]);
+    selections.push(selection);
     for (const { name } of selection.textFiles)
       at = { ...at, files: deleteUserFile({ ...call, at }, selection.folder, name) };
   }
-  const commands = withoutDuplicates(sources.flatMap(([, selection]) => toCommands(selection)));
-  return fileResponse({ sources, commands, files: at.files, output: [] });
+  const commands = withoutDuplicates(selections.flatMap(toCommands));
+  return fileResponse({ selections, commands, files: at.files, output: [] });
 }
 
 /** Simulates `del [/q] [/f] path …`. As in Windows, it asks only before it empties a whole folder (D-69). */

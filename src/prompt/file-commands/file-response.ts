@@ -1,10 +1,8 @@
 import type { Command } from '#domain';
-import { databaseLine } from '../databases/messages.ts';
-import { baseNameOf, createWildcardTest } from '../files/paths.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import { messageLine, outputResponse, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { describeOmissions, type FileSelection, listSelectedNames } from './file-selection.ts';
+import { describeOmissions, type FileSelection } from './file-selection.ts';
 
 export const failure = (line: PromptOutputItem): ProgramResponse => outputResponse([line], 1);
 
@@ -19,19 +17,8 @@ export function parseFileArguments({ words }: ProgramCall, allowed: readonly str
   return { paths: parts.flatMap(([path]) => path || []), switches, error };
 }
 
-/** Points out that both files of a database were affected although the pattern matched only one (D-1). */
-function describeCompanions({ dataFiles }: FileSelection, typed: string): readonly PromptOutputItem[] {
-  const matches = createWildcardTest(baseNameOf(typed).replace(/^[a-z]:/i, ''));
-  return dataFiles.flatMap(({ names }) =>
-    names.some(matches)
-      ? names.filter((name) => !matches(name)).map((name) => databaseLine('file.companion', { name }))
-      : [],
-  );
-}
-
 interface FileOperation {
-  /** The selections and the paths with which they were made. */
-  readonly sources: readonly (readonly [typed: string, selection: FileSelection])[];
+  readonly selections: readonly FileSelection[];
   readonly commands: readonly Command[];
   /** The user's files after the operation. */
   readonly files: ShellState['files'];
@@ -40,11 +27,9 @@ interface FileOperation {
 }
 
 /** Submits a file operation. It fails if it is rejected, affects no file or meets a locked file. */
-export function fileResponse({ sources, commands, files, output }: FileOperation): ProgramResponse {
-  const selections = sources.map(([, selection]) => selection);
+export function fileResponse({ selections, commands, files, output }: FileOperation): ProgramResponse {
   const omissions = selections.flatMap(describeOmissions);
-  if (selections.every((selection) => listSelectedNames(selection).length === 0))
-    return outputResponse(omissions, 1);
+  if (selections.every(({ names }) => names.length === 0)) return outputResponse(omissions, 1);
   return {
     commands,
     outcome: (verdicts) => {
@@ -54,9 +39,8 @@ export function fileResponse({ sources, commands, files, output }: FileOperation
           output: [{ kind: 'reason', reason: rejected.reason, params: rejected.params }],
           exitCode: 1,
         };
-      const companions = sources.flatMap(([typed, selection]) => describeCompanions(selection, typed));
       const exitCode = selections.some(({ locked }) => locked.length > 0) ? 1 : 0;
-      return { output: [...output, ...companions, ...omissions], exitCode, files };
+      return { output: [...output, ...omissions], exitCode, files };
     },
   };
 }

@@ -1,4 +1,5 @@
 import { type Command, sameName } from '#domain';
+import { askToProceed } from '../confirmation.ts';
 import { databaseLine } from '../databases/messages.ts';
 import {
   checkWritable,
@@ -10,12 +11,13 @@ import {
   openFolder,
   writeUserFile,
 } from '../files/file-access.ts';
-import { baseNameOf, hasWildcard, parentOf, resolveWindowsPath } from '../files/paths.ts';
+import { applyMask, baseNameOf, hasWildcard, parentOf, resolveWindowsPath } from '../files/paths.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import { messageLine, outputResponse, preformatted } from '../responses.ts';
 import { badSyntax, failure, fileResponse, parseFileArguments } from './file-response.ts';
-import { type FileSelection, listSelectedNames, selectFiles } from './file-selection.ts';
+import type { SelectedLogs } from './file-selection.ts';
+import { type FileSelection, selectFiles } from './file-selection.ts';
 
 type Verb = 'move' | 'copy' | 'ren';
 
@@ -34,46 +36,64 @@ function openDestination(call: ProgramCall, typed: string): Destination | FileEr
   return typeof parent === 'string' ? parent : { folder: parent, mask: baseNameOf(path) };
 }
 
-/** Applies a mask to the base name and the extension separately. `?` keeps one character, and `*` the rest. */
-function applyMask(name: string, mask: string): string {
-  const split = (text: string) => /^(.*)\.([^.]*)$/.exec(text)?.slice(1) ?? [text];
-  const [parts, masks] = [split(name), split(mask)];
-  const originals = masks.length === 1 ? [name] : parts;
-  return masks
-    .map((part, index) => {
-      const original = originals[index] ?? '';
-      return part.replaceAll(/[*?]/g, (wildcard, at: number) =>
-        wildcard === '*' ? original.slice(at) : original.charAt(at),
-      );
-    })
-    .join('.');
+/**
+ * Returns the fields that give logs their new names, or null if no pattern does. The engine records a pattern for
+ * renamed logs, and none for logs that have their original names.
+ */
+function toLogNaming({ fields, names }: SelectedLogs, mask: string): { readonly newMask?: string } | null {
+  const wanted = names.map(({ name }) => applyMask(name, mask));
+  const fits = (pattern: string) =>
+    names.every(({ originalName }, index) => sameName(applyMask(originalName, pattern), wanted[index] ?? ''));
+  if (fits('*')) return {};
+  const newMask = [fields.mask ?? mask, mask, wanted[0] ?? mask].find(fits);
+  // The database engine would take such a file for a different generation.
+  const imitatesLog = wanted.some((name) => /^[ER]0\d[\dA-F]*\.log$/i.test(name));
+  return newMask === undefined || imitatesLog ? null : { newMask };
 }
 
-function toCommands(selection: FileSelection, target: Destination, verb: Verb): readonly Command[] {
+function toCommands(
+  selection: FileSelection,
+  target: Destination,
+  verb: Verb,
+  overwrite: boolean,
+): readonly Command[] {
   const { folder, logs, dataFiles } = selection;
   const node = (isOnArchiveShare(folder) ? target.folder : folder).node.name;
   const destination = target.folder.localPath;
-  const options = { folder: folder.localPath, destination, ...(verb === 'copy' ? { copy: true } : {}) };
+  const common = { node, ...(verb === 'copy' ? { copy: true } : {}) };
   return [
-    ...logs.map((one): Command => ({ type: 'moveLogFiles', node, ...one, ...options })),
-    ...dataFiles.map(({ server, path, matchedName, names: [name = ''] }): Command => {
-      const masked = applyMask(matchedName, target.mask);
-      // The engine identifies a database by its .edb file, even if the user named the .stm file.
-      const ownName = masked === matchedName ? name : masked.replace(/\.stm/i, '.edb');
-      return { type: 'moveDataFile', node, server, path, destination: `${destination}\\${ownName}` };
+    ...logs.map((one): Command => {
+      const places = { folder: folder.localPath, destination, ...toLogNaming(one, target.mask) };
+      return { type: 'moveLogFiles', ...common, ...one.fields, ...places };
+    }),
+    ...dataFiles.map((file): Command => {
+      const path = `${destination}\\${applyMask(baseNameOf(file.path), target.mask)}`;
+      const options = { singleFile: true, ...(overwrite ? { overwrite } : {}) };
+      return { type: 'moveDataFile', ...common, ...file, destination: path, ...options };
     }),
   ];
 }
 
-function findProblem(selection: FileSelection, { folder, mask }: Destination): PromptOutputItem | null {
-  const { matchCount, logNames, dataFiles } = selection;
-  if (matchCount > 1 && !hasWildcard(mask)) return databaseLine('file.notAFolder', { name: mask });
-  if (logNames.some((name) => !sameName(applyMask(name, mask), name))) return databaseLine('file.logRenamed');
+/** Lists the new names that files in the destination already have. */
+function listTakenNames(names: readonly string[], { folder, mask }: Destination): readonly string[] {
+  const taken = new Set(folder.listFiles().map(({ name }) => name.toLowerCase()));
+  return names.map((name) => applyMask(name, mask)).filter((name) => taken.has(name.toLowerCase()));
+}
+
+function findProblem(selection: FileSelection, target: Destination): PromptOutputItem | null {
+  const { names, logs, dataFiles } = selection;
+  const { folder, mask } = target;
+  if (names.length > 1 && !hasWildcard(mask)) return databaseLine('file.notAFolder', { name: mask });
+  if (logs.some((one) => toLogNaming(one, mask) === null)) return databaseLine('file.logRenamed');
+  const renamed = logs.flatMap((one) => (toLogNaming(one, mask)?.newMask === undefined ? [] : one.names));
+  const [path] = listTakenNames(
+    renamed.map(({ name }) => name),
+    target,
+  );
+  if (path !== undefined) return databaseLine('file.exists', { path });
   const isBetweenServers =
     selection.folder.node.id !== folder.node.id && ![selection.folder, folder].some(isOnArchiveShare);
-  return isBetweenServers && logNames.length + dataFiles.length > 0
-    ? databaseLine('file.betweenServers')
-    : null;
+  return isBetweenServers && logs.length + dataFiles.length > 0 ? databaseLine('file.betweenServers') : null;
 }
 
 /** Writes the text files to their destination. Returns the user's files afterward, or the first error. */
@@ -97,14 +117,19 @@ function transferTextFiles(
 
 function describeResult(selection: FileSelection, verb: Verb): readonly PromptOutputItem[] {
   if (verb === 'ren') return [];
-  const paths = listSelectedNames(selection).map((name) => `${selection.folder.path}\\${name}`);
+  const paths = selection.names.map((name) => `${selection.folder.path}\\${name}`);
   const total = databaseLine(verb === 'move' ? 'file.moved' : 'file.copied', {
     files: String(paths.length).padStart(9),
   });
   return paths.length > 1 ? [preformatted(paths), total] : [total];
 }
 
-function transfer(call: ProgramCall, verb: Verb, source: string, typedTarget: string): ProgramResponse {
+function transfer(
+  call: ProgramCall,
+  verb: Verb,
+  [source, typedTarget]: readonly [string, string],
+  overwrite: boolean,
+): ProgramResponse {
   if (verb !== 'copy' && typeof openFolder(call, source) !== 'string')
     return failure(databaseLine('file.isFolder', { path: source }));
   const selection = selectFiles(call, source, verb === 'copy');
@@ -115,9 +140,17 @@ function transfer(call: ProgramCall, verb: Verb, source: string, typedTarget: st
   if (/[\\:]/.test(target.mask)) return failure(messageLine('error.e161'));
   const texts = findProblem(selection, target) ?? transferTextFiles(call, selection, target, verb);
   if ('kind' in texts) return failure(texts);
+  const replaced = listTakenNames(
+    selection.dataFiles.map(({ path }) => baseNameOf(path)),
+    target,
+  );
+  if (replaced.length > 0 && !overwrite && verb !== 'ren' && call.at.isUnattended !== true) {
+    const question = databaseLine('file.overwrite', { names: replaced.join(', '), path: target.folder.path });
+    return askToProceed(call, [question], (answer) => transfer(answer, verb, [source, typedTarget], true));
+  }
   return fileResponse({
-    sources: [[source, selection]],
-    commands: toCommands(selection, target, verb),
+    selections: [selection],
+    commands: toCommands(selection, target, verb, overwrite),
     files: texts.files,
     output: describeResult(selection, verb),
   });
@@ -130,9 +163,9 @@ export const createTransferProgram =
   (verb: Verb): Program =>
   (call) => {
     if (asksForHelp(call)) return outputResponse([databaseLine(`help.${verb}`)]);
-    const { paths, error } = parseFileArguments(call, allowedSwitches[verb]);
+    const { paths, switches, error } = parseFileArguments(call, allowedSwitches[verb]);
     const [source, target = verb === 'ren' ? undefined : '.', ...extra] = paths;
     if (error !== null || source === undefined || target === undefined || extra.length > 0)
       return error ?? badSyntax;
-    return transfer(call, verb, source, target);
+    return transfer(call, verb, [source, target], switches.includes('y'));
   };

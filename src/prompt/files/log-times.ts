@@ -1,7 +1,6 @@
 import {
   type ExchangeVirtualServer,
   getCurrentLog,
-  getLogStream,
   INITIAL_LOGS_MB,
   LOG_FILE_MB,
   type StorageGroup,
@@ -12,8 +11,8 @@ import {
 export const USUAL_LOG_INTERVAL_MS = 432_000;
 /** The rate of a mail loop (D-7) [SIM]. */
 const SHORTEST_LOG_INTERVAL_MS = 500;
-/** The current log when tracking begins. The initial space also includes the two reserve logs. */
-const FIRST_TRACKED_LOG = INITIAL_LOGS_MB / LOG_FILE_MB - 2;
+/** The current log when the simulated history starts. The initial space also includes the two reserve logs. */
+const FIRST_LOG = INITIAL_LOGS_MB / LOG_FILE_MB - 2;
 const GROWTH_SAMPLES = 96;
 
 /** A time at which a generation was the current log. */
@@ -21,12 +20,12 @@ type Sample = readonly [generation: number, at: number];
 
 /** The engine keeps no timestamp per log, but mounts, backups, mail loops and growth reveal some. */
 function listSamples(world: World, evs: ExchangeVirtualServer, group: StorageGroup): readonly Sample[] {
-  const { signature, trackedSince, updatedAt, writers, floodMarks = [] } = getLogStream(world, group);
+  const { signature, startsAt, updatedAt, writers, floodMarks = [] } = group.logs;
   const dismounts = group.stores
-    .flatMap(({ usage = [] }) => usage)
+    .flatMap(({ usage }) => usage)
     .filter(({ logSignature }) => logSignature === signature)
     .map(({ log, at }): Sample => [log, at]);
-  const backups = (evs.backups ?? []).flatMap(({ stores, endedAt = world.now }) =>
+  const backups = evs.backups.flatMap(({ stores, endedAt = world.now }) =>
     stores.flatMap(({ storageGroup, saved }): readonly Sample[] =>
       storageGroup === group.name && saved?.logSignature === signature ? [[saved.logs[1], endedAt]] : [],
     ),
@@ -37,7 +36,7 @@ function listSamples(world: World, evs: ExchangeVirtualServer, group: StorageGro
   });
   const current = getCurrentLog(world, group);
   const known: readonly Sample[] = [
-    ...(signature === 0 ? [[FIRST_TRACKED_LOG, trackedSince] as const] : []),
+    ...(signature === 0 ? [[FIRST_LOG, Math.min(startsAt, world.now)] as const] : []),
     ...dismounts,
     ...backups,
     ...floodMarks.filter((mark) => mark.signature === signature).map(({ log, at }): Sample => [log, at]),

@@ -45,3 +45,18 @@ export function createWildcardTest(pattern: string): (name: string) => boolean {
   const expression = new RegExp(`^${source}$`, 'i');
   return (name) => expression.test(name);
 }
+
+/** Applies a mask to the base name and the extension separately. `?` keeps one character, and `*` the rest. */
+export function applyMask(name: string, mask: string): string {
+  const split = (text: string) => /^(.*)\.([^.]*)$/.exec(text)?.slice(1) ?? [text];
+  const [parts, masks] = [split(name), split(mask)];
+  const originals = masks.length === 1 ? [name] : parts;
+  return masks
+    .map((part, index) => {
+      const original = originals[index] ?? '';
+      return part.replaceAll(/[*?]/g, (wildcard, at: number) =>
+        wildcard === '*' ? original.slice(at) : original.charAt(at),
+      );
+    })
+    .join('.');
+}

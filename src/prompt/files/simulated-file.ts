@@ -1,4 +1,4 @@
-import type { DatabaseImage, ExchangeVirtualServer, StorageGroup, StoreWithStorageGroup } from '#domain';
+import type { DataFile, ExchangeVirtualServer, StorageGroup, StoreWithStorageGroup } from '#domain';
 
 export const BYTES_PER_MB = 1_048_576;
 
@@ -12,18 +12,13 @@ export type FileOrigin = { readonly evs: ExchangeVirtualServer } & (
       readonly group: StorageGroup;
       readonly signature: number;
       readonly generation: number;
+      /** The name that the database engine gave the log, and the pattern to which it was renamed since. */
+      readonly originalName: string;
+      readonly mask?: string | undefined;
       readonly isLocked: boolean;
     }
-  | { readonly kind: 'checkpoint'; readonly group: StorageGroup }
-  /** Both files of a database have the path of the `.edb` file. `placed` is absent if no store uses them. */
-  | {
-      readonly kind: 'database';
-      readonly path: string;
-      readonly image: DatabaseImage;
-      readonly placed?: StoreWithStorageGroup;
-    }
   | { readonly kind: 'restoreEnvironment'; readonly placed: StoreWithStorageGroup }
-  | { readonly kind: 'other'; readonly path: string }
+  | { readonly kind: 'data'; readonly file: DataFile; readonly isLocked: boolean }
 );
 
 /** A file, described from the simulation state. */

@@ -5,6 +5,7 @@ import {
   domainControllerSegments,
   findAddressOwner,
   getControllerName,
+  isHostBalancing,
   isNicOperational,
   isNicReachableByUsers,
   isSplitByInjectedPartition,
@@ -102,9 +103,7 @@ function serverHosts(world: World, node: ComputerNode): readonly NetworkHost[] {
       .filter((address) => address !== '')
       .map((address): NetworkHost => ({ ...host, kind: 'server', address, mac: macAddressOf(world, nic) }));
     // A stopped or suspended host ignores traffic to the cluster addresses (B-23).
-    const isBalancing = nlb?.hosts.some(
-      (one) => one.nic === nic.id && (one.state === 'started' || one.state === 'draining'),
-    );
+    const isBalancing = nlb?.hosts.some((one) => one.nic === nic.id && isHostBalancing(world, one));
     if (nlb === undefined || isBalancing !== true) return own;
     // Workstations keep the previous MAC address for a few minutes after a change of mode (J-10).
     const isReachableByUsers = () => host.isReachableByUsers() && resolvesClusterAddress(nlb, 'subnet');

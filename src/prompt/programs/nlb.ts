@@ -5,6 +5,7 @@ import {
   findNodeByName,
   findRuleForTcpPort,
   getHostPortSettings,
+  getNlbPhase,
   isNicOperational,
   type NlbCluster,
   type NlbHost,
@@ -82,7 +83,7 @@ function queryOutput(call: NlbCall): readonly PromptOutputItem[] {
   const listed = args.host === null ? nlb.hosts : call.hosts;
   const statusOf = (host: NlbHost) =>
     areHostsSeparated(world, nlb, local.id, host.node) ? 'unreachable' : nlbHostStatus(world, nlb, host);
-  const results = nlb.phase === 'converging' ? [] : convergenceLines(call);
+  const results = getNlbPhase(call.world) === 'converging' ? [] : convergenceLines(call);
   return [
     heading(call),
     blankLine,

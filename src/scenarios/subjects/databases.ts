@@ -3,13 +3,11 @@ import {
   type Command,
   findEvsByName,
   getArchiveShare,
-  getDatabaseFile,
   getDismountReason,
   getHostName,
   getMailCompleteness,
   getShutdownState,
   getToolProgram,
-  isStoreRunning,
   isWindowsRunning,
   type Job,
   listAllStores,
@@ -120,11 +118,9 @@ export const databaseExpectations = {
       const placed = findSelectedStore(world, where);
       if (evs === undefined || placed === undefined)
         return `store ${where.store ?? `Mailbox Store (${where.evs})`} does not exist`;
-      const { name, mailboxes } = placed.store;
+      const { name, mailboxes, file } = placed.store;
       const problem = getDismountReason(world, evs, placed);
-      const file = getDatabaseFile(world, evs, placed);
-      const closedState = file === undefined ? 'missing' : getShutdownState(file);
-      const shutdown = isStoreRunning(world, evs, placed) ? 'dirty' : closedState;
+      const shutdown = file === null ? 'missing' : getShutdownState(file);
       const mail = getMailCompleteness(placed.store, world.now);
       if ((expected.mounted ?? problem === null) !== (problem === null))
         return `${name} is ${problem ?? 'mounted'}`;

@@ -103,10 +103,13 @@ export const volumeSteps = {
 
 const sizeBounds = z.strictObject({ atLeast: sizeSchema.optional(), atMost: sizeSchema.optional() });
 
+/** Logs change the free space all the time, so a bound in gigabytes applies to the nearest 0.1 GB. */
+const toleranceMb = (size: string): number => (/GB$/i.test(size) ? 1024 / 20 : 0);
+
 function isWithin(mb: number, { atLeast, atMost }: z.output<typeof sizeBounds> = {}): boolean {
   return (
-    (atLeast === undefined || mb >= scenarioSizeToMb(atLeast)) &&
-    (atMost === undefined || mb <= scenarioSizeToMb(atMost))
+    (atLeast === undefined || mb >= scenarioSizeToMb(atLeast) - toleranceMb(atLeast)) &&
+    (atMost === undefined || mb <= scenarioSizeToMb(atMost) + toleranceMb(atMost))
   );
 }
 

@@ -47,7 +47,7 @@ function getWorldBefore(session: Session, { at }: LogEntry): World {
 function needsRecovery(world: World, name: StoreName): boolean {
   const store = locateStore(world, name)?.store;
   if (store === undefined) return false;
-  const fault = store.damaged ?? store.file?.badPage ?? store.file?.logicalErrors;
+  const fault = store.file?.damaged ?? store.file?.badPage ?? store.file?.logicalErrors;
   return fault !== undefined || getMailCompleteness(store, world.now) !== 'all';
 }
 

@@ -101,23 +101,26 @@ describe('databases', () => {
   test('a database can be moved away for dial tone and swapped back (D-60, D-62)', () => {
     const prompt = createDatabasePrompt();
     const mail = () => getMailCompleteness(prompt.placed().store, prompt.run.world.now);
-    expect(prompt.type('mkdir Old & move priv1.* Old').verdicts).toMatchObject([{ reason: 'file.inUse' }]);
+    expect(prompt.type('mkdir Old & move priv1.* Old').text).toContain('used by another process');
     prompt.dismount();
     expect(prompt.type('move priv1.* Old').text).toContain('2 file(s) moved');
     expect(prompt.type('eseutil /mh Old\\priv1.edb').text).toContain('Clean Shutdown');
     prompt.act({ type: 'mountStore', ...mailboxStore });
     expect(mail()).toBe('none');
     prompt.dismount();
-    expect(prompt.type('move Old\\priv1.edb .').verdicts).toMatchObject([{ reason: 'file.exists' }]);
-    expect(prompt.type('ren priv1.* dialtone.* && move Old\\priv1.stm').text).toContain(
-      'priv1.edb was included',
-    );
+    expect(prompt.type('move Old\\priv1.edb .').text).toContain('will be overwritten: priv1.edb');
+    expect(prompt.type('n').commands).toEqual([]);
+    prompt.type('ren priv1.* dialtone.* && move Old\\priv1.stm');
+    expect(prompt.run.try({ type: 'mountStore', ...mailboxStore })).toMatchObject({
+      reason: 'database.streamLeftBehind',
+    });
+    prompt.type('move Old\\priv1.edb');
     expect(names(prompt, 'dial* priv*')).toEqual(['dialtone.edb', 'dialtone.stm', 'priv1.edb', 'priv1.stm']);
     expect(prompt.canMount()).toBe(false);
     prompt.act({ type: 'setStoreProperties', ...mailboxStore, canBeOverwritten: true });
     expect(prompt.canMount()).toBe(true);
     expect(mail()).not.toBe('none');
-    expect(prompt.type('del dialtone.edb dialtone.stm').verdicts).toMatchObject([{ ok: true }]);
+    expect(prompt.type('del dialtone.edb dialtone.stm').verdicts).toMatchObject([{ ok: true }, { ok: true }]);
   });
 
   test('the documented lines swap a database with the one in the recovery storage group (D-62)', () => {
@@ -130,6 +133,46 @@ describe('databases', () => {
       prompt.type('ren priv1.* old.* && move S:\\RSG\\priv1.* && move old.* S:\\RSG\\priv1.*').exitCode,
     ).toBe(0);
     expect(signatures()).toEqual(before.toReversed());
+  });
+
+  test('a copy can be repaired without changing the store, and then takes its place (D-77)', () => {
+    const prompt = createDatabasePrompt('storeDamaged');
+    const before = freeBytes(prompt, '.');
+    expect(prompt.type('md C:\\Work & copy priv1.* C:\\Work').text).toContain('2 file(s) copied');
+    expect(prompt.type('eseutil /p C:\\Work\\priv1.edb').text).toContain('No store uses this file');
+    expect(prompt.type('y').exitCode).toBe(0);
+    expect(prompt.type('eseutil /g C:\\Work\\priv1.edb').exitCode).toBe(0);
+    expect(prompt.canMount()).toBe(false);
+    expect(prompt.type('copy /y C:\\Work\\priv1.* .').exitCode).toBe(0);
+    expect(before - freeBytes(prompt, '.')).toBeLessThan(1e9);
+    expect(prompt.canMount()).toBe(true);
+  });
+
+  test('a streaming file from an earlier time does not match the database (D-120)', () => {
+    const prompt = createDatabasePrompt();
+    prompt.dismount();
+    prompt.type('copy priv1.stm C:\\');
+    prompt.act({ type: 'mountStore', ...mailboxStore }, hours(1));
+    prompt.dismount();
+    prompt.type('ren priv1.stm good.stm && move C:\\priv1.stm');
+    expect(prompt.type('eseutil /g priv1.edb').exitCode).toBe(-2204);
+    expect(prompt.canMount()).toBe(false);
+    prompt.type('move /y good.stm priv1.stm');
+    expect(prompt.canMount()).toBe(true);
+  });
+
+  test('the checkpoint file and logs can be renamed, and renamed back (D-4)', () => {
+    const prompt = createDatabasePrompt();
+    prompt.dismount();
+    prompt.act({ type: 'dismountStore', ...mailboxStore, store: 'Public Folder Store (EVS1)' });
+    const before = names(prompt, 'E00*');
+    expect(prompt.type('ren E00*.log *.old && ren E00.chk chk.old').exitCode).toBe(0);
+    expect(names(prompt, '*.old')).toHaveLength(before.length);
+    expect(prompt.type('eseutil /ml E00').exitCode).toBe(-1811);
+    expect(prompt.type('ren E00*.old *.log && del chk.old').exitCode).toBe(0);
+    expect(names(prompt, 'E00*')).toEqual(before.filter((name) => name !== 'E00.chk'));
+    expect(prompt.canMount()).toBe(true);
+    expect(names(prompt, 'E00*')).toEqual(before);
   });
 
   test('the partial file of an interrupted defragmentation can be deleted (D-83)', () => {
@@ -168,15 +211,15 @@ it.each([
   ['ren priv1.edb', /syntax/],
   ['del /s *.log', /\/s/],
   ['del missing.log', /cannot find the file/],
-  ['del E00.chk', /skipped: E00\.chk/],
-  ['copy priv1.edb C:\\', /skipped: priv1\.edb/],
+  ['del E00.chk', /E00\.chk is locked/],
+  ['copy priv1.edb C:\\', /priv1\.edb is being used/],
   ['move E0000001.log Z:\\', /cannot find the path/],
   ['move E0000001.log Missing\\', /cannot find the path/],
   ['move E0000001.log \\\\NODE2\\c$', /Archive share/],
   ['move E0000001.log \\\\DC1\\Missing', /network name/],
-  ['move priv1.* S:\\Swap', /first create it with md/],
+  ['move E000*.log S:\\Swap', /first create it with md/],
   ['move S:\\Exchsrvr C:\\', /is a folder/],
-  ['ren E0000001.log old.log', /keep its name/],
+  ['ren E0000001.log E0000099.log', /name of a different log/],
   ['ren priv1.edb C:\\old.edb', /invalid/],
   ['md S:\\Exchsrvr', /already exists/],
   ['md priv1.edb\\x', /already exists/],

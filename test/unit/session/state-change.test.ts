@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { NLB_CHART_ID, nlbHostChartId } from '#domain';
 import { createSession, runScript } from '#session';
 import { hasStateChanged } from '../../../src/session/state-change.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
@@ -9,9 +10,11 @@ it('detects changes to the NLB phase and host states, but not to NLB settings', 
   runScript(session, level.reference, level.horizonMs);
   const { world } = session.frame();
   const nlb = world.nlb ?? expect.unreachable();
-  const differs = (change: Partial<typeof nlb>) =>
-    hasStateChanged(world, { ...world, nlb: { ...nlb, ...change } });
-  expect(differs({ phase: 'missing' })).toBe(true);
-  expect(differs({ hosts: nlb.hosts.map((host) => ({ ...host, state: 'draining' })) })).toBe(true);
-  expect(differs({ name: 'other.corp.example' })).toBe(false);
+  expect(hasStateChanged(world, { ...world, nlb: { ...nlb, name: 'other.corp.example' } })).toBe(false);
+  const differsIn = (chart: string, value: string) => {
+    const changed = { ...(world.charts[chart] ?? expect.unreachable()), value };
+    return hasStateChanged(world, { ...world, charts: { ...world.charts, [chart]: changed } });
+  };
+  expect(differsIn(NLB_CHART_ID, 'missing')).toBe(true);
+  expect(differsIn(nlbHostChartId(nlb.hosts[0]?.node ?? 'node:'), 'draining')).toBe(true);
 });

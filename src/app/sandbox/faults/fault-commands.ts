@@ -6,6 +6,7 @@ import {
   hasPower,
   hasPowerButton,
   isDeviceOn,
+  isKeptDismounted,
   storesOf,
 } from '#domain/selectors';
 import type { Session } from '#session';
@@ -67,7 +68,7 @@ function mountStores(session: Session, server: string): Verdict {
   if (evs === undefined) return accepted;
   const node = getHostName(world, evs);
   const commands = storesOf(evs)
-    .filter(({ store }) => store.dismounted === true && store.filesMissing !== true)
+    .filter(({ store }) => isKeptDismounted(world, store) && store.file !== null)
     .map(
       ({ group, store }): Command => ({
         type: 'mountStore',

@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { addHostToCluster } from '../convergence.ts';
 import type { NlbHostFields } from './nlb-support.ts';
 import {
   buildNlbHostRecord,
@@ -31,7 +32,7 @@ export const addNlbHost: CommandSpec<AddNlbHost> = {
   execute(tx, command) {
     const nlb = getNlbCluster(tx.world);
     const host = buildNlbHostRecord(tx.world, command);
-    tx.setNlb({ ...nlb, hosts: [...nlb.hosts, host] });
+    addHostToCluster(tx, nlb, host);
     tx.emit('nlb.hostAdded', host.node, { nlb: nlb.name, node: command.node });
   },
 };

@@ -2,8 +2,8 @@ import { z } from 'zod/mini';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { checkNodeRunning } from '../../windows/commands/computer-checks.ts';
-import { setNlbHostState } from '../convergence.ts';
-import { findNlbHostByName, nlbHostActions } from '../hosts.ts';
+import { signalNlbHost } from '../convergence.ts';
+import { findNlbHostByName, findNlbHostState, nlbHostActions } from '../hosts.ts';
 import type { NlbHostAction, NlbHostState } from '../world.ts';
 import { checkNlbHostExists } from './nlb-support.ts';
 
@@ -18,7 +18,6 @@ const stateAfterAction: Readonly<Record<NlbHostAction, NlbHostState>> = {
   stop: 'stopped',
   drainstop: 'draining',
   suspend: 'suspended',
-  // A resumed host remains stopped until it receives a separate Start command (B-25).
   resume: 'stopped',
 };
 
@@ -29,7 +28,7 @@ export const controlNlbHost: CommandSpec<ControlNlbHost> = {
   place: 'Network Load Balancing Manager ▸ host ▸ Control Host',
   prompt: 'nlb start|stop|drainstop|suspend|resume',
   query(world, { node, action }) {
-    const state = findNlbHostByName(world, node)?.state;
+    const state = findNlbHostState(world, node);
     return runChecks([
       () => rejectIf(world.nlb === undefined, 'nlb.none'),
       () => checkNlbHostExists(world, node),
@@ -42,7 +41,7 @@ export const controlNlbHost: CommandSpec<ControlNlbHost> = {
   },
   execute(tx, { node, action }) {
     const host = assertDefined(findNlbHostByName(tx.world, node));
-    setNlbHostState(tx, host.node, stateAfterAction[action]);
+    signalNlbHost(tx, host.node, action.toUpperCase() as Uppercase<NlbHostAction>);
     tx.emit('nlb.hostControlled', host.node, { node, action });
   },
 };

@@ -4,7 +4,13 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning } from '../../windows/commands/computer-checks.ts';
 import { updateHostPortSettings } from '../convergence.ts';
-import { findNlbHostByName, findRuleForTcpPort, getHostPortSettings, nlbPortActions } from '../hosts.ts';
+import {
+  findNlbHostByName,
+  findNlbHostState,
+  findRuleForTcpPort,
+  getHostPortSettings,
+  nlbPortActions,
+} from '../hosts.ts';
 import type { NlbHostPort, NlbPortAction, NlbPortRule } from '../world.ts';
 import { checkNlbHostExists, checkPortHasRule, getNlbCluster } from './nlb-support.ts';
 
@@ -45,7 +51,7 @@ export const controlNlbPort: CommandSpec<ControlNlbPort> = {
       () => rejectIf(world.nlb === undefined, 'nlb.none'),
       () => checkNlbHostExists(world, node),
       () => checkNodeRunning(world, node),
-      () => rejectIf(findNlbHostByName(world, node)?.state === 'suspended', 'nlb.suspended', { node }),
+      () => rejectIf(findNlbHostState(world, node) === 'suspended', 'nlb.suspended', { node }),
       () => (port === 'all' ? null : checkPortHasRule(world, port)),
       () => {
         const host = assertDefined(findNlbHostByName(world, node));

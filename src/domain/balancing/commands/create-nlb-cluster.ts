@@ -3,6 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { additionalAddressesSchema } from '../../windows/commands/address-support.ts';
 import type { BoundAddress } from '../../windows/world.ts';
+import { addHostToCluster } from '../convergence.ts';
 import type { NlbMode, NlbPortRule } from '../world.ts';
 import type { NlbHostFields } from './nlb-support.ts';
 import {
@@ -57,8 +58,8 @@ export const createNlbCluster: CommandSpec<CreateNlbCluster> = {
     const { name, address, mask, mode, rules, moreAddresses = [] } = command;
     const host = buildNlbHostRecord(tx.world, command);
     const more = moreAddresses.length === 0 ? {} : { moreAddresses };
-    const convergence = { map: [], aim: [], phase: 'converged' as const };
-    tx.setNlb({ name, address, mask, ...more, mode, rules, hosts: [host], ...convergence });
+    const membership = { hosts: [], map: [], aim: [], isSplit: false };
+    addHostToCluster(tx, { name, address, mask, ...more, mode, rules, ...membership }, host);
     tx.emit('nlb.created', name, { nlb: name, address });
     tx.emit('nlb.hostAdded', host.node, { nlb: name, node: command.node });
   },

@@ -1,3 +1,4 @@
+import { NLB_CHART_ID, nlbHostChartId } from '../../core/charts.ts';
 import { assertDefined, rejectIf, runChecks, singleNameCommandSchema } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findNlbHostByName } from '../hosts.ts';
@@ -19,9 +20,9 @@ export const deleteNlbHost: CommandSpec<DeleteNlbHost> = {
     const nlb = getNlbCluster(tx.world);
     const host = assertDefined(findNlbHostByName(tx.world, node));
     const hosts = nlb.hosts.filter((other) => other !== host);
-    tx.cancel('nlb', `drain:${host.node}`);
+    tx.setChart(nlbHostChartId(host.node), null);
     tx.emit('nlb.hostRemoved', host.node, { nlb: nlb.name, node });
-    if (hosts.length === 0) tx.cancel('nlb', 'nlb');
+    if (hosts.length === 0) tx.setChart(NLB_CHART_ID, null);
     tx.setNlb(hosts.length === 0 ? undefined : { ...nlb, hosts });
   },
 };

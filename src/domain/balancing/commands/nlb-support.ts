@@ -133,12 +133,11 @@ export function checkPortHasRule(world: World, port: number): CheckResult {
   return rejectIf(findRuleForTcpPort(getNlbCluster(world), port) === undefined, 'nlb.noRule', { port });
 }
 
-/** Builds a host record in its configured initial state. */
 export function buildNlbHostRecord(world: World, settings: NlbHostFields): NlbHost {
   const nic = findNicForHostFields(world, settings);
   const { priority, initialState, retainSuspended } = settings;
   if (nic === undefined) throw new Error('Adapter not found. Validate the command first.');
-  const host = { node: nic.node, nic: nic.id, priority, initialState, state: initialState, wentDown: false };
+  const host = { node: nic.node, nic: nic.id, priority, initialState };
   return retainSuspended === true ? { ...host, retainSuspended } : host;
 }
 

@@ -1,6 +1,7 @@
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
 import { findDiskByLetter, findNodeByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { isKeptDismounted } from '../../exchange/databases/store-state.ts';
 import type { MountPoint } from '../../hardware/world.ts';
 import { isQuorumDisk, listNodesWithDiskMounted } from '../../windows/storage.ts';
 import { findDiskByLetterOrMountPath } from '../../windows/volumes.ts';
@@ -23,7 +24,7 @@ function containsExchangeFiles(world: World, folder: string): boolean {
     storageGroups
       .flatMap(({ logPath, systemPath, stores }) =>
         stores
-          .filter(({ dismounted }) => dismounted !== true)
+          .filter((store) => !isKeptDismounted(world, store))
           .flatMap(({ database }) => [database, logPath, systemPath]),
       )
       .some((path) => `${path.toLowerCase()}\\`.startsWith(prefix)),

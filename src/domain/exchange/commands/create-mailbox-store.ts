@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { type CheckResult, checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandPayload, CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
-import { addStore } from '../store-updates.ts';
+import { addStore } from '../new-stores.ts';
 import { findStoreByName, MAX_STORES_PER_SERVER, MAX_STORES_PER_STORAGE_GROUP, storesOf } from '../stores.ts';
 import type { StoreRefFields } from './exchange-support.ts';
 import {

@@ -1,8 +1,8 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { addStore } from '../new-stores.ts';
 import { publicStoreOf } from '../server-roles.ts';
-import { addStore } from '../store-updates.ts';
 import { checkNewStore } from './create-mailbox-store.ts';
 import type { StoreRefFields } from './exchange-support.ts';
 import {

@@ -1,9 +1,10 @@
 import { z } from 'zod/mini';
+import { ms } from '#kernel';
 import { checkNameValid, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { isServerTracked, updateGroup } from '../databases/tracking.ts';
+import { createEmptyStorageGroup } from '../new-stores.ts';
 import { canMountAnotherStorageGroup } from '../storage-groups.ts';
 import { putStorageGroups } from '../store-updates.ts';
 import { countStorageGroupsAfterFailover, findStorageGroupByName, MAX_STORAGE_GROUPS } from '../stores.ts';
@@ -63,9 +64,12 @@ export const createStorageGroup: CommandSpec<CreateStorageGroup> = {
   execute(tx, { server, storageGroup, logPath, systemPath }) {
     const evs = getEvsByName(tx.world, server);
     const surplus = canMountAnotherStorageGroup(tx.world, evs) ? {} : { surplus: true };
-    const group = { name: storageGroup.trim(), logPath, systemPath, stores: [], ...surplus };
+    const startsAt = ms(Math.max(tx.world.now, evs.storageGroups[0]?.logs.startsAt ?? tx.world.now));
+    const group = {
+      ...createEmptyStorageGroup({ name: storageGroup.trim(), logPath, systemPath }, startsAt),
+      ...surplus,
+    };
     putStorageGroups(tx, evs, [...evs.storageGroups, group]);
-    if (isServerTracked(evs)) updateGroup(tx, evs.id, group.name);
     tx.emit('storageGroup.created', evs.id, { server: evs.name, storageGroup: group.name });
   },
 };

@@ -8,7 +8,7 @@ import {
   hasServerRole,
   listStoresUsingPublicStore,
 } from '../server-roles.ts';
-import { patchStorageGroup } from '../store-updates.ts';
+import { updateGroup } from '../store-updates.ts';
 import { getDismountReason, isRecoveryGroup } from '../stores.ts';
 import type { StoreRefFields } from './exchange-support.ts';
 import {
@@ -62,32 +62,28 @@ export const deleteStore: CommandSpec<DeleteStore> = {
     if (!known.ok) return known;
     const placed = getStoreByName(world, server, storageGroup, store);
     const problem = getDismountReason(world, getEvsByName(world, server), placed);
-    const { mailboxes, storeKind, database, filesMissing } = placed.store;
+    const { mailboxes, storeKind, database, file } = placed.store;
     const verdict = runChecks([
       () => rejectIf(mailboxes > 0, 'store.hasMailboxes', { store, mailboxes }),
       () => (storeKind === 'public' ? checkPublicStoreDeletable(world, command) : null),
       () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
-      () => checkStoresNotInMaintenance([placed.store]),
+      () => checkStoresNotInMaintenance(world, [placed.store]),
       () => rejectIf(problem === null, 'store.stillMounted', { store }),
     ]);
-    if (!verdict.ok || filesMissing === true) return verdict;
+    if (!verdict.ok || file === null) return verdict;
     return { ...verdict, warnings: [{ reason: 'store.filesStay', params: { path: database } }] };
   },
   execute(tx, { server, storageGroup, store }) {
     const evs = getEvsByName(tx.world, server);
     const { store: deleted, group } = getStoreByName(tx.world, server, storageGroup, store);
-    patchStorageGroup(tx, evs, storageGroup, (one) => ({
+    tx.setChart(deleted.id, null);
+    updateGroup(tx, evs.id, storageGroup, (one) => ({
       ...one,
       stores: one.stores.filter((row) => row !== deleted),
     }));
     // The files of a recovered database can still be swapped in, or added to the recovery storage group again.
-    if (isRecoveryGroup(evs, group) && deleted.file !== undefined)
-      replaceLooseFile(
-        tx,
-        evs,
-        undefined,
-        toLooseDatabase(tx.world, evs, { group, store: deleted }, deleted.file),
-      );
+    if (isRecoveryGroup(evs, group))
+      replaceLooseFile(tx, evs, undefined, toLooseDatabase(tx.world, evs, { group, store: deleted }));
     const data = { server: evs.name, storageGroup: group.name, store: deleted.name, path: deleted.database };
     tx.emit('store.deleted', evs.id, data);
   },

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { patchStore } from '../store-updates.ts';
+import { signalStore } from '../databases/store-actions.ts';
 import { getDismountReason } from '../stores.ts';
 import type { StoreRefFields } from './exchange-support.ts';
 import {
@@ -35,7 +35,7 @@ export const dismountStore: CommandSpec<DismountStore> = {
     const verdict = runChecks([
       () => rejectIf(problem === 'serverDown', 'store.serverDown', { server }),
       () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
-      () => checkStoresNotInMaintenance([placed.store]),
+      () => checkStoresNotInMaintenance(world, [placed.store]),
       () => rejectIf(problem !== null, 'store.alreadyDismounted', { store }),
     ]);
     const users = placed.store.mailboxes;
@@ -44,7 +44,7 @@ export const dismountStore: CommandSpec<DismountStore> = {
   },
   execute(tx, { server, storageGroup, store }) {
     const evs = getEvsByName(tx.world, server);
-    patchStore(tx, evs, storageGroup, store, (one) => ({ ...one, dismounted: true }));
+    signalStore(tx, getStoreByName(tx.world, server, storageGroup, store).store, { type: 'DISMOUNT' });
     tx.emit('store.dismounted', evs.id, { server: evs.name, storageGroup, store });
   },
 };

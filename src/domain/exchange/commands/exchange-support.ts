@@ -6,6 +6,7 @@ import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
 import { checkExchangeAdmin } from '../../windows/commands/permission-checks.ts';
 import { canReachDomainController } from '../../windows/network.ts';
+import { hasDatabaseJob, isInMaintenance } from '../databases/store-state.ts';
 import { hasSystemManager, listExchangeVirtualServers } from '../exchange-servers.ts';
 import {
   driveLetterOfPath,
@@ -167,9 +168,12 @@ export function checkDatabasePath(
 }
 
 /** Rejects the command if GOexchange (GX-28), a restore or a database tool is using any of these stores. */
-export function checkStoresNotInMaintenance(stores: readonly StoreWithStorageGroup['store'][]): CheckResult {
-  const locked = stores.find(({ maintainedBy }) => maintainedBy !== undefined);
-  const busy = stores.find(({ operation }) => operation !== undefined);
+export function checkStoresNotInMaintenance(
+  world: World,
+  stores: readonly StoreWithStorageGroup['store'][],
+): CheckResult {
+  const locked = stores.find((store) => isInMaintenance(world, store));
+  const busy = stores.find((store) => hasDatabaseJob(world, store));
   return (
     rejectIf(locked !== undefined, 'store.inMaintenance', { store: locked?.name ?? '' }) ??
     rejectIf(busy !== undefined, 'database.inUse', { store: busy?.name ?? '' })

@@ -1,12 +1,13 @@
 import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import type { Verdict } from '../../core/reasons.ts';
+import type { ReasonCode, Verdict } from '../../core/reasons.ts';
 import type { World } from '../../core/world.ts';
-import { createEmptyDatabase, findFileProblem } from '../databases/mounting.ts';
+import { createEmptyDatabase, findFileProblem, logMountFailure } from '../databases/mounting.ts';
+import { signalStore } from '../databases/store-actions.ts';
 import { canMountAnotherStorageGroup, isMemoryFragmented } from '../storage-groups.ts';
 import { findUnresolvedStorePath } from '../store-paths.ts';
-import { patchStorageGroup } from '../store-updates.ts';
+import { updateGroup } from '../store-updates.ts';
 import { getDismountReason, MAX_STORAGE_GROUPS } from '../stores.ts';
 import type { StoreRefFields } from './exchange-support.ts';
 import {
@@ -21,6 +22,29 @@ import {
 export interface MountStore extends StoreRefFields {
   readonly type: 'mountStore';
 }
+
+/** The rejections that come from the Information Store, which logs them (V-76 to V-78). */
+const loggedReasons: readonly ReasonCode[] = [
+  'store.logDriveFull',
+  'store.outOfMemory',
+  'store.beingMoved',
+  'store.inMaintenance',
+  'store.damaged',
+  'store.pathLost',
+  'storageGroup.nodeFull',
+  'database.inUse',
+  'database.needsHardRecovery',
+  'database.streamMissing',
+  'database.streamLeftBehind',
+  'database.logMissing',
+  'database.driveFull',
+  'database.guidMismatch',
+];
+
+const locate = (world: World, { server, storageGroup, store }: MountStore) => ({
+  evs: getEvsByName(world, server),
+  ...getStoreByName(world, server, storageGroup, store),
+});
 
 function query(world: World, command: MountStore): Verdict {
   const { node, server, storageGroup, store } = command;
@@ -41,13 +65,13 @@ function query(world: World, command: MountStore): Verdict {
     () => rejectIf(problem === 'logDriveFull', 'store.logDriveFull', { storageGroup }),
     () => rejectIf(problem === 'nodeFull' && isMemoryFragmented(world, evs), 'store.outOfMemory', { store }),
     () => rejectIf(problem === 'moving', 'store.beingMoved', { store }),
-    () => checkStoresNotInMaintenance([placed.store]),
+    () => checkStoresNotInMaintenance(world, [placed.store]),
     () => rejectIf(problem === 'damaged', 'store.damaged', { store }),
     () => (fileProblem === null ? null : rejectIf(true, fileProblem.reason, fileProblem.params)),
     () => rejectIf(path !== null, 'store.pathLost', { store, path: path ?? '' }),
     () => rejectIf(isFull, 'storageGroup.nodeFull', { storageGroup, limit: MAX_STORAGE_GROUPS }), // L-6
   ]);
-  const isEmpty = placed.store.filesMissing === true;
+  const isEmpty = placed.store.file === null;
   if (!verdict.ok || !isEmpty) return verdict;
   return { ...verdict, warnings: [{ reason: 'store.filesMissing', params: { store } }] };
 }
@@ -61,19 +85,16 @@ export const mountStore: CommandSpec<MountStore> = {
   schema: () => z.strictObject(storeRefSchemaFields),
   place: 'Exchange System Manager ▸ store ▸ Mount Store',
   query,
-  execute(tx, { server, storageGroup, store }) {
-    const placed = getStoreByName(tx.world, server, storageGroup, store);
-    if (placed.store.filesMissing === true && placed.group.logs !== undefined)
-      createEmptyDatabase(tx, getEvsByName(tx.world, server), placed);
-    const evs = getEvsByName(tx.world, server);
-    patchStorageGroup(tx, evs, storageGroup, ({ surplus: _surplus, ...group }) => ({
-      ...group,
-      stores: group.stores.map((one) => {
-        if (one.name !== placed.store.name) return one;
-        const { dismounted: _dismounted, filesMissing: _missing, ...mounted } = one;
-        return mounted;
-      }),
-    }));
+  execute(tx, command) {
+    const { storageGroup, store } = command;
+    const located = locate(tx.world, command);
+    const { evs } = located;
+    if (located.store.file === null) createEmptyDatabase(tx, located);
+    updateGroup(tx, evs.id, storageGroup, ({ surplus: _surplus, ...group }) => group);
+    signalStore(tx, located.store, { type: 'MOUNT' });
     tx.emit('store.mounted', evs.id, { server: evs.name, storageGroup, store });
+  },
+  logRejection(tx, command, reason) {
+    if (loggedReasons.includes(reason)) logMountFailure(tx, locate(tx.world, command), reason);
   },
 };

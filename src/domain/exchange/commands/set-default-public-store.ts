@@ -2,7 +2,7 @@ import { z } from 'zod/mini';
 import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findDefaultPublicStoreServer, publicStoreOf } from '../server-roles.ts';
-import { patchStore } from '../store-updates.ts';
+import { updateStore } from '../store-updates.ts';
 import type { StoreRefFields } from './exchange-support.ts';
 import {
   checkServerManageable,
@@ -46,8 +46,12 @@ export const setDefaultPublicStore: CommandSpec<SetDefaultPublicStore> = {
   execute(tx, { server, storageGroup, store, publicServer }) {
     const evs = getEvsByName(tx.world, server);
     const target = getEvsByName(tx.world, publicServer);
-    patchStore(tx, evs, storageGroup, store, ({ publicServer: _before, ...one }) =>
-      target.id === evs.id ? one : { ...one, publicServer: target.id },
+    updateStore(
+      tx,
+      evs.id,
+      getStoreByName(tx.world, server, storageGroup, store),
+      ({ publicServer: _before, ...one }) =>
+        target.id === evs.id ? one : { ...one, publicServer: target.id },
     );
     tx.emit('store.publicStoreChanged', evs.id, { server: evs.name, store, publicServer: target.name });
   },

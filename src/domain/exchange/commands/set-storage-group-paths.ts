@@ -41,7 +41,7 @@ export const setStorageGroupPaths: CommandSpec<SetStorageGroupPaths> = {
       },
       () => checkDataPath(world, server, logPath),
       () => checkDataPath(world, server, systemPath),
-      () => checkStoresNotInMaintenance(getStorageGroupByName(world, server, storageGroup).stores),
+      () => checkStoresNotInMaintenance(world, getStorageGroupByName(world, server, storageGroup).stores),
       () => {
         const evs = getEvsByName(world, server);
         const busy = isStorageGroupBeingMoved(world, evs, getStorageGroupByName(world, server, storageGroup));

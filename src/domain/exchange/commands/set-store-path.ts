@@ -34,7 +34,7 @@ export const setStorePath: CommandSpec<SetStorePath> = {
         const current = getStoreByName(world, server, storageGroup, store).store;
         return rejectIf(current.database === database, 'path.unchanged');
       },
-      () => checkStoresNotInMaintenance([getStoreByName(world, server, storageGroup, store).store]),
+      () => checkStoresNotInMaintenance(world, [getStoreByName(world, server, storageGroup, store).store]),
       () =>
         checkDatabasePath(world, server, database, getStoreByName(world, server, storageGroup, store).store),
       () => {

@@ -4,10 +4,13 @@ import type { World } from '../../core/world.ts';
 import type { StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
 import { subtractRanges } from './ranges.ts';
-import { getCurrentLog, getLogStream, listLogFiles } from './transaction-logs.ts';
+import { getCurrentLog, listLogFiles } from './transaction-logs.ts';
 import type { BackedUpStore, StoreBackup, StoreBackupType } from './world.ts';
 
 export const storeBackupTypes = ['normal', 'copy', 'incremental', 'differential'] as const;
+
+/** The number of every backup that the default job makes. */
+export const DEFAULT_BACKUP_NUMBER = 0;
 
 /** Whether the type saves the databases. The other types save only logs (D-21 to D-24). */
 export const savesDatabases = (type: StoreBackupType): boolean => type === 'normal' || type === 'copy';
@@ -26,7 +29,7 @@ const filterRunning = memoizeByIdentity((backups: readonly StoreBackup[]) =>
 
 /** Lists the running backups. The result is cached, because every transaction needs it and the history grows. */
 export const listRunningBackups = ({ backups }: ExchangeVirtualServer): readonly StoreBackup[] =>
-  backups === undefined ? [] : filterRunning(backups);
+  filterRunning(backups);
 
 /** Returns what a backup has saved of a store, if anything. */
 export const findSavedStore = (
@@ -41,7 +44,7 @@ export function findLastBackupTime(
   placed: StoreWithStorageGroup,
   type: StoreBackupType = 'normal',
 ): SimTime | null {
-  const found = evs.backups?.findLast(
+  const found = evs.backups.findLast(
     (one) => one.backupType === type && findSavedStore(one, placed) !== undefined,
   );
   return found?.endedAt ?? null;
@@ -52,17 +55,17 @@ export function findLastBackupTime(
  * null if there is no such backup.
  */
 export function findLastBackedUpLog(
-  world: World,
+  _world: World,
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): number | null {
-  const logSignature = getLogStream(world, placed.group).signature;
+  const logSignature = placed.group.logs.signature;
   const isInChain = (backup: StoreBackup): boolean => {
     const saved = truncatesLogs(backup.backupType) ? findSavedStore(backup, placed) : undefined;
     return saved?.signature === placed.store.file?.signature && saved?.logSignature === logSignature;
   };
-  const full = evs.backups?.findLast((backup) => backup.backupType === 'normal' && isInChain(backup));
-  const last = full === undefined ? undefined : evs.backups?.findLast(isInChain);
+  const full = evs.backups.findLast((backup) => backup.backupType === 'normal' && isInChain(backup));
+  const last = full === undefined ? undefined : evs.backups.findLast(isInChain);
   return last === undefined ? null : (findSavedStore(last, placed)?.logs[1] ?? null);
 }
 

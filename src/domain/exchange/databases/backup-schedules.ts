@@ -15,7 +15,7 @@ const DAY_MS = hours(24);
 const timerOf = (id: EvsId, name: string): string => `backup:${id}:${name.toLowerCase()}`;
 
 export const findBackupSchedule = (evs: ExchangeVirtualServer, name: string): BackupSchedule | undefined =>
-  evs.backupSchedules?.find((one) => sameName(one.name, name));
+  evs.backupSchedules.find((one) => sameName(one.name, name));
 
 /** Returns the time until a scheduled backup next starts. A start at the current time has already passed. */
 export function msUntilScheduledBackup(world: World, { time, days }: BackupSchedule): number {
@@ -37,7 +37,7 @@ export function setBackupSchedule(
   name: string,
   schedule: BackupSchedule | undefined,
 ): void {
-  const others = (tx.get('evs', id).backupSchedules ?? []).filter((one) => !sameName(one.name, name));
+  const others = tx.get('evs', id).backupSchedules.filter((one) => !sameName(one.name, name));
   tx.patch('evs', id, { backupSchedules: schedule === undefined ? others : [...others, schedule] });
   tx.cancel('databases', timerOf(id, name));
   if (schedule !== undefined) queueNextStart(tx, id, schedule);

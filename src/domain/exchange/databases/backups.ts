@@ -1,5 +1,6 @@
 import { hours, minutes } from '#kernel';
 import { assertDefined } from '../../core/checks.ts';
+import type { Severity } from '../../core/domain-event.ts';
 import type { EvsId } from '../../core/ids.ts';
 import { findEvsByName, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
@@ -9,6 +10,7 @@ import { listJobsByKind } from '../../windows/computers.ts';
 import { failJob } from '../../windows/failed-jobs.ts';
 import { startJob } from '../../windows/jobs.ts';
 import type { ComputerNode, JobOf } from '../../windows/world.ts';
+import { updateGroup } from '../store-updates.ts';
 import { databaseMb, findStoreByName, type StoreWithStorageGroup, storesOf } from '../stores.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
 import {
@@ -20,14 +22,13 @@ import {
   truncatesLogs,
 } from './backup-history.ts';
 import { isDatabaseOpen, toDatabaseImage } from './database-files.ts';
+import { startLogHistory } from './log-history.ts';
 import { describeStore } from './mounting.ts';
 import { countInRanges, intersectRanges } from './ranges.ts';
 import { getHostName, getStoreServiceState, isStoreRunning } from './store-host.ts';
-import { trackServer, updateGroup } from './tracking.ts';
 import {
   getCheckpointLog,
   getCurrentLog,
-  getLogStream,
   listCommittedLogs,
   logFolderMb,
   withNextLog,
@@ -88,17 +89,17 @@ export function estimateBackupMs(
 }
 
 export const hasMediaProblem = (evs: ExchangeVirtualServer, media: string = TAPE_MEDIA): boolean =>
-  evs.tapeFailed === true && media === TAPE_MEDIA;
+  evs.tapeFailed && media === TAPE_MEDIA;
 
 export function beginBackup(tx: Tx, id: EvsId, node: ComputerNode, selection: BackupSelection): void {
-  trackServer(tx, id);
+  startLogHistory(tx, id);
   const evs = tx.get('evs', id);
   // A nightly backup must not make the job table grow.
   for (const job of listJobsByKind(tx.world, 'backUpStores'))
     if (job.state !== 'running') tx.remove('job', job.id);
   const { backupType, media = TAPE_MEDIA } = selection;
-  const { backups = [] } = evs;
-  const number = (backups.at(-1)?.number ?? 0) + 1;
+  const { backups } = evs;
+  const number = Math.max(0, ...backups.map((one) => one.number)) + 1;
   const durationMs = estimateBackupMs(tx.world, evs, selection);
   const job = startJob(tx, 'backUpStores', node.id, durationMs, ['backup.stores'], {
     server: evs.name,
@@ -109,21 +110,26 @@ export function beginBackup(tx: Tx, id: EvsId, node: ComputerNode, selection: Ba
     return hasMediaProblem(evs, media) ? { ...names, problem: 'media' } : names;
   });
   const backup = { number, backupType, media, node: node.name, job, startedAt: tx.world.now, stores };
-  const kept = backups.filter((one) => one.endedAt === undefined || one.number > number - RETAINED_BACKUPS);
+  const kept = backups.filter(
+    (one) => one.endedAt === undefined || one.job === null || one.number > number - RETAINED_BACKUPS,
+  );
   tx.patch('evs', id, { backups: [...kept, backup] });
   tx.emit('storeBackup.started', id, describeBackup(tx.world, evs, backup));
 }
 
-const describeBackup = (world: World, evs: ExchangeVirtualServer, { node, backupType }: StoreBackup) => ({
+export const describeBackup = (
+  world: World,
+  evs: ExchangeVirtualServer,
+  { node, backupType }: StoreBackup,
+) => ({
   server: evs.name,
   node: getHostName(world, evs),
   on: node,
   backupType,
 });
 
-function putBackup(tx: Tx, id: EvsId, backup: StoreBackup): void {
-  const { backups = [] } = tx.get('evs', id);
-  tx.patch('evs', id, { backups: backups.map((one) => (one.number === backup.number ? backup : one)) });
+function replaceBackup(tx: Tx, id: EvsId, old: StoreBackup, backup: StoreBackup): void {
+  tx.patch('evs', id, { backups: tx.get('evs', id).backups.map((one) => (one === old ? backup : one)) });
 }
 
 /** Returns the reason that a backup cannot save a store that was mounted throughout, if there is one. */
@@ -149,7 +155,7 @@ function saveStore(
   entry: BackedUpStore,
 ): BackedUpStore {
   const placed = findStoreByName(evs, entry.storageGroup, entry.store);
-  if (entry.problem !== undefined || placed?.store.file === undefined) return entry;
+  if (entry.problem !== undefined || placed?.store.file == null) return entry;
   const problem = findProblem(world, evs, backup, placed);
   if (problem !== undefined) return { ...entry, problem };
   const { group, store } = placed;
@@ -158,7 +164,7 @@ function saveStore(
   const first = isFull ? getCheckpointLog(world, group) : (findLastBackedUpLog(world, evs, placed) ?? 0) + 1;
   const saved = {
     signature: file.signature,
-    logSignature: getLogStream(world, group).signature,
+    logSignature: group.logs.signature,
     logs: [first, getCurrentLog(world, group)],
     ...(isFull ? { image: toDatabaseImage(store, { ...file, currentAt: world.now }) } : {}),
   } as const;
@@ -166,7 +172,7 @@ function saveStore(
 }
 
 /** Deletes the committed logs that every store in the group has in its backups (D-18). */
-function truncateLogs(tx: Tx, id: EvsId, group: StorageGroup): void {
+function truncateLogs(tx: Tx, id: EvsId, group: StorageGroup, severity: Severity): void {
   const { world } = tx;
   const evs = tx.get('evs', id);
   const last = Math.min(
@@ -175,14 +181,16 @@ function truncateLogs(tx: Tx, id: EvsId, group: StorageGroup): void {
   const logs = intersectRanges(listCommittedLogs(world, group), [[1, last]]);
   updateGroup(tx, id, group.name, (one) => withoutLogFiles(world, one, logs));
   const data = { server: evs.name, node: getHostName(world, evs), storageGroup: group.name };
-  if (logs.length > 0) tx.emit('logs.truncated', id, { ...data, logs: countInRanges(logs) });
-  else tx.emit('logs.notTruncated', id, data, 'warning');
+  if (logs.length > 0) tx.emit('logs.truncated', id, { ...data, logs: countInRanges(logs) }, severity);
+  else tx.emit('logs.notTruncated', id, data, severity === 'debug' ? severity : 'warning');
 }
 
 /** Records the result, closes the logs that were saved and truncates them. */
 function endBackup(tx: Tx, id: EvsId, running: StoreBackup, stores: readonly BackedUpStore[]): void {
   const backup = { ...running, stores, endedAt: tx.world.now };
-  putBackup(tx, id, backup);
+  replaceBackup(tx, id, running, backup);
+  // The default job is routine, so its success is not announced.
+  const severity = backup.job === null ? 'debug' : 'info';
   const evs = tx.get('evs', id);
   const data = describeBackup(tx.world, evs, backup);
   for (const { storageGroup, store, problem } of stores) {
@@ -201,26 +209,33 @@ function endBackup(tx: Tx, id: EvsId, running: StoreBackup, stores: readonly Bac
     stores.flatMap(({ storageGroup, saved }) => (saved === undefined ? [] : [storageGroup])),
   )) {
     const group = updateGroup(tx, id, name, (one) => withNextLog(tx.world, one));
-    if (truncatesLogs(backup.backupType) && group.circularLogging !== true) truncateLogs(tx, id, group);
+    if (truncatesLogs(backup.backupType) && group.circularLogging !== true)
+      truncateLogs(tx, id, group, severity);
   }
-  if (getBackupState(backup) === 'completed') tx.emit('storeBackup.completed', id, data);
+  if (getBackupState(backup) === 'completed') tx.emit('storeBackup.completed', id, data, severity);
   else tx.emit('storeBackup.failed', id, data, 'error');
+}
+
+/** Saves the stores of a running backup and ends it. Returns whether all of them were saved. */
+export function completeBackup(tx: Tx, id: EvsId, backup: StoreBackup): boolean {
+  const evs = tx.get('evs', id);
+  const stores = backup.stores.map((entry) => saveStore(tx.world, evs, backup, entry));
+  endBackup(tx, id, backup, stores);
+  return stores.every(({ saved }) => saved !== undefined);
 }
 
 export function finishBackUpStores(tx: Tx, { payload }: JobOf<'backUpStores'>): string | null {
   const evs = findEvsByName(tx.world, payload.server);
-  const backup = evs?.backups?.findLast(({ number }) => number === payload.number);
+  const backup = evs?.backups.findLast(({ number }) => number === payload.number);
   if (evs === undefined || backup === undefined) return 'exchange.serverGone';
-  const stores = backup.stores.map((entry) => saveStore(tx.world, evs, backup, entry));
-  endBackup(tx, evs.id, backup, stores);
-  return stores.every(({ saved }) => saved !== undefined) ? null : 'backupErrors';
+  return completeBackup(tx, evs.id, backup) ? null : 'backupErrors';
 }
 
 /** Drops dismounted stores from running backups (D-12), and ends those that have lost their server (D-17). */
 export function settleBackups(tx: Tx, id: EvsId): void {
   const evs = tx.get('evs', id);
   for (const backup of listRunningBackups(evs)) {
-    const job = assertDefined(tx.find('job', backup.job));
+    const job = tx.get('job', assertDefined(backup.job ?? undefined));
     const isInterrupted = job.state !== 'running' || getStoreServiceState(tx.world, evs) !== 'running';
     const stores = backup.stores.map((entry): BackedUpStore => {
       const store = findStoreByName(evs, entry.storageGroup, entry.store)?.store;
@@ -231,6 +246,6 @@ export function settleBackups(tx: Tx, id: EvsId): void {
     if (isInterrupted && job.state === 'running') failJob(tx, job, 'storeStopped');
     if (isInterrupted) endBackup(tx, id, backup, stores);
     else if (stores.some((entry, index) => entry !== backup.stores[index]))
-      putBackup(tx, id, { ...backup, stores });
+      replaceBackup(tx, id, backup, { ...backup, stores });
   }
 }

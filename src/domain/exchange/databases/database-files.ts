@@ -1,46 +1,38 @@
 import { hours, ms, type SimTime } from '#kernel';
-import { resourceChartId } from '../../core/charts.ts';
 import type { World } from '../../core/world.ts';
-import { findInformationStore } from '../exchange-resources.ts';
-import { databaseMb, type StoreWithStorageGroup, storesOf } from '../stores.ts';
-import type { ExchangeVirtualServer, MessageStore } from '../world.ts';
+import { type StoreWithStorageGroup, storesOf } from '../stores.ts';
+import type { ExchangeVirtualServer, MessageStore, StorageGroup } from '../world.ts';
+import { defragmentedMb, withFileSize } from './database-sizes.ts';
 import { mergeRanges, subtractRanges } from './ranges.ts';
-import { getCheckpointLog, getCurrentLog, getLogStream, listLogFiles } from './transaction-logs.ts';
+import type { DatabaseCondition } from './store-machine.ts';
+import { getCurrentLog, listLogFiles } from './transaction-logs.ts';
 import type { DatabaseFile, DatabaseImage, DatabaseUsage, Range } from './world.ts';
 
 /** A time before any mail arrived. A gap that starts here means that the mailboxes were emptied. */
 export const BEFORE_ALL_MAIL = ms(-hours(24 * 3650));
 
-/**
- * Returns the state of a store's database, or undefined if its files are missing. The database of an
- * untracked group is healthy, and it is dirty only if the Information Store did not stop cleanly.
- */
-export function getDatabaseFile(
-  world: World,
-  evs: ExchangeVirtualServer,
-  { group, store }: StoreWithStorageGroup,
-): DatabaseFile | undefined {
-  if (store.file !== undefined || store.filesMissing === true) return store.file;
-  const service = findInformationStore(world, evs);
-  const hasCrashed = service !== undefined && world.charts[resourceChartId(service.id)]?.context.unclean;
-  const file = { signature: 0, currentAt: world.now };
-  if (group.logs !== undefined || hasCrashed !== true || store.dismounted === true) return file;
-  const logs: Range = [getCheckpointLog(world, group), getCurrentLog(world, group)];
-  return { ...file, requiredLogs: { signature: 0, logs } };
-}
-
-/** Whether the Information Store has the database open. Always false for an untracked group. */
+/** Whether the Information Store has the database open. */
 export const isDatabaseOpen = ({ file }: MessageStore): boolean => file?.openedAtLog !== undefined;
 
+/** Returns what a database needs before it can be mounted. An open database counts as clean. */
+export function getDatabaseCondition(file: DatabaseFile | null): DatabaseCondition {
+  if (file === null) return 'missing';
+  if (file.damaged === true) return 'damaged';
+  if (file.pendingRestore !== undefined) return 'restored';
+  if (file.streamMb === null) return 'missing';
+  return file.requiredLogs === undefined ? 'clean' : 'dirty';
+}
+
 /** Whether the files in the store's place are not the database that Active Directory expects (D-62). */
-export const hasGuidMismatch = ({ file, databaseGuid = 0 }: MessageStore): boolean =>
-  file !== undefined && (file.guid ?? 0) !== databaseGuid;
+export const hasGuidMismatch = ({ file, databaseGuid }: MessageStore): boolean =>
+  file !== null && file.guid !== databaseGuid;
 
 /** Makes a database the store's own, which uses up the permission to overwrite the store (D-36). */
-export function withAdoptedDatabase({ canBeOverwritten: _allowed, ...store }: MessageStore): MessageStore {
-  if (store.file === undefined || !hasGuidMismatch(store)) return store;
-  return { ...store, file: { ...store.file, guid: store.databaseGuid ?? 0 } };
-}
+export const withAdoptedDatabase = (store: MessageStore): MessageStore => ({
+  ...store,
+  canBeOverwritten: false,
+  file: store.file && { ...store.file, guid: store.databaseGuid },
+});
 
 /** Returns the state that `eseutil /mh` reports (D-74). */
 export const getShutdownState = (file: DatabaseFile): 'clean' | 'dirty' =>
@@ -50,30 +42,31 @@ export const getShutdownState = (file: DatabaseFile): 'clean' | 'dirty' =>
 export function listMissingLogs(world: World, { group, store }: StoreWithStorageGroup): readonly Range[] {
   const required = store.file?.requiredLogs;
   if (required === undefined) return [];
-  const isSameSequence = required.signature === getLogStream(world, group).signature;
+  const isSameSequence = required.signature === group.logs.signature;
   return subtractRanges([required.logs], isSameSequence ? listLogFiles(world, group) : []);
 }
 
 /** Returns the time at which the store last received mail, or null if it has never been dismounted. */
-export const getLastActiveTime = ({ usage }: MessageStore): SimTime | null => usage?.at(-1)?.at ?? null;
+export const getLastActiveTime = ({ usage }: MessageStore): SimTime | null => usage.at(-1)?.at ?? null;
 
 /** Lists the periods whose mail the store has received but its present database lacks. */
 export function listMailGaps(store: MessageStore, now: SimTime): readonly Range[] {
   const { file } = store;
   const lastActive = getLastActiveTime(store);
-  if (store.filesMissing === true) return [[BEFORE_ALL_MAIL, (lastActive ?? now) - 1]];
-  if (file === undefined || isDatabaseOpen(store) || lastActive === null) return file?.mailGaps ?? [];
-  return mergeRanges([...(file.mailGaps ?? []), [file.currentAt, lastActive - 1]]);
+  if (file === null) return [[BEFORE_ALL_MAIL, (lastActive ?? now) - 1]];
+  if (isDatabaseOpen(store) || lastActive === null) return file.mailGaps;
+  return mergeRanges([...file.mailGaps, [file.currentAt, lastActive - 1]]);
 }
 
 /** Whether the database was created empty and has not received the old mail since (D-60). */
-export const isDialToneDatabase = (file: DatabaseFile | undefined): boolean =>
-  file?.mailGaps?.[0]?.[0] === BEFORE_ALL_MAIL;
+export const isDialToneDatabase = (file: Pick<DatabaseFile, 'mailGaps'> | null): boolean =>
+  file?.mailGaps[0]?.[0] === BEFORE_ALL_MAIL;
 
 /** Returns how much of its mail a store's database holds. */
 export function getMailCompleteness(store: MessageStore, now: SimTime): 'all' | 'partLost' | 'none' {
-  if (store.filesMissing === true || isDialToneDatabase(store.file)) return 'none';
-  return listMailGaps(store, now).length > 0 || store.file?.itemsDiscarded === true ? 'partLost' : 'all';
+  if (store.file === null || isDialToneDatabase(store.file)) return 'none';
+  const lacksItems = store.file.itemsDiscarded === true || store.file.streamMb === null;
+  return lacksItems || listMailGaps(store, now).length > 0 ? 'partLost' : 'all';
 }
 
 /** Counts the users who can send and receive mail but whose mailboxes are empty (D-63). */
@@ -83,76 +76,52 @@ export const countEmptyMailboxes = (evs: ExchangeVirtualServer): number =>
     0,
   );
 
-export const withDatabaseSize = (store: MessageStore, sizeMb: number): MessageStore => ({
-  ...store,
-  extraMb: sizeMb - databaseMb({ mailboxes: store.mailboxes }),
+export const toDatabaseImage = ({ name }: MessageStore, file: DatabaseFile): DatabaseImage => ({
+  store: name,
+  file,
 });
 
-export function toDatabaseImage(store: MessageStore, file: DatabaseFile): DatabaseImage {
-  const image = { store: store.name, sizeMb: databaseMb(store), file };
-  return store.damaged === true ? { ...image, damaged: true } : image;
-}
-
 /** Describes an open database as it is now. */
-export function toDatabaseUsage(
-  world: World,
-  { group, store }: StoreWithStorageGroup,
-  file: DatabaseFile,
-): DatabaseUsage {
-  const { signature, mailGaps, itemsDiscarded } = file;
+export function toDatabaseUsage(world: World, group: StorageGroup, file: DatabaseFile): DatabaseUsage {
+  const { signature, mailGaps, itemsDiscarded, createdInLog, sizeMb, unusedMb } = file;
   return {
     signature,
-    ...(mailGaps === undefined ? {} : { mailGaps }),
+    mailGaps,
     ...(itemsDiscarded === undefined ? {} : { itemsDiscarded }),
-    sizeMb: databaseMb(store),
-    logSignature: getLogStream(world, group).signature,
+    ...(createdInLog === undefined ? {} : { createdInLog }),
+    sizeMb,
+    unusedMb,
+    logSignature: group.logs.signature,
     log: getCurrentLog(world, group),
     at: world.now,
   };
 }
 
-/** Removes a store's database files, which leaves it dismounted. */
-export function withoutDatabase(store: MessageStore): MessageStore {
-  const { file: _file, damaged: _damaged, halfFileMb: _half, ...rest } = store;
-  return { ...rest, dismounted: true, filesMissing: true };
-}
-
-/** Puts a database in place of a store's files. The store remains dismounted. */
-export function withDatabase(store: MessageStore, { sizeMb, file, damaged }: DatabaseImage): MessageStore {
-  const { filesMissing: _missing, ...rest } = withoutDatabase(store);
-  return withDatabaseSize({ ...rest, file, ...(damaged === undefined ? {} : { damaged }) }, sizeMb);
-}
-
 /** Gives a rebuilt database a new signature, so that earlier logs and backups no longer match it (D-81). */
-export const withNewSignature = (store: MessageStore, signature: number): MessageStore =>
-  store.file === undefined ? store : { ...store, file: { ...store.file, signature } };
+export const withNewSignature = (
+  { createdInLog: _created, ...file }: DatabaseFile,
+  signature: number,
+): DatabaseFile => ({ ...file, signature });
 
 /** Repairs a database at page level. Anything that is unreadable or only in the logs is discarded (D-77). */
-export function withPagesRepaired({ damaged, ...store }: MessageStore): MessageStore {
-  if (store.file === undefined) return store;
-  const { badPage, requiredLogs, pendingRestore, ...file } = store.file;
+export function withPagesRepaired(old: DatabaseFile): DatabaseFile {
+  const { damaged, badPage, requiredLogs, pendingRestore, ...file } = old;
   const losesItems = (damaged ?? badPage ?? requiredLogs ?? pendingRestore) !== undefined;
-  return { ...store, file: losesItems ? { ...file, itemsDiscarded: true } : file };
+  return losesItems ? { ...file, itemsDiscarded: true } : file;
 }
 
-/**
- * Returns the unused space in a database: 15% of its size, unless it is empty or has been defragmented [SIM].
- */
-export const unusedDatabaseMb = (store: MessageStore): number =>
-  store.defragmented === true || store.mailboxes === 0 ? 0 : Math.trunc((databaseMb(store) * 15) / 100);
+/** Replaces a database with a copy that has no unused space (D-78, GX-30). */
+export const withUnusedSpaceRemoved = (file: DatabaseFile): DatabaseFile =>
+  withFileSize({ ...file, unusedMb: 0 }, defragmentedMb(file));
 
-/** Replaces the database with a copy that has no unused space (D-78, GX-30). */
-export const withDefragmentedDatabase = ({ halfFileMb: _half, ...old }: MessageStore): MessageStore => ({
-  ...old,
-  defragmented: true,
-  extraMb: (old.extraMb ?? 0) - unusedDatabaseMb(old),
-});
+export const withLogicalErrors = (
+  { logicalErrors: _old, ...file }: DatabaseFile,
+  count: number,
+): DatabaseFile => (count === 0 ? file : { ...file, logicalErrors: count });
 
-export const getPartialCopyPath = ({ database }: MessageStore): string =>
-  database.replace(/[^\\]*$/, 'tempdfrg-$&');
+/** Counts a database's unreadable pages. A damaged database has 200 [SIM]. */
+export const countPageErrors = ({ damaged, badPage }: DatabaseFile): number =>
+  (damaged === true ? 200 : 0) + (badPage === true ? 1 : 0);
 
-/** Leaves the partial file of an interrupted defragmentation next to the intact database (D-83, GX-48). */
-export const withPartialCopy = (store: MessageStore, fraction: number): MessageStore => ({
-  ...store,
-  halfFileMb: Math.ceil((databaseMb(store) - unusedDatabaseMb(store)) * fraction),
-});
+/** Returns the space that an offline defragmentation would reclaim. */
+export const unusedDatabaseMb = ({ file }: MessageStore): number => file?.unusedMb ?? 0;

@@ -1,26 +1,30 @@
 import { hours, seconds } from '#kernel';
+import { findEvsByName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { startJob } from '../../windows/jobs.ts';
 import type { ComputerNode, JobOf } from '../../windows/world.ts';
-import { databaseMb, findOriginalStore } from '../stores.ts';
-import type { MessageStore } from '../world.ts';
+import type { ExchangeVirtualServer } from '../world.ts';
+import { listDatabases } from './data-files.ts';
 import {
-  withDefragmentedDatabase,
+  countPageErrors,
+  withLogicalErrors,
   withNewSignature,
   withPagesRepaired,
-  withPartialCopy,
+  withUnusedSpaceRemoved,
 } from './database-files.ts';
 import { hardRecover, LOG_REPLAY_MS, planLogReplay } from './hard-recovery.ts';
-import { describeStore } from './mounting.ts';
 import {
-  type LocatedStore,
-  lockDatabase,
-  type StoreJobFields,
-  toStoreJobFields,
-  unlockDatabase,
-} from './operations.ts';
-import { updateStore } from './tracking.ts';
+  type FileLocation,
+  isAtLocation,
+  type LooseDatabase,
+  setPartialCopy,
+  updateDatabaseAt,
+} from './loose-files.ts';
+import { locateStore, releaseStore, type StoreJobFields } from './operations.ts';
+import { signalStore } from './store-actions.ts';
+import { getHostName } from './store-host.ts';
+import type { DatabaseFile } from './world.ts';
 
 /** The modes of `eseutil` (`/p`, `/d`, `/g`, `/k`, `/cc`, `/cc /t`) and of `isinteg` (without and with `-fix`). */
 export const databaseTools = [
@@ -36,13 +40,18 @@ export const databaseTools = [
 
 export type DatabaseTool = (typeof databaseTools)[number];
 
+/** A tool and the database on which it works. */
+export interface ToolRun extends StoreJobFields {
+  readonly tool: DatabaseTool;
+  /** The location of the new database that defragmentation builds. Defaults to the database's folder. */
+  readonly tempPath?: string;
+  /** The location of a database that the store is not using. Defaults to the store's own database. */
+  readonly copy?: FileLocation;
+}
+
 declare module '../../windows/world.ts' {
   interface JobPayloads {
-    databaseTool: StoreJobFields & {
-      readonly tool: DatabaseTool;
-      /** The location of the new database that defragmentation builds. Defaults to the database's folder. */
-      readonly tempPath?: string;
-    };
+    databaseTool: ToolRun;
   }
 }
 
@@ -62,82 +71,88 @@ const gigabytesPerHour: Readonly<Partial<Record<DatabaseTool, number>>> = {
 export const getToolProgram = (tool: DatabaseTool): 'eseutil' | 'isinteg' =>
   tool === 'checkTables' || tool === 'fixTables' ? 'isinteg' : 'eseutil';
 
-export function estimateToolMs(world: World, located: LocatedStore, tool: DatabaseTool): number {
-  const { evs, store } = located;
-  const speed = gigabytesPerHour[tool];
-  if (speed !== undefined) return seconds(10) + Math.ceil((databaseMb(store) * hours(1)) / (speed * 1024));
-  if (store.file === undefined) return seconds(10);
-  const { logs } = planLogReplay(
-    world,
-    findOriginalStore(evs, located),
-    store.file,
-    tool === 'hardRecoveryToBackup',
+export const isHardRecovery = (tool: DatabaseTool): boolean => gigabytesPerHour[tool] === undefined;
+
+/** Returns the database on which a tool works, or undefined if it does not exist. */
+export function findToolDatabase(
+  world: World,
+  run: ToolRun,
+): (LooseDatabase & { readonly evs: ExchangeVirtualServer }) | undefined {
+  const evs = findEvsByName(world, run.server);
+  const location = run.copy ?? { path: locateStore(world, run)?.store.database ?? '' };
+  const found = evs && listDatabases(world, evs).find((one) => isAtLocation(one, location));
+  return evs && found && { ...found, evs };
+}
+
+export function estimateToolMs(world: World, run: ToolRun): number {
+  const file = findToolDatabase(world, run)?.image.file;
+  const speed = gigabytesPerHour[run.tool];
+  if (speed !== undefined) return seconds(10) + Math.ceil(((file?.sizeMb ?? 0) * hours(1)) / (speed * 1024));
+  const target = locateStore(world, run);
+  if (file === undefined || target === undefined) return seconds(10);
+  return (
+    seconds(10) + planLogReplay(world, target, file, run.tool === 'hardRecoveryToBackup').logs * LOG_REPLAY_MS
   );
-  return seconds(10) + logs * LOG_REPLAY_MS;
 }
 
-export function beginDatabaseTool(
-  tx: Tx,
-  node: ComputerNode,
-  located: LocatedStore,
-  options: { readonly tool: DatabaseTool; readonly tempPath?: string },
-): void {
-  const durationMs = estimateToolMs(tx.world, located, options.tool);
-  const payload = { ...toStoreJobFields(located), ...options };
-  lockDatabase(tx, located, startJob(tx, 'databaseTool', node.id, durationMs, ['database.process'], payload));
+export function beginDatabaseTool(tx: Tx, node: ComputerNode, run: ToolRun): void {
+  const job = startJob(tx, 'databaseTool', node.id, estimateToolMs(tx.world, run), ['database.process'], run);
+  const store = run.copy === undefined ? locateStore(tx.world, run)?.store : undefined;
+  if (store !== undefined) signalStore(tx, store, { type: 'RUN_TOOL', job });
 }
 
-export function withLogicalErrors(store: MessageStore, count: number): MessageStore {
-  if (store.file === undefined) return store;
-  const { logicalErrors: _errors, ...file } = store.file;
-  return { ...store, file: count === 0 ? file : { ...file, logicalErrors: count } };
+/** A new streaming file is empty, so the messages that were in the old one are lost (D-120). */
+function repair(tx: Tx, old: DatabaseFile): DatabaseFile {
+  const whole: DatabaseFile = old.streamMb === null ? { ...old, streamMb: 0, itemsDiscarded: true } : old;
+  const file = withNewSignature(withPagesRepaired(whole), tx.nextNumber());
+  return file.itemsDiscarded === true ? withLogicalErrors(file, ERRORS_AFTER_REPAIR) : file;
 }
 
-/** Counts a database's unreadable pages. A damaged database has 200 [SIM]. */
-export const countPageErrors = ({ damaged, file }: MessageStore): number =>
-  (damaged === true ? 200 : 0) + (file?.badPage === true ? 1 : 0);
-
-/** Returns the number of errors that a tool finds, and the store as the tool leaves it. */
-function applyTool(tx: Tx, store: MessageStore, tool: DatabaseTool): readonly [number, MessageStore] {
-  const pageErrors = countPageErrors(store);
-  const tableErrors = store.file?.logicalErrors ?? 0;
-  if (tool === 'repair') {
-    const repaired = withNewSignature(withPagesRepaired(store), tx.nextNumber());
-    const hasDiscarded = repaired.file?.itemsDiscarded === true;
-    return [pageErrors, withLogicalErrors(repaired, hasDiscarded ? ERRORS_AFTER_REPAIR : tableErrors)];
-  }
+/** Returns the number of errors that a tool finds, and the database as the tool leaves it. */
+function applyTool(tx: Tx, file: DatabaseFile, tool: DatabaseTool): readonly [number, DatabaseFile] {
+  const pageErrors = countPageErrors(file);
+  const tableErrors = file.logicalErrors ?? 0;
+  if (tool === 'repair') return [pageErrors, repair(tx, file)];
   if (tool === 'defragment' && pageErrors === 0)
-    return [0, withNewSignature(withDefragmentedDatabase(store), tx.nextNumber())];
+    return [0, withNewSignature(withUnusedSpaceRemoved(file), tx.nextNumber())];
   // Fixing a table exposes further errors, so `isinteg` must be repeated until it finds none (D-80).
-  if (tool === 'fixTables') return [tableErrors, withLogicalErrors(store, Math.trunc(tableErrors / 12))];
-  return [tool === 'checkTables' ? tableErrors : pageErrors, store];
+  if (tool === 'fixTables') return [tableErrors, withLogicalErrors(file, Math.trunc(tableErrors / 12))];
+  return [tool === 'checkTables' ? tableErrors : pageErrors, file];
 }
 
-export function finishDatabaseTool(tx: Tx, { id, payload }: JobOf<'databaseTool'>): string | null {
-  const located = unlockDatabase(tx, payload);
-  if (located === undefined) return 'exchange.serverGone';
-  const { evs } = located;
-  const { tool } = payload;
-  if (gigabytesPerHour[tool] === undefined)
-    return hardRecover(tx, evs, located, tool === 'hardRecoveryToBackup');
-  const [errors, store] = applyTool(tx, located.store, tool);
-  updateStore(tx, evs.id, located, () => store);
-  const data = { ...describeStore(tx.world, evs, located), job: id, tool, errors };
-  tx.emit('database.toolFinished', evs.id, data, errors > 0 ? 'warning' : 'info');
+function completeTool(tx: Tx, { id, payload }: JobOf<'databaseTool'>): string | null {
+  const { tool, storageGroup, store, copy } = payload;
+  const database = findToolDatabase(tx.world, payload);
+  const target = locateStore(tx.world, payload);
+  if (database === undefined) return 'exchange.serverGone';
+  if (isHardRecovery(tool) && target !== undefined)
+    return hardRecover(tx, target, tool === 'hardRecoveryToBackup');
+  const { evs } = database;
+  const [errors, file] = applyTool(tx, database.image.file, tool);
+  updateDatabaseAt(tx, evs, database, () => file);
+  if (tool === 'defragment' && errors === 0) setPartialCopy(tx, evs, database, 0);
+  const names = { server: evs.name, node: getHostName(tx.world, evs), job: id, tool, errors };
+  const severity = errors > 0 ? 'warning' : 'info';
+  if (copy === undefined)
+    tx.emit('database.toolFinished', evs.id, { ...names, storageGroup, store }, severity);
+  else tx.emit('database.copyProcessed', evs.id, { ...names, path: copy.path }, severity);
   return tool === 'defragment' && errors > 0 ? 'databaseCorrupt' : null;
 }
 
-/** Returns the store as an interrupted tool leaves it. Repairs write to the database itself (D-83). */
-export function withInterruptedTool(
-  store: MessageStore,
-  job: JobOf<'databaseTool'>,
-  now: number,
-): MessageStore {
-  const { tool, tempPath } = job.payload;
-  if (store.filesMissing === true) return store;
-  if (tool === 'repair' || tool === 'fixTables') return { ...store, damaged: true };
-  const fraction = (now - job.startedAt) / (job.endsAt - job.startedAt);
-  return tool === 'defragment' && tempPath === undefined && fraction > 0
-    ? withPartialCopy(store, fraction)
-    : store;
+export function finishDatabaseTool(tx: Tx, job: JobOf<'databaseTool'>): string | null {
+  const problem = completeTool(tx, job);
+  if (job.payload.copy === undefined) releaseStore(tx, job.payload);
+  return problem;
+}
+
+/** Leaves the files as an interrupted tool does. Repairs write to the database itself (D-83). */
+export function applyToolInterruption(tx: Tx, { payload, startedAt, endsAt }: JobOf<'databaseTool'>): void {
+  const { tool, tempPath } = payload;
+  const database = findToolDatabase(tx.world, payload);
+  if (database === undefined) return;
+  if (tool === 'repair' || tool === 'fixTables')
+    updateDatabaseAt(tx, database.evs, database, (file) => ({ ...file, damaged: true }));
+  const fraction = (tx.world.now - startedAt) / (endsAt - startedAt);
+  if (tool === 'defragment' && tempPath === undefined && fraction > 0)
+    setPartialCopy(tx, database.evs, database, fraction);
 }

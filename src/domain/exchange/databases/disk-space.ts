@@ -6,10 +6,12 @@ import type { World } from '../../core/world.ts';
 import type { Disk } from '../../hardware/world.ts';
 import { findDiskContainingPath, volumeAccessPath } from '../../windows/volumes.ts';
 import { freeDiskSpaceMb, freeSpaceAtPathMb } from '../free-space.ts';
+import { updateGroup } from '../store-updates.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
 import { isDatabaseOpen } from './database-files.ts';
+import { runDefaultBackup } from './default-backup.ts';
+import { signalStore } from './store-actions.ts';
 import { getHostName } from './store-host.ts';
-import { updateGroup, withTracking } from './tracking.ts';
 import { LOG_FILE_MB, withLogsWritten } from './transaction-logs.ts';
 
 /** Log growth is predicted this far ahead. If the disk lasts longer, the prediction is repeated then. */
@@ -22,14 +24,10 @@ const lowSpaceMb = ({ sizeMb }: Disk): number => Math.floor(sizeMb / 10);
  * Fills a group's log drive with committed logs, which stops the group (D-66). That cannot happen with circular
  * logging, so the setting is cleared.
  */
-export function withFullLogDrive(
-  world: World,
-  evs: ExchangeVirtualServer,
-  group: StorageGroup,
-): StorageGroup {
+export function withFullLogDrive(world: World, group: StorageGroup): StorageGroup {
   const freeMb = freeSpaceAtPathMb(world, group.logPath);
-  const { circularLogging: _circular, ...tracked } = withTracking(world, evs, group);
-  return { ...withLogsWritten(world, tracked, Math.ceil(freeMb / LOG_FILE_MB) * LOG_FILE_MB), halted: true };
+  const { circularLogging: _circular, ...linear } = group;
+  return { ...withLogsWritten(world, linear, Math.ceil(freeMb / LOG_FILE_MB) * LOG_FILE_MB), halted: true };
 }
 
 /** Returns the time at which logs reduce a disk's free space to `freeMb`, or null if that is far away. */
@@ -44,33 +42,46 @@ export function predictFreeSpaceTime(world: World, disk: Disk, freeMb: number): 
   return after;
 }
 
+const isLogDriveFull = (world: World, { logPath }: StorageGroup): boolean => {
+  const disk = findDiskContainingPath(world, logPath);
+  return disk !== undefined && freeDiskSpaceMb(world, disk) === 0;
+};
+
+/** Whether a running storage group has no room for another log. */
+const isOutOfLogSpace = (world: World, group: StorageGroup): boolean =>
+  group.halted !== true && group.stores.some(isDatabaseOpen) && isLogDriveFull(world, group);
+
+/** Whoever runs the default job also runs it when ordinary use fills a drive. A mail loop is too fast [SIM]. */
+function backUpEarly(tx: Tx, evs: ExchangeVirtualServer): void {
+  const { world } = tx;
+  if (evs.backupPolicy !== 'nightly' || evs.storageGroups.some(({ logs }) => logs.flood !== undefined))
+    return;
+  if (evs.storageGroups.some((group) => isOutOfLogSpace(world, group))) runDefaultBackup(tx, evs);
+}
+
 /**
  * Stops the groups whose log drive is full (D-66). When space is available again, their stores stay
  * dismounted until an administrator mounts them (D-67). Returns whether a group was stopped.
  */
 export function settleFullLogDrives(tx: Tx, id: EvsId): boolean {
+  backUpEarly(tx, tx.get('evs', id));
   const evs = tx.get('evs', id);
-  let hasStopped = false;
-  for (const { name, logs, logPath, halted, stores } of evs.storageGroups) {
-    const disk = findDiskContainingPath(tx.world, logPath);
-    if (logs === undefined || disk === undefined) continue;
-    const isFull = freeDiskSpaceMb(tx.world, disk) === 0;
-    if (halted === true && !isFull)
-      updateGroup(tx, id, name, ({ halted: _halted, ...group }) => ({
-        ...group,
-        stores: group.stores.map((store) => ({ ...store, dismounted: true })),
-      }));
-    if (halted === true || !isFull || !stores.some(isDatabaseOpen)) continue;
+  const stopping = evs.storageGroups.filter((group) => isOutOfLogSpace(tx.world, group));
+  for (const group of evs.storageGroups) {
+    const hasSpaceAgain = group.halted === true && freeSpaceAtPathMb(tx.world, group.logPath) > 0;
+    if (!hasSpaceAgain) continue;
+    for (const store of group.stores) signalStore(tx, store, { type: 'DISMOUNT' });
+    updateGroup(tx, id, group.name, ({ halted: _halted, ...rest }) => rest);
+  }
+  for (const { name } of stopping) {
     updateGroup(tx, id, name, (group) => ({ ...group, halted: true }));
     tx.emit('exchange.logDriveFull', id, { evs: evs.name, node: getHostName(tx.world, evs) }, 'error');
-    hasStopped = true;
   }
-  return hasStopped;
+  return stopping.length > 0;
 }
 
-function listTrackedDisks(world: World, evs: ExchangeVirtualServer): readonly Disk[] {
+function listDataDisks(world: World, evs: ExchangeVirtualServer): readonly Disk[] {
   const ids = evs.storageGroups
-    .filter(({ logs }) => logs !== undefined)
     .flatMap(({ logPath, stores }) => [logPath, ...stores.map(({ database }) => database)])
     .map((path) => findDiskContainingPath(world, path)?.id);
   return rows(world, 'disk').filter(({ id }) => ids.includes(id));
@@ -80,16 +91,16 @@ function listTrackedDisks(world: World, evs: ExchangeVirtualServer): readonly Di
 export function watchDiskSpace(tx: Tx, id: EvsId): void {
   const { world } = tx;
   const evs = tx.get('evs', id);
-  const disks = listTrackedDisks(world, evs);
+  const disks = listDataDisks(world, evs);
   const low = disks.filter((disk) => freeDiskSpaceMb(world, disk) <= lowSpaceMb(disk));
-  const [reported = [], lowSpaceDisks] = [evs.lowSpaceDisks, low.map(({ number }) => number)];
+  const [reported, lowSpaceDisks] = [evs.lowSpaceDisks, low.map(({ number }) => number)];
   for (const disk of low.filter(({ number }) => !reported.includes(number))) {
     const data = { node: getHostName(world, evs), volume: volumeAccessPath(world, disk) };
     tx.emit('volume.nearlyFull', disk.id, data, 'warning');
   }
   if (lowSpaceDisks.join() !== reported.join()) tx.patch('evs', id, { lowSpaceDisks });
   const floods = evs.storageGroups
-    .flatMap(({ logs }) => logs?.flood ?? [])
+    .flatMap(({ logs }) => logs.flood ?? [])
     .filter(({ until }) => until > world.now);
   const limits = disks
     .filter((disk) => freeDiskSpaceMb(world, disk) > 0)

@@ -30,17 +30,24 @@ export interface DatabaseEvents {
   'database.badPage': StoreEvent & { path: string };
   'database.damaged': StoreEvent & { path: string };
   'database.driveFull': StoreEvent & { path: string };
-  /** The Information Store started, but the files of this store prevented it from being mounted. */
+  /** A failed mount under rules version 11, which did not record the reason. */
   'database.notMounted': StoreEvent;
+  /** `mountProblem` is the reason code with which a mount command is rejected. */
+  'database.mountFailed': StoreEvent & { path: string; mountProblem: string };
   'database.createdEmpty': StoreEvent;
+  /** Hard recovery replayed the creation of an empty database over the restored one (D-119). */
+  'database.recreated': StoreEvent;
   'database.restored': StoreEvent & { on: string };
   'database.merged': StoreEvent;
   'database.toolFinished': StoreEvent & { job: string; tool: string; errors: number };
+  /** A tool finished its work on a database that no store uses. */
+  'database.copyProcessed': ServerEvent & { path: string; job: string; tool: string; errors: number };
   'database.defragStarted': StoreEvent;
   'database.defragFinished': StoreEvent & { megabytes: number };
   /** Users found their mailboxes empty (D-61). */
   'users.mailMissing': { evs: string; users: number };
   'file.deleted': { path: string };
+  'file.copied': { path: string; destination: string };
   'file.moved': { path: string; destination: string };
   'volume.nearlyFull': { node: string; volume: string };
 }

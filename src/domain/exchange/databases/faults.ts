@@ -7,11 +7,14 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { findInformationStore } from '../exchange-resources.ts';
 import { freeSpaceAtPathMb } from '../free-space.ts';
+import { updateDatabase, updateGroup } from '../store-updates.ts';
+import type { LocatedStore } from '../stores.ts';
 import { folderOfPath, getStoreDismountReason, storesOf } from '../stores.ts';
 import { listTargetStores } from '../target-stores.ts';
 import type { ExchangeVirtualServer, MessageStore } from '../world.ts';
 import { isDatabaseOpen, listMissingLogs } from './database-files.ts';
 import { withFullLogDrive } from './disk-space.ts';
+import { startLogHistory } from './log-history.ts';
 import { transferLogFiles } from './log-transfers.ts';
 import {
   findLooseLogs,
@@ -20,11 +23,11 @@ import {
   QUARANTINE_FOLDER,
   replaceLooseFile,
 } from './loose-files.ts';
-import { closeDatabase, DATABASE_GROWTH_MB, describeStore, findFileProblem } from './mounting.ts';
-import type { LocatedStore } from './operations.ts';
+import { DATABASE_GROWTH_MB, describeStore, findFileProblem } from './mounting.ts';
+import { signalStore } from './store-actions.ts';
 import { getHostName } from './store-host.ts';
-import { trackServer, updateGroup, updateStore } from './tracking.ts';
-import { getCurrentLog, getLogPrefix, getLogStream, LOG_FILE_MB, withLogs } from './transaction-logs.ts';
+import { isKeptDismounted } from './store-state.ts';
+import { getCurrentLog, getLogPrefix, LOG_FILE_MB, withLogs } from './transaction-logs.ts';
 
 const onServer = { hits: ['evs'], targets: 'virtualServers' } as const;
 
@@ -39,9 +42,9 @@ function injectIntoStore(
   return (tx, hit, target) => {
     const id = findEvsByName(tx.world, hit)?.id;
     if (id === undefined) return;
-    trackServer(tx, id);
+    startLogHistory(tx, id);
     const evs = tx.get('evs', id);
-    const matches = listTargetStores(evs, target).filter(({ store }) => store.filesMissing !== true);
+    const matches = listTargetStores(evs, target).filter(({ store }) => store.file !== null);
     const placed = matches.find(({ store }) => preferred(store)) ?? matches[0];
     if (placed !== undefined) apply(tx, { evs, ...placed }, target);
   };
@@ -73,9 +76,9 @@ const logDriveFull: FaultSpec = {
   inject(tx, hit, target) {
     const evs = findEvsByName(tx.world, hit);
     if (evs === undefined) return;
+    startLogHistory(tx, evs.id);
     const group = listTargetStores(evs, target).find((one) => one.group.halted !== true)?.group;
-    if (group !== undefined)
-      updateGroup(tx, evs.id, group.name, (one) => withFullLogDrive(tx.world, evs, one));
+    if (group !== undefined) updateGroup(tx, evs.id, group.name, (one) => withFullLogDrive(tx.world, one));
     tx.emit('exchange.logDriveFull', evs.id, { evs: evs.name, node: getHostName(tx.world, evs) }, 'error');
   },
   heal: withServer((tx, evs) => {
@@ -100,9 +103,7 @@ const badPage: FaultSpec = {
   handbookPage: 'database-repair',
   scope: 'store',
   inject: injectIntoStore((tx, located) =>
-    updateStore(tx, located.evs.id, located, (store) =>
-      store.file === undefined ? store : { ...store, file: { ...store.file, badPage: true } },
-    ),
+    updateDatabase(tx, located.evs.id, located, (file) => ({ ...file, badPage: true })),
   ),
   healed: noStore(({ store }) => store.file?.badPage === true),
   findManualRepair: () => 'recoverDatabase',
@@ -115,12 +116,12 @@ const storeDamaged: FaultSpec = {
   scope: 'store',
   inject: injectIntoStore((tx, located) => {
     const { evs } = located;
-    closeDatabase(tx, evs, located, 'clean');
-    updateStore(tx, evs.id, located, (store) => ({ ...store, damaged: true, dismounted: true }));
+    updateDatabase(tx, evs.id, located, (file) => ({ ...file, damaged: true }));
+    signalStore(tx, located.store, { type: 'DISMOUNT' });
     const data = { ...describeStore(tx.world, evs, located), path: located.store.database };
     tx.emit('database.damaged', evs.id, data, 'error');
   }),
-  healed: noStore(({ store }) => store.damaged === true),
+  healed: noStore(({ store }) => store.file?.damaged === true),
   findManualRepair: () => 'recoverDatabase',
 };
 
@@ -132,15 +133,11 @@ const logMissing: FaultSpec = {
   leavesStoresDismounted: true,
   inject: injectIntoStore((tx, located) => {
     const { evs, group } = located;
-    for (const store of group.stores.filter(isDatabaseOpen))
-      closeDatabase(tx, evs, { group, store }, 'dirty');
-    const stopped = updateGroup(tx, evs.id, group.name, (one) => ({
-      ...one,
-      stores: one.stores.map((store) => ({ ...store, dismounted: true })),
-    }));
-    const current = getCurrentLog(tx.world, stopped);
+    for (const store of group.stores)
+      signalStore(tx, store, { type: isDatabaseOpen(store) ? 'CRASH' : 'DISMOUNT' });
+    const current = getCurrentLog(tx.world, group);
     const quarantine = locateFile(getHostName(tx.world, evs), QUARANTINE_FOLDER);
-    transferLogFiles(tx, evs, stopped, [{ path: group.logPath }, quarantine], [[current, current]]);
+    transferLogFiles(tx, evs, group, [{ path: group.logPath }, quarantine], [[current, current]]);
     const data = { ...describeStore(tx.world, evs, located), file: `${getLogPrefix(evs, group)}.log` };
     tx.emit(
       'logs.quarantined',
@@ -152,9 +149,9 @@ const logMissing: FaultSpec = {
   }),
   heal: withServer((tx, evs) => {
     for (const group of evs.storageGroups)
-      for (const node of new Set(evs.looseFiles?.flatMap((file) => file.node ?? []))) {
+      for (const node of new Set(evs.looseFiles.flatMap((file) => file.node ?? []))) {
         const quarantine = locateFile(node, QUARANTINE_FOLDER);
-        if (findLooseLogs(evs, group, quarantine)?.signature === getLogStream(tx.world, group).signature)
+        if (findLooseLogs(evs, group, quarantine)?.signature === group.logs.signature)
           transferLogFiles(tx, evs, group, [quarantine, { path: group.logPath }], 'all');
       }
   }),
@@ -173,12 +170,12 @@ const mailLoop: FaultSpec = {
     updateGroup(tx, evs.id, group.name, (one) => withLogs(tx.world, one, () => ({ flood })));
   }),
   heal: withServer((tx, evs) => {
-    for (const { name, logs } of evs.storageGroups.filter((group) => group.logs?.flood !== undefined)) {
-      const flood = { ...assertDefined(logs?.flood), until: tx.world.now };
+    for (const { name, logs } of evs.storageGroups.filter((group) => group.logs.flood !== undefined)) {
+      const flood = { ...assertDefined(logs.flood), until: tx.world.now };
       updateGroup(tx, evs.id, name, (group) => withLogs(tx.world, group, () => ({ flood })));
     }
   }),
-  healed: noStore(({ group }, { now }) => (group.logs?.flood?.until ?? now) > now),
+  healed: noStore(({ group }, { now }) => (group.logs.flood?.until ?? now) > now),
 };
 
 const FILLER_NAME = 'Backup.bkf';
@@ -195,11 +192,11 @@ const dataDriveFull: FaultSpec = {
   inject: injectIntoStore((tx, located) => {
     const { evs, store } = located;
     const path = `${folderOfPath(store.database)}\\${FILLER_NAME}`;
-    const old = evs.looseFiles?.find((file) => sameName(file.path, path));
+    const old = evs.looseFiles.find((file) => sameName(file.path, path));
     const addedMb = Math.max(0, freeSpaceAtPathMb(tx.world, path) - DATABASE_GROWTH_MB + LOG_FILE_MB);
     const sizeMb = addedMb + (old?.kind === 'other' ? old.sizeMb : 0);
     replaceLooseFile(tx, evs, old, { kind: 'other', path, writtenAt: tx.world.now, sizeMb });
-    updateStore(tx, evs.id, located, (one) => ({ ...one, dismounted: true, needsSpace: true }));
+    signalStore(tx, store, { type: 'DRIVE_FULL' });
     tx.emit(
       'database.driveFull',
       evs.id,
@@ -208,8 +205,7 @@ const dataDriveFull: FaultSpec = {
     );
   }),
   heal: withServer((tx, evs) => {
-    for (const file of evs.looseFiles ?? [])
-      if (file.kind === 'other') replaceLooseFile(tx, evs, file, undefined);
+    for (const file of evs.looseFiles) if (file.kind === 'other') replaceLooseFile(tx, evs, file, undefined);
   }),
   healed: noStore(
     (located, world) => findFileProblem(world, located.evs, located)?.reason === 'database.driveFull',
@@ -225,19 +221,19 @@ const storeLeftDismounted: FaultSpec = {
   inject: injectIntoStore(
     (tx, located) => {
       const { evs, group, store } = located;
-      updateStore(tx, evs.id, located, (one) => ({ ...one, dismounted: true }));
+      signalStore(tx, store, { type: 'DISMOUNT' });
       tx.emit('store.dismounted', evs.id, { server: evs.name, storageGroup: group.name, store: store.name });
     },
     ({ mailboxes }) => mailboxes === 0,
   ),
-  healed: noStore(({ store }) => store.dismounted === true),
+  healed: noStore(({ store }, world) => isKeptDismounted(world, store)),
   isPresent(world, hit) {
     const evs = findEvsByName(world, hit);
     if (evs === undefined) return false;
     return storesOf(evs).some(
       (placed) =>
         getStoreDismountReason(world, evs, placed) === 'dismounted' &&
-        placed.store.filesMissing !== true &&
+        placed.store.file !== null &&
         findFileProblem(world, evs, placed) === null,
     );
   },
@@ -249,7 +245,7 @@ const tapeDrive: FaultSpec = {
   visitMs: minutes(30),
   handbookPage: 'store-backup',
   inject: withServer((tx, { id }) => tx.patch('evs', id, { tapeFailed: true })),
-  heal: withServer((tx, { tapeFailed: _failed, ...evs }) => tx.put('evs', evs.id, evs)),
+  heal: withServer((tx, { id }) => tx.patch('evs', id, { tapeFailed: false })),
   healed: (world, hit) => findEvsByName(world, hit)?.tapeFailed !== true,
 };
 

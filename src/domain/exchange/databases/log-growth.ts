@@ -29,7 +29,7 @@ function daysOfLogsAt(clockMs: number): number {
 /** Returns the amount in the log sequence at a time, if the same mailboxes keep writing until then. */
 export function writtenKbAt({ startsAtMs }: World, logs: LogStream, at: number): number {
   const { writtenKb, updatedAt, writers, flood } = logs;
-  if (writers === 0) return writtenKb;
+  if (writers === 0 || at <= updatedAt) return writtenKb;
   const days = daysOfLogsAt(startsAtMs + at) - daysOfLogsAt(startsAtMs + updatedAt);
   const floodMs = flood === undefined ? 0 : Math.max(0, Math.min(at, flood.until) - updatedAt);
   const floodKb = ((flood?.kbPerHour ?? 0) * floodMs) / hours(1);

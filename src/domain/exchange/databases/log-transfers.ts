@@ -1,15 +1,14 @@
 import { sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { updateGroup } from '../store-updates.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
 import { type FileLocation, findLooseLogs, replaceLooseFile, storeLooseLogs } from './loose-files.ts';
 import { intersectRanges, subtractRanges } from './ranges.ts';
 import { isStoreRunning } from './store-host.ts';
-import { updateGroup } from './tracking.ts';
 import {
   getCheckpointLog,
   getCurrentLog,
-  getLogStream,
   listLogFiles,
   withLogs,
   withoutLogFiles,
@@ -25,8 +24,8 @@ export interface LogFiles {
   readonly logs: readonly Range[];
 }
 
-export const isLogFolder = (group: StorageGroup, { path }: FileLocation): boolean =>
-  sameName(group.logPath, path);
+export const isLogFolder = (group: StorageGroup, { path, mask }: FileLocation): boolean =>
+  mask === undefined && sameName(group.logPath, path);
 
 /** Returns the selected logs in a folder. The current log is locked while any store is mounted. */
 export function selectLogFiles(
@@ -45,7 +44,7 @@ export function selectLogFiles(
   const current = getCurrentLog(world, group);
   const isOpen = group.stores.some((store) => isStoreRunning(world, evs, { group, store }));
   const unlocked = subtractRanges(listLogFiles(world, group), isOpen ? [[current, current]] : []);
-  return { signature: getLogStream(world, group).signature, logs: intersectRanges(unlocked, wanted) };
+  return { signature: group.logs.signature, logs: intersectRanges(unlocked, wanted) };
 }
 
 export function removeLogFiles(

@@ -1,13 +1,14 @@
 import { hours, minutes } from '#kernel';
 import type { Tx } from '../../core/tx.ts';
 import type { JobOf } from '../../windows/world.ts';
+import { updateDatabase, updateGroup } from '../store-updates.ts';
 import { databaseMb, findOriginalStore } from '../stores.ts';
 import type { MessageStore } from '../world.ts';
-import { isDialToneDatabase, withDatabaseSize } from './database-files.ts';
+import { isDialToneDatabase } from './database-files.ts';
+import { withMailAdded } from './database-sizes.ts';
 import { describeStore } from './mounting.ts';
-import { type StoreJobFields, unlockDatabase } from './operations.ts';
+import { locateStore, releaseStore, type StoreJobFields } from './operations.ts';
 import { intersectRanges } from './ranges.ts';
-import { updateGroup, updateStore } from './tracking.ts';
 import { withLogsWritten } from './transaction-logs.ts';
 import type { DatabaseFile } from './world.ts';
 
@@ -35,34 +36,30 @@ export const mergedMb = (source: MessageStore, target: MessageStore): number =>
 /** Returns the target database, which now lacks only the mail that both databases lack. */
 function mergeFiles(
   source: DatabaseFile,
-  { mailGaps = [], itemsDiscarded, ...target }: DatabaseFile,
+  { mailGaps, itemsDiscarded, ...target }: DatabaseFile,
 ): DatabaseFile {
-  const gaps = intersectRanges(mailGaps, [
-    ...(source.mailGaps ?? []),
-    [source.currentAt, Number.MAX_SAFE_INTEGER],
-  ]);
+  const gaps = intersectRanges(mailGaps, [...source.mailGaps, [source.currentAt, Number.MAX_SAFE_INTEGER]]);
   const lacksItems = [source.itemsDiscarded, itemsDiscarded].includes(true);
   const hasIntactCopy = [source, { ...target, mailGaps, ...(itemsDiscarded && { itemsDiscarded }) }].some(
     (file) => file.itemsDiscarded !== true && !isDialToneDatabase(file),
   );
   return {
     ...target,
-    ...(gaps.length === 0 ? {} : { mailGaps: gaps }),
+    mailGaps: gaps,
     ...(lacksItems && !hasIntactCopy ? { itemsDiscarded: true } : {}),
   };
 }
 
 /** Copies the mail from a recovered database into the mailboxes of the original store (D-56, D-62). */
 export function finishMergeMailboxes(tx: Tx, { payload }: JobOf<'mergeMailboxes'>): string | null {
-  const source = unlockDatabase(tx, payload);
+  releaseStore(tx, payload);
+  const source = locateStore(tx.world, payload);
   const target = source === undefined ? undefined : findOriginalStore(source.evs, source);
-  if (source?.store.file === undefined || target?.store.file === undefined) return 'exchange.serverGone';
+  if (source?.store.file == null || target?.store.file == null) return 'exchange.serverGone';
   const { evs } = source;
   const addedMb = mergedMb(source.store, target.store);
   const file = { ...mergeFiles(source.store.file, target.store.file), mergedAt: tx.world.now };
-  updateStore(tx, evs.id, target, (store) =>
-    withDatabaseSize({ ...store, file }, databaseMb(store) + addedMb),
-  );
+  updateDatabase(tx, evs.id, target, () => withMailAdded(file, addedMb));
   updateGroup(tx, evs.id, target.group.name, (group) => withLogsWritten(tx.world, group, addedMb));
   tx.emit('database.merged', evs.id, describeStore(tx.world, evs, target));
   return null;

@@ -1,28 +1,27 @@
 import { assertDefined } from '../../core/checks.ts';
-import type { EvsId } from '../../core/ids.ts';
 import type { Reason } from '../../core/reasons.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { freeSpaceAtPathMb } from '../free-space.ts';
-import { findStoreByName, isRecoveryGroup, listAllStores, type StoreWithStorageGroup } from '../stores.ts';
+import { updateDatabase, updateGroup, updateStore } from '../store-updates.ts';
+import { isRecoveryGroup, type LocatedStore, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from '../world.ts';
 import {
   hasGuidMismatch,
-  isDatabaseOpen,
   listMailGaps,
   listMissingLogs,
   toDatabaseUsage,
   withAdoptedDatabase,
-  withDatabase,
 } from './database-files.ts';
+import { createDatabaseFile, toStreamingPath } from './database-sizes.ts';
+import { isAtLocation } from './loose-files.ts';
 import { countInRanges } from './ranges.ts';
-import { canWriteStoreFiles, getHostName, getStoreServiceState, isStoreRunning } from './store-host.ts';
-import { updateGroup, updateStore } from './tracking.ts';
+import { getHostName } from './store-host.ts';
+import { getStoreContext } from './store-state.ts';
 import {
   formatLogFileName,
   getCurrentLog,
   getLogPrefix,
-  getLogStream,
   getOldestUnflushedLog,
   listLogFiles,
   withLogs,
@@ -31,8 +30,6 @@ import {
 
 /** The free space that a database needs in order to grow (D-70) [SIM]. */
 export const DATABASE_GROWTH_MB = 100;
-/** The size of a database without mail. */
-const EMPTY_DATABASE_MB = 8;
 /** The number of earlier databases that a store remembers. */
 const MAX_USAGE_ENTRIES = 8;
 
@@ -44,17 +41,22 @@ export function findFileProblem(
 ): Reason | null {
   const { group, store } = placed;
   const params = { store: store.name };
+  const { job, needsSpace } = getStoreContext(world, store);
   const [missing] = listMissingLogs(world, placed);
   const folder = store.file?.pendingRestore?.folder;
-  if (store.operation !== undefined) return { reason: 'database.inUse', params };
+  if (job !== null) return { reason: 'database.inUse', params };
   if (folder !== undefined) return { reason: 'database.needsHardRecovery', params: { ...params, folder } };
+  const stream = { ...params, path: toStreamingPath(store.database) };
+  if (store.file?.streamMb === null) return { reason: 'database.streamMissing', params: stream };
+  if (store.file === null && evs.looseFiles.some((file) => isAtLocation(file, { path: stream.path })))
+    return { reason: 'database.streamLeftBehind', params: stream };
   if (missing !== undefined) {
     const file = formatLogFileName(getLogPrefix(evs, group), missing[0], getCurrentLog(world, group));
     return { reason: 'database.logMissing', params: { ...params, file } };
   }
-  if (store.needsSpace === true && freeSpaceAtPathMb(world, store.database) < DATABASE_GROWTH_MB)
+  if (needsSpace && freeSpaceAtPathMb(world, store.database) < DATABASE_GROWTH_MB)
     return { reason: 'database.driveFull', params: { ...params, path: store.database } };
-  return hasGuidMismatch(store) && store.canBeOverwritten !== true
+  return hasGuidMismatch(store) && !store.canBeOverwritten
     ? { reason: 'database.guidMismatch', params }
     : null;
 }
@@ -71,31 +73,6 @@ export const describeStore = (
   store: store.name,
 });
 
-/** Creates an empty database for a store whose files are missing (D-60). */
-export function createEmptyDatabase(tx: Tx, evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): void {
-  const { now } = tx.world;
-  const { store } = placed;
-  const hadMail = store.mailboxes > 0 || store.storeKind === 'public' || isRecoveryGroup(evs, placed.group);
-  const gaps = hadMail ? { mailGaps: listMailGaps(store, now) } : {};
-  const guid = tx.nextNumber();
-  const file = { signature: guid, guid, currentAt: now, ...gaps };
-  updateStore(tx, evs.id, placed, (one) =>
-    withDatabase({ ...one, databaseGuid: guid }, { store: one.name, sizeMb: EMPTY_DATABASE_MB, file }),
-  );
-  tx.emit('database.createdEmpty', evs.id, describeStore(tx.world, evs, placed), 'warning');
-  if (store.mailboxes > 0)
-    tx.emit('users.mailMissing', evs.id, { evs: evs.name, users: store.mailboxes }, 'warning');
-}
-
-/** Replays the logs that a dirty database requires, which leaves it in the Clean Shutdown state (D-75). */
-export function softRecover(tx: Tx, evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): void {
-  if (placed.store.file?.requiredLogs === undefined) return;
-  const { requiredLogs, ...file } = placed.store.file;
-  updateStore(tx, evs.id, placed, (store) => ({ ...store, file }));
-  const logs = countInRanges([requiredLogs.logs]);
-  tx.emit('logs.replayed', evs.id, { ...describeStore(tx.world, evs, placed), logs });
-}
-
 /** Creates a current log if there is none. If every log is gone, a new sequence begins (D-69). */
 function withCurrentLog(tx: Tx, group: StorageGroup): StorageGroup {
   const last = listLogFiles(tx.world, group).at(-1)?.[1];
@@ -104,80 +81,85 @@ function withCurrentLog(tx: Tx, group: StorageGroup): StorageGroup {
   return withLogs(tx.world, group, () => ({ signature: tx.nextNumber(), writtenKb: 0, removed: [] }));
 }
 
-/** The database engine reports a missing current log differently from a gap before it (D-42, D-69). */
-function logMountFailure(tx: Tx, evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): void {
-  const names = describeStore(tx.world, evs, placed);
-  const [[first, last] = [0, 0]] = listMissingLogs(tx.world, placed);
-  const current = getCurrentLog(tx.world, placed.group);
-  if (first === 0) tx.emit('database.notMounted', evs.id, names, 'error');
-  else if (first < current) tx.emit('logs.gapFound', evs.id, { ...names, first, last }, 'error');
-  else tx.emit('logs.missing', evs.id, { ...names, file: `${getLogPrefix(evs, placed.group)}.log` }, 'error');
+/** Creates an empty database for a store whose files are missing, and records that in the logs (D-60, D-119). */
+export function createEmptyDatabase(tx: Tx, located: LocatedStore): void {
+  const { now } = tx.world;
+  const { evs, store } = located;
+  const hasContents =
+    store.mailboxes > 0 || store.storeKind === 'public' || isRecoveryGroup(evs, located.group);
+  const mailGaps = hasContents && evs.inServiceSince !== null ? listMailGaps(store, now) : [];
+  const group = updateGroup(tx, evs.id, located.group.name, (one) => withCurrentLog(tx, one));
+  const guid = tx.nextNumber();
+  const createdInLog = getCurrentLog(tx.world, group);
+  const file = { ...createDatabaseFile(now), signature: guid, guid, mailGaps, createdInLog };
+  updateStore(tx, evs.id, located, (one) => ({ ...one, databaseGuid: guid, file }));
+  tx.emit('database.createdEmpty', evs.id, describeStore(tx.world, evs, located), 'warning');
+  if (store.mailboxes > 0 && mailGaps.length > 0)
+    tx.emit('users.mailMissing', evs.id, { evs: evs.name, users: store.mailboxes }, 'warning');
 }
 
-function openDatabase(tx: Tx, evs: ExchangeVirtualServer, placed: StoreWithStorageGroup): void {
-  if (findFileProblem(tx.world, evs, placed) !== null || placed.store.filesMissing === true) {
-    updateStore(tx, evs.id, placed, (store) => ({ ...store, dismounted: true }));
-    logMountFailure(tx, evs, placed);
-    return;
-  }
-  softRecover(tx, evs, placed);
-  if (hasGuidMismatch(placed.store)) updateStore(tx, evs.id, placed, withAdoptedDatabase);
-  const group = updateGroup(tx, evs.id, placed.group.name, (one) => withCurrentLog(tx, one));
-  const openedAtLog = getCurrentLog(tx.world, group);
-  const created = { signature: tx.nextNumber(), currentAt: tx.world.now };
-  updateStore(tx, evs.id, placed, ({ needsSpace: _space, ...store }) => {
-    const mailGaps = listMailGaps(store, tx.world.now);
-    const file = { ...(store.file ?? created), openedAtLog };
-    return { ...store, file: mailGaps.length === 0 ? file : { ...file, mailGaps } };
-  });
+/** Replays the logs that a dirty database requires, which leaves it in the Clean Shutdown state (D-75). */
+function softRecover(tx: Tx, located: LocatedStore): void {
+  const { evs, store } = located;
+  if (store.file?.requiredLogs === undefined) return;
+  updateDatabase(tx, evs.id, located, ({ requiredLogs: _replayed, ...file }) => file);
+  const logs = countInRanges([store.file.requiredLogs.logs]);
+  tx.emit('logs.replayed', evs.id, { ...describeStore(tx.world, evs, located), logs });
+}
+
+/** The database engine reports a missing current log differently from a gap before it (D-42, D-69). */
+function logMissingLogs(tx: Tx, located: LocatedStore): void {
+  const { evs, group } = located;
+  const names = describeStore(tx.world, evs, located);
+  const [first, last] = assertDefined(listMissingLogs(tx.world, located)[0]);
+  if (first < getCurrentLog(tx.world, group))
+    tx.emit('logs.gapFound', evs.id, { ...names, first, last }, 'error');
+  else tx.emit('logs.missing', evs.id, { ...names, file: `${getLogPrefix(evs, group)}.log` }, 'error');
+}
+
+/** Logs why a store could not be mounted. Without a `reason`, it is a problem with the store's files. */
+export function logMountFailure(tx: Tx, located: LocatedStore, reason?: Reason['reason']): void {
+  const { evs, store } = located;
+  const mountProblem = reason ?? findFileProblem(tx.world, evs, located)?.reason ?? 'store.filesMissing';
+  const data = { ...describeStore(tx.world, evs, located), path: store.database, mountProblem };
+  if (mountProblem === 'database.logMissing') logMissingLogs(tx, located);
+  else tx.emit('database.mountFailed', evs.id, data, 'error');
+}
+
+/** Opens a store's database, after soft recovery if it is dirty. A missing checkpoint file is created. */
+export function openDatabase(tx: Tx, located: LocatedStore): void {
+  const { evs, store } = located;
+  const { now } = tx.world;
+  softRecover(tx, located);
+  const group = updateGroup(tx, evs.id, located.group.name, (one) => ({
+    ...withCurrentLog(tx, one),
+    hasCheckpoint: true,
+  }));
+  // The logs with which a sequence begins stand for a time in which the store was already mounted.
+  const openedAtLog =
+    (store.file?.currentAt ?? now) <= group.logs.startsAt ? 1 : getCurrentLog(tx.world, group);
+  if (hasGuidMismatch(store)) updateStore(tx, evs.id, located, withAdoptedDatabase);
+  const mailGaps = listMailGaps(store, now);
+  updateDatabase(tx, evs.id, located, (file) => ({ ...file, mailGaps, openedAtLog }));
 }
 
 /**
  * Closes an open database. Without a clean shutdown, it requires the logs from the checkpoint on (D-4). A
- * store in a recovery storage group receives no mail and is never mounted automatically (D-52, D-53).
+ * store in a recovery storage group receives no mail (D-52).
  */
-export function closeDatabase(
-  tx: Tx,
-  evs: ExchangeVirtualServer,
-  placed: StoreWithStorageGroup,
-  shutdown: 'clean' | 'dirty',
-): void {
+export function closeDatabase(tx: Tx, located: LocatedStore, shutdown: 'clean' | 'dirty'): void {
   const { world } = tx;
-  const [log, logSignature] = [
-    getCurrentLog(world, placed.group),
-    getLogStream(world, placed.group).signature,
-  ];
-  updateGroup(tx, evs.id, placed.group.name, (group) => withLogs(world, group));
-  updateStore(tx, evs.id, placed, (store): MessageStore => {
-    if (store.file?.openedAtLog === undefined) return store;
-    const { openedAtLog, ...closed } = store.file;
-    const requiredLogs = {
-      signature: logSignature,
-      logs: [getOldestUnflushedLog(log, openedAtLog), log],
-    } as const;
+  const { evs, group } = located;
+  const log = getCurrentLog(world, group);
+  updateGroup(tx, evs.id, group.name, (one) => withLogs(world, one));
+  updateStore(tx, evs.id, located, (store): MessageStore => {
+    const { openedAtLog = log, ...closed } = assertDefined(store.file ?? undefined);
+    const logs = [getOldestUnflushedLog(log, openedAtLog), log] as const;
+    const requiredLogs = { signature: group.logs.signature, logs };
     const file = shutdown === 'clean' ? closed : { ...closed, requiredLogs };
-    if (isRecoveryGroup(evs, placed.group)) return { ...store, file, dismounted: true };
-    const earlier = (store.usage ?? []).filter(({ signature }) => signature !== file.signature);
-    const usage = [...earlier, toDatabaseUsage(world, { ...placed, store }, file)];
-    return { ...store, file: { ...file, currentAt: world.now }, usage: usage.slice(-MAX_USAGE_ENTRIES) };
+    if (isRecoveryGroup(evs, group)) return { ...store, file };
+    const earlier = store.usage.filter(({ signature }) => signature !== file.signature);
+    const usage = [...earlier, toDatabaseUsage(world, group, file)].slice(-MAX_USAGE_ENTRIES);
+    return { ...store, file: { ...file, currentAt: world.now }, usage };
   });
-}
-
-/** Opens and closes the tracked databases to match their stores, and updates the rate of log growth. */
-export function settleMounts(tx: Tx, id: EvsId): void {
-  for (const { group, store } of listAllStores(tx.get('evs', id))) {
-    if (group.logs === undefined) continue;
-    const evs = tx.get('evs', id);
-    const placed = assertDefined(findStoreByName(evs, group.name, store.name));
-    if (isStoreRunning(tx.world, evs, placed) === isDatabaseOpen(store)) continue;
-    const isClean =
-      getStoreServiceState(tx.world, evs) !== 'stopped' && canWriteStoreFiles(tx.world, evs, placed);
-    if (isDatabaseOpen(store)) closeDatabase(tx, evs, placed, isClean ? 'clean' : 'dirty');
-    else openDatabase(tx, evs, placed);
-  }
-  for (const { name, logs, stores } of tx.get('evs', id).storageGroups) {
-    const writers = stores.filter(isDatabaseOpen).reduce((sum, { mailboxes }) => sum + mailboxes, 0);
-    if (logs !== undefined && logs.writers !== writers)
-      updateGroup(tx, id, name, (group) => withLogs(tx.world, group, () => ({ writers })));
-  }
 }

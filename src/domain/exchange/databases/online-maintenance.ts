@@ -23,9 +23,9 @@ export function overlapsMaintenanceWindow(world: World, time: string, durationMs
 
 const timerOf = (id: EvsId): string => `maintenance:${id}`;
 
-/** Queues the next night's online defragmentation, unless it is already queued or running. */
+/** Queues the next night's online defragmentation. */
 export function queueOnlineMaintenance(tx: Tx, id: EvsId): void {
-  if (tx.world.queue.some(({ timerId }) => timerId === timerOf(id))) return;
+  tx.cancel('databases', timerOf(id));
   const delayMs = msUntilTimeOfDay(tx.world, START_TIME) || hours(24);
   tx.scheduleInjection(
     'databases',
@@ -36,8 +36,12 @@ export function queueOnlineMaintenance(tx: Tx, id: EvsId): void {
   );
 }
 
+/** Lists the stores that are mounted, except those whose simulated history had not started at the time. */
+const listMaintainedStores = (evs: ExchangeVirtualServer, startedAt: number) =>
+  storesOf(evs).filter(({ group, store }) => isDatabaseOpen(store) && group.logs.startsAt <= startedAt);
+
 export function beginOnlineMaintenance(tx: Tx, evs: ExchangeVirtualServer): void {
-  for (const placed of storesOf(evs).filter(({ store }) => isDatabaseOpen(store)))
+  for (const placed of listMaintainedStores(evs, tx.world.now))
     tx.emit('database.defragStarted', evs.id, describeStore(tx.world, evs, placed), 'debug');
   tx.schedule('databases', { type: 'END_MAINTENANCE', evs: evs.id }, DURATION_MS, timerOf(evs.id));
 }
@@ -45,13 +49,13 @@ export function beginOnlineMaintenance(tx: Tx, evs: ExchangeVirtualServer): void
 /** Completes the pass for each store that was neither backed up (D-16) nor dismounted (D-101) during it. */
 export function endOnlineMaintenance(tx: Tx, evs: ExchangeVirtualServer): void {
   const startedAt = tx.world.now - DURATION_MS;
-  const backedUp = (evs.backups ?? [])
+  const backedUp = evs.backups
     .filter(({ endedAt = tx.world.now }) => endedAt > startedAt)
     .flatMap(({ stores }) => stores.map(({ storageGroup }) => storageGroup));
-  for (const placed of storesOf(evs)) {
+  for (const placed of listMaintainedStores(evs, startedAt)) {
     const { group, store } = placed;
-    const wasDismounted = store.usage?.some(({ at }) => at > startedAt) === true;
-    if (!isDatabaseOpen(store) || wasDismounted || backedUp.includes(group.name)) continue;
+    const wasDismounted = store.usage.some(({ at }) => at > startedAt);
+    if (wasDismounted || backedUp.includes(group.name)) continue;
     const data = { ...describeStore(tx.world, evs, placed), megabytes: unusedDatabaseMb(store) };
     tx.emit('database.defragFinished', evs.id, data, 'debug');
   }

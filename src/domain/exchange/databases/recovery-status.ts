@@ -41,13 +41,12 @@ export function listMailLosses(world: World): readonly MailLoss[] {
 }
 
 /** Whether delivered mail is missing. Mail that has been restored does not count. */
-export const hasLostMail = (world: World): boolean =>
-  world.ledger.dataLoss === true || listMailLosses(world).length > 0;
+export const hasLostMail = (world: World): boolean => listMailLosses(world).length > 0;
 
 /** Whether a full backup of a store began during the run, after its last outage or merge, and by `until`. */
 function hasFreshBackup(evs: ExchangeVirtualServer, placed: StoreWithStorageGroup, until: number): boolean {
   const since = Math.max(0, getLastActiveTime(placed.store) ?? 0, placed.store.file?.mergedAt ?? 0);
-  return (evs.backups ?? []).some(
+  return evs.backups.some(
     (backup) =>
       backup.backupType === 'normal' &&
       backup.startedAt >= since &&
@@ -90,7 +89,7 @@ export function areBackupsScheduled(
   evs: ExchangeVirtualServer,
   { outsideMaintenance }: { readonly outsideMaintenance?: boolean | undefined },
 ): boolean {
-  const covered = (evs.backupSchedules ?? [])
+  const covered = evs.backupSchedules
     .filter(({ backupType, media }) => backupType === 'normal' && !hasMediaProblem(evs, media))
     .filter(
       (schedule) =>

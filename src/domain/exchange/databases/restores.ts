@@ -4,21 +4,19 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { startJob } from '../../windows/jobs.ts';
 import type { ComputerNode, JobOf } from '../../windows/world.ts';
-import { findOriginalStore, findStoreByName, type StoreWithStorageGroup } from '../stores.ts';
+import { updateDatabase, updateStore } from '../store-updates.ts';
+import type { LocatedStore } from '../stores.ts';
+import { findStoreByName, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { withAdoptedDatabase, withDatabase } from './database-files.ts';
+import { changeDataFiles } from './data-files.ts';
+import { withAdoptedDatabase } from './database-files.ts';
+import { toStreamingPath } from './database-sizes.ts';
 import { hardRecover, LOG_REPLAY_MS, planLogReplay } from './hard-recovery.ts';
+import { isAtLocation } from './loose-files.ts';
 import { describeStore } from './mounting.ts';
-import {
-  type LocatedStore,
-  locateStore,
-  lockDatabase,
-  type StoreJobFields,
-  toStoreJobFields,
-  unlockDatabase,
-} from './operations.ts';
+import { locateStore, releaseStore, type StoreJobFields, toStoreJobFields } from './operations.ts';
 import { countInRanges } from './ranges.ts';
-import { updateStore } from './tracking.ts';
+import { signalStore } from './store-actions.ts';
 import { LOG_FILE_MB } from './transaction-logs.ts';
 import type { BackedUpStore, DatabaseFile, RestoredLogs } from './world.ts';
 
@@ -59,18 +57,21 @@ function getRestoredFile(
   { store }: StoreWithStorageGroup,
   { saved, set, folder }: RestorePlan,
 ): DatabaseFile {
-  const file = assertDefined(saved.image?.file ?? store.file);
+  const file = assertDefined(saved.image?.file ?? store.file ?? undefined);
   const sets =
     saved.image === undefined
       ? ([...assertDefined(file.pendingRestore).sets, set] as const)
       : ([set] as const);
-  const guid = store.databaseGuid ?? 0;
-  return { ...file, guid, pendingRestore: { folder, logSignature: saved.logSignature, sets } };
+  return {
+    ...file,
+    guid: store.databaseGuid,
+    pendingRestore: { folder, logSignature: saved.logSignature, sets },
+  };
 }
 
 export function estimateRestoreMs(world: World, target: LocatedStore, plan: RestorePlan): number {
-  const sizeMb = (plan.saved.image?.sizeMb ?? 0) + countInRanges([plan.set.logs]) * LOG_FILE_MB;
-  const { logs } = planLogReplay(world, findOriginalStore(target.evs, target), getRestoredFile(target, plan));
+  const sizeMb = (plan.saved.image?.file.sizeMb ?? 0) + countInRanges([plan.set.logs]) * LOG_FILE_MB;
+  const { logs } = planLogReplay(world, target, getRestoredFile(target, plan));
   return (
     minutes(1) +
     Math.ceil((sizeMb * hours(1)) / RESTORE_MB_PER_HOUR) +
@@ -92,27 +93,29 @@ export function beginRestore(tx: Tx, node: ComputerNode, target: LocatedStore, p
     steps,
     payload,
   );
+  signalStore(tx, target.store, { type: 'RESTORE', job });
   const { image } = plan.saved;
-  if (image !== undefined)
-    updateStore(tx, target.evs.id, target, (store) =>
-      withAdoptedDatabase(withDatabase(store, { ...image, damaged: true })),
-    );
-  lockDatabase(tx, target, job);
+  if (image === undefined) return;
+  const stream = { path: toStreamingPath(target.store.database) };
+  changeDataFiles(tx, target.evs, (files) => files.filter((file) => !isAtLocation(file, stream)));
+  updateStore(tx, target.evs.id, target, (store) =>
+    withAdoptedDatabase({ ...store, file: { ...image.file, damaged: true } }),
+  );
 }
 
 export function finishRestoreStore(tx: Tx, { payload, node }: JobOf<'restoreStore'>): string | null {
-  const target = unlockDatabase(tx, payload);
-  if (target?.store.file === undefined) return 'exchange.serverGone';
-  const { evs } = target;
-  const file = getRestoredFile(target, payload);
-  updateStore(tx, evs.id, target, ({ damaged: _damaged, ...store }) => ({ ...store, file }));
+  const target = locateStore(tx.world, payload);
+  if (target?.store.file == null) return 'exchange.serverGone';
+  const { evs, store } = target;
+  updateDatabase(tx, evs.id, target, () => getRestoredFile(target, payload));
   const names = describeStore(tx.world, evs, target);
   tx.emit('database.restored', evs.id, { ...names, on: tx.get('node', node).name });
-  if (!payload.lastRestoreSet) return null;
-  const restored = assertDefined(locateStore(tx.world, payload));
-  const problem = hardRecover(tx, restored.evs, restored);
-  if (problem !== null || !payload.mountAfterRestore) return problem;
-  updateStore(tx, evs.id, target, ({ dismounted: _dismounted, ...store }) => store);
+  const problem = payload.lastRestoreSet
+    ? hardRecover(tx, assertDefined(locateStore(tx.world, payload)))
+    : null;
+  releaseStore(tx, payload);
+  if (problem !== null || !payload.lastRestoreSet || !payload.mountAfterRestore) return problem;
+  signalStore(tx, store, { type: 'MOUNT' });
   tx.emit('store.mounted', evs.id, toStoreJobFields(target));
   return null;
 }

@@ -4,24 +4,22 @@ import type { EvsId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { listJobsByKind } from '../../windows/computers.ts';
 import { failJob } from '../../windows/failed-jobs.ts';
+import { findDiskContainingPath } from '../../windows/volumes.ts';
 import type { Job } from '../../windows/world.ts';
-import { findOriginalStore, listAllStores } from '../stores.ts';
+import { findOriginalStore, type LocatedStore, listAllStores } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
 import { startScheduledBackup } from './backup-schedules.ts';
 import { settleBackups } from './backups.ts';
 import { isDatabaseOpen } from './database-files.ts';
-import { getToolProgram, withInterruptedTool } from './database-tools.ts';
+import { applyToolInterruption, findToolDatabase, getToolProgram } from './database-tools.ts';
+import { queueDefaultBackup, runDefaultBackup } from './default-backup.ts';
 import { settleFullLogDrives, watchDiskSpace } from './disk-space.ts';
-import { settleMounts } from './mounting.ts';
-import {
-  beginOnlineMaintenance,
-  endOnlineMaintenance,
-  queueOnlineMaintenance,
-} from './online-maintenance.ts';
-import type { LocatedStore } from './operations.ts';
+import { beginOnlineMaintenance, endOnlineMaintenance } from './online-maintenance.ts';
+import { settleStores, signalStore } from './store-actions.ts';
 import { getStoreServiceState, isPathMountedOn } from './store-host.ts';
-import { isServerTracked, trackServer, updateStore } from './tracking.ts';
+import { getStoreContext } from './store-state.ts';
 
 /** Returns the reason that a job can no longer work on its database, or null if it can (D-44, D-83). */
 function findInterruption(
@@ -31,7 +29,7 @@ function findInterruption(
 ): 'storeStopped' | 'diskNotFound' | null {
   const { evs, store } = located;
   const isTool = job.jobKind === 'databaseTool';
-  if (store.filesMissing === true || (isTool && !isPathMountedOn(world, job.node, store.database)))
+  if (store.file === null || (isTool && !isPathMountedOn(world, job.node, store.database)))
     return 'diskNotFound';
   if (isTool && getToolProgram(job.payload.tool) === 'eseutil') return null;
   const isMergeStopped =
@@ -40,44 +38,61 @@ function findInterruption(
   return isMergeStopped || getStoreServiceState(world, evs) !== 'running' ? 'storeStopped' : null;
 }
 
-/** Aborts the jobs that have lost their database, and releases the databases of all failed jobs. */
-function settleOperations(tx: Tx, id: EvsId): void {
+/** Aborts the jobs that have lost their store's database, and releases the databases of all failed jobs. */
+function settleStoreJobs(tx: Tx, id: EvsId): void {
   const evs = tx.get('evs', id);
   for (const placed of listAllStores(evs)) {
-    if (placed.store.operation === undefined) continue;
-    const job = tx.get('job', placed.store.operation);
+    const jobId = getStoreContext(tx.world, placed.store).job;
+    if (jobId === null) continue;
+    const job = tx.get('job', jobId);
     if (job.state === 'running') {
       const interruption = findInterruption(tx.world, job, { evs, ...placed });
       if (interruption === null) continue;
       failJob(tx, job, interruption);
     }
-    updateStore(tx, id, placed, ({ operation: _job, ...store }) =>
-      job.jobKind === 'databaseTool' ? withInterruptedTool(store, job, tx.world.now) : store,
-    );
+    if (job.jobKind === 'databaseTool') applyToolInterruption(tx, job);
+    signalStore(tx, placed.store, { type: 'RELEASE' });
+    settleStores(tx, id);
   }
 }
 
-/** Updates the databases, logs, backups and disk space of each server that has a tracked storage group. */
+/** Aborts the tools that have lost the copy on which they work, and applies the effects of any interruption. */
+function settleToolsOnCopies(tx: Tx): void {
+  for (const job of listJobsByKind(tx.worldBefore, 'databaseTool')) {
+    const { copy } = job.payload;
+    if (copy === undefined || job.state !== 'running') continue;
+    const isOnSharedDisk = findDiskContainingPath(tx.world, copy.path) !== undefined;
+    const isLost =
+      findToolDatabase(tx.world, job.payload) === undefined ||
+      (isOnSharedDisk && !isPathMountedOn(tx.world, job.node, copy.path));
+    if (isLost && tx.get('job', job.id).state === 'running') failJob(tx, job, 'diskNotFound');
+    if (tx.get('job', job.id).state === 'failed') applyToolInterruption(tx, job);
+  }
+}
+
+/** Updates the stores, logs, backups and disk space of each server. */
 export function settleDatabases(tx: Tx): void {
-  for (const { id } of rows(tx.world, 'evs').filter(isServerTracked)) {
-    settleMounts(tx, id);
+  settleToolsOnCopies(tx);
+  for (const { id } of rows(tx.world, 'evs')) {
+    settleStores(tx, id);
     // A storage group that has just run out of log space must close its databases.
-    if (tx.changed('evs', 'disk') && settleFullLogDrives(tx, id)) settleMounts(tx, id);
-    settleOperations(tx, id);
+    if (tx.changed('evs', 'disk') && settleFullLogDrives(tx, id)) settleStores(tx, id);
+    settleStoreJobs(tx, id);
     settleBackups(tx, id);
-    if (!tx.changed('evs', 'disk')) continue;
-    watchDiskSpace(tx, id);
-    queueOnlineMaintenance(tx, id);
+    if (tx.changed('evs', 'disk')) watchDiskSpace(tx, id);
   }
 }
 
 const timerHandlers: Readonly<
   Record<string, (tx: Tx, evs: ExchangeVirtualServer, event: QueuedEvent) => void>
 > = {
-  TRACK: (tx, { id }) => trackServer(tx, id),
   // Log growth changes no row. Rewriting the server makes the settle pass look at its disks.
   CHECK_SPACE: (tx, evs) => tx.put('evs', evs.id, evs),
   BACK_UP: (tx, evs, { name }) => startScheduledBackup(tx, evs, String(name)),
+  DEFAULT_BACKUP(tx, evs) {
+    runDefaultBackup(tx, evs);
+    queueDefaultBackup(tx, evs);
+  },
   BEGIN_MAINTENANCE: beginOnlineMaintenance,
   END_MAINTENANCE: endOnlineMaintenance,
 };

@@ -5,7 +5,7 @@ import { computerState } from '../../windows/computers.ts';
 import { listNodesWithDiskMounted } from '../../windows/storage.ts';
 import { findDiskContainingPath, isLetterTakenLocally } from '../../windows/volumes.ts';
 import { findInformationStore } from '../exchange-resources.ts';
-import { getStoreDismountReason, type StoreWithStorageGroup } from '../stores.ts';
+import { findStorageGroupBlocker, getStoreDismountReason, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
 
 /** Returns the name of the node that owns the server's group, or an empty string if it has no group. */
@@ -39,7 +39,7 @@ export function getStoreServiceState(
 }
 
 /** Whether the server's node can write to a store's database and logs. */
-export function canWriteStoreFiles(
+function canWriteStoreFiles(
   world: World,
   evs: ExchangeVirtualServer,
   { group, store }: StoreWithStorageGroup,
@@ -50,6 +50,23 @@ export function canWriteStoreFiles(
     [store.database, group.logPath].every((path) => isPathMountedOn(world, owner, path))
   );
 }
+
+/** Whether a database that closes now is left in the Clean Shutdown state (D-74). */
+export const canCloseCleanly = (
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): boolean => getStoreServiceState(world, evs) !== 'stopped' && canWriteStoreFiles(world, evs, placed);
+
+/** Whether the Information Store could mount a store, provided that its files are usable. */
+export const isServiceReadyFor = (
+  world: World,
+  evs: ExchangeVirtualServer,
+  placed: StoreWithStorageGroup,
+): boolean =>
+  getStoreServiceState(world, evs) === 'running' &&
+  findStorageGroupBlocker(world, evs, placed) === null &&
+  canWriteStoreFiles(world, evs, placed);
 
 /** Whether the Information Store has the store mounted, even if clients cannot reach the server. */
 export function isStoreRunning(

@@ -18,6 +18,7 @@ import { finishDatabaseTool } from './database-tools.ts';
 import { finishMergeMailboxes } from './mailbox-merges.ts';
 import { finishRestoreStore } from './restores.ts';
 import { handleDatabaseTimer, settleDatabases } from './settle-databases.ts';
+import { storeMachineSpec } from './store-actions.ts';
 
 /** Transaction logs, backups, restores and database tools. */
 export const databasesSubject = {
@@ -45,6 +46,7 @@ export const databasesSubject = {
     databaseTool: finishDatabaseTool,
     mergeMailboxes: finishMergeMailboxes,
   },
+  machines: { store: storeMachineSpec },
   handlers: { databases: handleDatabaseTimer },
   settle: [settleDatabases],
 } satisfies Subject;

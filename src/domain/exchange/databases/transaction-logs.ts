@@ -1,4 +1,4 @@
-import { ms } from '#kernel';
+import { ms, type SimTime } from '#kernel';
 import type { World } from '../../core/world.ts';
 import type { ExchangeVirtualServer, MessageStore, StorageGroup } from '../world.ts';
 import { writtenKbAt } from './log-growth.ts';
@@ -14,26 +14,25 @@ const CHECKPOINT_DEPTH = 4;
 const RESERVE_LOGS = 2;
 /** The number of mail loop timestamps that a log sequence retains. */
 const MAX_FLOOD_MARKS = 16;
-/** The number of closed logs in a storage group when tracking begins [SIM]. */
+/** The number of closed logs in a storage group when its simulated history starts [SIM]. */
 const INITIAL_CLOSED_LOGS = 12;
 
-/** The space that a storage group's logs occupy when tracking begins. */
+/** The space that a storage group's logs occupy when its simulated history starts. */
 export const INITIAL_LOGS_MB = (INITIAL_CLOSED_LOGS + 1 + RESERVE_LOGS) * LOG_FILE_MB;
 
-/** Returns a group's log sequence. An untracked group has the few logs that a nightly backup leaves. */
-export const getLogStream = ({ now }: World, { logs }: StorageGroup): LogStream =>
-  logs ?? {
-    signature: 0,
-    trackedSince: now,
-    writtenKb: INITIAL_CLOSED_LOGS * LOG_FILE_KB,
-    updatedAt: now,
-    writers: 0,
-    removed: [],
-  };
+/** Returns the log sequence of a new storage group, which grows from `startsAt` on. */
+export const createLogStream = (startsAt: SimTime): LogStream => ({
+  signature: 0,
+  startsAt,
+  writtenKb: INITIAL_CLOSED_LOGS * LOG_FILE_KB,
+  updatedAt: startsAt,
+  writers: 0,
+  removed: [],
+});
 
 /** Returns the generation of the current log, such as `E00.log`. The first generation is 1. */
 export const getCurrentLog = (world: World, group: StorageGroup, at: number = world.now): number =>
-  Math.floor(writtenKbAt(world, getLogStream(world, group), at) / LOG_FILE_KB) + 1;
+  Math.floor(writtenKbAt(world, group.logs, at) / LOG_FILE_KB) + 1;
 
 /** Returns the oldest log that is not fully written to a mounted database (D-4). */
 export const getOldestUnflushedLog = (current: number, openedAtLog: number): number =>
@@ -42,10 +41,9 @@ export const getOldestUnflushedLog = (current: number, openedAtLog: number): num
 /** Returns the oldest log that any database still needs. Older logs are committed (D-4, D-67). */
 export function getCheckpointLog(world: World, group: StorageGroup, at: number = world.now): number {
   const current = getCurrentLog(world, group, at);
-  const { signature } = getLogStream(world, group);
-  const oldestNeededBy = ({ file, dismounted }: MessageStore): number => {
-    const openedAtLog = group.logs === undefined && dismounted !== true ? 1 : file?.openedAtLog;
-    if (openedAtLog !== undefined) return getOldestUnflushedLog(current, openedAtLog);
+  const { signature } = group.logs;
+  const oldestNeededBy = ({ file }: MessageStore): number => {
+    if (file?.openedAtLog !== undefined) return getOldestUnflushedLog(current, file.openedAtLog);
     return file?.requiredLogs?.signature === signature ? file.requiredLogs.logs[0] : current;
   };
   return Math.min(current, ...group.stores.map(oldestNeededBy));
@@ -54,20 +52,20 @@ export function getCheckpointLog(world: World, group: StorageGroup, at: number =
 /** Lists the generations in the log folder. Circular logging drops logs once they are committed (D-5). */
 export function listLogFiles(world: World, group: StorageGroup, at: number = world.now): readonly Range[] {
   const first = group.circularLogging === true ? getCheckpointLog(world, group, at) : 1;
-  return subtractRanges([[first, getCurrentLog(world, group, at)]], getLogStream(world, group).removed);
+  return subtractRanges([[first, getCurrentLog(world, group, at)]], group.logs.removed);
 }
 
 /** Lists the logs that are older than the checkpoint. */
 export const listCommittedLogs = (world: World, group: StorageGroup): readonly Range[] =>
   subtractRanges(listLogFiles(world, group), [[getCheckpointLog(world, group), Number.MAX_SAFE_INTEGER]]);
 
-/** Returns the space that a group's logs occupy. The few logs of an untracked group are not counted. */
+/** Returns the space that a group's logs occupy. */
 export const logFolderMb = (world: World, group: StorageGroup, at: number = world.now): number =>
-  group.logs === undefined ? 0 : (countInRanges(listLogFiles(world, group, at)) + RESERVE_LOGS) * LOG_FILE_MB;
+  (countInRanges(listLogFiles(world, group, at)) + RESERVE_LOGS) * LOG_FILE_MB;
 
 /** Records how far a mail loop has advanced the sequence since it was last brought up to date. */
 function markFlood(world: World, group: StorageGroup): Pick<LogStream, 'floodMarks'> {
-  const { flood, floodMarks = [], signature, updatedAt } = getLogStream(world, group);
+  const { flood, floodMarks = [], signature, updatedAt } = group.logs;
   if (flood === undefined) return {};
   const times = [updatedAt, ms(Math.min(flood.until, world.now))];
   const marks = times
@@ -82,13 +80,13 @@ export function withLogs(
   group: StorageGroup,
   change: (logs: LogStream) => Partial<LogStream> = () => ({}),
 ): StorageGroup {
-  const { flood, ...before } = getLogStream(world, group);
+  const { flood, ...before } = group.logs;
   const logs = {
     ...before,
     ...markFlood(world, group),
     ...(flood !== undefined && flood.until > world.now ? { flood } : {}),
-    writtenKb: writtenKbAt(world, getLogStream(world, group), world.now),
-    updatedAt: world.now,
+    writtenKb: writtenKbAt(world, group.logs, world.now),
+    updatedAt: ms(Math.max(world.now, before.startsAt)),
     removed: subtractRanges([[1, getCurrentLog(world, group)]], listLogFiles(world, group)),
   };
   return { ...group, logs: { ...logs, ...change(logs) } };

@@ -9,8 +9,8 @@ export type Range = readonly [first: number, last: number];
 export interface LogStream {
   /** Identifies the sequence. Deleting every log starts a new sequence. */
   readonly signature: number;
-  /** The time from which the simulation accounts for the group's logs. */
-  readonly trackedSince: SimTime;
+  /** The start of the simulated log history. The few logs that exist then stand for the time before. */
+  readonly startsAt: SimTime;
   /** The amount written to the sequence up to `updatedAt`. */
   readonly writtenKb: number;
   readonly updatedAt: SimTime;
@@ -35,8 +35,16 @@ export interface RestoredLogs {
 export interface DatabaseFile {
   /** Logs replay only into the database that wrote them. A repair or defragmentation changes it (D-81). */
   readonly signature: number;
-  /** Identifies the store that last created, restored or mounted the database. Defaults to 0. */
-  readonly guid?: number;
+  /** Identifies the store that last created, restored or mounted the database. */
+  readonly guid: number;
+  /** The size of both files. */
+  readonly sizeMb: number;
+  /** The size of the `.stm` file, or null if no matching one is next to the `.edb` file. */
+  readonly streamMb: number | null;
+  /** The space that an offline defragmentation would reclaim (D-71, D-100). */
+  readonly unusedMb: number;
+  /** For a database that replaced missing files, the log generation that records its creation (D-119). */
+  readonly createdInLog?: number;
   /** While the database is mounted, the log generation that was current when it was mounted. */
   readonly openedAtLog?: number;
   /** The time up to which the database has received mail. Not updated while it is mounted. */
@@ -50,11 +58,15 @@ export interface DatabaseFile {
     readonly sets: readonly [RestoredLogs, ...RestoredLogs[]];
   };
   /** The periods whose mail the database lacks. */
-  readonly mailGaps?: readonly Range[];
+  readonly mailGaps: readonly Range[];
   /** The time at which recovered mail was last merged into the database. */
   readonly mergedAt?: SimTime;
   /** Whether individual items are missing, for example after a repair (D-77). */
   readonly itemsDiscarded?: true;
+  /** The time of the last error correction by GOexchange (GX-29). */
+  readonly correctedAt?: SimTime;
+  /** Whether the database is unusable until it is repaired, as after an interrupted repair (D-83, GX-48). */
+  readonly damaged?: true;
   /** Whether a page fails its checksum (D-93). */
   readonly badPage?: true;
   /** The number of table-level errors that `isinteg` can fix (D-80, D-82). */
@@ -62,8 +74,11 @@ export interface DatabaseFile {
 }
 
 /** The last time that a database served a store's mailboxes. Replaying all its logs leads to this state. */
-export interface DatabaseUsage extends Pick<DatabaseFile, 'signature' | 'mailGaps' | 'itemsDiscarded'> {
-  readonly sizeMb: number;
+export interface DatabaseUsage
+  extends Pick<
+    DatabaseFile,
+    'signature' | 'mailGaps' | 'itemsDiscarded' | 'createdInLog' | 'sizeMb' | 'unusedMb'
+  > {
   readonly logSignature: number;
   readonly log: number;
   readonly at: SimTime;
@@ -71,27 +86,21 @@ export interface DatabaseUsage extends Pick<DatabaseFile, 'signature' | 'mailGap
 
 /** The fields of a store that describe its database. */
 export interface StoreDatabaseFields {
-  /** Absent if the storage group is not tracked, or if the files are missing. */
-  readonly file?: DatabaseFile;
+  /** Null if the `.edb` file was moved, deleted or erased with its volume. The next mount creates empty files. */
+  readonly file: DatabaseFile | null;
   /** The databases that the store has used, oldest first. */
-  readonly usage?: readonly DatabaseUsage[];
-  /** The database GUID that Active Directory records for the store. Defaults to 0. */
-  readonly databaseGuid?: number;
+  readonly usage: readonly DatabaseUsage[];
+  /** The database GUID that Active Directory records for the store. */
+  readonly databaseGuid: number;
   /** The "This database can be overwritten by a restore" setting (D-36). */
-  readonly canBeOverwritten?: true;
-  /** The restore, repair or merge that is using the database. */
-  readonly operation?: JobId;
-  /** Whether the database could not grow. It needs free space before it can be mounted (D-70). */
-  readonly needsSpace?: true;
+  readonly canBeOverwritten: boolean;
 }
 
 /** A database outside its store, such as a copy on tape. */
 export interface DatabaseImage {
   /** The store that the database belongs to. */
   readonly store: string;
-  readonly sizeMb: number;
   readonly file: DatabaseFile;
-  readonly damaged?: true;
 }
 
 /** A file that no store or storage group is using, such as a log that was moved out of its folder. */
@@ -107,6 +116,8 @@ export type LooseFile = {
       readonly storageGroup: string;
       readonly signature: number;
       readonly logs: readonly Range[];
+      /** The name or wildcard pattern to which the files were renamed, such as `*.old`. */
+      readonly mask?: string;
     }
   | {
       readonly kind: 'database';
@@ -114,7 +125,16 @@ export type LooseFile = {
       readonly storageGroup: string;
       readonly image: DatabaseImage;
     }
-  | { readonly kind: 'other'; readonly sizeMb: number }
+  /** An `.stm` file without its `.edb` file. It matches the database that has the same signature and time. */
+  | ({ readonly kind: 'stream'; readonly sizeMb: number } & Pick<DatabaseFile, 'signature' | 'currentAt'>)
+  | {
+      readonly kind: 'checkpoint';
+      readonly storageGroup: string;
+      readonly signature: number;
+      readonly log: number;
+    }
+  /** `temporary` is what an interrupted defragmentation leaves (D-83, GX-48). */
+  | { readonly kind: 'temporary' | 'other'; readonly sizeMb: number }
 );
 
 /** The type of an online backup (D-21 to D-24). */
@@ -157,14 +177,15 @@ export interface BackedUpStore {
 
 /** A running or finished online backup. */
 export interface StoreBackup {
-  /** A per-server sequence number, starting at 1. */
+  /** A per-server sequence number, starting at 1. The backups of the default job have the number 0. */
   readonly number: number;
   readonly backupType: StoreBackupType;
   /** `Tape` or a file path. */
   readonly media: string;
   /** The computer that runs Backup. */
   readonly node: string;
-  readonly job: JobId;
+  /** Null for the default job, which takes no time. */
+  readonly job: JobId | null;
   readonly startedAt: SimTime;
   /** Absent while the backup is running. */
   readonly endedAt?: SimTime;
@@ -184,14 +205,18 @@ export interface BackupSchedule extends BackupSelection {
   readonly followsServer?: boolean;
 }
 
-/** The fields of a server that describe its backups and files. Each is absent until it is needed. */
+/** Whether a default job backs up a server every night, in addition to any backups that an administrator runs. */
+export type BackupPolicy = 'nightly' | 'none';
+
+/** The fields of a server that describe its backups and files. */
 export interface ServerDatabaseFields {
+  readonly backupPolicy: BackupPolicy;
   /** The backups that are still retained, oldest first. */
-  readonly backups?: readonly StoreBackup[];
-  readonly backupSchedules?: readonly BackupSchedule[];
-  readonly looseFiles?: readonly LooseFile[];
+  readonly backups: readonly StoreBackup[];
+  readonly backupSchedules: readonly BackupSchedule[];
+  readonly looseFiles: readonly LooseFile[];
   /** Whether the tape drive that backs up this server has failed. */
-  readonly tapeFailed?: true;
+  readonly tapeFailed: boolean;
   /** The numbers of the disks whose low free space has been reported (H-16). */
-  readonly lowSpaceDisks?: readonly number[];
+  readonly lowSpaceDisks: readonly number[];
 }

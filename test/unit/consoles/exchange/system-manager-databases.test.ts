@@ -179,7 +179,7 @@ describe('mailbox sizes', () => {
 
   it('are small after dial tone and return to normal after a merge', () => {
     const session = restoredToRecoveryGroupSession();
-    expect(sizesOf(session, smallStore).sizes).toMatchObject({ totalMb: 7, isEmpty: true });
+    expect(sizesOf(session, smallStore).sizes).toMatchObject({ totalMb: 8, isEmpty: true });
     expect(sizesOf(session, recoveredStore)).toMatchObject({ count: 60, sizes: { totalMb: 2047 } });
     const { sizes } = sizesOf(submitAndWait(session, merge), smallStore);
     expect(sizes?.isEmpty).toBe(false);

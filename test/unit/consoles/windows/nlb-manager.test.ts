@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest';
-import { type Command, defaultPortRule, findNlbHostByName, type NlbCluster, type NlbHost } from '#domain';
+import {
+  type Command,
+  defaultPortRule,
+  findNlbHostByName,
+  getNlbHostState,
+  type NlbCluster,
+  type NlbHost,
+} from '#domain';
 import { minutes, ms } from '#kernel';
 import { createSession, type Session } from '#session';
 import { isSeparator } from '#ui';
@@ -158,7 +165,8 @@ describe('NLB cluster', () => {
       chosen.onAction?.();
       return true;
     };
-    const states = () => session.frame().world.nlb?.hosts.map(({ state }) => state);
+    const states = () =>
+      session.frame().world.nlb?.hosts.map((host) => getNlbHostState(session.frame().world, host));
     submitAccepted(session, { type: 'controlNlbHost', node: 'WEB1', action: 'suspend' });
     expect(control('stop')).toBe(true);
     expect(states()).toEqual(['suspended', 'stopped']);

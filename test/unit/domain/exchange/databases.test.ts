@@ -108,10 +108,12 @@ describe('log growth', () => {
     expect(Object.values(lab.world.ledger.open)).toMatchObject([{ users: 500, cause: { kind: 'start' } }]);
   });
 
-  it('does not occur in an untracked storage group', () => {
+  it('is truncated every night by the default job, which keeps one tape', () => {
     const lab = new DatabaseLab(buildDatabaseWorld({ logDrive: undefined }));
     const freeMb = freeSpaceAtPathMb(lab.world, 'E:');
-    expect(freeSpaceAtPathMb(lab.wait(hours(24 * 200)).world, 'E:')).toBe(freeMb);
+    expect(freeSpaceAtPathMb(lab.wait(hours(12)).world, 'E:')).toBeLessThan(freeMb - 800);
+    expect(freeSpaceAtPathMb(lab.wait(hours(24 * 200)).world, 'E:')).toBeGreaterThan(freeMb - 1200);
+    expect(lab.evs.backups).toMatchObject([{ number: 0, job: null }]);
   });
 });
 

@@ -4,6 +4,7 @@ import {
   countAllAffectedUsers,
   findEvsByName,
   findResourceByName,
+  getStoreState,
   resourceState,
   validateCommand,
   volumeAccessPath,
@@ -89,8 +90,8 @@ describe('a drive that contains Exchange databases', () => {
     run.do(remove());
     const disk = findResourceByName(run.world, 'Disk S:');
     expect(disk === undefined ? null : resourceState(run.world, disk.id)).toBe('Online');
-    expect(store(run)?.dismounted).toBe(true);
-    expect(store(run)?.filesMissing).toBeUndefined();
+    expect(getStoreState(run.world, store(run) ?? expect.fail())).toMatch(/^dismounted/);
+    expect(store(run)?.file).not.toBeNull();
     expect(affectedUsers(run)).toBe(findEvsByName(run.world, 'EVS1')?.users);
     expect(pathLostEvents(run)).toHaveLength(1);
     expect(reasonOf(run, mount)).toBe('store.pathLost');
@@ -110,7 +111,7 @@ describe('a drive that contains Exchange databases', () => {
     expect(pathLostEvents(run)).toEqual([]);
     run.do({ type: 'onlineGroup', group: 'EVS1' });
     run.wait(minutes(5));
-    expect(store(run)?.dismounted).toBe(true);
+    expect(getStoreState(run.world, store(run) ?? expect.fail())).toMatch(/^dismounted/);
     expect(pathLostEvents(run)).toHaveLength(1);
   });
 });

@@ -67,7 +67,7 @@ function withStore(): EngineHarness {
 describe('storage groups and stores', () => {
   it('are created under the data directory of a new virtual server (E-4)', () => {
     const run = createClusterRun();
-    expect(evsOf(run).storageGroups).toEqual([
+    expect(evsOf(run).storageGroups).toMatchObject([
       {
         name: 'First Storage Group',
         logPath: 'S:\\Exchsrvr\\MDBDATA',
@@ -235,7 +235,7 @@ describe('moving mailboxes', () => {
     run.do(move({ skipCorrupt: 5 }));
     run.wait(minutes(15));
     expect(storeOf(run).store).toMatchObject({ mailboxes: 0 });
-    expect(storeOf(run).store.corruptMailboxes).toBeUndefined();
+    expect(storeOf(run).store.corruptMailboxes).toEqual([]);
     expect(eventsOf(run, 'mailboxes.moved').at(-1)?.data).toMatchObject({ moved: left, left: 0 });
   });
 

@@ -4,6 +4,7 @@ import {
   type Command,
   countAllAffectedUsers,
   findEvsByName,
+  getStoreState,
   validateCommand,
   type World,
 } from '#domain';
@@ -95,7 +96,7 @@ describe('the database volume', () => {
     run.do({ type: 'formatVolume', node: 'NODE1', disk: 2, fileSystem: 'NTFS', label: 'Data', letter: 'S' });
     run.wait(minutes(2));
     recreateResources(run);
-    expect(firstStore(run)).toMatchObject({ dismounted: true, filesMissing: true });
+    expect(getStoreState(run.world, firstStore(run) ?? expect.fail())).toBe('dismounted.missing');
     expect(countAllAffectedUsers(run.world)).toBe(findEvsByName(run.world, 'EVS1')?.users);
     expect(validateCommand(run.world, mount)).toMatchObject({
       ok: true,
@@ -103,7 +104,7 @@ describe('the database volume', () => {
     });
     run.do(mount);
     expect(countAllAffectedUsers(run.world)).toBe(0);
-    expect(firstStore(run)).not.toHaveProperty('filesMissing');
+    expect(getStoreState(run.world, firstStore(run) ?? expect.fail())).toBe('mounted.idle');
     expect(score(run.world).dataLoss).toBe(true);
   });
 

@@ -3,6 +3,7 @@ import {
   type Command,
   defaultPortRule,
   failedOwaConnectionFraction,
+  getNlbPhase,
   hostsForPort,
   type NlbHost,
   type NlbPortAction,
@@ -76,9 +77,9 @@ describe('network load balancing', () => {
     expectAccepted(session, { type: 'holdPowerButton', device: 'WEB1' });
     expect([states(session)[0], share(session)]).toEqual(['unreachable', { lost: 1, of: 2 }]);
     advanceBy(session, 4_900);
-    expect(session.frame().world.nlb?.phase).toBe('missing');
+    expect(getNlbPhase(session.frame().world)).toBe('missing');
     advanceBy(session, 200);
-    expect([session.frame().world.nlb?.phase, share(session)]).toEqual(['converging', { lost: 1, of: 2 }]);
+    expect([getNlbPhase(session.frame().world), share(session)]).toEqual(['converging', { lost: 1, of: 2 }]);
     advanceBy(session, seconds(3));
     expect(share(session)).toEqual({ lost: 0, of: 1 });
   });
@@ -89,7 +90,7 @@ describe('network load balancing', () => {
     advanceBy(session, seconds(2));
     expectAccepted(session, { type: 'connectCable', cableKind: 'lan', from: 'WEB2/nic1', to: 'LAN-SW1/5' });
     advanceBy(session, seconds(4));
-    expect([session.frame().world.nlb?.phase, share(session)]).toEqual(['converged', { lost: 0, of: 2 }]);
+    expect([getNlbPhase(session.frame().world), share(session)]).toEqual(['converged', { lost: 0, of: 2 }]);
   });
 
   test('stop drops connections immediately, whereas drainstop lets them finish (B-23, B-24)', () => {

@@ -9,7 +9,7 @@ import {
   type World,
 } from '#domain';
 import { hours, minutes } from '#kernel';
-import { createInitialStorageGroups } from '../../../../src/domain/exchange/store-updates.ts';
+import { createInitialStorageGroups } from '../../../../src/domain/exchange/new-stores.ts';
 import { evaluatePredicate } from '../../../../src/domain/run/predicates.ts';
 import { createClusterRun } from '../../../support/build-cluster.ts';
 import type { EngineHarness } from '../../../support/engine-harness.ts';
@@ -102,7 +102,7 @@ function twoServers(owner: string, users: number, storageGroups: number): World 
   const evs = findEvsByName(world, 'EVS1');
   const group = findGroupByName(world, 'Cluster Group');
   if (evs === undefined || group === undefined) throw new Error('EVS1 or the Cluster Group is missing.');
-  const groups = createInitialStorageGroups('EVS2', 'S:\\Exchsrvr', users, storageGroups);
+  const groups = createInitialStorageGroups(world, 'EVS2', 'S:\\Exchsrvr', { users, storageGroups });
   const other = {
     ...evs,
     id: 'evs:EVS2' as const,

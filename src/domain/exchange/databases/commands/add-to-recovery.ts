@@ -11,11 +11,11 @@ import {
   type StoreRefFields,
   storeRefSchemaFields,
 } from '../../commands/exchange-support.ts';
+import { addStore } from '../../new-stores.ts';
+import { updateGroup } from '../../store-updates.ts';
 import { findStoreByName, RECOVERY_GROUP_NAME } from '../../stores.ts';
-import type { MessageStore } from '../../world.ts';
-import { withDatabase } from '../database-files.ts';
-import { isAtLocation, isDatabaseOf, replaceLooseFile } from '../loose-files.ts';
-import { updateGroup } from '../tracking.ts';
+import { changeDataFiles } from '../data-files.ts';
+import { isAtLocation, isDatabaseOf } from '../loose-files.ts';
 import type { LooseFile } from '../world.ts';
 
 /** Adds a store to the recovery storage group. `storageGroup` and `store` name the original. */
@@ -77,27 +77,17 @@ export const addToRecovery: CommandSpec<AddToRecovery> = {
   execute(tx, command) {
     const evs = getEvsByName(tx.world, command.server);
     const original = getStoreByName(tx.world, command.server, command.storageGroup, command.store);
-    const store: MessageStore = {
+    const database = getDatabasePath(tx.world, command);
+    updateGroup(tx, evs.id, RECOVERY_GROUP_NAME, (group) => ({ ...group, recovers: original.group.name }));
+    addStore(tx, evs, RECOVERY_GROUP_NAME, {
       name: original.store.name,
       storeKind: 'mailbox',
-      database: getDatabasePath(tx.world, command),
-      mailboxes: 0,
-      dismounted: true,
-      filesMissing: true,
+      database,
+      file: null,
       databaseGuid: tx.nextNumber(),
       canBeOverwritten: true,
-    };
-    const existing = findFileAtPath(tx.world, command);
-    if (existing !== undefined) replaceLooseFile(tx, evs, existing, undefined);
-    updateGroup(tx, evs.id, RECOVERY_GROUP_NAME, (group) => ({
-      ...group,
-      recovers: original.group.name,
-      stores: [...group.stores, existing?.kind === 'database' ? withDatabase(store, existing.image) : store],
-    }));
-    tx.emit('store.created', evs.id, {
-      server: evs.name,
-      storageGroup: RECOVERY_GROUP_NAME,
-      store: store.name,
     });
+    // The store uses a database that is already at its path.
+    changeDataFiles(tx, evs, (files) => files);
   },
 };

@@ -9,9 +9,8 @@ import {
   type ServerRefFields,
   serverRefSchemaFields,
 } from '../../commands/exchange-support.ts';
+import { createEmptyStorageGroup } from '../../new-stores.ts';
 import { findStorageGroupByName, RECOVERY_GROUP_NAME } from '../../stores.ts';
-import { trackServer, updateGroup } from '../tracking.ts';
-import { withLogs } from '../transaction-logs.ts';
 
 export interface CreateRecoveryStorageGroup extends ServerRefFields {
   readonly type: 'createRecoveryStorageGroup';
@@ -44,13 +43,9 @@ export const createRecoveryStorageGroup: CommandSpec<CreateRecoveryStorageGroup>
     ]),
   execute(tx, { server, logPath, systemPath }) {
     const evs = getEvsByName(tx.world, server);
-    trackServer(tx, evs.id);
-    tx.patch('evs', evs.id, {
-      recoveryGroup: { name: RECOVERY_GROUP_NAME, logPath, systemPath, stores: [] },
-    });
-    updateGroup(tx, evs.id, RECOVERY_GROUP_NAME, (group) =>
-      withLogs(tx.world, group, () => ({ signature: tx.nextNumber(), writtenKb: 0 })),
-    );
+    const group = createEmptyStorageGroup({ name: RECOVERY_GROUP_NAME, logPath, systemPath }, tx.world.now);
+    const logs = { ...group.logs, signature: tx.nextNumber(), writtenKb: 0 };
+    tx.patch('evs', evs.id, { recoveryGroup: { ...group, logs } });
     tx.emit('storageGroup.created', evs.id, { server: evs.name, storageGroup: RECOVERY_GROUP_NAME });
   },
 };

@@ -1,7 +1,6 @@
 import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
-import { findEvsByName, sameName } from '../../../core/tables.ts';
 import type { Tx } from '../../../core/tx.ts';
 import type { World } from '../../../core/world.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
@@ -10,29 +9,25 @@ import {
   type ServerRefFields,
   serverRefSchemaFields,
 } from '../../commands/exchange-support.ts';
+import { findOriginalStore } from '../../stores.ts';
 import {
-  findOriginalStore,
-  isStorageGroupBeingMoved,
-  listAllStores,
-  type StoreWithStorageGroup,
-} from '../../stores.ts';
-import { getDatabaseFile, getPartialCopyPath, withDatabase, withoutDatabase } from '../database-files.ts';
-import {
-  isAtLocation,
-  isDatabaseOf,
-  locateFile,
-  looseFileMb,
-  replaceLooseFile,
-  toLooseDatabase,
-} from '../loose-files.ts';
-import { isStoreRunning } from '../store-host.ts';
-import { updateStore } from '../tracking.ts';
-import type { LooseFile } from '../world.ts';
+  changeDataFiles,
+  type DataFile,
+  findDataFile,
+  findStoreAt,
+  isDataFileLocked,
+  listDataFiles,
+  toStreamingLocation,
+} from '../data-files.ts';
+import { type FileLocation, isAtLocation, isDatabaseOf, locateFile, looseFileMb } from '../loose-files.ts';
+import { signalStore } from '../store-actions.ts';
 import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
 
-/** Identifies a file on a server's disks. The path of an `.edb` file also stands for its `.stm` file (D-1). */
+/** Identifies a file on a server's disks. */
 interface DataFileFields extends ServerRefFields {
   readonly path: string;
+  /** Affects only the named file. By default, an `.edb` file also stands for its `.stm` file (D-1). */
+  readonly singleFile?: boolean;
 }
 
 export interface DeleteDataFile extends DataFileFields {
@@ -43,104 +38,132 @@ export interface MoveDataFile extends DataFileFields {
   readonly type: 'moveDataFile';
   /** The full path that the file receives. */
   readonly destination: string;
+  readonly copy?: boolean;
+  /** Replaces a file that is already at the destination. */
+  readonly overwrite?: boolean;
 }
 
-/** Returns the file at a path, if there is one, and the store that expects its database there. */
-function resolve(world: World, { node, server }: ServerRefFields, path: string) {
-  const evs = getEvsByName(world, server);
-  const location = locateFile(getNodeByName(world, node).name, path);
-  const placed = listAllStores(evs).find(({ store }) => sameName(store.database, path));
-  const database = placed === undefined ? undefined : getDatabaseFile(world, evs, placed);
-  const file: LooseFile | undefined =
-    placed === undefined || database === undefined
-      ? evs.looseFiles?.find((one) => one.kind !== 'logs' && isAtLocation(one, location))
-      : toLooseDatabase(world, evs, placed, database);
-  return { evs, location, placed, file };
-}
+const dataFileSchemaFields = () => ({
+  ...serverRefSchemaFields,
+  path: z.string(),
+  singleFile: z.optional(z.boolean()),
+});
 
-const checkReachable = (world: World, fields: DataFileFields): CheckResult =>
-  checkComputerAndServer(world, fields) ?? checkPathReachable(world, fields.node, fields.path);
+const locate = (world: World, { node }: ServerRefFields, path: string): FileLocation =>
+  locateFile(getNodeByName(world, node).name, path);
+
+/** Returns the named file, followed by its streaming file if the command includes it. */
+function selectFiles(world: World, fields: DataFileFields): readonly DataFile[] {
+  const files = listDataFiles(world, getEvsByName(world, fields.server));
+  const file = files.find((one) => isAtLocation(one, locate(world, fields, fields.path)));
+  if (file?.kind !== 'database' || fields.singleFile === true) return file === undefined ? [] : [file];
+  return [file, ...files.filter((one) => isAtLocation(one, toStreamingLocation(file)))];
+}
 
 function checkSource(world: World, fields: DataFileFields): CheckResult {
-  const { path } = fields;
-  const { evs, placed, file } = resolve(world, fields, path);
-  const isLocked =
-    placed !== undefined &&
-    (isStoreRunning(world, evs, placed) ||
-      isStorageGroupBeingMoved(world, evs, placed.group) ||
-      (placed.store.operation ?? placed.store.maintainedBy) !== undefined);
+  const { node, server, path } = fields;
   return (
-    rejectIf(file === undefined, 'file.notFound', { path }) ?? rejectIf(isLocked, 'file.inUse', { path })
+    checkComputerAndServer(world, fields) ??
+    checkPathReachable(world, node, path) ??
+    rejectIf(selectFiles(world, fields).length === 0, 'file.notFound', { path }) ??
+    rejectIf(
+      isDataFileLocked(world, getEvsByName(world, server), locate(world, fields, path)),
+      'file.inUse',
+      { path },
+    )
   );
 }
 
-function removeFile(tx: Tx, fields: DataFileFields): void {
-  const { evs, placed, file } = resolve(tx.world, fields, fields.path);
-  if (placed === undefined) replaceLooseFile(tx, evs, file, undefined);
-  else updateStore(tx, evs.id, placed, withoutDatabase);
-}
-
-/** Finds the store whose interrupted defragmentation left the file at a path. */
-function findPartialCopy(world: World, { server, path }: DataFileFields): StoreWithStorageGroup | undefined {
-  const evs = findEvsByName(world, server);
-  return (evs === undefined ? [] : listAllStores(evs)).find(
-    ({ store }) => store.halfFileMb !== undefined && sameName(getPartialCopyPath(store), path),
-  );
+/** Replaces the files at some locations. A command for a whole database also dismounts the affected stores. */
+function replaceFiles(
+  tx: Tx,
+  fields: DataFileFields,
+  removed: readonly FileLocation[],
+  added: readonly DataFile[],
+): void {
+  const evs = getEvsByName(tx.world, fields.server);
+  const replaced = [...removed, ...added];
+  changeDataFiles(tx, evs, (files) => [
+    ...files.filter((file) => !replaced.some((one) => isAtLocation(file, one))),
+    ...added,
+  ]);
+  if (fields.singleFile === true) return;
+  for (const { store } of replaced.flatMap((one) => findStoreAt(evs, one) ?? []))
+    signalStore(tx, store, { type: 'DISMOUNT' });
 }
 
 export const deleteDataFile: CommandSpec<DeleteDataFile> = {
   type: 'deleteDataFile',
-  schema: () => z.strictObject({ ...serverRefSchemaFields, path: z.string() }),
+  schema: () => z.strictObject(dataFileSchemaFields()),
   place: 'Command Prompt',
   prompt: 'del <path>',
-  query: (world, command) =>
-    runChecks([
-      () => checkReachable(world, command),
-      () => (findPartialCopy(world, command) === undefined ? checkSource(world, command) : null),
-    ]),
+  query: (world, command) => runChecks([() => checkSource(world, command)]),
   execute(tx, command) {
-    const { id } = getEvsByName(tx.world, command.server);
-    const partial = findPartialCopy(tx.world, command);
-    if (partial === undefined) removeFile(tx, command);
-    else updateStore(tx, id, partial, ({ halfFileMb: _half, ...store }) => store);
-    tx.emit('file.deleted', id, { path: command.path }, 'warning');
+    replaceFiles(tx, command, selectFiles(tx.world, command), []);
+    tx.emit('file.deleted', getEvsByName(tx.world, command.server).id, { path: command.path }, 'warning');
   },
 };
 
+/** Returns the selected files as they will be at the destination. */
+function listArrivingFiles(world: World, command: MoveDataFile): readonly DataFile[] {
+  const target = locate(world, command, command.destination);
+  return selectFiles(world, command).map(({ node: _node, ...file }, index) => ({
+    ...file,
+    ...(index === 0 ? target : toStreamingLocation(target)),
+  }));
+}
+
+function checkArrival(world: World, command: MoveDataFile, file: DataFile): CheckResult {
+  const evs = getEvsByName(world, command.server);
+  const { path } = file;
+  const isOwnFile = listDataFiles(world, evs).some((one) => isAtLocation(one, file));
+  const isOverwritten = command.overwrite === true && isOwnFile;
+  const placed = findStoreAt(evs, file);
+  const belongsThere = placed === undefined || isDatabaseOf(file, findOriginalStore(evs, placed));
+  return (
+    rejectIf(findDataFile(world, file) !== undefined && !isOverwritten, 'file.exists', { path }) ??
+    rejectIf(isDataFileLocked(world, evs, file), 'file.inUse', { path }) ??
+    rejectIf(!belongsThere, 'database.otherStore', { path: command.path, store: placed?.store.name ?? '' })
+  );
+}
+
+function checkTransfer(world: World, command: MoveDataFile): CheckResult {
+  const { node, path, destination, copy, overwrite } = command;
+  const arriving = listArrivingFiles(world, command);
+  const sumMb = (files: readonly DataFile[]) => files.reduce((sum, file) => sum + looseFileMb(file), 0);
+  const neededMb = sumMb(arriving) - sumMb(arriving.flatMap((file) => findDataFile(world, file) ?? []));
+  const isSameFile = isAtLocation(locate(world, command, path), locate(world, command, destination));
+  return (
+    rejectIf(isSameFile && overwrite === true, 'path.unchanged') ??
+    checkDestination(world, node, destination, neededMb, copy === true ? undefined : path) ??
+    arriving.reduce<CheckResult>((found, file) => found ?? checkArrival(world, command, file), null)
+  );
+}
+
 /**
- * Moves or renames a file, which takes no time [SIM]. Moving a store's database away prepares dial-tone
+ * Moves, renames or copies a file, which takes no time [SIM]. Moving a store's database away prepares dial-tone
  * recovery (D-60), and moving another one into its place swaps them (D-62).
  */
 export const moveDataFile: CommandSpec<MoveDataFile> = {
   type: 'moveDataFile',
-  schema: () => z.strictObject({ ...serverRefSchemaFields, path: z.string(), destination: z.string() }),
+  schema: () =>
+    z.strictObject({
+      ...dataFileSchemaFields(),
+      destination: z.string(),
+      copy: z.optional(z.boolean()),
+      overwrite: z.optional(z.boolean()),
+    }),
   place: 'Command Prompt',
   prompt: 'move <path> <path>',
-  query(world, command) {
-    const known = runChecks([() => checkReachable(world, command), () => checkSource(world, command)]);
-    const file = known.ok ? resolve(world, command, command.path).file : undefined;
-    if (file === undefined) return known;
-    const { node, path, destination } = command;
-    const target = resolve(world, command, destination);
-    const store = target.placed?.store.name;
-    const belongsThere =
-      target.placed === undefined || isDatabaseOf(file, findOriginalStore(target.evs, target.placed));
-    return runChecks([
-      () => checkDestination(world, node, destination, looseFileMb(file), path),
-      () => rejectIf(target.file !== undefined, 'file.exists', { path: destination }),
-      () => rejectIf(!belongsThere, 'database.otherStore', { path, store: store ?? '' }),
-    ]);
-  },
+  query: (world, command) =>
+    runChecks([() => checkSource(world, command), () => checkTransfer(world, command)]),
   execute(tx, command) {
-    const { path, destination } = command;
-    const { file } = resolve(tx.world, command, path);
-    if (file === undefined) return;
-    removeFile(tx, command);
-    const { evs, placed, location } = resolve(tx.world, command, destination);
-    const { node: _node, ...moved } = file;
-    if (placed !== undefined && file.kind === 'database')
-      updateStore(tx, evs.id, placed, (store) => withDatabase(store, file.image));
-    else replaceLooseFile(tx, evs, undefined, { ...moved, ...location });
-    tx.emit('file.moved', evs.id, { path, destination });
+    const { server, path, destination, copy } = command;
+    const removed = copy === true ? [] : selectFiles(tx.world, command);
+    replaceFiles(tx, command, removed, listArrivingFiles(tx.world, command));
+    tx.emit(copy === true ? 'file.copied' : 'file.moved', getEvsByName(tx.world, server).id, {
+      path,
+      destination,
+    });
   },
 };

@@ -34,7 +34,7 @@ export function freeSpaceOnComputerMb(world: World, node: string, path: string):
   if (isInFolder(path, getArchiveShare(world))) return Number.MAX_SAFE_INTEGER;
   if (!isOnSystemDrive(path)) return freeSpaceAtPathMb(world, path);
   return rows(world, 'evs')
-    .flatMap(({ looseFiles = [] }) => looseFiles)
+    .flatMap(({ looseFiles }) => looseFiles)
     .reduce(
       (free: number, file) => free - (file.node === node ? looseFileMb(file) : 0),
       systemDiskSize.freeMb,

@@ -18,9 +18,9 @@ import {
   removeLogFiles,
   selectLogFiles,
 } from '../log-transfers.ts';
-import { isAtLocation, locateFile } from '../loose-files.ts';
+import { type FileLocation, isAtLocation, locateFile } from '../loose-files.ts';
 import { countInRanges } from '../ranges.ts';
-import { getLogStream, LOG_FILE_MB } from '../transaction-logs.ts';
+import { LOG_FILE_MB } from '../transaction-logs.ts';
 import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
 
 /** Selects log files of a storage group. `node` is the computer on which the command is typed. */
@@ -28,6 +28,8 @@ interface LogFileFields extends StorageGroupRefFields {
   /** The folder that contains the files. Defaults to the storage group's log folder. */
   readonly folder?: string;
   readonly logs: LogSelection;
+  /** The name or wildcard pattern to which the files were renamed earlier, if any. */
+  readonly mask?: string;
 }
 
 export interface DeleteLogFiles extends LogFileFields {
@@ -39,7 +41,11 @@ export interface MoveLogFiles extends LogFileFields {
   /** The folder that receives the files. */
   readonly destination: string;
   readonly copy?: boolean;
+  /** The name or wildcard pattern that the files receive, such as `*.old`. Defaults to their original names. */
+  readonly newMask?: string;
 }
+
+const maskSchema = () => z.optional(z.string().check(z.regex(/^[^\\/:"<>|]{1,100}$/)));
 
 function logFileSchemaFields() {
   const generation = z.int().check(z.positive());
@@ -48,13 +54,17 @@ function logFileSchemaFields() {
     ...storageGroupRefSchemaFields,
     folder: z.optional(z.string()),
     logs: z.union([z.enum(['committed', 'all']), ranges]),
+    mask: maskSchema(),
   };
 }
 
-function resolve(world: World, { node, server, storageGroup, folder, logs }: LogFileFields) {
+function resolve(world: World, { node, server, storageGroup, folder, logs, mask }: LogFileFields) {
   const [evs, group] = [getEvsByName(world, server), getStorageGroupByName(world, server, storageGroup)];
-  const locate = (path: string) => locateFile(getNodeByName(world, node).name, path);
-  const source = locate(folder ?? group.logPath);
+  const locate = (path: string, names: string | undefined): FileLocation => ({
+    ...locateFile(getNodeByName(world, node).name, path),
+    ...(names === undefined ? {} : { mask: names }),
+  });
+  const source = locate(folder ?? group.logPath, mask);
   const files = selectLogFiles(world, evs, group, source, logs);
   const data = { server: evs.name, storageGroup: group.name, logs: countInRanges(files.logs) };
   return { evs, group, locate, source, files, data };
@@ -87,21 +97,26 @@ export const deleteLogFiles: CommandSpec<DeleteLogFiles> = {
   },
 };
 
-/** Moves or copies transaction logs into or out of the log folder (D-67, K-7). It takes no time [SIM]. */
+/** Moves, renames or copies transaction logs, into or out of the log folder (D-67, K-7). It takes no time [SIM]. */
 export const moveLogFiles: CommandSpec<MoveLogFiles> = {
   type: 'moveLogFiles',
   schema: () =>
-    z.strictObject({ ...logFileSchemaFields(), destination: z.string(), copy: z.optional(z.boolean()) }),
+    z.strictObject({
+      ...logFileSchemaFields(),
+      destination: z.string(),
+      copy: z.optional(z.boolean()),
+      newMask: maskSchema(),
+    }),
   place: 'Command Prompt',
   prompt: 'move <folder>\\E00*.log <folder>',
   query(world, command) {
     const known = runChecks([() => checkSource(world, command)]);
     if (!known.ok) return known;
-    const { node, destination, copy } = command;
+    const { node, destination, copy, newMask } = command;
     const { group, locate, source, files, data } = resolve(world, command);
-    const isOtherSequence = files.signature !== getLogStream(world, group).signature;
+    const isOtherSequence = files.signature !== group.logs.signature;
     return runChecks([
-      () => rejectIf(isAtLocation(source, locate(destination)), 'path.unchanged'),
+      () => rejectIf(isAtLocation(source, locate(destination, newMask)), 'path.unchanged'),
       () =>
         checkDestination(
           world,
@@ -110,13 +125,14 @@ export const moveLogFiles: CommandSpec<MoveLogFiles> = {
           data.logs * LOG_FILE_MB,
           copy === true ? undefined : source.path,
         ),
-      () => rejectIf(isOtherSequence && isLogFolder(group, locate(destination)), 'logs.otherSequence'),
+      () =>
+        rejectIf(isOtherSequence && isLogFolder(group, locate(destination, newMask)), 'logs.otherSequence'),
     ]);
   },
   execute(tx, command) {
     const { evs, group, locate, source, files, data } = resolve(tx.world, command);
     if (command.copy !== true) removeLogFiles(tx, evs, group, source, files);
-    addLogFiles(tx, evs, group, locate(command.destination), files);
+    addLogFiles(tx, evs, group, locate(command.destination, command.newMask), files);
     tx.emit('logs.transferred', evs.id, { ...data, path: command.destination });
   },
 };

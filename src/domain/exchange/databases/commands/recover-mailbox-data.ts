@@ -14,10 +14,12 @@ import {
   serverRefSchemaFields,
 } from '../../commands/exchange-support.ts';
 import { freeSpaceAtPathMb } from '../../free-space.ts';
+import type { LocatedStore } from '../../stores.ts';
 import { findOriginalStore, RECOVERY_GROUP_NAME } from '../../stores.ts';
 import { isDatabaseOpen } from '../database-files.ts';
 import { estimateMergeMs, mergedMb } from '../mailbox-merges.ts';
-import { type LocatedStore, lockDatabase, toStoreJobFields } from '../operations.ts';
+import { toStoreJobFields } from '../operations.ts';
+import { signalStore } from '../store-actions.ts';
 
 /** Merges the mail in a store of the recovery storage group into the original mailboxes (D-56). */
 export interface RecoverMailboxData extends ServerRefFields {
@@ -36,7 +38,7 @@ function checkStores(world: World, source: LocatedStore): CheckResult {
     return rejectIf(true, 'recoveryGroup.notMounted', { store: source.store.name });
   const neededMb = mergedMb(source.store, target);
   return (
-    checkStoresNotInMaintenance([source.store]) ??
+    checkStoresNotInMaintenance(world, [source.store]) ??
     rejectIf(freeSpaceAtPathMb(world, target.database) < neededMb, 'file.noSpace', {
       path: target.database,
       neededMb,
@@ -74,6 +76,6 @@ export const recoverMailboxData: CommandSpec<RecoverMailboxData> = {
       ['mailboxes.merge'],
       toStoreJobFields(source),
     );
-    lockDatabase(tx, source, job);
+    signalStore(tx, source.store, { type: 'MERGE', job });
   },
 };

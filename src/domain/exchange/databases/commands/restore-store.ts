@@ -17,6 +17,7 @@ import {
 } from '../../commands/exchange-support.ts';
 import { freeSpaceAtPathMb } from '../../free-space.ts';
 import { findUnresolvedStorePath } from '../../store-paths.ts';
+import type { LocatedStore } from '../../stores.ts';
 import {
   databaseMb,
   folderOfPath,
@@ -27,7 +28,6 @@ import {
 import { findSavedStore } from '../backup-history.ts';
 import { hasMediaProblem } from '../backups.ts';
 import { isOnSystemDrive } from '../loose-files.ts';
-import type { LocatedStore } from '../operations.ts';
 import { beginRestore, estimateRestoreMs, findRestoreTarget, type RestorePlan } from '../restores.ts';
 import { getStoreServiceState } from '../store-host.ts';
 
@@ -45,7 +45,7 @@ function resolve(world: World, command: RestoreStore) {
   const { server, storageGroup, store, folder, lastRestoreSet, mountAfterRestore = false } = command;
   const evs = getEvsByName(world, server);
   const original = getStoreByName(world, server, storageGroup, store);
-  const backup = evs.backups?.findLast(
+  const backup = evs.backups.findLast(
     (one) =>
       findSavedStore(one, original) !== undefined &&
       (command.backup === undefined ? one.backupType === 'normal' : one.number === command.backup),
@@ -88,7 +88,7 @@ function checkTarget(world: World, target: LocatedStore, { saved }: RestorePlan)
   const unavailable =
     rejectIf(getStoreDismountReason(world, evs, target) === null, 'storeRestore.stillMounted', params) ?? // D-35
     rejectIf(isStorageGroupBeingMoved(world, evs, group), 'store.beingMoved', params) ??
-    checkStoresNotInMaintenance([store]) ??
+    checkStoresNotInMaintenance(world, [store]) ??
     rejectIf(path !== null, 'store.pathLost', { ...params, path: path ?? '' });
   if (unavailable !== null) return unavailable;
   if (saved.image === undefined) {
@@ -97,9 +97,9 @@ function checkTarget(world: World, target: LocatedStore, { saved }: RestorePlan)
       store.file.signature === saved.signature;
     return rejectIf(!continuesChain, 'storeRestore.fullBackupFirst', params);
   }
-  const neededMb = saved.image.sizeMb - (store.filesMissing === true ? 0 : databaseMb(store));
+  const neededMb = saved.image.file.sizeMb - databaseMb(store);
   return (
-    rejectIf(store.canBeOverwritten !== true, 'storeRestore.notOverwritable', params) ?? // D-36
+    rejectIf(!store.canBeOverwritten, 'storeRestore.notOverwritable', params) ?? // D-36
     rejectIf(freeSpaceAtPathMb(world, store.database) < neededMb, 'file.noSpace', {
       path: store.database,
       neededMb,
@@ -112,7 +112,7 @@ export const restoreStore: CommandSpec<RestoreStore> = {
   schema: () =>
     z.strictObject({
       ...storeRefSchemaFields,
-      backup: z.optional(z.int().check(z.positive())),
+      backup: z.optional(z.int().check(z.nonnegative())),
       folder: z.string().check(z.maxLength(260)),
       lastRestoreSet: z.boolean(),
       mountAfterRestore: z.optional(z.boolean()),

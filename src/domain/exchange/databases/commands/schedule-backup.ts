@@ -5,7 +5,7 @@ import { checkTimeOfDay } from '../../../core/time-of-day.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
 import { getEvsByName } from '../../commands/exchange-support.ts';
 import { findBackupSchedule, setBackupSchedule } from '../backup-schedules.ts';
-import { trackServer } from '../tracking.ts';
+import { startLogHistory } from '../log-history.ts';
 import type { BackupSchedule } from '../world.ts';
 import { backupSchemaFields, checkBackupSelection } from './backup-support.ts';
 
@@ -35,14 +35,14 @@ export const scheduleBackup: CommandSpec<ScheduleBackup> = {
       () => checkTimeOfDay(world, command.time),
       () => {
         const evs = getEvsByName(world, command.server);
-        const isFull = (evs.backupSchedules?.length ?? 0) >= MAX_SCHEDULES;
+        const isFull = (evs.backupSchedules.length ?? 0) >= MAX_SCHEDULES;
         const isNew = findBackupSchedule(evs, command.name) === undefined;
         return rejectIf(isFull && isNew, 'storeBackup.tooManySchedules', { limit: MAX_SCHEDULES });
       },
     ]),
   execute(tx, { type: _type, server, ...schedule }) {
     const { id } = getEvsByName(tx.world, server);
-    trackServer(tx, id);
+    startLogHistory(tx, id);
     setBackupSchedule(tx, id, schedule.name, {
       ...schedule,
       node: getNodeByName(tx.world, schedule.node).name,

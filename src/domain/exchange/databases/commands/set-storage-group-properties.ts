@@ -8,7 +8,7 @@ import {
   type StorageGroupRefFields,
   storageGroupRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { updateGroup } from '../tracking.ts';
+import { updateGroup } from '../../store-updates.ts';
 import { withLogs } from '../transaction-logs.ts';
 
 export interface SetStorageGroupProperties extends StorageGroupRefFields {

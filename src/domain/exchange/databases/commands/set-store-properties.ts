@@ -5,10 +5,11 @@ import {
   checkServerManageable,
   checkStoreExists,
   getEvsByName,
+  getStoreByName,
   type StoreRefFields,
   storeRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { patchStore } from '../../store-updates.ts';
+import { updateStore } from '../../store-updates.ts';
 
 export interface SetStoreProperties extends StoreRefFields {
   readonly type: 'setStoreProperties';
@@ -26,12 +27,7 @@ export const setStoreProperties: CommandSpec<SetStoreProperties> = {
       () => checkStoreExists(world, server, storageGroup, store, 'anyGroup'),
     ]),
   execute(tx, { server, storageGroup, store, canBeOverwritten }) {
-    patchStore(
-      tx,
-      getEvsByName(tx.world, server),
-      storageGroup,
-      store,
-      ({ canBeOverwritten: _old, ...rest }) => (canBeOverwritten ? { ...rest, canBeOverwritten } : rest),
-    );
+    const placed = getStoreByName(tx.world, server, storageGroup, store);
+    updateStore(tx, getEvsByName(tx.world, server).id, placed, (one) => ({ ...one, canBeOverwritten }));
   },
 };

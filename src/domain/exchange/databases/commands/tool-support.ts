@@ -2,8 +2,8 @@ import { type CheckResult, rejectIf } from '../../../core/checks.ts';
 import type { World } from '../../../core/world.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
 import { checkStoresNotInMaintenance, type ServerRefFields } from '../../commands/exchange-support.ts';
+import type { LocatedStore } from '../../stores.ts';
 import { isStorageGroupBeingMoved } from '../../stores.ts';
-import type { LocatedStore } from '../operations.ts';
 import { isStoreRunning } from '../store-host.ts';
 import { checkComputerAndServer, checkPathReachable } from './file-support.ts';
 
@@ -20,6 +20,6 @@ export function checkDatabaseAccessible(world: World, node: string, located: Loc
     checkPathReachable(world, node, store.database) ??
     rejectIf(isStoreRunning(world, evs, located), 'database.mounted', { store: store.name }) ??
     rejectIf(isStorageGroupBeingMoved(world, evs, group), 'store.beingMoved', { store: store.name }) ??
-    checkStoresNotInMaintenance([store])
+    checkStoresNotInMaintenance(world, [store])
   );
 }
