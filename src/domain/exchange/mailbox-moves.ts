@@ -173,7 +173,8 @@ function withReceivedMailbox(file: DatabaseFile, mailboxes: number, isComplete: 
 function receiveMailbox(tx: Tx, move: Move, isComplete: boolean): void {
   const to = locateStore(tx, move.toServer, move.toStorageGroup, move.toStore);
   if (to === undefined) return;
-  updateGroup(tx, to.evs.id, move.toStorageGroup, (group) => withLogsWritten(tx.world, group, MAILBOX_MB));
+  if (to.placed.group.logs.startsAt <= tx.world.now)
+    updateGroup(tx, to.evs.id, move.toStorageGroup, (group) => withLogsWritten(tx.world, group, MAILBOX_MB));
   updateStore(tx, to.evs.id, to.placed, (one) => ({
     ...one,
     mailboxes: one.mailboxes + 1,

@@ -1,5 +1,5 @@
 import type { DiskId, NodeId } from '../core/ids.ts';
-import { findDiskByLetter, rows, sameName } from '../core/tables.ts';
+import { findDiskByLetter, memoizeByIdentity, rows, sameName } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import type { Disk } from '../hardware/world.ts';
@@ -34,6 +34,15 @@ export function findDiskByLetterOrMountPath(world: World, location: string): Dis
 
 /** Finds the disk that stores a path. A mount point in the path takes precedence over the drive letter. */
 export function findDiskContainingPath(world: World, path: string): Disk | undefined {
+  const known = disksByPath(world.entities.disk);
+  if (!known.has(path)) known.set(path, resolveDiskOfPath(world, path));
+  return known.get(path);
+}
+
+/** The paths that have been resolved against a disk table. Every check of a store resolves the same few. */
+const disksByPath = memoizeByIdentity((_disks: object) => new Map<string, Disk | undefined>());
+
+function resolveDiskOfPath(world: World, path: string): Disk | undefined {
   const normalizedPath = `${path.toLowerCase()}\\`;
   const mounted = rows(world, 'disk').find((disk) => {
     const folder = mountPath(world, disk).toLowerCase();

@@ -155,7 +155,7 @@ function toServer(world: World, old: Server11, charts: Record<string, ChartState
     ...(old as unknown as ExchangeVirtualServer),
     storageGroups: old.storageGroups.map(toGroup),
     ...(old.recoveryGroup === undefined ? {} : { recoveryGroup: toGroup(old.recoveryGroup) }),
-    backupPolicy: old.storageGroups.some(({ logs }) => logs !== undefined) ? 'none' : world.backupPolicy,
+    backupPolicy: old.storageGroups.every(({ logs }) => logs !== undefined) ? 'none' : world.backupPolicy,
     backups: withImages(now, old.backups ?? []),
     backupSchedules: old.backupSchedules ?? [],
     looseFiles: [...withImages(now, old.looseFiles ?? []), ...partialCopies],

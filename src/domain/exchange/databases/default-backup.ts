@@ -36,13 +36,14 @@ function reuseTapes(tx: Tx, id: EvsId): void {
 
 /**
  * Runs the default job: a normal backup of every store to tape. It takes no time, so it never blocks a command
- * [SIM]. It is skipped if the Information Store is not running or another backup is.
+ * [SIM]. It is skipped if the Information Store is not running, a log drive is full or another backup is active.
  */
 export function runDefaultBackup(tx: Tx, evs: ExchangeVirtualServer): void {
   const { world } = tx;
   const canRun =
     getStoreServiceState(world, evs) === 'running' &&
     evs.storageGroups.some(({ logs }) => logs.startsAt <= world.now) &&
+    evs.storageGroups.every(({ halted }) => halted !== true) &&
     findBusyStorageGroup(evs, { backupType: 'normal' }) === undefined;
   if (!canRun) return;
   const backup: StoreBackup = {

@@ -31,8 +31,13 @@ export function withFullLogDrive(world: World, group: StorageGroup): StorageGrou
 }
 
 /** Returns the time at which logs reduce a disk's free space to `freeMb`, or null if that is far away. */
-export function predictFreeSpaceTime(world: World, disk: Disk, freeMb: number): number | null {
-  let [before, after] = [world.now as number, world.now + FORECAST_MS];
+export function predictFreeSpaceTime(
+  world: World,
+  disk: Disk,
+  freeMb: number,
+  withinMs: number = FORECAST_MS,
+): number | null {
+  let [before, after] = [world.now as number, world.now + withinMs];
   if (freeDiskSpaceMb(world, disk, after) > freeMb) return null;
   while (after - before > 1) {
     const middle = Math.floor((before + after) / 2);
@@ -47,16 +52,31 @@ const isLogDriveFull = (world: World, { logPath }: StorageGroup): boolean => {
   return disk !== undefined && freeDiskSpaceMb(world, disk) === 0;
 };
 
-/** Whether a running storage group has no room for another log. */
-const isOutOfLogSpace = (world: World, group: StorageGroup): boolean =>
-  group.halted !== true && group.stores.some(isDatabaseOpen) && isLogDriveFull(world, group);
+/**
+ * On a server with the default job, the `logDriveFull` fault stops only the group that it targets. The other groups
+ * on the drive keep running, and write no logs until there is space again [SIM].
+ */
+export const isSparedByFullDrive = (world: World, evs: ExchangeVirtualServer, group: StorageGroup): boolean =>
+  evs.backupPolicy === 'nightly' &&
+  evs.storageGroups.some(({ halted }) => halted === true) &&
+  isLogDriveFull(world, group);
+
+/** Lists the running storage groups that have no room for another log. */
+const listGroupsOutOfSpace = (world: World, evs: ExchangeVirtualServer): readonly StorageGroup[] =>
+  evs.storageGroups.filter(
+    (group) =>
+      group.halted !== true &&
+      group.stores.some(isDatabaseOpen) &&
+      isLogDriveFull(world, group) &&
+      !isSparedByFullDrive(world, evs, group),
+  );
 
 /** Whoever runs the default job also runs it when ordinary use fills a drive. A mail loop is too fast [SIM]. */
 function backUpEarly(tx: Tx, evs: ExchangeVirtualServer): void {
   const { world } = tx;
   if (evs.backupPolicy !== 'nightly' || evs.storageGroups.some(({ logs }) => logs.flood !== undefined))
     return;
-  if (evs.storageGroups.some((group) => isOutOfLogSpace(world, group))) runDefaultBackup(tx, evs);
+  if (listGroupsOutOfSpace(world, evs).length > 0) runDefaultBackup(tx, evs);
 }
 
 /**
@@ -66,7 +86,7 @@ function backUpEarly(tx: Tx, evs: ExchangeVirtualServer): void {
 export function settleFullLogDrives(tx: Tx, id: EvsId): boolean {
   backUpEarly(tx, tx.get('evs', id));
   const evs = tx.get('evs', id);
-  const stopping = evs.storageGroups.filter((group) => isOutOfLogSpace(tx.world, group));
+  const stopping = listGroupsOutOfSpace(tx.world, evs);
   for (const group of evs.storageGroups) {
     const hasSpaceAgain = group.halted === true && freeSpaceAtPathMb(tx.world, group.logPath) > 0;
     if (!hasSpaceAgain) continue;
@@ -102,11 +122,13 @@ export function watchDiskSpace(tx: Tx, id: EvsId): void {
   const floods = evs.storageGroups
     .flatMap(({ logs }) => logs.flood ?? [])
     .filter(({ until }) => until > world.now);
+  // The default job changes the prediction every night.
+  const forecastMs = evs.backupPolicy === 'nightly' ? hours(25) : FORECAST_MS;
   const limits = disks
     .filter((disk) => freeDiskSpaceMb(world, disk) > 0)
-    .map((disk) => predictFreeSpaceTime(world, disk, low.includes(disk) ? 0 : lowSpaceMb(disk)));
+    .map((disk) => predictFreeSpaceTime(world, disk, low.includes(disk) ? 0 : lowSpaceMb(disk), forecastMs));
   const next = Math.min(
-    ...[...limits, ...floods.map(({ until }) => until), null].map((at) => at ?? world.now + FORECAST_MS),
+    ...[...limits, ...floods.map(({ until }) => until), null].map((at) => at ?? world.now + forecastMs),
   );
   // A full drive is never attributed to the command that happened to update this prediction.
   const cause = floods[0]?.cause ?? { kind: 'start' };

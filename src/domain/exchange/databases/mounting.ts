@@ -23,6 +23,7 @@ import {
   getCurrentLog,
   getLogPrefix,
   getOldestUnflushedLog,
+  hasOnlyInitialLogs,
   listLogFiles,
   withLogs,
   withNextLog,
@@ -136,8 +137,7 @@ export function openDatabase(tx: Tx, located: LocatedStore): void {
     hasCheckpoint: true,
   }));
   // The logs with which a sequence begins stand for a time in which the store was already mounted.
-  const openedAtLog =
-    (store.file?.currentAt ?? now) <= group.logs.startsAt ? 1 : getCurrentLog(tx.world, group);
+  const openedAtLog = hasOnlyInitialLogs(group.logs) ? 1 : getCurrentLog(tx.world, group);
   if (hasGuidMismatch(store)) updateStore(tx, evs.id, located, withAdoptedDatabase);
   const mailGaps = listMailGaps(store, now);
   updateDatabase(tx, evs.id, located, (file) => ({ ...file, mailGaps, openedAtLog }));

@@ -1,6 +1,8 @@
 import type { QueuedEvent } from '#kernel';
+import { isInformationStore } from '../../cluster/resources/resource-types.ts';
+import { listSteppedResources } from '../../cluster/states.ts';
 import { assertDefined } from '../../core/checks.ts';
-import type { EvsId } from '../../core/ids.ts';
+import type { EvsId, GroupId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -70,16 +72,45 @@ function settleToolsOnCopies(tx: Tx): void {
   }
 }
 
+/** The machines whose steps can reach a store only through a disk or Information Store resource. */
+const clusterMachines = ['resource', 'group', 'interface', 'membership', 'quorum', 'clusterService'];
+
+/**
+ * Lists the servers whose stores a transaction can have affected. Most transactions only step the cluster's
+ * statecharts, which matters on the node where a disk or an Information Store changed state.
+ */
+function listAffectedServers(tx: Tx): readonly ExchangeVirtualServer[] {
+  const servers = rows(tx.world, 'evs');
+  if (tx.changedBeside('evs') || tx.changedAround() || !tx.ranOnly(...clusterMachines)) return servers;
+  const ownerOf = ({ group }: { readonly group: GroupId }) => tx.find('group', group)?.owner;
+  const nodes = listSteppedResources(tx)
+    .filter((resource) => isInformationStore(resource) || resource.resourceType === 'Physical Disk')
+    .map(ownerOf);
+  return servers.filter((evs) => haveFilesChanged(tx, evs.id) || nodes.includes(ownerOf(evs)));
+}
+
+/** Whether the contents of a server's disks can have changed. Any server's loose files can be on them. */
+function haveFilesChanged(tx: Tx, id: EvsId): boolean {
+  if (!tx.changed('evs')) return tx.changed('disk');
+  const before = tx.worldBefore.entities.evs;
+  return (
+    tx.changed('disk') ||
+    rows(tx.world, 'evs').some((evs) =>
+      evs.id === id ? evs !== before[id] : evs.looseFiles !== before[evs.id]?.looseFiles,
+    )
+  );
+}
+
 /** Updates the stores, logs, backups and disk space of each server. */
 export function settleDatabases(tx: Tx): void {
   settleToolsOnCopies(tx);
-  for (const { id } of rows(tx.world, 'evs')) {
+  for (const { id } of listAffectedServers(tx)) {
     settleStores(tx, id);
     // A storage group that has just run out of log space must close its databases.
-    if (tx.changed('evs', 'disk') && settleFullLogDrives(tx, id)) settleStores(tx, id);
+    if (haveFilesChanged(tx, id) && settleFullLogDrives(tx, id)) settleStores(tx, id);
     settleStoreJobs(tx, id);
     settleBackups(tx, id);
-    if (tx.changed('evs', 'disk')) watchDiskSpace(tx, id);
+    if (haveFilesChanged(tx, id)) watchDiskSpace(tx, id);
   }
 }
 
@@ -87,7 +118,7 @@ const timerHandlers: Readonly<
   Record<string, (tx: Tx, evs: ExchangeVirtualServer, event: QueuedEvent) => void>
 > = {
   // Log growth changes no row. Rewriting the server makes the settle pass look at its disks.
-  CHECK_SPACE: (tx, evs) => tx.put('evs', evs.id, evs),
+  CHECK_SPACE: (tx, evs) => tx.put('evs', evs.id, { ...evs }),
   BACK_UP: (tx, evs, { name }) => startScheduledBackup(tx, evs, String(name)),
   DEFAULT_BACKUP(tx, evs) {
     runDefaultBackup(tx, evs);

@@ -9,6 +9,7 @@ import { updateGroup } from '../store-updates.ts';
 import { isRecoveryGroup, type LocatedStore, listAllStores } from '../stores.ts';
 import type { MessageStore } from '../world.ts';
 import { getDatabaseCondition, isDatabaseOpen } from './database-files.ts';
+import { isSparedByFullDrive } from './disk-space.ts';
 import { closeDatabase, findFileProblem, logMountFailure, openDatabase } from './mounting.ts';
 import { canCloseCleanly, isServiceReadyFor, isStoreRunning } from './store-host.ts';
 import { type StoreFacts, type StoreSignal, storeMachine } from './store-machine.ts';
@@ -74,10 +75,12 @@ export function settleStores(tx: Tx, id: EvsId): void {
     const shouldRun = isStoreRunning(tx.world, evs, placed);
     if (shouldRun !== isDatabaseOpen(store)) signalStore(tx, store, { type: shouldRun ? 'START' : 'STOP' });
   }
-  for (const { name, logs, stores } of tx.get('evs', id).storageGroups) {
-    const writers = stores.reduce((sum, store) => sum + (isDatabaseOpen(store) ? store.mailboxes : 0), 0);
-    if (logs.writers !== writers)
-      updateGroup(tx, id, name, (group) => withLogs(tx.world, group, () => ({ writers })));
+  const settled = tx.get('evs', id);
+  for (const group of settled.storageGroups) {
+    const writing = isSparedByFullDrive(tx.world, settled, group) ? [] : group.stores.filter(isDatabaseOpen);
+    const writers = writing.reduce((sum, { mailboxes }) => sum + mailboxes, 0);
+    if (group.logs.writers !== writers)
+      updateGroup(tx, id, group.name, (one) => withLogs(tx.world, one, () => ({ writers })));
   }
 }
 

@@ -30,6 +30,10 @@ export const createLogStream = (startsAt: SimTime): LogStream => ({
   removed: [],
 });
 
+/** Whether nothing has been written to or removed from a sequence since it was created. */
+export const hasOnlyInitialLogs = ({ signature, writtenKb, removed }: LogStream): boolean =>
+  signature === 0 && writtenKb === INITIAL_CLOSED_LOGS * LOG_FILE_KB && removed.length === 0;
+
 /** Returns the generation of the current log, such as `E00.log`. The first generation is 1. */
 export const getCurrentLog = (world: World, group: StorageGroup, at: number = world.now): number =>
   Math.floor(writtenKbAt(world, group.logs, at) / LOG_FILE_KB) + 1;
