@@ -82,7 +82,8 @@ objectives:
     need: { kind: evsOnline, count: 1 }
     after: [exchange]
     steps:
-      - { id: name, need: { kind: resourcesOnline, resourceType: Network Name, count: 2 } }
+      - id: name
+        need: { kind: resourcesOnline, resourceType: Network Name, count: 1, outsideClusterGroup: true }
       - { id: attendant, need: { kind: resourceTypeOnline, resourceType: Microsoft Exchange System Attendant } }
       - { id: store, need: { kind: resourceTypeOnline, resourceType: Microsoft Exchange Information Store } }
   - id: survive

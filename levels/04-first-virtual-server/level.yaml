@@ -73,7 +73,8 @@ objectives:
   - id: mail
     need: { kind: evsOnline, count: 1 }
     steps:
-      - { id: name, need: { kind: resourcesOnline, resourceType: Network Name, count: 2 } }
+      - id: name
+        need: { kind: resourcesOnline, resourceType: Network Name, count: 1, outsideClusterGroup: true }
       - { id: attendant, need: { kind: resourceTypeOnline, resourceType: Microsoft Exchange System Attendant } }
       - { id: store, need: { kind: resourceTypeOnline, resourceType: Microsoft Exchange Information Store } }
   - id: survive

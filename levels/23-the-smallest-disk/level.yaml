@@ -162,7 +162,8 @@ objectives:
     steps:
       - { id: msdtc, need: { kind: resourceTypeOnline, resourceType: Distributed Transaction Coordinator } }
       - { id: setup, need: { kind: exchangeInstalled, nodes: 1 } }
-      - { id: name, need: { kind: resourcesOnline, resourceType: Network Name, count: 2 } }
+      - id: name
+        need: { kind: resourcesOnline, resourceType: Network Name, count: 1, outsideClusterGroup: true }
       - { id: attendant, need: { kind: resourceTypeOnline, resourceType: Microsoft Exchange System Attendant } }
       - { id: store, need: { kind: resourceTypeOnline, resourceType: Microsoft Exchange Information Store } }
   - id: array

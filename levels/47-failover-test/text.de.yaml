@@ -100,6 +100,7 @@ causes:
       - >-
         Führen Sie auf einem der Knoten an der Eingabeaufforderung adrestore -r EVS1 aus und bestätigen Sie
         die Wiederherstellung des Objekts.
+      - Das Konto ist danach deaktiviert. Aktivieren Sie EVS1 in „Active Directory-Benutzer und -Computer“.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.

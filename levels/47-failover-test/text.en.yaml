@@ -91,6 +91,7 @@ causes:
       - >-
         At a command prompt on either node, run adrestore -r EVS1 and confirm that you want to restore the
         object.
+      - The restored account is disabled. In Active Directory Users and Computers, enable EVS1.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
       - >-
         If you cannot restore an object, take the name offline, disable Kerberos authentication, and bring the

@@ -240,6 +240,7 @@ causes:
       auf keinem Knoten mehr online gehen.
     fix:
       - Führen Sie adrestore -r EVS1 aus und bestätigen Sie die Wiederherstellung des Objekts.
+      - Das Konto ist danach deaktiviert. Aktivieren Sie EVS1 in „Active Directory-Benutzer und -Computer“.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf die Gruppe EVS1 und wählen Sie
         „Online schalten“.

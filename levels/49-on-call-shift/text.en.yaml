@@ -210,6 +210,7 @@ causes:
       node could bring it back online.
     fix:
       - Run adrestore -r EVS1, and confirm that you want to restore the object.
+      - The restored account is disabled. In Active Directory Users and Computers, enable EVS1.
       - In Cluster Administrator, right-click the EVS1 group and select “Bring Online”.
     takeaway: >-
       Cleanup scripts mistake a virtual server's computer object for an unused one, because its password never

@@ -33,8 +33,10 @@ export {
   findRegistrationProblem,
   listClusterDnsRecords,
   listNameAddresses,
+  listStaticDnsRecords,
   listStaticWinsMappings,
 } from './cluster/resources/name-registration.ts';
+export { listPrincipalNames } from './cluster/resources/principal-names.ts';
 export * from './cluster/resources/resource-types.ts';
 export * from './cluster/resources/resources.ts';
 export {

@@ -105,5 +105,10 @@ export const stepConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('domainJoined'), nodes: count }),
   z.strictObject({ kind: z.literal('volumesReady'), disks: count }),
   z.strictObject({ kind: z.literal('serviceAccountMade') }),
-  z.strictObject({ kind: z.literal('resourcesOnline'), resourceType: z.enum(resourceTypes), count }),
+  z.strictObject({
+    kind: z.literal('resourcesOnline'),
+    resourceType: z.enum(resourceTypes),
+    count,
+    outsideClusterGroup: z.boolean().optional(),
+  }),
 ]);

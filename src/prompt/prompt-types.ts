@@ -11,6 +11,8 @@ export interface ShellState {
   readonly errorLevel: number;
   /** The last directory used on each drive, keyed like `S:`. */
   readonly otherDirectories?: Readonly<Record<string, string>>;
+  /** The environment variables that the user has set. An empty value removes a variable. */
+  readonly variables?: readonly (readonly [name: string, value: string])[];
   /** The files created by redirection. They are not part of the simulation state. */
   readonly files?: readonly UserFile[] | undefined;
   /** The IDs of the consoles that this server offers. If absent, it offers all of them. */
@@ -169,6 +171,23 @@ export type ProgramResponse = Partial<Omit<CommandLinePlan, 'outcome' | 'isChain
   readonly interactive?: InteractiveProgram;
 };
 
+/**
+ * The switches that the real program accepts in one mode, without their `/` or `-`. A trailing `=` marks a switch
+ * that takes a value.
+ */
+export interface SwitchGroup {
+  /** Matches the arguments of this mode. The first matching group applies, and one without a mode always does. */
+  readonly mode?: RegExp;
+  /** Whether the first argument selects the mode, although it looks like a switch. */
+  readonly startsWithMode?: true;
+  readonly isCaseSensitive?: true;
+  readonly effective?: readonly string[];
+  /** The program runs without these, and says so. */
+  readonly noEffect?: readonly string[];
+  /** The program refuses these, and says why. */
+  readonly notSimulated?: readonly string[];
+}
+
 /** An entry in the program table. */
 export interface ProgramEntry {
   readonly run: Program;
@@ -177,6 +196,7 @@ export interface ProgramEntry {
   readonly aliases?: readonly string[];
   /** The ID of the console that the program opens. */
   readonly console?: string;
+  readonly switches?: readonly SwitchGroup[];
   /** Whether the program can follow `|`. */
   readonly readsInput?: true;
   /** The lowest exit code at which the output goes to standard error. Many tools never use that stream. */

@@ -1,6 +1,7 @@
-import { findNodeByName, type Verdict, type World } from '#domain';
+import type { Verdict, World } from '#domain';
 import { type ChainLink, parseCommandLine, skipLinks } from './command-line.ts';
 import { createPlan, planPipeline } from './pipeline.ts';
+import { expandVariables } from './programs/environment.ts';
 import type {
   CommandLinePlan,
   PipedTextFormatter,
@@ -72,19 +73,4 @@ export function finishCommand(
 ): { readonly output: readonly PromptOutputItem[]; readonly place: ShellState } {
   const { output, exitCode, files = plan.place.files } = plan.outcome(verdicts, world);
   return { output, place: { ...plan.place, errorLevel: exitCode, files } };
-}
-
-function expandVariables(line: string, world: World, at: ShellState): string {
-  const variables: Readonly<Record<string, string>> = {
-    COMPUTERNAME: at.node,
-    ERRORLEVEL: String(at.errorLevel),
-    CD: at.cwd,
-    SYSTEMROOT: 'C:\\WINDOWS',
-    WINDIR: 'C:\\WINDOWS',
-    TEMP: 'C:\\WINDOWS\\Temp',
-    SYSTEMDRIVE: 'C:',
-    USERNAME: 'Administrator',
-    USERDOMAIN: findNodeByName(world, at.node)?.domain === null ? at.node : world.directory.netbiosName,
-  };
-  return line.replaceAll(/%(\w+)%/g, (whole, name: string) => variables[name.toUpperCase()] ?? whole);
 }

@@ -133,7 +133,7 @@ function buildBaseCluster(hardware: World, plan: LabInventory): World {
 /**
  * Determines the hardware and software needed for the initial state and for everything that the steps create.
  */
-function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>): LabInventory {
+export function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'steps'>): LabInventory {
   const created = steps.map(({ create }) => create);
   const evs: readonly GivenEvs[] = [
     ...(given.evs ?? []),

@@ -240,9 +240,10 @@ class StepRunner {
     ];
   }
 
-  #runAction(step: ScenarioStep): ExpectationCheckResult {
+  /** Runs a step that changes something. The recurrence of an intermittent fault does not count as a new fault. */
+  #runAction(step: ScenarioStep, isRecurrence = false): ExpectationCheckResult {
     this.#eventsBefore = this.#world.events.length;
-    if (step.fault !== undefined) this.#lastFault = this.#world.now;
+    if (step.fault !== undefined && !isRecurrence) this.#lastFault = this.#world.now;
     if (step.fault?.flapping !== undefined)
       this.#scheduler.startFlapping(step.fault, step.fault.flapping, this.atMs);
     if (step.heal !== undefined) this.#scheduler.stopFlapping(step.heal);
@@ -327,7 +328,8 @@ class StepRunner {
   /** Runs the scheduled steps that are due. Rejections are ignored. */
   #runDueSteps(): void {
     const isMet = (expected: Expectation) => findMismatch(this.#world, expected, this.#since) === null;
-    for (const step of this.#scheduler.takeDue(this.atMs, isMet)) this.#runAction(step);
+    for (const [step, isRecurrence] of this.#scheduler.takeDue(this.atMs, isMet))
+      this.#runAction(step, isRecurrence);
     this.rejection = undefined;
   }
 

@@ -50,13 +50,16 @@ export class StepScheduler {
    * Removes and yields the steps that are due. The recurrence of an intermittent fault is scheduled only after
    * the caller has run its `heal` step, because that step would otherwise cancel it.
    */
-  *takeDue(nowMs: number, isMet: (expected: Expectation) => boolean): Generator<ScenarioStep> {
+  *takeDue(
+    nowMs: number,
+    isMet: (expected: Expectation) => boolean,
+  ): Generator<readonly [step: ScenarioStep, isRecurrence: boolean]> {
     const ready = this.#waiting.filter(({ atMs, when }) =>
       when === null ? (atMs ?? 0) <= nowMs : isMet(when),
     );
     this.#waiting = this.#waiting.filter((entry) => !ready.includes(entry));
     for (const { step, flapping } of ready) {
-      yield step;
+      yield [step, flapping !== null];
       if (flapping === null || step.heal === undefined) continue;
       const atMs = nowMs + timeSpanToMs(flapping.good);
       this.#add({ step: { fault: { ...step.heal, flapping } }, atMs, when: null, flapping });

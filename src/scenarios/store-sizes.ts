@@ -17,6 +17,9 @@ const listActions = ({ given, steps }: ScenarioParts): readonly ScenarioStep[] =
     (step: ScenarioStep) => step.colleague?.step ?? step.refused?.step ?? step,
   );
 
+/** The modes of `eseutil` and `isinteg` that write to a database. The others only read. */
+const changesDatabases = /\beseutil(\.exe)?"? +[/-](cc|[dpry])|\bisinteg\b.*[/-]fix\b/i;
+
 /** Whether a step works with transaction logs, store backups or database files. */
 function usesDatabases({ backUp, files, fault, systemManager, run = '' }: ScenarioStep): boolean {
   return (
@@ -25,7 +28,7 @@ function usesDatabases({ backUp, files, fault, systemManager, run = '' }: Scenar
     isDatabaseFault(fault?.kind) ||
     systemManager?.do === 'createRecoveryStorageGroup' ||
     systemManager?.do === 'setStorageGroupProperties' ||
-    /\b(eseutil|isinteg)\b/i.test(typeof run === 'string' ? run : run.line)
+    changesDatabases.test(typeof run === 'string' ? run : run.line)
   );
 }
 

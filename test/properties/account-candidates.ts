@@ -71,6 +71,13 @@ export const accountCommandGenerators = {
       name,
       action: pickFrom(computerObjectActions, pick),
     })),
+  changePrincipalName: (world, pick) =>
+    listNetworkNames(world).map((name) => ({
+      type: 'changePrincipalName',
+      name,
+      principalName: `SMTPSVC/${name}`,
+      action: pick % 3 === 0 ? 'delete' : 'add',
+    })),
   allowObjectCreation: (_world, pick) => [{ type: 'allowObjectCreation', granted: pick % 2 === 0 }],
   setExchangeGroupMembership: (world, pick) =>
     [...rows(world, 'node').map(({ name }) => name), exchangeGroups[0]].map((member) => ({

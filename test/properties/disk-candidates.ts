@@ -14,6 +14,8 @@ const perNodeAndDisk = (world: World, make: (node: string, disk: number) => Comm
 /** Generates Disk Management commands for every computer and shared disk. */
 export const diskCommandGenerators = {
   initialiseDisk: (world) => perNodeAndDisk(world, (node, disk) => ({ type: 'initialiseDisk', node, disk })),
+  createPartition: (world) =>
+    perNodeAndDisk(world, (node, disk) => ({ type: 'createPartition', node, disk, alignKb: 64 })),
   formatVolume: (world, pick) =>
     perNodeAndDisk(world, (node, disk) => ({
       type: 'formatVolume',

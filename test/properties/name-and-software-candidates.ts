@@ -8,6 +8,10 @@ const perNode = (world: World, make: (node: string) => Command | readonly Comman
 
 /** Generates commands for name resolution, other software on the nodes, and the network around NLB. */
 export const nameAndSoftwareCommandGenerators = {
+  addDnsRecord: (world) =>
+    perNode(world, (node) =>
+      ['EVS1', 'OLDMAIL'].map((name) => ({ type: 'addDnsRecord', node, name, address: '10.1.0.99' })),
+    ),
   deleteDnsRecord: (world) =>
     perNode(world, (node) =>
       listClusterDnsRecords(world).map(({ name }) => ({ type: 'deleteDnsRecord', node, name })),

@@ -1,9 +1,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseScenarios, runScenario, scenarioJsonSchema } from '#scenarios';
+import { parseScenarios, runScenario, type ScenarioStep, scenarioJsonSchema } from '#scenarios';
 import { parseYaml } from '../../src/authoring/parse-yaml.ts';
 import { runSimCli } from '../../src/cli/run.ts';
 import { createEnglishFormatter } from '../../src/courseware/prompt-formatter.ts';
+import { createLabPlan } from '../../src/scenarios/build-initial-state.ts';
 
 const folder = new URL('.', import.meta.url);
 
@@ -22,6 +23,28 @@ describe.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))('%s'
   });
   it.each(cases.map((scenario) => [scenario.id, scenario] as const))('%s', (_id, scenario) => {
     expect(runScenario(scenario, undefined, createEnglishFormatter).failure).toBeNull();
+  });
+});
+
+describe('a check or a read-only command', () => {
+  const readOnlySteps: readonly ScenarioStep[] = [
+    { expect: { volume: { resource: 'Disk (EVS1)' }, free: { atMost: '9000GB' } } },
+    { expect: { event: 700, source: 'ESE', count: 1 } },
+    { run: 'eseutil /mk E00.chk || isinteg /? || dir' },
+  ];
+  const scenarios = readdirSync(folder)
+    .filter((name) => name.endsWith('.yaml'))
+    .flatMap((name) => {
+      const parsed = parseFile(readFileSync(new URL(name, folder), 'utf8'), name);
+      return parsed.ok ? parsed.value.filter(({ given }) => given.evs?.[0]?.name === 'EVS1') : [];
+    });
+
+  it('never changes the world in which a scenario starts', () => {
+    expect(scenarios.length).toBeGreaterThan(100);
+    for (const scenario of scenarios) {
+      const extended = { ...scenario, steps: [...scenario.steps, ...readOnlySteps] };
+      expect(createLabPlan(extended), scenario.id).toEqual(createLabPlan(scenario));
+    }
   });
 });
 

@@ -296,7 +296,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       drawn: ['logSequence'],
       see: ['store-backup', 'recovery-storage-group', 'database-repair', 'backup'],
     },
-    // Facts about recovery storage groups and dial-tone recovery: D-50 to D-56, D-60 to D-63
+    // Facts about recovery storage groups and dial-tone recovery: D-50 to D-56, D-60 to D-63, D-119
     {
       id: 'recovery-storage-group',
       room: 'dialTone',

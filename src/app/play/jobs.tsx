@@ -10,9 +10,11 @@ import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 
 const formatRemaining = (spanMs: number): string => formatDuration(Math.ceil(spanMs / 1000) * 1000);
 
-/** Returns the running Windows jobs and GOexchange maintenance runs. */
-function listRunningJobs(world: World) {
-  const jobs = rows(world, 'job').filter((job) => job.state === 'running');
+/** Returns the running Windows jobs and GOexchange runs. A `chkdsk` that the cluster started can be a hidden cause. */
+function listRunningJobs(world: World, showsCauses: boolean) {
+  const jobs = rows(world, 'job').filter(
+    ({ state, jobKind }) => state === 'running' && (showsCauses || jobKind !== 'checkVolume'),
+  );
   const runs = rows(world, 'node').flatMap((node) => {
     const run = findActiveMaintenanceRun(node);
     if (run === undefined) return [];
@@ -32,7 +34,7 @@ function listRunningJobs(world: World) {
 /** Shows running jobs and servers that are starting or shutting down, with a button to skip ahead. */
 export function RunningJobsPanel({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('room');
-  const jobs = listRunningJobs(world);
+  const jobs = listRunningJobs(world, game.session.level.showsInternals === true);
   const { outcome, deadlineMs } = world.goal;
   const isLate = ({ endsAt }: { readonly endsAt: number }) => outcome === 'running' && endsAt >= deadlineMs;
   const transitions = rows(world, 'node').flatMap((node) => {

@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { BackupSchedule, ExchangeVirtualServer, World } from '#domain';
-import { listSelectedStores, msUntilScheduledBackup } from '#domain/selectors';
+import { DEFAULT_BACKUP_TIME, listSelectedStores, msUntilScheduledBackup } from '#domain/selectors';
 import { Button, type ListColumn, ListView } from '#ui';
 import { ConfirmationBox } from '../shared/confirmation-box.tsx';
 import { PropertyList } from '../shared/property-list.tsx';
@@ -24,8 +24,9 @@ export function ScheduleTab(context: BackupContext): ReactNode {
   const [dialog, setDialog] = useState<'add' | 'edit' | 'delete' | null>(null);
   const servers = listBackupServers(world, computer);
   const rows = servers.flatMap((evs) =>
-    (evs.backupSchedules ?? []).map((schedule) => ({ id: `${evs.name}/${schedule.name}`, evs, schedule })),
+    evs.backupSchedules.map((schedule) => ({ id: `${evs.name}/${schedule.name}`, evs, schedule })),
   );
+  const covered = servers.filter(({ backupPolicy }) => backupPolicy === 'nightly').map(({ name }) => name);
   const chosen = rows.find(({ id }) => id === selected);
   const close = () => setDialog(null);
   const open = (kind: 'edit' | 'delete') => (id: string) => {
@@ -57,6 +58,9 @@ export function ScheduleTab(context: BackupContext): ReactNode {
         />
       </div>
       {chosen === undefined ? null : <ScheduleSummary {...chosen} />}
+      {covered.length === 0 ? null : (
+        <p>{t('jobs.defaultJob', { servers: covered.join(', '), time: DEFAULT_BACKUP_TIME })}</p>
+      )}
       <div className="bk-actions">
         {(['add', 'edit', 'delete'] as const).map((kind) => (
           <Button

@@ -1,5 +1,11 @@
 import type { CommandOf, World } from '#domain';
-import { listClusterDnsRecords, listStaticWinsMappings, rows, sameName } from '#domain/selectors';
+import {
+  listClusterDnsRecords,
+  listStaticDnsRecords,
+  listStaticWinsMappings,
+  rows,
+  sameName,
+} from '#domain/selectors';
 import { listZoneRecords } from '#prompt';
 
 /** A host record in the domain's zone, or a static WINS mapping. */
@@ -16,7 +22,10 @@ export interface NameRecord {
 /** Returns the account that can update a host record. Network names use the Cluster service account (I-21). */
 function getOwner(world: World, name: string): string | null {
   const { netbiosName } = world.directory;
-  const record = listClusterDnsRecords(world).find((one) => sameName(one.name, name));
+  const record = [...listClusterDnsRecords(world), ...listStaticDnsRecords(world)].find((one) =>
+    sameName(one.name, name),
+  );
+  if (record?.isStatic === true) return `${netbiosName}\\Administrator`;
   if (record?.isForeign === true) return null;
   if (record !== undefined) return `${netbiosName}\\${world.cluster?.serviceAccount ?? ''}`;
   const server = rows(world, 'node').find((node) => sameName(node.name, name));

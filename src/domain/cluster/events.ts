@@ -159,6 +159,7 @@ export interface ClusterEvents {
   'computerObject.ticketRejected': { resource: string; name: string; node: string };
   'volume.checkStarted': { resource: string; group: string; node: string; volume: string };
   'exchange.drivePathMissing': { resource: string; group: string; node: string };
+  'dns.recordAdded': { name: string; address: string };
   'dns.recordDeleted': { name: string };
   'wins.mappingDeleted': { name: string };
 }

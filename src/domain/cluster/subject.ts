@@ -11,6 +11,7 @@ import { cleanUpNode } from './commands/clean-up-node.ts';
 import {
   allowObjectCreation,
   changeComputerObject,
+  changePrincipalName,
   createComputerObject,
 } from './commands/computer-objects.ts';
 import { defineConfigureApplication } from './commands/configure-application.ts';
@@ -24,7 +25,7 @@ import { deleteResourceType } from './commands/delete-resource-type.ts';
 import { evictNode } from './commands/evict-node.ts';
 import { failResource } from './commands/fail-resource.ts';
 import { moveGroup } from './commands/move-group.ts';
-import { deleteDnsRecord, deleteWinsMapping } from './commands/name-records.ts';
+import { addDnsRecord, deleteDnsRecord, deleteWinsMapping } from './commands/name-records.ts';
 import { offlineGroup } from './commands/offline-group.ts';
 import { offlineResource } from './commands/offline-resource.ts';
 import { onlineGroup } from './commands/online-group.ts';
@@ -88,6 +89,7 @@ const clusterAndNodeCommands = {
   setServicePassword,
   createComputerObject,
   changeComputerObject,
+  changePrincipalName,
   allowObjectCreation,
 };
 
@@ -107,6 +109,7 @@ export const defineClusterSubject = (dll: ResourceDll) =>
     commands: {
       replaceDiskResource,
       stopVolumeCheck,
+      addDnsRecord,
       deleteDnsRecord,
       deleteWinsMapping,
       setRegistryValue,

@@ -8,13 +8,15 @@ export interface NetworkPartition {
   readonly between: readonly (readonly NodeId[])[];
 }
 
-/** A network name's DNS record. Only records that may differ from the name's address are stored (I-21). */
+/** A host record. That of a network name is stored only if it may differ from the name's address (I-21). */
 export interface DnsRecord {
   readonly name: string;
   /** Empty if the record has been deleted or scavenged. */
   readonly address: string;
   /** Whether another account owns the record, so that the Cluster service cannot update it (I-22). */
   readonly isForeign?: true;
+  /** Whether an administrator added the record, which therefore exists without a network name and never ages. */
+  readonly isStatic?: true;
   /** The address that clients cached until `changedAt`, and the minutes until the last cache expires (I-15). */
   readonly cached?: { readonly address: string; readonly changedAt: number; readonly minutes: number };
 }

@@ -4,6 +4,7 @@ import { growArrayDisk, replaceArrayDisk } from './commands/array-disks.ts';
 import { changeDriveLetter } from './commands/change-drive-letter.ts';
 import { convertDisk } from './commands/convert-disk.ts';
 import { convertFileSystem } from './commands/convert-file-system.ts';
+import { createPartition } from './commands/create-partition.ts';
 import { deleteVolume } from './commands/delete-volume.ts';
 import { extendVolume } from './commands/extend-volume.ts';
 import { finishFormatVolume, formatVolume } from './commands/format-volume.ts';
@@ -18,6 +19,7 @@ import { writeDiskSignature } from './commands/write-disk-signature.ts';
 export const disksSubject = {
   commands: {
     initialiseDisk,
+    createPartition,
     formatVolume,
     changeDriveLetter,
     removeDriveLetter,

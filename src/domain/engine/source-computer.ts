@@ -19,6 +19,7 @@ function needsSourceComputer(command: Command, node: string): boolean {
     case 'deleteUser':
     case 'createComputerObject':
     case 'changeComputerObject':
+    case 'changePrincipalName':
     case 'allowObjectCreation':
     case 'setExchangeGroupMembership':
     case 'setPolicyUserRight':

@@ -110,7 +110,7 @@ export interface Disk {
 
 /** The single partition on a shared disk. */
 export interface Volume {
-  /** `RAW` means that simultaneous writes from two computers have corrupted the volume (L-41, L-56). */
+  /** `RAW` means that the volume is unformatted, or that writes from two computers have corrupted it (L-41, L-56). */
   readonly fileSystem: 'NTFS' | 'FAT32' | 'RAW';
   readonly label: string;
   /** The drive letter without a colon, such as `Q`. Empty if the volume has only a mount point (L-14). */
@@ -119,6 +119,10 @@ export interface Volume {
   readonly mountedAt?: MountPoint;
   /** Set while the volume's dirty bit is set: the time that `chkdsk` needs to check it (H-1, H-5). */
   readonly dirtyCheckMs?: number;
+  /** The offset of a partition that was aligned with `diskpart` (H-141). */
+  readonly offsetKb?: number;
+  /** Whether the `\MSCS` folder remains from the time when this was the quorum disk (Q-11). */
+  readonly hasOldQuorumFolder?: true;
 }
 
 /** A folder on another shared disk in which a volume is mounted (L-14, L-15). */

@@ -102,7 +102,9 @@ const behaviors: { readonly [K in RuleKind]: Behavior<K> } = {
     startType: (rule, node) =>
       isClustered(rule, node) && rule.outside === 'automatic' ? 'manual' : rule.outside,
     untouchable: (rule, _world, node) =>
-      isClustered(rule, node) || rule.outside !== 'automatic' ? 'clustered' : 'notSimulated',
+      isClustered(rule, node) || (node.clusterMember && rule.outside !== 'automatic')
+        ? 'clustered'
+        : 'notSimulated',
   },
   scanner: {
     status: (_rule, _world, node) => (node.virusScanner === 'running' ? 'started' : 'stopped'),

@@ -154,8 +154,8 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
   }),
   volumesReady: (world, { disks }) => ({ parts: listDiskPreparationProgress(world), wanted: disks }),
   serviceAccountMade: (world) => ({ parts: [], done: hasServiceAccountCandidate(world) ? 1 : 0 }),
-  resourcesOnline: (world, { resourceType, count }) => ({
-    parts: listOnlineProgressForType(world, resourceType),
+  resourcesOnline: (world, { resourceType, count, outsideClusterGroup }) => ({
+    parts: listOnlineProgressForType(world, resourceType, outsideClusterGroup),
     wanted: count,
   }),
 };

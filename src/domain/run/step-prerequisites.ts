@@ -1,4 +1,4 @@
-import { listClusterNodes } from '../cluster/members.ts';
+import { listClusterNodes, quorumResource } from '../cluster/members.ts';
 import { resourceState } from '../cluster/states.ts';
 import { findCableAtPort, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
@@ -31,7 +31,13 @@ export type StepOnlyCondition =
   /** At least `disks` shared disks have a volume that a cluster can use. */
   | { readonly kind: 'volumesReady'; readonly disks: number }
   | { readonly kind: 'serviceAccountMade' }
-  | { readonly kind: 'resourcesOnline'; readonly resourceType: string; readonly count: number };
+  | {
+      readonly kind: 'resourcesOnline';
+      readonly resourceType: string;
+      readonly count: number;
+      /** Leaves out the cluster's own resources, such as its name. */
+      readonly outsideClusterGroup?: boolean | undefined;
+    };
 
 const kinds = {
   cabled: true,
@@ -65,9 +71,11 @@ export function listProgressPerServer(
 export function listOnlineProgressForType(
   world: World,
   resourceType: string,
+  outsideClusterGroup = false,
 ): readonly ConditionItemStatus[] {
+  const excluded = outsideClusterGroup ? quorumResource(world)?.group : undefined;
   return rows(world, 'resource')
-    .filter((row) => row.resourceType === resourceType)
+    .filter((row) => row.resourceType === resourceType && row.group !== excluded)
     .map((row) => ({ name: row.name, isSatisfied: resourceState(world, row.id) === 'Online' }));
 }
 

@@ -1,23 +1,43 @@
+import type { SwitchGroup } from '../prompt-types.ts';
 import { stripQuotes } from '../tokens.ts';
 
-/** The switches of each mode that take a path, and those that the simulation accepts without any effect. */
+/** The switches of each mode in Exchange Server 2003. Every mode also accepts `/o`, which omits the banner. */
 const modes = {
-  mh: { paths: 's', flags: ['v'] },
-  mk: { paths: '', flags: ['v'] },
-  ml: { paths: '', flags: ['v'] },
-  ms: { paths: 's', flags: ['v'] },
-  r: { paths: 'lsd', flags: ['i'] },
-  p: { paths: 'tsf', flags: ['i', 'g', 'createstm'] },
-  d: { paths: 'tsf', flags: ['i'] },
-  g: { paths: 'tsf', flags: ['i'] },
-  k: { paths: 'ts', flags: ['i', 'e'] },
-  cc: { paths: '', flags: ['t', 'k'] },
-  cm: { paths: '', flags: [] },
-} as const satisfies Readonly<Record<string, { paths: string; flags: readonly string[] }>>;
+  mh: { noEffect: ['v', 's='], notSimulated: ['t=', 'p='] },
+  mk: { noEffect: ['v'] },
+  ml: { noEffect: ['v'] },
+  ms: { noEffect: ['v', 's='], notSimulated: ['t='] },
+  r: { effective: ['l=', 'd='], noEffect: ['i', 's='], notSimulated: ['a', 'u='] },
+  p: { effective: ['t=', 'createstm'], noEffect: ['i', 'g', 's=', 'f='] },
+  d: { effective: ['t='], noEffect: ['i', 's=', 'f='], notSimulated: ['b=', 'p'] },
+  g: { effective: ['t='], noEffect: ['i', 's=', 'f='] },
+  k: { effective: ['t=', 'e', 'i'], noEffect: ['s=', 'p='] },
+  cc: { effective: ['t'], noEffect: ['k'], notSimulated: ['f='] },
+  cm: {},
+  y: { effective: ['d='] },
+} as const satisfies Readonly<Record<string, SwitchGroup>>;
 
 export type EseutilMode = keyof typeof modes;
 
 export const eseutilModes = Object.keys(modes) as readonly EseutilMode[];
+
+const getEffectiveSwitches = (mode: EseutilMode): readonly string[] => [
+  ...((modes[mode] as SwitchGroup).effective ?? []),
+  'o',
+];
+
+export const eseutilSwitches: readonly SwitchGroup[] = [
+  ...eseutilModes.map(
+    (mode): SwitchGroup => ({
+      ...modes[mode],
+      mode: new RegExp(`^[/-]${mode === 'mh' ? 'mh?' : mode}($| |"|[a-z]:)`, 'i'),
+      startsWithMode: true,
+      effective: getEffectiveSwitches(mode),
+    }),
+  ),
+  // The remaining dump modes.
+  { notSimulated: ['mm', 'mu'] },
+];
 
 export interface EseutilArguments {
   readonly mode: EseutilMode;
@@ -36,15 +56,15 @@ export function parseEseutilArguments(words: readonly string[]): EseutilArgument
   const mode = eseutilModes.find((one) => one === typedMode.toLowerCase().replace(/^m$/, 'mh'));
   if (mode === undefined) return first;
   const remaining = [attached, ...afterMode].map(stripQuotes).filter((word) => word !== '');
-  const flags: readonly string[] = [...modes[mode].flags, 'o'];
+  const known = getEffectiveSwitches(mode);
   const switches = new Map<string, string>();
   let target = '';
   for (let word = remaining.shift(); word !== undefined; word = remaining.shift()) {
     const [name, letter] = [word.slice(1).toLowerCase(), word.charAt(1).toLowerCase()];
     if (!isSwitch(word) && target === '') target = word;
     else if (!isSwitch(word) || name === '') return word;
-    else if (flags.includes(name)) switches.set(name, '');
-    else if (!modes[mode].paths.includes(letter)) return word;
+    else if (known.includes(name)) switches.set(name, '');
+    else if (!known.includes(`${letter}=`)) return word;
     else if (name.length > 1) switches.set(letter, word.slice(2).replace(/^[:=]/, ''));
     else switches.set(letter, isSwitch(remaining[0] ?? '/') ? '' : (remaining.shift() ?? ''));
   }

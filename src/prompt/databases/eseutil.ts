@@ -13,9 +13,9 @@ import {
   type StoreWithStorageGroup,
   sameName,
   validateCommand,
-  type World,
 } from '#domain';
 import { askToProceed } from '../confirmation.ts';
+import { createTransferProgram } from '../file-commands/transfer.ts';
 import { resolveWindowsPath } from '../files/paths.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
@@ -43,7 +43,7 @@ import {
 } from './find-files.ts';
 import { jetFailure, jetRejection, jetSuccess } from './jet-errors.ts';
 import { databaseLine } from './messages.ts';
-import { type ToolCommand, type ToolJob, type ToolReport, toolResponse } from './tool-jobs.ts';
+import { type ToolCommand, type ToolReport, toolResponse } from './tool-jobs.ts';
 
 type ModeHandler = (call: ProgramCall, args: EseutilArguments) => ProgramResponse;
 
@@ -60,9 +60,6 @@ export const toToolCommand = (
   tool,
 });
 
-const getSizeMb = (world: World, { payload }: ToolJob): number =>
-  findToolDatabase(world, payload)?.image.file.sizeMb ?? 0;
-
 /** The reports of the modes that read the whole database (D-77 to D-82). */
 const reports = {
   repair: (errors) =>
@@ -70,19 +67,31 @@ const reports = {
   defragment: (errors, world, job) =>
     errors > 0
       ? jetFailure('ReadVerifyFailure', databaseLine('eseutil.notDefragmented'))
-      : jetSuccess(databaseLine('eseutil.defragmented', { sizeMb: getSizeMb(world, job) })),
+      : jetSuccess(
+          databaseLine('eseutil.defragmented', {
+            sizeMb: findToolDatabase(world, job.payload)?.image.file.sizeMb ?? 0,
+          }),
+        ),
   integrity: (errors) =>
     errors > 0
       ? jetFailure('DatabaseCorrupted', databaseLine('eseutil.corrupt', { errors }))
       : jetSuccess(databaseLine('eseutil.consistent')),
-  checksum: (errors, world, job) => {
-    const pages = databaseLine('eseutil.pages', { pages: getSizeMb(world, job) * PAGES_PER_MB, errors });
-    return errors > 0 ? jetFailure('ReadVerifyFailure', pages) : jetSuccess(pages);
-  },
 } satisfies Readonly<Partial<Record<DatabaseTool, ToolReport>>>;
 
+/** `/k` checks both files of a database. `/e` skips the `.edb` file, which has any bad pages, and `/i` the other. */
+const reportChecksums =
+  (switches: EseutilArguments['switches']): ToolReport =>
+  (found, world, job) => {
+    const { sizeMb = 0, streamMb = 0 } = findToolDatabase(world, job.payload)?.image.file ?? {};
+    const checkedMb =
+      (switches.has('e') ? 0 : sizeMb - (streamMb ?? 0)) + (switches.has('i') ? 0 : (streamMb ?? 0));
+    const errors = switches.has('e') ? 0 : found;
+    const pages = databaseLine('eseutil.pages', { pages: checkedMb * PAGES_PER_MB, errors });
+    return errors > 0 ? jetFailure('ReadVerifyFailure', pages) : jetSuccess(pages);
+  };
+
 const runTool =
-  (tool: keyof typeof reports): ModeHandler =>
+  (tool: keyof typeof reports | 'checksum'): ModeHandler =>
   (call, { target, switches }) => {
     const file = findExchangeFile(call, target);
     if (file === undefined) return fileNotFound(call, target);
@@ -104,7 +113,8 @@ const runTool =
       databaseLine(`eseutil.mode.${tool}`, { path }),
       ...(temp.tempPath === undefined ? [] : [databaseLine('eseutil.temporary', { path: temp.tempPath })]),
     ];
-    const start: Program = ({ world }) => toolResponse(world, command, heading, reports[tool]);
+    const report = tool === 'checksum' ? reportChecksums(switches) : reports[tool];
+    const start: Program = ({ world }) => toolResponse(world, command, heading, report);
     const verdict = validateCommand(call.world, command);
     const warnings = verdict.ok ? verdict.warnings.map((one) => ({ kind: 'reason' as const, ...one })) : [];
     return warnings.length === 0 ? start(call) : askToProceed(call, warnings, start);
@@ -214,6 +224,8 @@ const handlers = {
   k: (call, args) =>
     (/(^|\\)[er]0\d(\w*\.log)?$/i.test(args.target) ? dump(dumpLogs) : runTool('checksum'))(call, args),
   cc: hardRecovery,
+  y: (call, { target, switches }) =>
+    createTransferProgram('copy')({ ...call, words: [target, switches.get('d') || '.'] }),
 } satisfies Readonly<Record<EseutilMode, ModeHandler>>;
 
 /** Whether the computer has the Exchange tools. They run from any folder, as if `bin` were in the path. */

@@ -7,8 +7,11 @@ import {
   type World,
 } from '#domain';
 import { askToProceed } from '../confirmation.ts';
+import { checkWritable, writeUserFile } from '../files/file-access.ts';
+import { notSimulatedResponse } from '../programs/switch-table.ts';
 import { asksForHelp, parseSwitches } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
+import { renderOutput } from '../render.ts';
 import { notRecognizedResponse, outputResponse, preformatted } from '../responses.ts';
 import { hasExchangeTools, toToolCommand } from './eseutil.ts';
 import { databaseLine } from './messages.ts';
@@ -26,16 +29,26 @@ function listStores(world: World, evs: ExchangeVirtualServer): PromptOutputItem 
   return preformatted(lines);
 }
 
+interface Options {
+  readonly fixes: boolean;
+  /** The file to which `-l` writes the report. */
+  readonly logPath: string | undefined;
+}
+
 function checkStore(
-  { world, at }: ProgramCall,
+  call: ProgramCall,
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
-  fixes: boolean,
+  { fixes, logPath }: Options,
 ): ProgramResponse {
-  const report: ToolReport = (errors) => {
+  const { world, at } = call;
+  const report: ToolReport = (errors, after) => {
     const advice = errors === 0 ? 'isinteg.clean' : fixes ? 'isinteg.repeat' : 'isinteg.useFix';
     const summary = databaseLine('isinteg.summary', { errors, fixes: fixes ? errors : 0 });
-    return { output: [summary, databaseLine(advice)], exitCode: 0 };
+    const output = [summary, databaseLine(advice)];
+    if (logPath === undefined) return { output, exitCode: 0 };
+    const lines = renderOutput([heading, ...output], call.reader);
+    return { output, exitCode: 0, files: writeUserFile({ ...call, world: after }, logPath, lines, false) };
   };
   const command = toToolCommand(at.node, { evs, placed }, fixes ? 'fixTables' : 'checkTables');
   const heading = databaseLine('isinteg.testing', {
@@ -45,7 +58,7 @@ function checkStore(
   return toolResponse(world, command, [heading], report);
 }
 
-function askForStore(call: ProgramCall, evs: ExchangeVirtualServer, fixes: boolean): ProgramResponse {
+function askForStore(call: ProgramCall, evs: ExchangeVirtualServer, options: Options): ProgramResponse {
   const readLine: Program = (answer) => {
     const placed = /^\s*\d+\s*$/.test(answer.rest) ? listAllStores(evs)[Number(answer.rest) - 1] : undefined;
     if (placed === undefined) return failure(databaseLine('isinteg.badNumber'));
@@ -53,7 +66,7 @@ function askForStore(call: ProgramCall, evs: ExchangeVirtualServer, fixes: boole
       storageGroup: placed.group.name,
       store: placed.store.name,
     });
-    return askToProceed(answer, [selected], (confirmed) => checkStore(confirmed, evs, placed, fixes));
+    return askToProceed(answer, [selected], (confirmed) => checkStore(confirmed, evs, placed, options));
   };
   return {
     output: [databaseLine('isinteg.databases', { server: evs.name }), listStores(call.world, evs)],
@@ -66,18 +79,21 @@ export const isinteg: Program = (call) => {
   const { world, at, words } = call;
   if (!hasExchangeTools(call)) return notRecognizedResponse('isinteg');
   if (words.length === 0 || asksForHelp(call)) return outputResponse([databaseLine('help.isinteg')]);
-  const switches = parseSwitches(words, ['fix', 'verbose'], ['s', 'test', 'l']);
+  const switches = parseSwitches(words, ['fix'], ['s', 'test', 'l']);
   if (typeof switches === 'string')
     return failure(databaseLine('tool.badArgument', { word: switches, program: 'isinteg' }));
   const [server, test] = [switches.get('s')?.[0]?.replace(/^\\\\/, ''), switches.get('test')?.[0]];
-  if (server === undefined || test?.toLowerCase() !== 'alltests')
-    return failure(databaseLine('help.isinteg'));
+  if (server === undefined || test === undefined) return failure(databaseLine('help.isinteg'));
+  if (test.toLowerCase() !== 'alltests') return notSimulatedResponse('isinteg', `-test ${test}`);
+  const options = { fixes: switches.has('fix'), logPath: switches.get('l')?.[0] };
+  const logProblem = options.logPath === undefined ? null : checkWritable(call, options.logPath);
+  if (logProblem !== null) return failure(logProblem);
   const evs = findEvsByName(world, server);
   if (evs === undefined) return failure(databaseLine('isinteg.noServer', { server }));
-  if (at.isUnattended !== true) return askForStore(call, evs, switches.has('fix'));
+  if (at.isUnattended !== true) return askForStore(call, evs, options);
   const stores = listAllStores(evs);
   const placed = stores.find((one) => !isStoreRunning(world, evs, one)) ?? stores[0];
   return placed === undefined
     ? failure(databaseLine('isinteg.noServer', { server }))
-    : checkStore(call, evs, placed, switches.has('fix'));
+    : checkStore(call, evs, placed, options);
 };

@@ -29,8 +29,7 @@ export function backUpStores(
   const server = items[0]?.[1];
   if (server === undefined || !items.every((item) => sameName(item?.[1] ?? '', server)))
     return invalid(databaseLine('ntbackup.badSelection'));
-  const known = words.filter((word) => !/^\/(v|r|l|rs|hc|snap):\w+$/i.test(word));
-  const switches = parseSwitches(known, ['a', 'um'], ['f', 'j', 'n', 'd', 'm', 'p', 't']);
+  const switches = parseSwitches(words, [], ['f', 'm', 'p', 't']);
   if (typeof switches === 'string')
     return invalid(databaseLine('tool.badArgument', { word: switches, program: 'ntbackup' }));
   const backupType = storeBackupTypes.find((type) => sameName(type, switches.get('m')?.[0] ?? 'normal'));

@@ -1,7 +1,7 @@
 import { rows } from '#domain';
 import type { ProgramEntry } from '../prompt-types.ts';
 import { eseutil } from './eseutil.ts';
-import { eseutilModes } from './eseutil-arguments.ts';
+import { eseutilModes, eseutilSwitches } from './eseutil-arguments.ts';
 import { isinteg } from './isinteg.ts';
 
 /** The Exchange database tools, keyed by name. */
@@ -11,6 +11,7 @@ export const databasePrograms: Readonly<Record<string, ProgramEntry>> = {
     summary: 'prompt-database:summary.eseutil',
     takesPaths: 'files',
     complete: () => eseutilModes.map((mode) => `/${mode}`),
+    switches: eseutilSwitches,
   },
   isinteg: {
     run: isinteg,
@@ -18,7 +19,10 @@ export const databasePrograms: Readonly<Record<string, ProgramEntry>> = {
     complete: (world, words) => {
       const previous = words.at(-1)?.slice(1).toLowerCase();
       if (previous === 's') return rows(world, 'evs').map(({ name }) => name);
-      return previous === 'test' ? ['alltests'] : ['-s', '-fix', '-test'];
+      return previous === 'test' ? ['alltests'] : ['-s', '-fix', '-test', '-l'];
     },
+    switches: [
+      { effective: ['s=', 'fix', 'test=', 'l='], noEffect: ['verbose'], notSimulated: ['dump', 't='] },
+    ],
   },
 };

@@ -46,9 +46,9 @@ function reportJob(world: World, job: ToolJob, report: ToolReport): PromptOutput
   const errors =
     events.find((event) => event.type === 'database.toolFinished' || event.type === 'database.copyProcessed')
       ?.data.errors ?? 0;
-  const { output, exitCode } = interruptions[failure?.data.reason ?? '']?.() ?? report(errors, world, job);
+  const result = interruptions[failure?.data.reason ?? '']?.() ?? report(errors, world, job);
   const { percent } = measureProgress(job, failure?.at ?? job.endsAt);
-  return { output: [progressDots(percent), blankLine, ...output], exitCode };
+  return { ...result, output: [progressDots(percent), blankLine, ...result.output] };
 }
 
 /** Starts a database tool, shows its progress and reports its result. Ctrl+C stops the tool (F2-9). */

@@ -18,7 +18,7 @@ import { inDomain } from './distinguished-names.ts';
 export const listTombstoneNames = (world: World): readonly string[] =>
   listComputerObjects(world).flatMap(({ name, deleted }) => (deleted === true ? [name] : []));
 
-/** Simulates `adrestore [-r] [filter]`, which lists and restores deleted computer objects (O-10). */
+/** Simulates `adrestore [-r] [filter]`, which lists and reanimates deleted computer objects (O-10, O-122). */
 export const adrestore: Program = (call) => {
   if (asksForHelp(call)) return outputResponse([systemLine('help.adrestore')]);
   const options = call.words.filter(isOption);
@@ -52,7 +52,7 @@ function describeTombstone(world: World, name: string): readonly PromptOutputIte
 
 const restore = (names: readonly string[]): ProgramResponse =>
   commandResponse({
-    commands: names.map((name) => ({ type: 'changeComputerObject', name, action: 'restore' })),
+    commands: names.map((name) => ({ type: 'changeComputerObject', name, action: 'reanimate' })),
     getOutput: () => names.map((name) => systemLine('adrestore.restored', { name })),
   });
 

@@ -4,6 +4,7 @@ import { dcpromo } from './dcpromo.ts';
 import { dsadd, dsmod, dsrm } from './ds-changes.ts';
 import { dsget, dsquery } from './ds-queries.ts';
 import { gpupdate, policytest } from './policy-tools.ts';
+import { setspn } from './setspn.ts';
 
 /** The Active Directory and Group Policy tools, keyed by name. */
 export const directoryPrograms: Readonly<Record<string, ProgramEntry>> = {
@@ -24,4 +25,5 @@ export const directoryPrograms: Readonly<Record<string, ProgramEntry>> = {
     complete: () => ['/force', '/target', '/wait', 'computer', 'user'],
   },
   policytest: { run: policytest, summary: 'prompt-system:summary.policytest', complete: () => [] },
+  setspn,
 };

@@ -27,6 +27,7 @@ export interface DiskView extends Pick<Disk, 'number' | 'dynamic' | 'gpt'>, Pick
     readonly fileSystem: string;
     readonly sizeMb: number;
     readonly freeMb: number;
+    readonly offsetKb?: number;
   } | null;
 }
 

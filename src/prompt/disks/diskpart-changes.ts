@@ -50,3 +50,16 @@ export const parseRemove: ChangeParser = ({ node, disk: { number, drive, volume 
       : { type: 'setLocalDriveLetter', node, drive, letter: '' };
   return { command, success: 'diskpart.removed' };
 };
+
+/** Parses `create partition primary [align=n]` (H-141). */
+export const parseCreatePartition: ChangeParser = ({ node, disk, args }) => {
+  const [name, value = '', ...more] = args;
+  const isAligned = name === 'align' && /^[1-9]\d{0,5}$/.test(value) && more.length === 0;
+  if (name !== undefined && !isAligned) return 'diskpart.createArguments';
+  if (!disk.isShared) return 'diskpart.noFreeSpace';
+  const command = { type: 'createPartition', node, disk: disk.number } as const;
+  return {
+    command: isAligned ? { ...command, alignKb: Number(value) } : command,
+    success: 'diskpart.created',
+  };
+};

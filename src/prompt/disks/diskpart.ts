@@ -15,6 +15,7 @@ import {
   type ChangeParser,
   type DiskChange,
   parseAssign,
+  parseCreatePartition,
   parseExtend,
   parseRemove,
 } from './diskpart-changes.ts';
@@ -90,6 +91,11 @@ const commands: Readonly<Record<string, DiskpartCommand>> = {
     const sizes = { size: formatSize(selected.volume.sizeMb), free: formatSize(selected.volume.freeMb) };
     return print(diskTable(session, [selected]), blankLine, systemLine('diskpart.capacity', sizes));
   },
+  'create partition primary': ({ at, selected }, args) => {
+    if (selected === undefined) return failure('diskpart.noDisk');
+    const change = parseCreatePartition({ node: at.node, disk: selected, args });
+    return typeof change === 'string' ? failure(change) : { output: [], change };
+  },
   extend: changeVolume(parseExtend),
   assign: changeVolume(parseAssign),
   remove: changeVolume(parseRemove),
@@ -97,6 +103,27 @@ const commands: Readonly<Record<string, DiskpartCommand>> = {
   help: () => print(systemLine('help.diskpartCommands')),
   rem: () => print(),
 };
+
+/** The other commands and arguments of the real program. */
+export const unsimulatedDiskpartWords: readonly string[] = [
+  ...[
+    'active',
+    'add',
+    'attributes',
+    'automount',
+    'break',
+    'clean',
+    'convert',
+    'create',
+    'delete',
+    'gpt',
+    'import',
+  ],
+  ...['inactive', 'online', 'repair', 'retain', 'noerr', 'size', 'offset', 'id', 'mount', 'all', 'dismount'],
+];
+
+/** The commands that parse their own arguments. A `select` command takes one, and the others take none. */
+const takesArguments = /^(create|extend|assign|remove|rem|help)\b/;
 
 const isExit = (line: string): boolean => /^\s*exit?\s*$/i.test(line);
 
@@ -189,11 +216,19 @@ function runCommand(context: ProgramContext, selected: number | undefined, line:
   // `rem` is a command of its own, and not an abbreviation of `remove`.
   const matches = Object.entries(commands).filter(([each]) => each.split(' ').every(isTyped));
   const [name = '', command] = matches.find(([each]) => each === words[0]) ?? matches[0] ?? [];
-  if (command === undefined) return failure('help.diskpartCommands');
+  const args = words.slice(name.split(' ').length);
+  const candidates = command === undefined ? words.slice(0, 1) : name === 'rem' ? [] : args;
+  const word = unsimulatedDiskpartWords.find((each) =>
+    candidates.some((typed) => typed === each || (typed.length >= 3 && each.startsWith(typed))),
+  );
+  if (word !== undefined)
+    return { output: [systemLine('switch.notSimulated', { program: 'diskpart', word })], failed: true };
+  const hasExtraArguments = !takesArguments.test(name) && args.length > (name.startsWith('select') ? 1 : 0);
+  if (command === undefined || hasExtraArguments) return failure('help.diskpartCommands');
   const disks = listDiskViews(context.world, node);
   const volumes = disks.filter(({ volume }) => volume !== null);
   const session = { ...context, disks, volumes, selected: disks.find(({ number }) => number === selected) };
-  return command(session, words.slice(name.split(' ').length));
+  return command(session, args);
 }
 
 type ColumnName = SystemMessageName extends infer Name
@@ -252,7 +287,7 @@ function listPartitions(session: Session): Step {
   const row = [`  ${text(session, 'diskpart.partition')} 1`, text(session, 'diskpart.primary')];
   return print(
     table({ partition: 15, type: 16, size: 8, offset: 8 }, [
-      [...row, formatSize(selected.volume.sizeMb), '32 KB'],
+      [...row, formatSize(selected.volume.sizeMb), `${selected.volume.offsetKb ?? 32} KB`],
     ]),
   );
 }

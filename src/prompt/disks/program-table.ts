@@ -22,6 +22,7 @@ export const diskPrograms: Readonly<Record<string, ProgramEntry>> = {
   diskpart: {
     run: diskpart,
     summary: 'prompt-system:summary.diskpart',
+    switches: [{ effective: ['s='] }],
     readsInput: true,
     takesPaths: 'files',
   },

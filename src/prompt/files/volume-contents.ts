@@ -60,8 +60,19 @@ export function listSharedFolders(world: World): readonly FolderContents[] {
   const ofResources = rows(world, 'resource').flatMap(({ parameters: { sharePath, spoolDirectory } }) =>
     [sharePath, spoolDirectory].flatMap((path) => (path === undefined ? [] : [{ path }])),
   );
-  return [...quorumFolders(world), ...ofResources];
+  const current = quorumResource(world)?.parameters.disk;
+  const ofOldQuorums = rows(world, 'disk').flatMap(({ id, volume }) =>
+    volume?.hasOldQuorumFolder === true && id !== current
+      ? [{ path: `${volume.letter}:\\MSCS`, listFiles: () => listQuorumFiles(INSTALLED_AT) }]
+      : [],
+  );
+  return [...quorumFolders(world), ...ofOldQuorums, ...ofResources];
 }
+
+const listQuorumFiles = (writtenAt: number): readonly SimulatedFile[] => [
+  binaryFile('chk3E1.tmp', 0.25, writtenAt),
+  binaryFile('quolog.log', 0.0625, writtenAt),
+];
 
 /** The quorum files are in `\MSCS` (Q-9). A corrupt log looks like a healthy one. */
 function quorumFolders(world: World): readonly FolderContents[] {
@@ -72,7 +83,7 @@ function quorumFolders(world: World): readonly FolderContents[] {
   const root = `${disk.volume.letter}:`;
   const filledAt = world.events.findLast(({ type }) => type === 'quorum.full')?.at ?? INSTALLED_AT;
   const writtenAt = log.diskFull ? filledAt : world.now;
-  const files = [binaryFile('chk3E1.tmp', 0.25, writtenAt), binaryFile('quolog.log', 0.0625, writtenAt)];
+  const files = listQuorumFiles(writtenAt);
   // The fault does not say what filled the disk. A misplaced backup stands for it [SIM].
   const filler = [binaryFile('Backup.bkf', usableDiskSpaceMb(disk), filledAt)];
   return [

@@ -6,6 +6,7 @@ import {
   getControllerName,
   listDomainControllers,
   listNameAddresses,
+  listStaticDnsRecords,
   nicsInBindingOrder,
   nicsOf,
   type Resource,
@@ -89,6 +90,7 @@ export function listDnsRecords(world: World): readonly DnsRecord[] {
     ),
     ...servers,
     ...networkNames,
+    ...listStaticDnsRecords(world),
     ...(nlb === undefined || nlb.name === '' ? [] : [nlb]),
   ].map(({ name, address }) => ({ name: qualifyName(world, name), address }));
 }

@@ -5,7 +5,7 @@ import { listHostNames } from './names.ts';
 import { portByProtocol } from './ports.ts';
 import { arp } from './programs/arp.ts';
 import { dcdiag, dcdiagTests } from './programs/dcdiag.ts';
-import { completeDnscmd, dnscmd } from './programs/dnscmd.ts';
+import { completeDnscmd, dnscmd, dnscmdSwitches } from './programs/dnscmd.ts';
 import { netdiag, netdiagTests } from './programs/netdiag.ts';
 import { completeNetsh, netsh } from './programs/netsh.ts';
 import { netstat } from './programs/netstat.ts';
@@ -29,7 +29,12 @@ export const networkPrograms: Readonly<Record<string, ProgramEntry>> = {
     summary: 'prompt-network:summary.dcdiag',
     complete: (world) => ['/s', '/test', '/skip', '/c', '/q', ...listControllerNames(world), ...dcdiagTests],
   },
-  dnscmd: { run: dnscmd, summary: 'prompt-network:summary.dnscmd', complete: completeDnscmd },
+  dnscmd: {
+    run: dnscmd,
+    summary: 'prompt-network:summary.dnscmd',
+    complete: completeDnscmd,
+    switches: dnscmdSwitches,
+  },
   netdiag: {
     run: netdiag,
     summary: 'prompt-network:summary.netdiag',

@@ -15,13 +15,17 @@ const columns = [
 ] as const;
 
 /**
- * Simulates `nbtstat -n`, `-a name` and `-A address`. The NetBIOS name tables include online Network Name
- * resources.
+ * Simulates `nbtstat`. The NetBIOS name tables include online Network Name resources. Every lookup is a new query,
+ * so the name cache is always empty [SIM].
  */
 export const nbtstat: Program = ({ world, at, words }) => {
   const [option = '', target] = words.map(stripQuotes);
   const from = findSender(world, at);
   if (from?.kind === 'server' && /^[-/]n$/.test(option)) return localTables(world, from.node);
+  if (from !== undefined && /^[-/]c$/.test(option))
+    return outputResponse([messageLine('nbtstat.noNames'), line('nbtstat.notCached')]);
+  if (from !== undefined && /^[-/]R$/.test(option)) return outputResponse([line('nbtstat.purged')]);
+  if (from !== undefined && /^[-/]RR$/.test(option)) return outputResponse([line('nbtstat.refreshed')]);
   if (from !== undefined && /^[-/][aA]$/.test(option) && target !== undefined)
     return remoteTable(world, from, target);
   return outputResponse([messageLine('help.nbtstat')], option === '/?' ? 0 : 1);

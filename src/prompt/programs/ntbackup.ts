@@ -1,10 +1,23 @@
 import { backUpStores, isStoreSelection } from '../databases/ntbackup-stores.ts';
-import type { Program } from '../prompt-types.ts';
+import type { Program, SwitchGroup } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
+import { parseSwitches } from './switches.ts';
 
-/** Switches that take a value. Only `/f` affects the simulation. */
-const valueSwitches = ['/f', '/j', '/n', '/d', '/m'];
+/** The labels, reports and media options of a backup, none of which the simulation records. */
+const jobOptions = ['j=', 'n=', 'd=', 'a', 'um', 'v=', 'r=', 'l=', 'rs=', 'hc=', 'snap='];
+const legacyOptions = ['g=', 'ds=', 'is=', 'fu'];
+
+export const ntbackupSwitches: readonly SwitchGroup[] = [
+  // A System State backup is always a copy, whatever type is requested (A-10).
+  {
+    mode: /^backup systemstate\b/i,
+    effective: ['f='],
+    noEffect: [...jobOptions, 'm='],
+    notSimulated: [...legacyOptions, 'p=', 't='],
+  },
+  { effective: ['f=', 'm=', 'p=', 't='], noEffect: jobOptions, notSimulated: legacyOptions },
+];
 
 /**
  * Simulates `ntbackup`. Without arguments, it opens the Backup window (A-4). `ntbackup backup systemstate /f
@@ -14,7 +27,7 @@ const valueSwitches = ['/f', '/j', '/n', '/d', '/m'];
 export const ntbackup: Program = (call) => {
   const { at, words } = call;
   const args = words.map(stripQuotes);
-  const [verb, selection, ...rest] = args.map((word) => word.toLowerCase());
+  const [verb, selection] = args.map((word) => word.toLowerCase());
   if (verb === undefined)
     return {
       output: [messageLine('ntbackup.window'), blankLine, messageLine('help.ntbackup')],
@@ -23,20 +36,12 @@ export const ntbackup: Program = (call) => {
   if (verb === '/?') return outputResponse([messageLine('help.ntbackup')]);
   if (verb === 'backup' && isStoreSelection(selection ?? ''))
     return backUpStores(call, args[1] ?? '', args.slice(2));
-  const media = fileOf(args);
-  const invalidArg = rest.find(
-    (word, index) => !valueSwitches.includes(word) && !valueSwitches.includes(rest[index - 1] ?? ''),
-  );
-  if (verb !== 'backup' || selection !== 'systemstate' || media === null || invalidArg !== undefined)
+  const switches = parseSwitches(args.slice(2), [], ['f']);
+  const media = typeof switches === 'string' ? undefined : switches.get('f')?.[0];
+  if (verb !== 'backup' || selection !== 'systemstate' || media === undefined)
     return outputResponse([messageLine('help.ntbackup')], 87);
   return commandResponse({
     commands: [{ type: 'backUpNode', node: at.node, kind: 'systemState', media }],
     getOutput: () => [messageLine('ntbackup.begun', { media })],
   });
 };
-
-/** Returns the value of `/f`, or null if it is missing. */
-function fileOf(words: readonly string[]): string | null {
-  const index = words.findIndex((word) => word.toLowerCase() === '/f');
-  return index === -1 ? null : (words[index + 1] ?? null);
-}

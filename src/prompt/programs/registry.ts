@@ -13,6 +13,7 @@ import { parseProgramCall } from '../tokens.ts';
 import { consolePrograms, offersConsole } from './consoles.ts';
 import { convertProgram } from './convert.ts';
 import { changeDirectory, createChangeDriveProgram, dir } from './directories.ts';
+import { setProgram } from './environment.ts';
 import { findstr } from './findstr.ts';
 import { fltmc } from './fltmc.ts';
 import { gpresult } from './gpresult.ts';
@@ -22,7 +23,7 @@ import { iscsicli } from './iscsicli.ts';
 import { nbtstat } from './nbtstat.ts';
 import { completeNet, netProgram } from './net.ts';
 import { completeNlb, nlb } from './nlb.ts';
-import { ntbackup } from './ntbackup.ts';
+import { ntbackup, ntbackupSwitches } from './ntbackup.ts';
 import { ping } from './ping.ts';
 import { regProgram } from './reg.ts';
 import { listServerNames } from './remote-server.ts';
@@ -30,6 +31,7 @@ import { completeSc, scProgram } from './sc.ts';
 import { exchangeSetupProgram } from './setup.ts';
 import { shellBuiltins } from './shell-builtins.ts';
 import { shutdown } from './shutdown.ts';
+import { withSwitchTable } from './switch-table.ts';
 import { systeminfo } from './systeminfo.ts';
 import { taskkill } from './taskkill.ts';
 import { tasklist } from './tasklist.ts';
@@ -79,7 +81,11 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
   nbtstat: {
     run: nbtstat,
     summary: 'prompt-system:summary.nbtstat',
-    complete: (world, words) => (words.length === 0 ? ['-a', '-A', '-n'] : listHostNames(world)),
+    complete: (world, words) =>
+      words.length === 0 ? ['-a', '-A', '-c', '-n', '-R', '-RR'] : listHostNames(world),
+    switches: [
+      { isCaseSensitive: true, effective: ['a', 'A', 'c', 'n', 'R', 'RR'], notSimulated: ['r', 's', 'S'] },
+    ],
   },
   net: {
     run: netProgram,
@@ -89,11 +95,12 @@ export const programTable: Readonly<Record<string, ProgramEntry>> = {
     aliases: ['net1'],
   },
   nlb: { run: nlb, summary: 'prompt-system:summary.nlb', aliases: ['wlbs'], complete: completeNlb },
-  ntbackup: { run: ntbackup, summary: 'prompt-system:summary.ntbackup' },
+  ntbackup: { run: ntbackup, summary: 'prompt-system:summary.ntbackup', switches: ntbackupSwitches },
   ping: { run: ping, summary: 'prompt-system:summary.ping', complete: listHostNames },
   reg: { run: regProgram, summary: 'prompt-system:summary.reg', stderrFromExitCode: 1 },
   rem: { run: shellBuiltins.rem, summary: 'prompt-system:summary.rem' },
   sc: { run: scProgram, summary: 'prompt-system:summary.sc', complete: completeSc },
+  set: { run: setProgram, summary: 'prompt-system:summary.set', stderrFromExitCode: 1 },
   setup: { run: exchangeSetupProgram, summary: 'prompt-system:summary.setup' },
   shutdown: {
     run: shutdown,
@@ -177,7 +184,10 @@ export const programs: Readonly<Record<string, Program>> = {
     [...'abcdefghijklmnopqrstuvwxyz'].map((letter) => [`${letter}:`, createChangeDriveProgram(`${letter}:`)]),
   ),
   ...Object.fromEntries(
-    [...entriesByName].map(([name, { run }]) => [name, restrictOnWorkstation(name, run)]),
+    [...entriesByName].map(([name, { run, switches }]) => [
+      name,
+      restrictOnWorkstation(name, switches === undefined ? run : withSwitchTable(name, switches, run)),
+    ]),
   ),
 };
 
@@ -195,7 +205,8 @@ export function listProgramNames(at: ShellState): readonly string[] {
 function start(call: ProgramCall): ProgramResponse {
   const { name, first, words, rest } = parseProgramCall(call.rest.replace(/^\s*"[^"]*"\s+(?=\S)/, ''));
   if (first === '' || first === '/?') return outputResponse([systemLine('help.start')]);
-  return findProgramEntry(name)?.run({ ...call, words, rest }) ?? notRecognizedResponse(first);
+  const program = findProgramEntry(name) === undefined ? undefined : programs[name];
+  return program?.({ ...call, words, rest }) ?? notRecognizedResponse(first);
 }
 
 function listPrograms({ at }: ProgramCall): ProgramResponse {

@@ -49,7 +49,10 @@ export interface Mistake extends TimedCommand, DowntimeComparison {
   readonly together?: readonly TimedCommand[];
 }
 
-/** An action that caused mail to be missing: `eseutil /p`, or a removal of logs that a recovery needed. */
+/**
+ * An action that caused mail to be missing: `eseutil /p`, a removal of logs that a recovery needed, or a restore
+ * over a dial-tone database.
+ */
 export interface MailLossCause extends TimedCommand {
-  readonly kind: 'repair' | 'deletedLogs' | 'circularLogging';
+  readonly kind: 'repair' | 'deletedLogs' | 'circularLogging' | 'recreated';
 }

@@ -121,6 +121,34 @@ function findRepairCauses(session: Session, repair: LogEntry, name: StoreName): 
   return [...findLogRemovals(session, repair, name, isHarmful), { kind: 'repair', command, at }];
 }
 
+/** Whether the last restore of a store ended with its logs creating an empty database again (D-119). */
+function wasOverwritten(session: Session, restore: LogEntry, name: StoreName): boolean {
+  const last = listAcceptedEntries(session).findLast(
+    ({ command }) => command.type === 'restoreStore' && isSameStore(command, name),
+  );
+  const isRecreation = (event: World['events'][number]) =>
+    event.type === 'database.recreated' && event.at > restore.at && isSameStore(event.data, name);
+  return last?.seq === restore.seq && session.frame().world.events.some(isRecreation);
+}
+
+/** Whether a repair discarded mail that is still missing. Repairing a copy is harmless until a store uses it. */
+function hasRepairLostMail(session: Session, losses: readonly MailLoss[], at: number, name: StoreName) {
+  const { world } = session.frame();
+  const hasDiscarded = (one: World) => locateStore(one, name)?.store.file?.itemsDiscarded === true;
+  const repairs = world.events.filter((event) =>
+    event.type === 'database.toolFinished'
+      ? event.data.tool === 'repair' && isSameStore(event.data, name)
+      : event.type === 'database.copyProcessed' && event.data.tool === 'repair',
+  );
+  const finished = repairs.find((event) => event.at > at);
+  if (finished === undefined) return false;
+  if (finished.type === 'database.copyProcessed')
+    return hasDiscarded(world) && repairs.every(({ type }) => type === 'database.copyProcessed');
+  // The mailboxes may have been moved since, and they take the loss with them.
+  const isStillMissing = hasDiscarded(world) || losses.some(({ extent }) => extent === 'items');
+  return hasDiscarded(session.worldAt(finished.at)) && isStillMissing;
+}
+
 function findCauses(
   session: Session,
   losses: readonly MailLoss[],
@@ -128,26 +156,17 @@ function findCauses(
 ): readonly MailLossCause[] {
   const { command, at } = entry;
   if (command.type === 'restoreStore') {
-    const hasGap = losses.some(
-      ({ server, store, extent }) =>
-        extent === 'period' && isSameName(server, command.server) && isSameName(store, command.store),
+    const own = losses.filter(
+      ({ server, store }) => isSameName(server, command.server) && isSameName(store, command.store),
     );
-    return hasGap ? findRestoreCauses(session, entry, command) : [];
+    if (own.length > 0 && wasOverwritten(session, entry, command))
+      return [{ kind: 'recreated', command, at }];
+    return own.some(({ extent }) => extent === 'period') ? findRestoreCauses(session, entry, command) : [];
   }
-  if (command.type !== 'runDatabaseTool' || command.tool !== 'repair') return [];
-  const { world } = session.frame();
-  const finished = world.events.find(
-    (event) =>
-      event.type === 'database.toolFinished' &&
-      event.at > at &&
-      event.data.tool === 'repair' &&
-      isSameStore(event.data, command),
-  );
-  const hasDiscarded = (one: World) => locateStore(one, command)?.store.file?.itemsDiscarded === true;
-  if (finished === undefined || !hasDiscarded(session.worldAt(finished.at))) return [];
-  // The mailboxes may have been moved since, and they take the loss with them.
-  const isStillMissing = hasDiscarded(world) || losses.some(({ extent }) => extent === 'items');
-  return isStillMissing ? findRepairCauses(session, entry, command) : [];
+  const isRepair = command.type === 'runDatabaseTool' && command.tool === 'repair';
+  return isRepair && hasRepairLostMail(session, losses, at, command)
+    ? findRepairCauses(session, entry, command)
+    : [];
 }
 
 /** Lists the first command of each kind that caused mail to be missing now, in log order. */

@@ -60,6 +60,34 @@ describe('the causes of lost mail', () => {
     expect(listCauses(session)).toEqual(expected);
   });
 
+  it('include a restore over a dial-tone database', () => {
+    const run = startCorruptDatabaseLevel('bad-page');
+    run.submit({ type: 'dismountStore', ...mailboxStore });
+    run.mountDialTone();
+    run.wait(hours(1));
+    run.submit({ type: 'dismountStore', ...mailboxStore });
+    run.restoreInPlace();
+    run.finishJobs();
+    run.wait(minutes(5));
+    expect(listCauses(run.session)).toEqual(['recreated']);
+  });
+
+  it('do not include the repair of a copy', () => {
+    const run = startCorruptDatabaseLevel('bad-page');
+    const { node, server } = mailboxStore;
+    const [path, copy] = ['S:\\Exchsrvr\\MDBDATA\\priv1.edb', '\\\\DC1\\Archive\\priv1.edb'];
+    run.submit({ type: 'dismountStore', ...mailboxStore });
+    run.submit({ type: 'moveDataFile', node, server, path, destination: copy, copy: true });
+    run.submit({ type: 'runDatabaseTool', ...mailboxStore, tool: 'repair', path: copy });
+    run.finishJobs();
+    run.wait(minutes(1));
+    run.submit({ type: 'runDatabaseTool', ...mailboxStore, tool: 'repair' });
+    run.finishJobs();
+    const [cause, ...others] = listMailLossCauses(run.session);
+    expect(others).toEqual([]);
+    expect(cause?.command).toEqual({ type: 'runDatabaseTool', ...mailboxStore, tool: 'repair' });
+  });
+
   it.each([
     ['all', ['deletedLogs', 'repair']],
     ['committed', ['repair']],

@@ -1,7 +1,7 @@
 import { z } from 'zod/mini';
 import { assertDefined, type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { findNodeByName } from '../../core/tables.ts';
+import { findNodeByName, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
 import {
@@ -16,8 +16,10 @@ import {
   findComputerObject,
   findDeletedComputerObject,
   listComputerObjects,
+  replaceComputerObject,
   updateComputerObject,
 } from '../resources/computer-objects.ts';
+import { listPrincipalNames } from '../resources/principal-names.ts';
 
 /** Prestages a computer object for a network name (O-5). */
 export interface CreateComputerObject extends SourceComputerFields {
@@ -31,6 +33,13 @@ export interface ChangeComputerObject extends SourceComputerFields {
   readonly type: 'changeComputerObject';
   readonly name: string;
   readonly action: ComputerObjectAction;
+}
+
+export interface ChangePrincipalName extends SourceComputerFields {
+  readonly type: 'changePrincipalName';
+  readonly name: string;
+  readonly principalName: string;
+  readonly action: 'add' | 'delete';
 }
 
 /** Grants or revokes Create Computer Objects for the Cluster service account (O-5). */
@@ -74,8 +83,11 @@ export const createComputerObject: CommandSpec<CreateComputerObject> = {
   },
 };
 
+const usesTombstone = (action: ComputerObjectAction): boolean =>
+  action === 'restore' || action === 'reanimate';
+
 const findTarget = (world: World, { name, action }: ChangeComputerObject) =>
-  (action === 'restore' ? findDeletedComputerObject : findComputerObject)(world, name);
+  (usesTombstone(action) ? findDeletedComputerObject : findComputerObject)(world, name);
 
 export const changeComputerObject: CommandSpec<ChangeComputerObject> = {
   type: 'changeComputerObject',
@@ -89,16 +101,53 @@ export const changeComputerObject: CommandSpec<ChangeComputerObject> = {
   prompt: 'dsmod computer',
   query(world, command) {
     const { name, action } = command;
-    const missing = action === 'restore' ? 'computerObject.noTombstone' : 'computerObject.unknown';
+    const missing = usesTombstone(action) ? 'computerObject.noTombstone' : 'computerObject.unknown';
     return runChecks([
       () => checkDomainAdmin(world, command),
       () => rejectIf(isServerName(world, name), 'computerObject.ofServer', { name }),
-      () => (action === 'restore' ? checkNameFree(world, name) : null),
+      () => (usesTombstone(action) ? checkNameFree(world, name) : null),
       () => rejectIf(findTarget(world, command) === undefined, missing, { name }),
     ]);
   },
   execute: (tx, command) =>
     updateComputerObject(tx, assertDefined(findTarget(tx.world, command)), command.action),
+};
+
+/** Adds a service principal name to a network name's computer object, or deletes one that was added (O-121). */
+export const changePrincipalName: CommandSpec<ChangePrincipalName> = {
+  type: 'changePrincipalName',
+  schema: () =>
+    z.strictObject({
+      name: z.string(),
+      principalName: z.string(),
+      action: z.enum(['add', 'delete']),
+      ...sourceComputerSchemaFields,
+    }),
+  place: 'Command Prompt',
+  prompt: 'setspn -A <service>/<host> <computer>',
+  query(world, command) {
+    const { name, principalName, action } = command;
+    const object = findComputerObject(world, name);
+    const isIn = (names: readonly string[] = []) => names.some((one) => sameName(one, principalName));
+    return runChecks([
+      () => checkDomainAdmin(world, command),
+      () => rejectIf(isServerName(world, name), 'computerObject.ofServer', { name }),
+      () => rejectIf(object === undefined, 'computerObject.unknown', { name }),
+      () => rejectIf(!/^[\w-]{1,64}\/[\w.:/-]{1,190}$/.test(principalName), 'principalName.invalid'),
+      () =>
+        action === 'add'
+          ? rejectIf(isIn(listPrincipalNames(world, name)), 'principalName.exists', { name, principalName })
+          : rejectIf(!isIn(object?.principalNames), 'principalName.notAdded', { name, principalName }),
+    ]);
+  },
+  execute(tx, { name, principalName, action }) {
+    const object = assertDefined(findComputerObject(tx.world, name));
+    const others = (object.principalNames ?? []).filter((one) => !sameName(one, principalName));
+    replaceComputerObject(tx, object, {
+      ...object,
+      principalNames: action === 'add' ? [...others, principalName] : others,
+    });
+  },
 };
 
 export const allowObjectCreation: CommandSpec<AllowObjectCreation> = {

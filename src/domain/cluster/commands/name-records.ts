@@ -1,12 +1,14 @@
 import { z } from 'zod/mini';
+import { isValidUnicastAddress } from '../../core/addresses.ts';
 import { assertDefined, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
-import { sameName } from '../../core/tables.ts';
+import { findNodeByName, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer-checks.ts';
-import { changeDnsRecord } from '../../windows/dns-records.ts';
+import { findControllerByName } from '../../windows/directory/controllers.ts';
+import { changeDnsRecord, findDnsRecord, storeDnsRecord } from '../../windows/dns-records.ts';
 import { canReachDomainController } from '../../windows/network.ts';
-import { listClusterDnsRecords } from '../resources/name-registration.ts';
+import { listClusterDnsRecords, listStaticDnsRecords } from '../resources/name-registration.ts';
 
 interface NameRecordCommand<T extends string> {
   readonly type: T;
@@ -25,7 +27,37 @@ const checkNameServerReachable = (world: World, node: string) =>
   });
 
 const findRecord = (world: World, name: string) =>
-  listClusterDnsRecords(world).find((record) => sameName(record.name, name));
+  [...listClusterDnsRecords(world), ...listStaticDnsRecords(world)].find((record) =>
+    sameName(record.name, name),
+  );
+
+export interface AddDnsRecord extends NameRecordCommand<'addDnsRecord'> {
+  readonly address: string;
+}
+
+/** Adds a static host record. Its owner is the administrator, so the Cluster service cannot update it (I-22). */
+export const addDnsRecord: CommandSpec<AddDnsRecord> = {
+  type: 'addDnsRecord',
+  schema: () => z.strictObject({ node: z.string(), name: z.string(), address: z.string() }),
+  place: 'Command Prompt',
+  prompt: 'dnscmd <server> /recordadd <zone> <name> A <address>',
+  query(world, { node, name, address }) {
+    const isValid = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i.test(name) && isValidUnicastAddress(address);
+    const isNlbName = sameName(`${name}.${world.directory.domain}`, world.nlb?.name ?? '');
+    const owner = findRecord(world, name) ?? findNodeByName(world, name) ?? findControllerByName(world, name);
+    return runChecks([
+      () => checkNameServerReachable(world, node),
+      () => rejectIf(world.surroundings.dnsServerDown === true, 'nameServer.dnsStopped'),
+      () => rejectIf(!isValid, 'nameServer.invalidRecord'),
+      () => rejectIf(owner !== undefined || isNlbName, 'nameServer.recordExists', { name }),
+    ]);
+  },
+  execute(tx, { name, address }) {
+    changeDnsRecord(tx, findDnsRecord(tx.world, name) ?? { name, address: '' }, address);
+    storeDnsRecord(tx, { ...assertDefined(findDnsRecord(tx.world, name)), isForeign: true, isStatic: true });
+    tx.emit('dns.recordAdded', name, { name, address });
+  },
+};
 
 /** Deletes a network name's DNS record, so that the Cluster service can register a new one (I-24). */
 export const deleteDnsRecord: CommandSpec<NameRecordCommand<'deleteDnsRecord'>> = {

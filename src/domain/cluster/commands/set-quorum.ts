@@ -5,7 +5,7 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkVolumeNotLocked } from '../../windows/commands/disk-support.ts';
-import { listClusterNodes } from '../members.ts';
+import { listClusterNodes, quorumResource } from '../members.ts';
 import { quorumMachineSpec } from '../membership/quorum-actions.ts';
 import { resourceQuorumKind } from '../membership/quorum-kind.ts';
 import { isFixQuorumMode } from '../resources/core-resources.ts';
@@ -71,6 +71,9 @@ export const setQuorum: CommandSpec<SetQuorum> = {
     const { owner } = tx.get('group', row.group);
     const log = assertDefined(tx.world.cluster ?? undefined).quorumLog;
     const changes = row.id !== tx.world.cluster?.quorumResource;
+    const oldDisk = tx.find('disk', quorumResource(tx.world)?.parameters.disk ?? 'disk:');
+    if (changes && oldDisk?.volume != null && log.state !== 'missing')
+      tx.patch('disk', oldDisk.id, { volume: { ...oldDisk.volume, hasOldQuorumFolder: true } });
     tx.patchCluster({
       quorumResource: row.id,
       quorumLog: changes

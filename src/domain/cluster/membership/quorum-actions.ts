@@ -1,10 +1,12 @@
 import { chartStatePath, clusterServiceChartId } from '../../core/charts.ts';
 import type { NodeId } from '../../core/ids.ts';
 import type { MachineSpec } from '../../core/machine-spec.ts';
+import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { isWindowsResponsive } from '../../windows/network.ts';
 import { listNodeIdsInSamePartition, quorumOwner } from '../connectivity.ts';
+import { markResourcesLost } from '../groups/failover.ts';
 import { quorumResource } from '../members.ts';
 import { findDiskProblem, getVolumeCheckMs, startVolumeCheck } from '../resources/volume-checks.ts';
 import { isRunningAsClusterMember } from '../states.ts';
@@ -105,7 +107,12 @@ export const quorumMachineSpec: MachineSpec = {
     },
     checkDisk(tx) {
       const challenger = challengerOf(tx.world);
-      if (challenger !== null) startVolumeCheck(tx, quorumResource(tx.world), challenger);
+      if (challenger === null || getVolumeCheckMs(tx.world, quorumResource(tx.world), challenger) === 0)
+        return;
+      startVolumeCheck(tx, quorumResource(tx.world), challenger);
+      // The regroup cannot end before the check does, but a stopped node's groups must not look online until then.
+      for (const group of rows(tx.world, 'group'))
+        if (!isRunningAsClusterMember(tx.world, group.owner)) markResourcesLost(tx, group);
     },
     refuse: rejectChallenge,
     acquire,

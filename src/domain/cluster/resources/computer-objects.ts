@@ -72,7 +72,7 @@ export function ensureComputerObject(tx: Tx, resource: Resource): void {
   const objects = listComputerObjects(tx.world);
   const own = findComputerObjectOf(tx.world, resource);
   if (!requireKerberos) {
-    if (own?.deleted === true) replaceObject(tx, own, { ...own, resource: undefined });
+    if (own?.deleted === true) replaceComputerObject(tx, own, { ...own, resource: undefined });
     return;
   }
   if (own?.resource === id && own.name === name && own.passwordReset !== true) return;
@@ -81,7 +81,11 @@ export function ensureComputerObject(tx: Tx, resource: Resource): void {
   tx.patchDirectory({ computerObjects: [...others, { ...kept, name, resource: id }] });
 }
 
-function replaceObject(tx: Tx, object: ComputerObject, { resource, ...next }: ComputerObject): void {
+export function replaceComputerObject(
+  tx: Tx,
+  object: ComputerObject,
+  { resource, ...next }: ComputerObject,
+): void {
   const stored = resource === undefined ? next : { ...next, resource };
   tx.patchDirectory({
     computerObjects: listComputerObjects(tx.world).map((one) => (one === object ? stored : one)),
@@ -91,6 +95,8 @@ function replaceObject(tx: Tx, object: ComputerObject, { resource, ...next }: Co
 const changesByAction = {
   delete: { deleted: true },
   restore: { deleted: false },
+  // A tombstone has lost its password and most other attributes (O-122).
+  reanimate: { deleted: false, disabled: true, passwordReset: true, principalNames: [] },
   disable: { disabled: true },
   enable: { disabled: false },
   reset: { passwordReset: true },
@@ -111,7 +117,7 @@ export function updateComputerObject(tx: Tx, object: ComputerObject, action: Com
   const older = action === 'delete' ? findDeletedComputerObject(tx.world, name) : undefined;
   if (older !== undefined)
     tx.patchDirectory({ computerObjects: listComputerObjects(tx.world).filter((one) => one !== older) });
-  replaceObject(tx, object, {
+  replaceComputerObject(tx, object, {
     ...object,
     resource: object.resource ?? older?.resource,
     ...changesByAction[action],

@@ -38,6 +38,12 @@ export const listClusterDnsRecords = (world: World): readonly DnsRecord[] =>
     .map((resource) => getDnsRecordOf(world, resource))
     .filter(({ name, address }) => name !== '' && address !== '');
 
+/** Lists the records that an administrator has added for names that do not belong to the cluster. */
+export const listStaticDnsRecords = (world: World): readonly DnsRecord[] =>
+  (world.surroundings.dnsRecords ?? []).filter(
+    ({ name, isStatic }) => isStatic === true && findNameResource(world, name) === undefined,
+  );
+
 /** Lists the static WINS mappings. Each points to the address of its network name [SIM] (I-32). */
 export const listStaticWinsMappings = (
   world: World,
@@ -100,7 +106,8 @@ export function handleDnsTimer(tx: Tx, { type, name }: QueuedEvent): void {
   if (record === undefined) return;
   const resource = findNameResource(tx.world, record.name);
   if (type === 'EXPIRE') expireCachedRecords(tx, record);
-  else if (type === 'SCAVENGE' && record.isForeign === true) changeDnsRecord(tx, record, '');
+  else if (type === 'SCAVENGE' && record.isForeign === true && record.isStatic !== true)
+    changeDnsRecord(tx, record, '');
   else if (type === 'RENEW' && resource !== undefined && resourceState(tx.world, resource.id) === 'Online')
     registerName(tx, resource);
 }

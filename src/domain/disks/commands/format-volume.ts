@@ -76,7 +76,9 @@ function checkClusterDiskFormattable(world: World, { node, disk, fileSystem }: F
 function warningsOf(world: World, { node, disk, fileSystem }: FormatVolume): readonly Reason[] {
   const { volume } = getDiskByNumber(world, disk);
   const warnings: Reason[] = [...concurrentAccessWarnings(world, node, disk)];
-  if (volume !== null)
+  const isUnformatted =
+    volume?.fileSystem === 'RAW' && volumeAccessPath(world, getDiskByNumber(world, disk)) === '';
+  if (volume !== null && !isUnformatted)
     warnings.push({
       reason: 'disk.alreadyFormatted',
       params: { disk, volume: volumeAccessPath(world, getDiskByNumber(world, disk)) },
@@ -157,7 +159,14 @@ export function finishFormatVolume(tx: Tx, job: JobOf<'formatVolume'>): string |
   if (mountPath !== undefined && checkMountPath(tx.world, fields.node, mountPath, number) !== null)
     return 'mountHostGone';
   const mountedAt = mountPath === undefined ? disk.volume?.mountedAt : resolveMountPoint(tx.world, mountPath);
-  const volume = { fileSystem, label, letter, ...(mountedAt === undefined ? {} : { mountedAt }) };
+  const offsetKb = disk.volume?.offsetKb;
+  const volume = {
+    fileSystem,
+    label,
+    letter,
+    ...(offsetKb === undefined ? {} : { offsetKb }),
+    ...(mountedAt === undefined ? {} : { mountedAt }),
+  };
   eraseVolumeContents(tx, disk.id);
   tx.patch('disk', disk.id, { volume });
   tx.emit('volume.formatted', disk.id, {

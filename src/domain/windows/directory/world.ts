@@ -66,4 +66,6 @@ export interface ComputerObject {
   readonly disabled?: boolean;
   /** Whether the object's password no longer matches the one that the cluster holds (O-11). */
   readonly passwordReset?: boolean;
+  /** The service principal names that an administrator has added (O-121). */
+  readonly principalNames?: readonly string[];
 }

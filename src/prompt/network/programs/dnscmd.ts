@@ -1,6 +1,7 @@
 import { type ComputerNode, DNS_TTL_MINUTES, listClusterDnsRecords, sameName, type World } from '#domain';
 import { askToProceed } from '../../confirmation.ts';
-import type { ProgramResponse } from '../../prompt-types.ts';
+import { notSimulatedResponse } from '../../programs/switch-table.ts';
+import type { ProgramResponse, SwitchGroup } from '../../prompt-types.ts';
 import { blankLine, commandResponse, outputResponse, preformatted } from '../../responses.ts';
 import { listControllerNames } from '../domain-controller.ts';
 import {
@@ -39,8 +40,11 @@ const findRecords = (world: World, typed: string): readonly DnsRecord[] =>
 /** Handles `/enumrecords zone node [/type A]`. The node `@` lists the whole zone. */
 function enumerateRecords({ world, args }: NetworkCall): ProgramResponse {
   const [, name = '', ...options] = args;
-  const unknown = options.join(' ').replace(/^\/(type (a|all)|detail|continue|authority|child)\b/gi, '');
-  if (unknown !== '') return rejectArgument(options.join(' '), 'help.dnscmd');
+  const [option, type = '', ...extra] = options;
+  if (option !== undefined && (!sameName(option, '/type') || type === '' || extra.length > 0))
+    return rejectArgument(options.join(' '), 'help.dnscmd');
+  if (option !== undefined && !/^(a|all)$/i.test(type))
+    return notSimulatedResponse('dnscmd', `/type ${type}`);
   const records = /^[@.]$/.test(name) ? listZoneRecords(world) : findRecords(world, name);
   if (records.length === 0) return fail(9714);
   const rows = records
@@ -73,11 +77,51 @@ function deleteRecord(call: NetworkCall, node: ComputerNode): ProgramResponse {
   return args.some(isForce) ? remove() : askToProceed(call, [line('dnscmd.confirm', { ...record })], remove);
 }
 
-const zoneOperations = new Map([
-  ['/enumrecords', enumerateRecords],
-  ['/recorddelete', deleteRecord],
+/** Handles `/recordadd zone node [ttl] A address`. */
+function addRecord({ world, args }: NetworkCall, node: ComputerNode): ProgramResponse {
+  const [, typed = '', type, address, extra] = args;
+  if (type === undefined || address === undefined) return failWith('help.dnscmd');
+  if (!sameName(type, 'A')) return notSimulatedResponse('dnscmd', /^\d+$/.test(type) ? 'TTL' : type);
+  if (extra !== undefined) return rejectArgument(extra, 'help.dnscmd');
+  const name = qualifyName(world, typed);
+  return commandResponse({
+    commands: [{ type: 'addDnsRecord', node: node.name, name: getNodeName(world, name), address }],
+    getOutput: () => [line('dnscmd.added', { name, address }), succeeded],
+    formatError: () => [],
+    mapErrorCode: () => 1,
+  });
+}
+
+/** The operations on a zone, with the number of arguments that each requires. */
+const zoneOperations = new Map<string, readonly [count: number, run: typeof addRecord]>([
+  ['/enumrecords', [2, enumerateRecords]],
+  ['/recordadd', [2, addRecord]],
+  ['/recorddelete', [2, deleteRecord]],
+  ['/zoneprint', [1, (call) => enumerateRecords({ ...call, args: ['', '@', ...call.args.slice(1)] })]],
 ]);
-const operationNames = ['/enumzones', ...zoneOperations.keys()];
+const operationNames = ['/enumzones', '/clearcache', ...zoneOperations.keys()];
+
+export const dnscmdSwitches: readonly SwitchGroup[] = [
+  {
+    effective: [...operationNames.map((name) => name.slice(1)), 'f', 'type'],
+    noEffect: ['detail', 'continue', 'authority', 'child', 'primary', 'forward', 'ds'],
+    notSimulated: [
+      ...['info', 'config', 'statistics', 'restart', 'writebackfiles', 'startscavenging', 'ageallrecords'],
+      ...['resetlistenaddresses', 'resetforwarders', 'nodedelete', 'aging', 'openacl', 'glue', 'additional'],
+      ...['startchild', 'node', 'secondary', 'reverse', 'cache', 'auto-created', 'forwarder', 'stub', 'file'],
+      ...['info', 'add', 'delete', 'pause', 'resume', 'reload', 'writeback', 'refresh', 'export'].map(
+        (verb) => `zone${verb}`,
+      ),
+      ...['updatefromds', 'resettype', 'resetsecondaries', 'resetscavengeservers', 'resetmasters'].map(
+        (verb) => `zone${verb}`,
+      ),
+      ...['enum', 'create', 'delete', 'enlist', 'unenlist', 'zonechange'].map(
+        (verb) => `${verb}directorypartition${verb === 'enum' ? 's' : ''}`,
+      ),
+      ...['directorypartitioninfo', 'createbuiltindirectorypartitions'],
+    ],
+  },
+];
 
 /** Whether the named server, or without a name any of this computer's DNS servers, responds. */
 function isServerResponding({ world, from }: NetworkCall, server: string | undefined): boolean {
@@ -93,13 +137,17 @@ export const dnscmd = serverProgram('help.dnscmd', (call, node) => {
   const server = words[0]?.startsWith('/') === true ? undefined : words.shift()?.replace(/^\\\\/, '');
   const [typed, ...args] = words;
   if (typed === undefined) return failWith('help.dnscmd');
-  if (sameName(typed, '/recordadd')) return failWith('dnscmd.cannotAdd');
-  if (!operationNames.includes(typed.toLowerCase())) return rejectArgument(typed, 'help.dnscmd');
-  const operation = zoneOperations.get(typed.toLowerCase());
-  if (operation !== undefined && args.length < 2) return failWith('help.dnscmd');
+  if (!operationNames.some((name) => sameName(name, typed))) return rejectArgument(typed, 'help.dnscmd');
+  const [count = 0, operation] = zoneOperations.get(typed.toLowerCase()) ?? [];
+  if (args.length < count || (operation === undefined && args.length > 0)) return failWith('help.dnscmd');
   if (!isServerResponding(call, server)) return fail(1722);
   const zone = getZoneName(world);
-  if (operation === undefined) return outputResponse([line('dnscmd.zones', { zone }), blankLine, succeeded]);
+  if (operation === undefined)
+    return outputResponse([
+      line(sameName(typed, '/enumzones') ? 'dnscmd.zones' : 'dnscmd.cacheCleared', { zone }),
+      blankLine,
+      succeeded,
+    ]);
   return sameName(args[0]?.replace(/\.$/, '') ?? '', zone) ? operation({ ...call, args }, node) : fail(9601);
 });
 
