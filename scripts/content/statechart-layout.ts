@@ -60,15 +60,18 @@ interface Style {
   readonly nested: LayoutOptions;
 }
 
-/** Nested states are placed side by side to save height. */
-const SMALL: Style = { root: spacing(22, 12, 5), nested: { ...spacing(16, 8, 5), 'elk.direction': 'RIGHT' } };
 const DETAILED: Style = {
   root: { ...spacing(10, 12, 8), 'elk.hierarchyHandling': 'INCLUDE_CHILDREN' },
   nested: spacing(10, 12, 8),
 };
 
-/** Node placement strategies for small diagrams, starting with the one that draws the straightest arrows. */
-const PLACEMENTS = ['NETWORK_SIMPLEX', 'SIMPLE'];
+/** The styles for small diagrams, starting with the lowest one that has the straightest arrows. */
+const SMALL_STYLES: readonly Style[] = ['RIGHT', 'DOWN'].flatMap((direction) =>
+  ['NETWORK_SIMPLEX', 'SIMPLE'].map((placement) => ({
+    root: { ...spacing(22, 12, 5), 'elk.layered.nodePlacement.strategy': placement },
+    nested: { ...spacing(16, 8, 5), 'elk.direction': direction },
+  })),
+);
 
 const topLevel = (path: string): string => path.split('.')[0] ?? '';
 const listPaths = ({ children }: StateTree): readonly string[] =>
@@ -217,9 +220,8 @@ async function layOutNarrow(
   languages: readonly ChartLabels[],
 ): Promise<Diagram> {
   const tried: Diagram[] = [];
-  for (const placement of PLACEMENTS) {
-    const root = { ...SMALL.root, 'elk.layered.nodePlacement.strategy': placement };
-    const diagram = await layOut(tree, connections, languages, { ...SMALL, root });
+  for (const style of SMALL_STYLES) {
+    const diagram = await layOut(tree, connections, languages, style);
     if (diagram.width <= SIDEBAR_WIDTH) return diagram;
     tried.push(diagram);
   }

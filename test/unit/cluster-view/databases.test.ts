@@ -128,6 +128,6 @@ describe('logs and backups in the cluster view', () => {
       'instructor',
     );
     expect(readWall(session.frame().world, inExam)).toBe(before);
-    expect(readWall(session.frame().world)).toContain('No full backup');
+    expect(readWall(session.frame().world)).toContain('EVS1 backup');
   });
 });

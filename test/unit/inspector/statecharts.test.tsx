@@ -22,8 +22,11 @@ const overlap = (a: StateBox, b: StateBox) =>
 describe.each(charts)('the $machine statechart', (chart) => {
   it('has every state and transition that the engine runs', () => {
     const leaves = [...compileTransitionTable(getMachineSpec(chart.machine).machine).leaves];
-    const pathOf = (leaf: unknown) => leaves.find(([, other]) => other === leaf)?.[0];
-    const lasting = leaves.filter(([path]) => path !== 'new');
+    const lasting = leaves.filter(([, { always }]) => always.every(({ guard }) => guard !== null));
+    // A state that is always left at once is drawn as the state that contains it.
+    const pathOf = (leaf: unknown) =>
+      lasting.find(([, other]) => other === leaf)?.[0] ??
+      leaves.find(([, other]) => other === leaf)?.[0].replace(/\.?[^.]+$/, '');
     const run = lasting.flatMap(([from, { on }]) =>
       // Alternatives after an unguarded transition are never reached.
       [...on.values()]

@@ -39,7 +39,7 @@ describe('eseutil', () => {
     const prompt = createDatabasePrompt();
     expect(getCheckpointLog(prompt.run.world, prompt.placed().group)).toBe(10);
     expect(prompt.type('eseutil /mk E00.chk').text).toMatch(/Checkpoint: \(0xA,.*is in E000000A\.log/s);
-    expect(prompt.type('eseutil /mk priv1.edb').exitCode).toBe(-1812);
+    expect(prompt.type('eseutil /mk E0000001.log').exitCode).toBe(-1812);
     expect(typeLine(prompt.run, `eseutil /mk ${DATA}\\E00.chk`, initialShellState('NODE2')).exitCode).toBe(
       -1023,
     );
@@ -55,7 +55,7 @@ describe('eseutil', () => {
     ]);
   });
 
-  it.each(['/z priv1.edb', '/d priv1.edb /b', '/d', '/mh a b', 'priv1.edb', '/g /'])(
+  it.each(['/z priv1.edb', '/d priv1.edb /x', '/d', '/mh a b', 'priv1.edb', '/g /'])(
     'rejects eseutil %s',
     (rest) => {
       expect(createDatabasePrompt().type(`eseutil ${rest}`)).toMatchObject({ exitCode: -1003, commands: [] });

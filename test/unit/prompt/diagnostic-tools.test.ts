@@ -268,7 +268,7 @@ describe('a fault changes the output of', () => {
 
 /** The programs that need no such test, by reason. Programs that open a console print nothing. */
 const exemptions = {
-  'controls the shell or starts another program': ['cls', 'exit', 'rem', 'start'],
+  'controls the shell or starts another program': ['cls', 'exit', 'rem', 'set', 'start'],
   'prints reference text': ['help', 'net help', 'net helpmsg'],
   'prints facts about the computer or user that no fault changes': [
     'hostname',
@@ -281,7 +281,7 @@ const exemptions = {
     ...['copy', 'del', 'md', 'move', 'ren'],
     ...['convert', 'net stop', 'ntbackup', 'sc config', 'sc start', 'sc stop', 'setup', 'shutdown'],
   ],
-  'displays only the settings that the user has made': ['iscsicli', 'reg'],
+  'displays only the settings that the user has made': ['iscsicli', 'reg', 'setspn'],
 };
 
 /** Each verb of these programs is a tool of its own. */

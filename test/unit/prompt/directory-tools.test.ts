@@ -94,6 +94,11 @@ test('StatusKerberos follows the computer object, which adrestore restores (O-3,
   expect(restored.text).toMatch(/EVS1 was restored.*cn: OLD/s);
   expect(typeLine(run, 'n', restored.place).place.interactive).toBeUndefined();
   expect(findComputerObject(run.world, 'OLD')).toBeUndefined();
+  status(1331);
+  check(
+    `dsmod computer ${computer('EVS1')} -disabled no && ${name} /offline /wait && ${name} /online /wait`,
+    0,
+  );
   status(0);
 });
 

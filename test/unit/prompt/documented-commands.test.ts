@@ -85,6 +85,7 @@ const prerequisites: readonly (readonly [RegExp, readonly string[]])[] = [
   [/^net start clussvc/, ['net stop clussvc']],
   [/^findstr (ERR|Status)/, ['cluster res "IP (EVS1)" /fail']],
   [/^adrestore -r/, [`dsadd computer ${EVS_OBJECT}`, `dsrm ${EVS_OBJECT} -noprompt`]],
+  [/^setspn /, [`dsadd computer ${EVS_OBJECT}`]],
   [/^shutdown \/s/, ['cluster group EVS1 /offline /wait']],
   [/^list /, ['diskpart']],
   [/^GET /, ['telnet EVS1 80']],

@@ -212,7 +212,7 @@ it.each([
   ['del /s *.log', /\/s/],
   ['del missing.log', /cannot find the file/],
   ['del E00.chk', /E00\.chk is locked/],
-  ['copy priv1.edb C:\\', /priv1\.edb is being used/],
+  ['copy priv1.edb C:\\', /is being used by another process/],
   ['move E0000001.log Z:\\', /cannot find the path/],
   ['move E0000001.log Missing\\', /cannot find the path/],
   ['move E0000001.log \\\\NODE2\\c$', /Archive share/],

@@ -69,7 +69,7 @@ describe('DNS', () => {
     ['dnscmd /recorddelete corp.example evs1 MX /f', /9701/],
     ['dnscmd /recorddelete corp.example node2 A /f', /only those records/],
     ['dnscmd /recorddelete corp.example evs1', /syntax/],
-    ['dnscmd /zoneadd x', /not valid/],
+    ['dnscmd /zonemake x', /not valid/],
     ['netsh wins server delete name Name=EVS1', /no static mapping/],
     ['netsh wins server show name Name=NOBODY', /does not exist/],
     ['netsh wins server \\\\NODE2 show database', /did not respond/],
@@ -85,7 +85,7 @@ describe('DNS', () => {
     const run = runWith('dnsServer', { kind: 'cluster' });
     expect(textOf(run, 'nslookup node2')).toContain('No response from server');
     expect(textOf(run, 'dnscmd /enumzones')).toContain('1722');
-    expect(textOf(run, 'dnscmd /recordadd corp.example evs1 A 10.1.0.41')).toContain('not simulated');
+    expect(textOf(run, 'dnscmd /recordadd corp.example evs1 A 10.1.0.41')).toContain('1722');
     expect(textOf(run, 'telnet 10.1.0.10 53')).toContain('Connect failed');
     expect(textOf(run, 'ping node2')).toContain('Reply from');
   });
@@ -243,7 +243,7 @@ describe('NLB', () => {
 });
 
 it.each([
-  ['dnscmd DC1 /rec', '/recorddelete'],
+  ['dnscmd DC1 /recordd', '/recorddelete'],
   ['dnscmd /recorddelete c', 'corp.example'],
   ['dnscmd /recorddelete corp.example E', 'EVS1'],
   ['netsh wins server \\\\DC1 delete name Name=E', 'Name=EVS1'],

@@ -265,8 +265,13 @@ const lines: CommandLineCases = [
 
 const evsOffline: Command = { type: 'offlineGroup', group: 'EVS1' };
 
-/** Command lines that need a fault, the commands that cause it, and the command that the line must produce. */
+/** Command lines, the commands that create their situation, and the command that the line must produce. */
 const linesAfterFault: readonly (readonly [string, readonly Command[], Command])[] = [
+  [
+    'dnscmd /recordadd corp.example MAIL A 10.1.0.98',
+    [],
+    { type: 'addDnsRecord', node: 'NODE1', name: 'mail', address: '10.1.0.98' },
+  ],
   [
     'net stop VirusScanner',
     [{ type: 'injectFault', fault: 'filterDriver', target: { kind: 'node', node: 'NODE1' } }],
