@@ -1,11 +1,13 @@
 import type { Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { chartStatePath, rows } from '#domain';
-import { ms } from '#kernel';
+import { minutes, ms } from '#kernel';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import { hasStateChanged } from '../../src/session/state-change.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
+import { mailboxStore, startBackupDesign } from '../support/backup-design.ts';
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { isInView, layoutProblems } from '../support/layout.ts';
 import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
@@ -148,4 +150,29 @@ it('opens NLB Manager from the NLB cluster', async () => {
   await inspectorOf(page).getByRole('button', { name: 'Open in NLB Manager' }).click();
   await page.getByRole('dialog', { name: 'Network Load Balancing Manager' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
+});
+
+it("shows a store's statechart during a restore", async () => {
+  const run = startBackupDesign();
+  run.submit({ type: 'dismountStore', ...mailboxStore });
+  run.restoreInPlace();
+  run.wait(minutes(2));
+  const page = await openRun(run.session);
+  await page.locator('[data-selection^="group:"][aria-label*="EVS1"]').press('Enter');
+  const inspector = inspectorOf(page);
+  await inspector.getByRole('radio', { name: mailboxStore.store }).click();
+  await inspector.getByRole('img', { name: /Current state: Files in use › Restore/ }).waitFor();
+  expect(await findScreenProblems(page, 'inspector of a store')).toEqual([]);
+});
+
+it("shows an NLB host's statechart during convergence", async () => {
+  const session = createDesignSession('nlb');
+  session.submit({ type: 'controlNlbHost', node: 'WEB3', action: 'stop' });
+  session.advanceTo(ms(session.frame().world.now + 1000));
+  const page = await openRun(session);
+  await objectIn(page, 'node:').press('Enter');
+  await inspectorOf(page)
+    .getByRole('img', { name: /Current state: Started › Converging/ })
+    .waitFor();
+  expect(await findScreenProblems(page, 'inspector of an NLB host')).toEqual([]);
 });

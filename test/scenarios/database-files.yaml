@@ -111,3 +111,21 @@ cases:
       - systemManager: { do: mountStore, server: EVS1, storageGroup: Recovery Storage Group }
       - expect: { store: { evs: EVS1, storageGroup: Recovery Storage Group }, mounted: true, mail: all }
       - expect: { store: { evs: EVS1 }, mounted: true, mail: all }
+  - id: D-23-an-older-copy-needs-a-full-backup-of-its-own
+    cites: [D-23]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }], backups: none }
+    steps:
+      - systemManager: { do: dismountStore, server: EVS1 }
+      - run: { line: 'cd /d E:\Exchsrvr\MDBDATA && md E:\Old && copy priv1.* E:\Old', on: A }
+      - systemManager: { do: mountStore, server: EVS1 }
+      - wait: 5m
+      - backUp: { evs: EVS1 }
+      - wait: 3h
+      - systemManager: { do: dismountStore, server: EVS1 }
+      - run: { line: 'copy /y E:\Old\priv1.* .', on: A }
+      - run: { line: 'eseutil /mh priv1.edb | find "Full Backup: None"', on: A }
+      - systemManager: { do: mountStore, server: EVS1 }
+      - wait: 5m
+      - backUp: { evs: EVS1, kind: incremental }
+      - wait: 20m
+      - expect: { backup: { evs: EVS1 }, state: Errors }

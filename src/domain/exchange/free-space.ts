@@ -6,6 +6,7 @@ import { findDiskContainingPath } from '../windows/volumes.ts';
 import { looseFileMb } from './databases/loose-files.ts';
 import { LOG_FILE_MB, logFolderMb } from './databases/transaction-logs.ts';
 import { databaseMb, listAllStorageGroups } from './stores.ts';
+import type { ExchangeVirtualServer, StorageGroup } from './world.ts';
 
 /** The fraction of each volume that NTFS reserves for metadata [SIM]. */
 const NTFS_OVERHEAD = 0.01;
@@ -44,3 +45,17 @@ export function freeSpaceAtPathMb(world: World, path: string): number {
   const disk = findDiskContainingPath(world, path);
   return disk === undefined ? 0 : freeDiskSpaceMb(world, disk);
 }
+
+export const isLogDriveFull = (world: World, { logPath }: StorageGroup): boolean => {
+  const disk = findDiskContainingPath(world, logPath);
+  return disk !== undefined && freeDiskSpaceMb(world, disk) === 0;
+};
+
+/**
+ * On a server with the default job, the `logDriveFull` fault stops only the group that it targets. The other groups
+ * on the drive keep running, and write no logs until there is space again [SIM].
+ */
+export const isSparedByFullDrive = (world: World, evs: ExchangeVirtualServer, group: StorageGroup): boolean =>
+  evs.backupPolicy === 'nightly' &&
+  evs.storageGroups.some(({ halted }) => halted === true) &&
+  isLogDriveFull(world, group);

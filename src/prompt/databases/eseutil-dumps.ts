@@ -10,6 +10,7 @@ import {
   getCurrentLog,
   getLogPrefix,
   getShutdownState,
+  isBackupInHistory,
   listAllStores,
   listMissingLogs,
   mergeRanges,
@@ -94,7 +95,9 @@ function describeBackup(
   const owners = listAllStores(evs).filter(({ store }) => store.name === image.store);
   const entries = evs.backups.flatMap((backup) => {
     const saved = owners.flatMap((owner) => findSavedStore(backup, owner) ?? [])[0];
-    return backup.backupType === type && saved?.signature === image.file.signature
+    return backup.backupType === type &&
+      saved?.signature === image.file.signature &&
+      isBackupInHistory(backup, image.file)
       ? [`${formatTime(context, backup.endedAt ?? backup.startedAt)}, Log Gen: ${formatRange(saved.logs)}`]
       : [];
   });

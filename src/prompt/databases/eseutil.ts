@@ -12,6 +12,7 @@ import {
   rows,
   type StoreWithStorageGroup,
   sameName,
+  toStreamingPath,
   validateCommand,
 } from '#domain';
 import { askToProceed } from '../confirmation.ts';
@@ -99,6 +100,12 @@ const runTool =
     if (database === undefined) return wrongFileType(file);
     const { path, placed, storageGroup, image } = database;
     const { evs } = file.origin;
+    const stream = toStreamingPath(path);
+    if (!sameName(resolveWindowsPath(call.at, switches.get('s') || stream), stream))
+      return jetFailure('InvalidParameter', databaseLine('eseutil.streamElsewhere', { path: stream }));
+    const lacksStream = image.file.streamMb === null;
+    if (tool === 'checksum' && lacksStream && !switches.has('i'))
+      return jetRejection({ reason: 'database.streamMissing', params: { store: image.store, path: stream } });
     const typedTemp = switches.get('t');
     const temp = typedTemp ? { tempPath: resolveWindowsPath(call.at, typedTemp) } : {};
     const copy = { server: evs.name, storageGroup, store: image.store, path };
@@ -112,6 +119,9 @@ const runTool =
     const heading = [
       databaseLine(`eseutil.mode.${tool}`, { path }),
       ...(temp.tempPath === undefined ? [] : [databaseLine('eseutil.temporary', { path: temp.tempPath })]),
+      ...(lacksStream && switches.has('createstm')
+        ? [databaseLine('eseutil.newStream', { path: stream })]
+        : []),
     ];
     const report = tool === 'checksum' ? reportChecksums(switches) : reports[tool];
     const start: Program = ({ world }) => toolResponse(world, command, heading, report);

@@ -8,7 +8,6 @@ import {
 } from '#domain';
 import { askToProceed } from '../confirmation.ts';
 import { checkWritable, writeUserFile } from '../files/file-access.ts';
-import { notSimulatedResponse } from '../programs/switch-table.ts';
 import { asksForHelp, parseSwitches } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { renderOutput } from '../render.ts';
@@ -84,7 +83,7 @@ export const isinteg: Program = (call) => {
     return failure(databaseLine('tool.badArgument', { word: switches, program: 'isinteg' }));
   const [server, test] = [switches.get('s')?.[0]?.replace(/^\\\\/, ''), switches.get('test')?.[0]];
   if (server === undefined || test === undefined) return failure(databaseLine('help.isinteg'));
-  if (test.toLowerCase() !== 'alltests') return notSimulatedResponse('isinteg', `-test ${test}`);
+  if (test.toLowerCase() !== 'alltests') return failure(databaseLine('isinteg.onlyAllTests'));
   const options = { fixes: switches.has('fix'), logPath: switches.get('l')?.[0] };
   const logProblem = options.logPath === undefined ? null : checkWritable(call, options.logPath);
   if (logProblem !== null) return failure(logProblem);

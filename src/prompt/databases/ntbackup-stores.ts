@@ -1,6 +1,7 @@
 import { type Command, sameName, storeBackupTypes } from '#domain';
 import { fileErrorLine, readSimulatedFile } from '../files/file-access.ts';
 import { resolveWindowsPath } from '../files/paths.ts';
+import { notSimulatedResponse } from '../programs/switch-table.ts';
 import { parseSwitches } from '../programs/switches.ts';
 import type { ProgramCall, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { commandResponse, messageLine, outputResponse } from '../responses.ts';
@@ -32,7 +33,9 @@ export function backUpStores(
   const switches = parseSwitches(words, [], ['f', 'm', 'p', 't']);
   if (typeof switches === 'string')
     return invalid(databaseLine('tool.badArgument', { word: switches, program: 'ntbackup' }));
-  const backupType = storeBackupTypes.find((type) => sameName(type, switches.get('m')?.[0] ?? 'normal'));
+  const typedType = switches.get('m')?.[0] ?? 'normal';
+  if (sameName(typedType, 'daily')) return notSimulatedResponse('ntbackup', '/m daily');
+  const backupType = storeBackupTypes.find((type) => sameName(type, typedType));
   const [path] = switches.get('f') ?? [];
   const usesTape = switches.has('p') || switches.has('t');
   if (backupType === undefined || usesTape === (path !== undefined))

@@ -46,11 +46,11 @@ export function expandVariables(line: string, world: World, at: ShellState): str
   });
 }
 
-/** Simulates `set [prefix]` and `set name=[value]`. */
+/** Simulates `set [prefix]` and `set name=[value]`. The whole argument can be quoted. */
 export const setProgram: Program = (call) => {
   const { world, at, rest } = call;
   if (asksForHelp(call)) return outputResponse([systemLine('help.set')]);
-  const [, name = '', value] = /^\s*([^=]*)(?:=(.*))?$/s.exec(rest) ?? [];
+  const [, name = '', value] = /^\s*([^=]*)(?:=(.*))?$/s.exec(rest.replace(/^\s*"(.*)"\s*$/s, '$1')) ?? [];
   if (/^\/[ap]/i.test(name)) return notSimulatedResponse('set', name.slice(0, 2));
   if (value !== undefined && name !== '') {
     const others = (at.variables ?? []).filter(([one]) => one.toUpperCase() !== name.toUpperCase());

@@ -7,6 +7,7 @@ import { findRespondingHost, findSender, type Sender } from '../network/reachabi
 import type { Program, ProgramResponse, PromptOutputItem } from '../prompt-types.ts';
 import { blankLine, messageLine, outputResponse, tableOutput } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
+import { notSimulatedResponse } from './switch-table.ts';
 
 const columns = [
   { header: 'nbtstat.name', width: 19 },
@@ -19,7 +20,12 @@ const columns = [
  * so the name cache is always empty [SIM].
  */
 export const nbtstat: Program = ({ world, at, words }) => {
-  const [option = '', target] = words.map(stripQuotes);
+  const [option = '', ...rest] = words.map(stripQuotes);
+  const [target, extra] = /^[-/][aA]$/.test(option) ? rest : [undefined, ...rest];
+  if (extra !== undefined)
+    return /^\d+$/.test(extra)
+      ? notSimulatedResponse('nbtstat', 'RefreshInterval')
+      : outputResponse([messageLine('help.nbtstat')], 1);
   const from = findSender(world, at);
   if (from?.kind === 'server' && /^[-/]n$/.test(option)) return localTables(world, from.node);
   if (from !== undefined && /^[-/]c$/.test(option))

@@ -2,6 +2,7 @@ import { backUpStores, isStoreSelection } from '../databases/ntbackup-stores.ts'
 import type { Program, SwitchGroup } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
+import { notSimulatedResponse } from './switch-table.ts';
 import { parseSwitches } from './switches.ts';
 
 /** The labels, reports and media options of a backup, none of which the simulation records. */
@@ -36,6 +37,8 @@ export const ntbackup: Program = (call) => {
   if (verb === '/?') return outputResponse([messageLine('help.ntbackup')]);
   if (verb === 'backup' && isStoreSelection(selection ?? ''))
     return backUpStores(call, args[1] ?? '', args.slice(2));
+  if (verb === 'backup' && /^[a-z]:/.test(selection ?? ''))
+    return notSimulatedResponse('ntbackup', `backup ${args[1]}`);
   const switches = parseSwitches(args.slice(2), [], ['f']);
   const media = typeof switches === 'string' ? undefined : switches.get('f')?.[0];
   if (verb !== 'backup' || selection !== 'systemstate' || media === undefined)

@@ -136,3 +136,21 @@ it('set lists, defines and removes environment variables', () => {
   prompt.type('set tools=');
   expect(prompt.type('set tools').exitCode).toBe(1);
 });
+
+it('set accepts a quoted definition', () => {
+  const prompt = createDatabasePrompt();
+  prompt.type('set "Q=a b"');
+  expect(prompt.type('echo %Q%').text).toBe('a b');
+});
+
+it.each(['-c -n', '-a NODE2 -R', '-n 5'])('nbtstat %s does not ignore its last argument', (args) => {
+  expect(createDatabasePrompt().type(`nbtstat ${args}`).exitCode).not.toBe(0);
+});
+
+it('eseutil /k reports a missing streaming file unless /i skips it', () => {
+  const prompt = createDatabasePrompt();
+  prompt.dismount();
+  prompt.type('del priv1.stm');
+  expect(prompt.type('eseutil /k priv1.edb').exitCode).toBe(-2204);
+  expect(prompt.type('eseutil /k priv1.edb /i').commands).toHaveLength(1);
+});

@@ -5,7 +5,7 @@ import type { StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
 import { subtractRanges } from './ranges.ts';
 import { getCurrentLog, listLogFiles } from './transaction-logs.ts';
-import type { BackedUpStore, StoreBackup, StoreBackupType } from './world.ts';
+import type { BackedUpStore, DatabaseFile, StoreBackup, StoreBackupType } from './world.ts';
 
 export const storeBackupTypes = ['normal', 'copy', 'incremental', 'differential'] as const;
 
@@ -38,6 +38,12 @@ export const findSavedStore = (
 ): BackedUpStore['saved'] =>
   backup.stores.find((one) => one.storageGroup === group.name && one.store === store.name)?.saved;
 
+/** Whether a backup is part of a database's history. An older copy of the database knows no later backups. */
+export function isBackupInHistory({ startedAt }: StoreBackup, file: DatabaseFile): boolean {
+  const isLater = file.openedAtLog === undefined && startedAt > file.currentAt;
+  return !isLater && !file.mailGaps.some(([from, to]) => from < startedAt && startedAt <= to);
+}
+
 /** Returns the end of a store's latest backup of a type. Copy backups do not count as full backups (D-22). */
 export function findLastBackupTime(
   evs: ExchangeVirtualServer,
@@ -55,14 +61,19 @@ export function findLastBackupTime(
  * null if there is no such backup.
  */
 export function findLastBackedUpLog(
-  _world: World,
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): number | null {
+  const { file } = placed.store;
+  if (file === null) return null;
   const logSignature = placed.group.logs.signature;
   const isInChain = (backup: StoreBackup): boolean => {
     const saved = truncatesLogs(backup.backupType) ? findSavedStore(backup, placed) : undefined;
-    return saved?.signature === placed.store.file?.signature && saved?.logSignature === logSignature;
+    return (
+      saved?.signature === file.signature &&
+      saved.logSignature === logSignature &&
+      isBackupInHistory(backup, file)
+    );
   };
   const full = evs.backups.findLast((backup) => backup.backupType === 'normal' && isInChain(backup));
   const last = full === undefined ? undefined : evs.backups.findLast(isInChain);
@@ -75,7 +86,7 @@ export function canRollForward(
   evs: ExchangeVirtualServer,
   placed: StoreWithStorageGroup,
 ): boolean {
-  const last = findLastBackedUpLog(world, evs, placed);
+  const last = findLastBackedUpLog(evs, placed);
   if (last === null || placed.group.circularLogging === true) return false;
   return (
     subtractRanges([[last + 1, getCurrentLog(world, placed.group)]], listLogFiles(world, placed.group))

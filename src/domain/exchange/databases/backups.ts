@@ -144,7 +144,7 @@ function findProblem(
   if (group.circularLogging === true) return 'circularLogging';
   const all = group.stores.map((one) => ({ group, store: one }));
   if (stores.some((one) => one.storageGroup === group.name && one.problem !== undefined)) return 'dismounted';
-  if (all.some((placed) => findLastBackedUpLog(world, evs, placed) === null)) return 'noFullBackup';
+  if (all.some((placed) => findLastBackedUpLog(evs, placed) === null)) return 'noFullBackup';
   return all.every((placed) => canRollForward(world, evs, placed)) ? undefined : 'logGap';
 }
 
@@ -161,7 +161,7 @@ function saveStore(
   const { group, store } = placed;
   const { openedAtLog: _open, ...file } = placed.store.file;
   const isFull = savesDatabases(backup.backupType);
-  const first = isFull ? getCheckpointLog(world, group) : (findLastBackedUpLog(world, evs, placed) ?? 0) + 1;
+  const first = isFull ? getCheckpointLog(world, group) : (findLastBackedUpLog(evs, placed) ?? 0) + 1;
   const saved = {
     signature: file.signature,
     logSignature: group.logs.signature,
@@ -175,9 +175,7 @@ function saveStore(
 function truncateLogs(tx: Tx, id: EvsId, group: StorageGroup, severity: Severity): void {
   const { world } = tx;
   const evs = tx.get('evs', id);
-  const last = Math.min(
-    ...group.stores.map((store) => findLastBackedUpLog(world, evs, { group, store }) ?? 0),
-  );
+  const last = Math.min(...group.stores.map((store) => findLastBackedUpLog(evs, { group, store }) ?? 0));
   const logs = intersectRanges(listCommittedLogs(world, group), [[1, last]]);
   updateGroup(tx, id, group.name, (one) => withoutLogFiles(world, one, logs));
   const data = { server: evs.name, node: getHostName(world, evs), storageGroup: group.name };

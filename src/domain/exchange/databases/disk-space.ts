@@ -5,7 +5,7 @@ import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import type { Disk } from '../../hardware/world.ts';
 import { findDiskContainingPath, volumeAccessPath } from '../../windows/volumes.ts';
-import { freeDiskSpaceMb, freeSpaceAtPathMb } from '../free-space.ts';
+import { freeDiskSpaceMb, freeSpaceAtPathMb, isLogDriveFull, isSparedByFullDrive } from '../free-space.ts';
 import { updateGroup } from '../store-updates.ts';
 import type { ExchangeVirtualServer, StorageGroup } from '../world.ts';
 import { isDatabaseOpen } from './database-files.ts';
@@ -46,20 +46,6 @@ export function predictFreeSpaceTime(
   }
   return after;
 }
-
-const isLogDriveFull = (world: World, { logPath }: StorageGroup): boolean => {
-  const disk = findDiskContainingPath(world, logPath);
-  return disk !== undefined && freeDiskSpaceMb(world, disk) === 0;
-};
-
-/**
- * On a server with the default job, the `logDriveFull` fault stops only the group that it targets. The other groups
- * on the drive keep running, and write no logs until there is space again [SIM].
- */
-export const isSparedByFullDrive = (world: World, evs: ExchangeVirtualServer, group: StorageGroup): boolean =>
-  evs.backupPolicy === 'nightly' &&
-  evs.storageGroups.some(({ halted }) => halted === true) &&
-  isLogDriveFull(world, group);
 
 /** Lists the running storage groups that have no room for another log. */
 const listGroupsOutOfSpace = (world: World, evs: ExchangeVirtualServer): readonly StorageGroup[] =>

@@ -5,11 +5,11 @@ import type { MachineActionHandler, MachineSpec } from '../../core/machine-spec.
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { isSparedByFullDrive } from '../free-space.ts';
 import { updateGroup } from '../store-updates.ts';
 import { isRecoveryGroup, type LocatedStore, listAllStores } from '../stores.ts';
 import type { MessageStore } from '../world.ts';
 import { getDatabaseCondition, isDatabaseOpen } from './database-files.ts';
-import { isSparedByFullDrive } from './disk-space.ts';
 import { closeDatabase, findFileProblem, logMountFailure, openDatabase } from './mounting.ts';
 import { canCloseCleanly, isServiceReadyFor, isStoreRunning } from './store-host.ts';
 import { type StoreFacts, type StoreSignal, storeMachine } from './store-machine.ts';

@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
+import { sameName } from '../../../core/tables.ts';
 import type { World } from '../../../core/world.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
 import {
@@ -29,6 +30,8 @@ export interface ReplayLogs extends StorageGroupRefFields {
   readonly databaseFolder?: string;
 }
 
+const fileNameOf = (path: string): string => path.slice(folderOfPath(path).length + 1);
+
 function resolve(world: World, { node, server, storageGroup, logFolder, databaseFolder }: ReplayLogs) {
   const [evs, group] = [getEvsByName(world, server), getStorageGroupByName(world, server, storageGroup)];
   const locate = (path: string) => locateFile(getNodeByName(world, node).name, path);
@@ -36,7 +39,12 @@ function resolve(world: World, { node, server, storageGroup, logFolder, database
     const isInStore = findStoreAt(evs, one)?.group === group;
     if (databaseFolder === undefined) return isInStore;
     const isInFolder = isAtLocation({ ...one, path: folderOfPath(one.path) }, locate(databaseFolder));
-    return isInFolder && (isInStore || one.storageGroup === group.name);
+    // The logs refer to each database by its file name, so a renamed copy is not recovered.
+    const isNamedInLogs = group.stores.some(
+      ({ name, database }) =>
+        name === one.image.store && sameName(fileNameOf(database), fileNameOf(one.path)),
+    );
+    return isInFolder && (isInStore || (one.storageGroup === group.name && isNamedInLogs));
   };
   return {
     evs,
