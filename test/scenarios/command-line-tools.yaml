@@ -6,7 +6,11 @@ cases:
     given: { nodes: [A], spareDisks: [new] }
     steps:
       - disks: { do: initialise, node: A, disk: 2 }
-      - run: { line: 'echo select disk 2 > C:\d.txt & echo create partition primary align=64 >> C:\d.txt', on: A }
+      - run:
+          {
+            line: 'echo select disk 2 > C:\d.txt & echo create partition primary align=64 >> C:\d.txt',
+            on: A,
+          }
       - run: { line: 'echo list partition >> C:\d.txt & diskpart /s C:\d.txt | find "64 KB"', on: A }
       - expect: { volume: { disk: 2 }, fileSystem: RAW }
 
@@ -16,7 +20,7 @@ cases:
     steps:
       - run: { line: 'setspn -L EVS1 | find "exchangeMDB/EVS1"', on: A }
       - run: { line: 'setspn -A SMTPSVC/EVS1 EVS1 && setspn EVS1 | find "SMTPSVC"', on: A }
-      - run: { line: 'setspn -D SMTPSVC/EVS1 EVS1', on: A }
+      - run: { line: "setspn -D SMTPSVC/EVS1 EVS1", on: A }
       - refused: { step: { run: { line: 'setspn -L EVS1 | find "SMTPSVC"', on: A } } }
 
   - id: O-122-a-reanimated-object-must-be-enabled
@@ -26,10 +30,10 @@ cases:
       - offline: { group: EVS1 }
       - wait: 2m
       - fault: { kind: objectDeleted, resource: Name (EVS1) }
-      - run: { line: 'adrestore -r EVS1', on: A }
+      - run: { line: "adrestore -r EVS1", on: A }
       - online: { group: EVS1 }
       - never: { for: 20m, expect: { resource: Name (EVS1), state: Online } }
-      - run: { line: 'dsmod computer CN=EVS1,CN=Computers,DC=corp,DC=example -disabled no', on: A }
+      - run: { line: "dsmod computer CN=EVS1,CN=Computers,DC=corp,DC=example -disabled no", on: A }
       - online: { group: EVS1 }
       - within: { time: 10m, expect: { group: EVS1, state: Online } }
 
@@ -37,11 +41,11 @@ cases:
     cites: [I-22]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A }] }
     steps:
-      - run: { line: 'dnscmd DC /recordadd corp.example OLDMAIL A 10.1.0.98', on: A }
+      - run: { line: "dnscmd DC /recordadd corp.example OLDMAIL A 10.1.0.98", on: A }
       - run: { line: 'dnscmd DC /zoneprint corp.example | find "10.1.0.98"', on: A }
-      - refused: { step: { run: { line: 'dnscmd DC /recordadd corp.example EVS1 A 10.1.0.99', on: A } } }
-      - run: { line: 'dnscmd DC /recorddelete corp.example EVS1 A /f', on: A }
-      - run: { line: 'dnscmd DC /recordadd corp.example EVS1 A 10.1.0.99', on: A }
+      - refused: { step: { run: { line: "dnscmd DC /recordadd corp.example EVS1 A 10.1.0.99", on: A } } }
+      - run: { line: "dnscmd DC /recorddelete corp.example EVS1 A /f", on: A }
+      - run: { line: "dnscmd DC /recordadd corp.example EVS1 A 10.1.0.99", on: A }
       - wait: 2d
       - run: { line: 'nslookup EVS1 | find "10.1.0.99"', on: A }
 
@@ -49,7 +53,7 @@ cases:
     cites: [Q-11]
     given: { nodes: [A, B], groups: [{ name: G1, owner: A, resources: [{ name: D1, type: Physical Disk }] }] }
     steps:
-      - run: 'cluster /quorum:D1'
+      - run: "cluster /quorum:D1"
       - run: { line: 'dir Q:\MSCS\quolog.log && dir E:\MSCS\quolog.log', on: A }
 
   - id: H-6-no-group-of-a-stopped-node-is-online-while-the-quorum-disk-is-checked

@@ -28,7 +28,9 @@ cases:
 
   - id: D-100-only-defragmentation-reclaims-the-space-of-moved-mailboxes
     cites: [D-100]
-    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, users: 20, storeSize: 2GB, free: 5GB }, { name: EVS2, owner: B }] }
+    given:
+      nodes: [A, B]
+      evs: [{ name: EVS1, owner: A, users: 20, storeSize: 2GB, free: 5GB }, { name: EVS2, owner: B }]
     steps:
       - systemManager: { do: moveMailboxes, server: EVS1, toServer: EVS2, skipCorrupt: 100 }
       - within: { time: 6h, expect: { store: { evs: EVS1 }, mailboxes: 0 } }
@@ -103,7 +105,8 @@ cases:
     cites: [D-54]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }] }
     steps:
-      - systemManager: { do: createRecoveryStorageGroup, server: EVS1, logPath: 'E:\RSG', systemPath: 'E:\RSG' }
+      - systemManager:
+          { do: createRecoveryStorageGroup, server: EVS1, logPath: 'E:\RSG', systemPath: 'E:\RSG' }
       - systemManager: { do: dismountStore, server: EVS1 }
       - run: { line: 'copy E:\Exchsrvr\MDBDATA\priv1.* E:\RSG', on: A }
       - systemManager: { do: mountStore, server: EVS1 }
