@@ -27,7 +27,7 @@ describe('Backup', () => {
     expect(
       planCommandLine(run.world, initialShellState('NODE1'), 'ntbackup backup c:').outcome([], run.world)
         .exitCode,
-    ).toBe(87);
+    ).toBe(50);
   });
 
   it('builds a command that backs up to tape or to a file', () => {
