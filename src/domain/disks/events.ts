@@ -7,8 +7,8 @@ export interface DiskEvents {
   'disk.grown': { disk: number; array: string; byMb: number };
   'disk.replaced': { disk: number; array: string };
   'disk.signatureWritten': { node: string; disk: number; signature: string };
-  /** A volume was formatted. `volume` is a drive such as `S:` or a mount point path. */
   'volume.partitionCreated': { disk: number };
+  /** A volume was formatted. `volume` is a drive such as `S:` or a mount point path. */
   'volume.formatted': { disk: number; volume: string; label: string };
   'volume.deleted': { disk: number; volume: string };
   'volume.converted': { disk: number; volume: string };
