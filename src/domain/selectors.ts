@@ -29,6 +29,7 @@ export {
 } from './cluster/resources/computer-objects.ts';
 export * from './cluster/resources/mount-points.ts';
 export {
+  findManagedDnsRecord,
   findNameResource,
   findRegistrationProblem,
   listClusterDnsRecords,

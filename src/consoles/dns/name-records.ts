@@ -1,11 +1,5 @@
 import type { CommandOf, World } from '#domain';
-import {
-  listClusterDnsRecords,
-  listStaticDnsRecords,
-  listStaticWinsMappings,
-  rows,
-  sameName,
-} from '#domain/selectors';
+import { findManagedDnsRecord, listStaticWinsMappings, rows, sameName } from '#domain/selectors';
 import { listZoneRecords } from '#prompt';
 
 /** A host record in the domain's zone, or a static WINS mapping. */
@@ -22,9 +16,7 @@ export interface NameRecord {
 /** Returns the account that can update a host record. Network names use the Cluster service account (I-21). */
 function getOwner(world: World, name: string): string | null {
   const { netbiosName } = world.directory;
-  const record = [...listClusterDnsRecords(world), ...listStaticDnsRecords(world)].find((one) =>
-    sameName(one.name, name),
-  );
+  const record = findManagedDnsRecord(world, name);
   if (record?.isStatic === true) return `${netbiosName}\\Administrator`;
   if (record?.isForeign === true) return null;
   if (record !== undefined) return `${netbiosName}\\${world.cluster?.serviceAccount ?? ''}`;

@@ -223,6 +223,8 @@ export function listAllowedDataDriveLetters(world: World, evs: ExchangeVirtualSe
 
 export const folderOfPath = (path: string): string => path.replace(/\\[^\\]*$/, '');
 
+export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('\\') + 1);
+
 /** Returns the uppercase drive letter of a path, or an empty string if it has none. */
 export function driveLetterOfPath(path: string): string {
   return /^[A-Za-z]:\\/.test(path) ? path.slice(0, 1).toUpperCase() : '';

@@ -1,4 +1,5 @@
 import {
+  baseNameOf,
   type DataFile,
   findNodeByName,
   findStoreAt,
@@ -12,7 +13,7 @@ import {
 } from '#domain';
 import { listExchangeFolders } from '../files/exchange-files.ts';
 import { openFolder } from '../files/file-access.ts';
-import { baseNameOf, parentOf, resolveWindowsPath } from '../files/paths.ts';
+import { parentOf, resolveWindowsPath } from '../files/paths.ts';
 import type { FileOrigin, FolderContents, SimulatedFile } from '../files/simulated-file.ts';
 import type { ProgramContext, PromptOutputAndExitCode } from '../prompt-types.ts';
 import { jetRejection } from './jet-errors.ts';

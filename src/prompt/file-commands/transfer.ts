@@ -1,4 +1,4 @@
-import { type Command, sameName } from '#domain';
+import { baseNameOf, type Command, sameName } from '#domain';
 import { askToProceed } from '../confirmation.ts';
 import { databaseLine } from '../databases/messages.ts';
 import {
@@ -11,7 +11,7 @@ import {
   openFolder,
   writeUserFile,
 } from '../files/file-access.ts';
-import { applyMask, baseNameOf, hasWildcard, parentOf, resolveWindowsPath } from '../files/paths.ts';
+import { applyMask, hasWildcard, parentOf, resolveWindowsPath } from '../files/paths.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse, PromptOutputItem, ShellState } from '../prompt-types.ts';
 import { messageLine, outputResponse, preformatted } from '../responses.ts';

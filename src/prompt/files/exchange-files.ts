@@ -1,4 +1,5 @@
 import {
+  baseNameOf,
   type ComputerNode,
   countInRanges,
   type DataFile,
@@ -27,7 +28,7 @@ import {
   type World,
 } from '#domain';
 import { createLogClock, USUAL_LOG_INTERVAL_MS } from './log-times.ts';
-import { applyMask, baseNameOf, parentOf } from './paths.ts';
+import { applyMask, parentOf } from './paths.ts';
 import { binaryFile, type FolderContents, INSTALLED_AT, type SimulatedFile } from './simulated-file.ts';
 
 const CHECKPOINT_MB = 1 / 128;

@@ -1,4 +1,5 @@
 import {
+  baseNameOf,
   type ComputerNode,
   clockOffset,
   type Disk,
@@ -17,7 +18,7 @@ import { messageLine } from '../responses.ts';
 import type { PromptMessageKey } from '../text-keys.ts';
 import { findUsbDisk } from './drives.ts';
 import { listExchangeFolders } from './exchange-files.ts';
-import { baseNameOf, createWildcardTest, parentOf, resolveWindowsPath } from './paths.ts';
+import { createWildcardTest, parentOf, resolveWindowsPath } from './paths.ts';
 import { listMountedDisks, listShares } from './shares.ts';
 import { type FolderContents, type SimulatedFile, textFile } from './simulated-file.ts';
 import { listSharedFolders, listSystemFolders } from './volume-contents.ts';

@@ -29,8 +29,6 @@ export function currentDirectoryOn({ cwd, otherDirectories = {} }: ShellState, d
 
 export const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('\\')));
 
-export const baseNameOf = (path: string): string => path.slice(path.lastIndexOf('\\') + 1);
-
 /** Formats a folder for display. Only the root of a drive ends with a backslash. */
 export const formatFolder = (path: string): string => (path.length === 2 ? `${path}\\` : path);
 

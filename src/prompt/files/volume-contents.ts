@@ -1,4 +1,5 @@
 import {
+  baseNameOf,
   buildClusterLog,
   type ComputerNode,
   clockOffset,
@@ -10,7 +11,7 @@ import {
 } from '#domain';
 import { formatAnswerFile } from '../programs/answer-files.ts';
 import type { PipedTextFormatter } from '../prompt-types.ts';
-import { baseNameOf, parentOf } from './paths.ts';
+import { parentOf } from './paths.ts';
 import {
   binaryFile,
   type FolderContents,

@@ -1,9 +1,8 @@
-import { freeDiskSpaceMb, freeSpaceOnComputerMb } from '#domain';
+import { baseNameOf, freeDiskSpaceMb, freeSpaceOnComputerMb } from '#domain';
 import { formatTimestamp } from '../calendar.ts';
 import { findUsbDisk } from '../files/drives.ts';
 import { type Folder, fileErrorLine, openFolder } from '../files/file-access.ts';
 import {
-  baseNameOf,
   createWildcardTest,
   currentDirectoryOn,
   driveOf,

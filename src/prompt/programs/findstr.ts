@@ -1,5 +1,6 @@
+import { baseNameOf } from '#domain';
 import { findFiles } from '../files/file-access.ts';
-import { baseNameOf, hasWildcard } from '../files/paths.ts';
+import { hasWildcard } from '../files/paths.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { outputResponse, rawLine, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';

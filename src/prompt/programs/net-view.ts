@@ -1,5 +1,4 @@
-import { getArchiveShare, rows } from '#domain';
-import { baseNameOf } from '../files/paths.ts';
+import { baseNameOf, getArchiveShare, rows } from '#domain';
 import { listShares } from '../files/shares.ts';
 import { listControllerNames } from '../network/domain-controller.ts';
 import type { ProgramCall, ProgramResponse } from '../prompt-types.ts';

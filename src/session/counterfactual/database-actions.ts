@@ -5,6 +5,7 @@ import {
   getMailCompleteness,
   listMailLosses,
   listMissingLogs,
+  sameName,
   storesOf,
 } from '#domain/selectors';
 import { ms } from '#kernel';
@@ -22,13 +23,10 @@ interface StoreName {
 /** The tools that only inspect a database, and therefore fix nothing. */
 const readOnlyTools: readonly string[] = ['integrity', 'checksum', 'checkTables'];
 
-const isSameName = (a: string, b: string): boolean => a.toLowerCase() === b.toLowerCase();
-
 const isSameGroup = (a: Omit<StoreName, 'store'>, b: StoreName): boolean =>
-  isSameName(a.server, b.server) && isSameName(a.storageGroup, b.storageGroup);
+  sameName(a.server, b.server) && sameName(a.storageGroup, b.storageGroup);
 
-const isSameStore = (a: StoreName, b: StoreName): boolean =>
-  isSameGroup(a, b) && isSameName(a.store, b.store);
+const isSameStore = (a: StoreName, b: StoreName): boolean => isSameGroup(a, b) && sameName(a.store, b.store);
 
 function locateStore(world: World, name: StoreName) {
   const evs = findEvsByName(world, name.server);
@@ -57,7 +55,7 @@ function isOfflineWork(command: Command, name: StoreName): boolean {
   if (command.type === 'runDatabaseTool')
     return isSameStore(command, name) && !readOnlyTools.includes(command.tool);
   const isFileCommand = command.type === 'moveDataFile' || command.type === 'deleteDataFile';
-  return isFileCommand && isSameName(command.server, name.server);
+  return isFileCommand && sameName(command.server, name.server);
 }
 
 /**
@@ -157,7 +155,7 @@ function findCauses(
   const { command, at } = entry;
   if (command.type === 'restoreStore') {
     const own = losses.filter(
-      ({ server, store }) => isSameName(server, command.server) && isSameName(store, command.store),
+      ({ server, store }) => sameName(server, command.server) && sameName(store, command.store),
     );
     if (own.length > 0 && wasOverwritten(session, entry, command))
       return [{ kind: 'recreated', command, at }];

@@ -8,7 +8,7 @@ import { checkNodeRunning, getNodeByName } from '../../windows/commands/computer
 import { findControllerByName } from '../../windows/directory/controllers.ts';
 import { changeDnsRecord, findDnsRecord, storeDnsRecord } from '../../windows/dns-records.ts';
 import { canReachDomainController } from '../../windows/network.ts';
-import { listClusterDnsRecords, listStaticDnsRecords } from '../resources/name-registration.ts';
+import { findManagedDnsRecord } from '../resources/name-registration.ts';
 
 interface NameRecordCommand<T extends string> {
   readonly type: T;
@@ -26,11 +26,6 @@ const checkNameServerReachable = (world: World, node: string) =>
     node,
   });
 
-const findRecord = (world: World, name: string) =>
-  [...listClusterDnsRecords(world), ...listStaticDnsRecords(world)].find((record) =>
-    sameName(record.name, name),
-  );
-
 export interface AddDnsRecord extends NameRecordCommand<'addDnsRecord'> {
   readonly address: string;
 }
@@ -44,7 +39,8 @@ export const addDnsRecord: CommandSpec<AddDnsRecord> = {
   query(world, { node, name, address }) {
     const isValid = /^[a-z\d]([a-z\d-]{0,61}[a-z\d])?$/i.test(name) && isValidUnicastAddress(address);
     const isNlbName = sameName(`${name}.${world.directory.domain}`, world.nlb?.name ?? '');
-    const owner = findRecord(world, name) ?? findNodeByName(world, name) ?? findControllerByName(world, name);
+    const owner =
+      findManagedDnsRecord(world, name) ?? findNodeByName(world, name) ?? findControllerByName(world, name);
     return runChecks([
       () => checkNameServerReachable(world, node),
       () => rejectIf(world.surroundings.dnsServerDown === true, 'nameServer.dnsStopped'),
@@ -69,10 +65,10 @@ export const deleteDnsRecord: CommandSpec<NameRecordCommand<'deleteDnsRecord'>> 
     runChecks([
       () => checkNameServerReachable(world, node),
       () => rejectIf(world.surroundings.dnsServerDown === true, 'nameServer.dnsStopped'),
-      () => rejectIf(findRecord(world, name) === undefined, 'nameServer.noDnsRecord', { name }),
+      () => rejectIf(findManagedDnsRecord(world, name) === undefined, 'nameServer.noDnsRecord', { name }),
     ]),
   execute(tx, { name }) {
-    const record = assertDefined(findRecord(tx.world, name));
+    const record = assertDefined(findManagedDnsRecord(tx.world, name));
     changeDnsRecord(tx, record, '');
     tx.emit('dns.recordDeleted', record.name, { name: record.name });
   },

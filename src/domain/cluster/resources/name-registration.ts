@@ -44,6 +44,12 @@ export const listStaticDnsRecords = (world: World): readonly DnsRecord[] =>
     ({ name, isStatic }) => isStatic === true && findNameResource(world, name) === undefined,
   );
 
+/** Returns the record of a network name, or one that an administrator has added. */
+export const findManagedDnsRecord = (world: World, name: string): DnsRecord | undefined =>
+  [...listClusterDnsRecords(world), ...listStaticDnsRecords(world)].find((record) =>
+    sameName(record.name, name),
+  );
+
 /** Lists the static WINS mappings. Each points to the address of its network name [SIM] (I-32). */
 export const listStaticWinsMappings = (
   world: World,

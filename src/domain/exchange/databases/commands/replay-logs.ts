@@ -11,7 +11,7 @@ import {
   type StorageGroupRefFields,
   storageGroupRefSchemaFields,
 } from '../../commands/exchange-support.ts';
-import { folderOfPath } from '../../stores.ts';
+import { baseNameOf, folderOfPath } from '../../stores.ts';
 import { findStoreAt, isDataFileLocked, listDatabases } from '../data-files.ts';
 import { toStreamingPath } from '../database-sizes.ts';
 import { isLogFolder, selectLogFiles } from '../log-transfers.ts';
@@ -30,8 +30,6 @@ export interface ReplayLogs extends StorageGroupRefFields {
   readonly databaseFolder?: string;
 }
 
-const fileNameOf = (path: string): string => path.slice(folderOfPath(path).length + 1);
-
 function resolve(world: World, { node, server, storageGroup, logFolder, databaseFolder }: ReplayLogs) {
   const [evs, group] = [getEvsByName(world, server), getStorageGroupByName(world, server, storageGroup)];
   const locate = (path: string) => locateFile(getNodeByName(world, node).name, path);
@@ -42,7 +40,7 @@ function resolve(world: World, { node, server, storageGroup, logFolder, database
     // The logs refer to each database by its file name, so a renamed copy is not recovered.
     const isNamedInLogs = group.stores.some(
       ({ name, database }) =>
-        name === one.image.store && sameName(fileNameOf(database), fileNameOf(one.path)),
+        name === one.image.store && sameName(baseNameOf(database), baseNameOf(one.path)),
     );
     return isInFolder && (isInStore || (one.storageGroup === group.name && isNamedInLogs));
   };
