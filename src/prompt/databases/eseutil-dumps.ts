@@ -123,6 +123,7 @@ export const dumpHeader = dumpFile('data', (context, found) => {
       State: getShutdownState(image.file) === 'clean' ? 'Clean Shutdown' : 'Dirty Shutdown',
       'Log Required': formatRange(getRequiredLogs(image.file)),
       'Streaming File': 'Yes',
+      'Repair Count': image.file.repairCount ?? 0,
       ...detached,
       'Previous Full Backup': describeBackup(context, evs, image, 'normal'),
       'Previous Incremental Backup': describeBackup(context, evs, image, 'incremental'),

@@ -88,6 +88,7 @@ describe('eseutil', () => {
     expect(prompt.type('n')).toMatchObject({ commands: [], exitCode: 1 });
     prompt.type('eseutil /p priv1.edb');
     expect(prompt.type('Y').text).toContain('Damaged pages discarded: 200');
+    expect(prompt.type('eseutil /mh priv1.edb').text).toContain('Repair Count: 1');
     const fix = () =>
       ['isinteg -s evs1 -fix -test alltests', '1', 'y'].map((line) => prompt.type(line).text).join();
     expect([fix(), fix(), fix()].map((text) => /Fixes: (\d+)/.exec(text)?.[1])).toEqual(['24', '2', '0']);

@@ -104,7 +104,8 @@ export function beginDatabaseTool(tx: Tx, node: ComputerNode, run: ToolRun): voi
 /** A new streaming file is empty, so the messages that were in the old one are lost (D-120). */
 function repair(tx: Tx, old: DatabaseFile): DatabaseFile {
   const whole: DatabaseFile = old.streamMb === null ? { ...old, streamMb: 0, itemsDiscarded: true } : old;
-  const file = withNewSignature(withPagesRepaired(whole), tx.nextNumber());
+  const repaired = { ...withPagesRepaired(whole), repairCount: (old.repairCount ?? 0) + 1 };
+  const file = withNewSignature(repaired, tx.nextNumber());
   return file.itemsDiscarded === true ? withLogicalErrors(file, ERRORS_AFTER_REPAIR) : file;
 }
 

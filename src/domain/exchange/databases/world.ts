@@ -63,6 +63,8 @@ export interface DatabaseFile {
   readonly mergedAt?: SimTime;
   /** Whether individual items are missing, for example after a repair (D-77). */
   readonly itemsDiscarded?: true;
+  /** The number of times that `eseutil /p` has repaired the database [GK]. */
+  readonly repairCount?: number;
   /** The time of the last error correction by GOexchange (GX-29). */
   readonly correctedAt?: SimTime;
   /** Whether the database is unusable until it is repaired, as after an interrupted repair (D-83, GX-48). */
