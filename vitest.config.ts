@@ -27,6 +27,7 @@ const SOAK_SIZES = {
   LMS_LEARNERS: '100',
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
+  READ_ONLY_INTERVAL: '1',
   VARIED_QUESTION_INTERVAL: '1',
 };
 /** The tests that read the `SOAK_SIZES` variables. */

@@ -242,6 +242,7 @@ class StepRunner {
 
   /** Runs a step that changes something. The recurrence of an intermittent fault does not count as a new fault. */
   #runAction(step: ScenarioStep, isRecurrence = false): ExpectationCheckResult {
+    if (step.run !== undefined) return this.#runCommandStep(step.run);
     this.#eventsBefore = this.#world.events.length;
     if (step.fault !== undefined && !isRecurrence) this.#lastFault = this.#world.now;
     if (step.fault?.flapping !== undefined)
@@ -250,10 +251,6 @@ class StepRunner {
     this.#lastRequest = this.#world.now;
     const evs = expandNameShorthand<GivenEvs>(step.create?.evs);
     if (evs !== undefined) return this.#createEvs(evs);
-    if (step.run !== undefined) {
-      const { exitCode } = this.#runCommandLine(step.run);
-      return isFailureExitCode(exitCode) ? `the command failed with error ${exitCode}` : null;
-    }
     if (step.powerOn !== undefined && this.#isShuttingDown(step.powerOn)) {
       this.#toStart.add(step.powerOn);
       return null;
@@ -265,6 +262,14 @@ class StepRunner {
       if (!verdict.ok) return this.#reject(formatRejection(verdict), verdict);
     }
     return null;
+  }
+
+  /** A line that only displays something is not a request, so later checks still refer to the previous one. */
+  #runCommandStep(given: NonNullable<ScenarioStep['run']>): ExpectationCheckResult {
+    const { events, now } = this.#world;
+    const { exitCode, verdicts } = this.#runCommandLine(given);
+    if (verdicts.length > 0) [this.#eventsBefore, this.#lastRequest] = [events.length, now];
+    return isFailureExitCode(exitCode) ? `the command failed with error ${exitCode}` : null;
   }
 
   #reject(description: string, because: Reason | undefined): string {

@@ -184,6 +184,17 @@ describe('scenario runner', () => {
     ).not.toBeNull();
   });
 
+  it('does not count a read-only command as the last action', () => {
+    const given = 'nodes: [A, B], groups: [{ name: G, owner: A, resources: [{ name: R1 }] }]';
+    const steps = [
+      'move: { group: G, to: B }',
+      'wait: 1m',
+      'run: cluster group',
+      'expect: { started: [R1] }',
+    ];
+    expect(failureOf(steps.map((step) => `      - ${step}\n`).join(''), given)).toBeNull();
+  });
+
   it('accepts explicitly specified default values', () => {
     const resource =
       '{ name: R1, type: Generic Application, dependsOn: [], possibleOwners: [], restart: true }';

@@ -1,0 +1,31 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, it } from 'vitest';
+import { parseScenarios, runScenario, type ScenarioStep } from '#scenarios';
+import { parseYaml } from '../../src/authoring/parse-yaml.ts';
+import { createEnglishFormatter } from '../../src/courseware/prompt-formatter.ts';
+import { buildInitialLab } from '../../src/scenarios/build-initial-state.ts';
+
+const INTERVAL = Number(process.env.READ_ONLY_INTERVAL ?? 8);
+const folder = new URL('../scenarios/', import.meta.url);
+
+const scenarios = readdirSync(folder)
+  .filter((name) => name.endsWith('.yaml'))
+  .flatMap((name) => {
+    const file = parseYaml(readFileSync(new URL(name, folder), 'utf8'), name);
+    const parsed = parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
+    return parsed.ok ? parsed.value.filter(({ given }) => given.evs !== undefined) : [];
+  })
+  .filter((_scenario, index) => index % INTERVAL === 0);
+
+const readOnlySteps: readonly ScenarioStep[] = [
+  { expect: { event: 1, source: 'ESE', count: 0 } },
+  { run: 'eseutil /mk E00.chk & dir S:\\ & cluster group & nbtstat -c & echo.' },
+];
+
+it.each(scenarios)('a check and a read-only command after every step of $id change nothing', (scenario) => {
+  const built = buildInitialLab(scenario);
+  const steps = scenario.steps.flatMap((step) => [step, ...readOnlySteps]);
+  const extended = runScenario({ ...scenario, steps }, built, createEnglishFormatter);
+  expect(extended.failure).toBeNull();
+  expect(extended.trace).toEqual(runScenario(scenario, built, createEnglishFormatter).trace);
+});
