@@ -1,6 +1,7 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect, test } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
+import { waitForPendingWrites } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
@@ -86,6 +87,18 @@ test('a blank level lists what is missing, in one language', async () => {
   expect(await textbox(page, 'Title (English)').inputValue()).toBe('My level');
   expect(await findScreenProblems(page, 'editor errors')).toEqual([]);
   expect(pageProblems(page)).toEqual([]);
+});
+
+test('the default backup job can be turned off', async () => {
+  const page = await createLevel('02-two-of-everything');
+  const job = page.getByRole('combobox', { name: 'Default backup job' });
+  await job.selectOption('Off');
+  await page.getByRole('link', { name: 'Preview' }).waitFor();
+  await waitForPendingWrites(page);
+  await page.reload();
+  expect(await job.inputValue()).toBe('none');
+  await page.getByRole('button', { name: 'Undo' }).click();
+  expect(await job.inputValue()).toBe('automatic');
 });
 
 test('a level with only German text can be played in English', async () => {

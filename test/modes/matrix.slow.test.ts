@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import type { Command } from '#domain';
 import { isPerformanceTask } from '#exam';
 import { initI18n } from '#i18n';
 import { openAnySave } from '#released';
@@ -13,6 +14,7 @@ import { openServices } from '../../src/app/services/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { mailboxStore } from '../support/backup-design.ts';
 import { unclosedSolutionOf } from '../support/cases.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -82,12 +84,12 @@ async function resume(storage: KeyValueStore, id: string): Promise<Session> {
 /**
  * Plays the reference solution as a trainee and returns the medal after the server has verified the result.
  */
-async function solveAsTrainee(token: string) {
+async function solveAsTrainee(token: string, extras: readonly Command[]) {
   // The server picks seeds at random. A fixed one keeps the test reproducible.
   await database.all('update seats set seed = $1', SEED);
   const client = await DeskClient.open(server.url, token);
   const { session } = client.desk;
-  client.play(solutionOf(session.level, session.seed));
+  client.play(solutionOf(session.level, session.seed, extras));
   const { medal, lostUserMs } = session.report();
   await expect
     .poll(async () => (await instructor.desks(client.seat.classId))[0]?.attempts, POLL)
@@ -96,13 +98,32 @@ async function solveAsTrainee(token: string) {
   return medal;
 }
 
-describe.each(levelIds)('%s', (id) => {
+const evs1 = { node: 'NODE1', server: 'EVS1' } as const;
+const copy = '\\\\DC1\\Archive\\priv1.edb';
+/** Harmless commands that no reference solution uses. */
+const fileAndNameCommands: readonly Command[] = [
+  {
+    type: 'moveDataFile',
+    ...evs1,
+    path: 'S:\\Exchsrvr\\MDBDATA\\priv1.edb',
+    destination: copy,
+    copy: true,
+    singleFile: true,
+  },
+  { type: 'runDatabaseTool', ...mailboxStore, tool: 'checksum', path: copy },
+  { type: 'addDnsRecord', node: 'NODE1', name: 'webmail', address: '10.1.0.99' },
+];
+
+describe.each([
+  ...levelIds.map((id) => [id, id, []] as const),
+  ['a copied database file and a new DNS record', '44-dial-tone-recovery', fileAndNameCommands] as const,
+])('%s', (_name, id, extras) => {
   let halfway: Session;
   let finished: Session;
   let finish: (session: Session) => Session;
   beforeAll(async () => {
     const level = await loadLevel(id);
-    const [first, rest] = splitSolution(solutionOf(level, SEED));
+    const [first, rest] = splitSolution(solutionOf(level, SEED, extras));
     finish = (session) => play(session, rest);
     halfway = play(createSession({ level, seed: SEED }), first);
     finished = finish(halfway.fork(halfway.frame().world.now));
@@ -133,7 +154,7 @@ describe.each(levelIds)('%s', (id) => {
     const { pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
     expect(settings.levelHash).toBe(uploaded.settings.levelHash);
     const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
-    expect(await solveAsTrainee(token)).toBe('gold');
+    expect(await solveAsTrainee(token, extras)).toBe('gold');
   });
 
   it('LTI', async () => {
@@ -144,7 +165,7 @@ describe.each(levelIds)('%s', (id) => {
       },
     };
     const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
-    expect(await solveAsTrainee(token)).toBe('gold');
+    expect(await solveAsTrainee(token, extras)).toBe('gold');
   });
 
   it.each(['1.2', '2004'] as const)('SCORM %s', async (version) => {

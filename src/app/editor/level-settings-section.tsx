@@ -6,6 +6,7 @@ import { EditorSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 const weekdays = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'] as const;
+const backupChoices = ['automatic', 'nightly', 'none'] as const;
 const difficulties = ['1', '2', '3'] as const;
 const skills = [
   'cabling',
@@ -22,7 +23,7 @@ const skills = [
   'balancing',
 ] as const;
 
-/** Edits the level's start time, time limit, user count, course map details, coach setting and consoles. */
+/** Edits the level's times, users, default backup job, course map details, coach setting and consoles. */
 export function LevelSettingsSection() {
   const { t } = useTranslation(['editor', 'common', 'consoles-cluadmin']);
   const { draft, state } = useDraft();
@@ -57,6 +58,13 @@ export function LevelSettingsSection() {
           inputMode="numeric"
           value={String(level.mailUsers ?? '')}
           onChange={(value) => set(['mailUsers'], parseWholeNumber(value))}
+        />
+        <SelectField
+          label={t('editor:setting.backups')}
+          valueKeys={[toLevelKey(['backups'])]}
+          value={level.backups ?? 'automatic'}
+          options={backupChoices.map((id) => ({ id, text: t(`editor:setting.backupChoice.${id}`) }))}
+          onChange={(id) => set(['backups'], id === 'automatic' ? undefined : id)}
         />
       </div>
       <CourseFields />

@@ -1,4 +1,5 @@
 import type { LogEntry } from '#classroom';
+import type { Command } from '#domain';
 import type { LabRun } from '#exam';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
@@ -9,9 +10,11 @@ export interface Solution {
   readonly endMs: number;
 }
 
-/** The commands of a level's reference solution for a seed, with their timestamps. */
-export function solutionOf(level: CompiledLevel, seed: number): Solution {
+/** The commands of a level's reference solution for a seed, with their timestamps. `extras` come first. */
+export function solutionOf(level: CompiledLevel, seed: number, extras: readonly Command[] = []): Solution {
   const session = createSession({ level, seed });
+  for (const command of extras)
+    if (!session.submit(command).ok) throw new Error(`${command.type} was rejected`);
   // A performance task does not end when it is solved.
   runScript(
     session,
