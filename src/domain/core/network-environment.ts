@@ -65,6 +65,8 @@ export interface NetworkEnvironment {
   readonly cuts: readonly NetworkPartition[];
   /** The subnets on which external hosts do not answer ICMP echo requests (W-17, W-19). */
   readonly silentSubnets: readonly string[];
+  /** The networks that faults have hit, under their names at the time. A network can be renamed or replaced. */
+  readonly faultedNetworks?: readonly { readonly name: string; readonly subnet: string }[];
   /** Conflicting addresses and names that an external computer uses (F-21, F-22). */
   readonly foreignAddresses: readonly string[];
   readonly foreignNames: readonly string[];

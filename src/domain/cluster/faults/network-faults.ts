@@ -6,17 +6,32 @@ import { clusterConsoles } from '../../core/fault-spec.ts';
 import type { FaultTarget } from '../../core/faults.ts';
 import type { NodeId } from '../../core/ids.ts';
 import { findNetworkByName, findNodeByName, rows } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { findNicOnNetwork } from '../connectivity.ts';
 import { listClusterNodes } from '../members.ts';
 
 /** Returns the subnet of a cluster network, or of the NLB cluster with this name. */
-function subnetOf(world: World, network: string): string {
+function findSubnet(world: World, network: string): string | undefined {
   const { nlb } = world;
   return (
     findNetworkByName(world, network)?.subnet ??
-    (nlb?.name === network ? networkAddress(nlb.address, nlb.mask) : '')
+    (nlb?.name === network ? networkAddress(nlb.address, nlb.mask) : undefined)
   );
+}
+
+/** Returns the subnet that a fault hit, even if its network has been renamed or replaced since. */
+const subnetOf = (world: World, hit: string): string =>
+  world.surroundings.faultedNetworks?.find(({ name }) => name === hit)?.subnet ??
+  findSubnet(world, hit) ??
+  '';
+
+/** Records and returns the subnet that a fault is about to hit. */
+function recordSubnet(tx: Tx, hit: string): string {
+  const subnet = findSubnet(tx.world, hit) ?? subnetOf(tx.world, hit);
+  const others = (tx.world.surroundings.faultedNetworks ?? []).filter(({ name }) => name !== hit);
+  tx.setSurroundings({ faultedNetworks: [...others, { name: hit, subnet }] });
+  return subnet;
 }
 
 /** Lists the NLB hosts if the target is the NLB cluster, and otherwise the cluster nodes. */
@@ -43,7 +58,7 @@ const cutFault: FaultSpec = {
   targetFields: (world, target) => ({ between: listMembers(world, target).map(({ name }) => [name]) }),
   needs: ['between'],
   inject(tx, hit, target) {
-    const subnet = subnetOf(tx.world, hit);
+    const subnet = recordSubnet(tx, hit);
     tx.setSurroundings({
       cuts: [...tx.world.surroundings.cuts, { subnet, between: toSides(tx.world, target) }],
     });
@@ -64,10 +79,10 @@ const gatewayFault: FaultSpec = {
   hits: ['network'],
   targets: 'networks',
   handbookPage: 'networks',
-  inject: (tx, hit) =>
-    tx.setSurroundings({
-      silentSubnets: [...tx.world.surroundings.silentSubnets, subnetOf(tx.world, hit)],
-    }),
+  inject(tx, hit) {
+    const subnet = recordSubnet(tx, hit);
+    tx.setSurroundings({ silentSubnets: [...tx.world.surroundings.silentSubnets, subnet] });
+  },
   heal(tx, hit) {
     const subnet = subnetOf(tx.world, hit);
     tx.setSurroundings({

@@ -10,6 +10,7 @@ import {
   findNetworkByName,
   findNodeByName,
   findResourceByName,
+  sameName,
 } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
@@ -44,7 +45,9 @@ const resolvers: {
       ? null
       : findResourceByName(world, resource),
   network: (world, { network }) =>
-    findNetworkByName(world, network) ?? (world.nlb?.name === network ? world.nlb : null),
+    findNetworkByName(world, network) ??
+    (world.nlb?.name === network ? world.nlb : null) ??
+    world.surroundings.faultedNetworks?.find(({ name }) => sameName(name, network)),
   evs(world, target) {
     const evs = findEvsByName(world, target.evs);
     const namesStore = (target.storageGroup ?? target.store) !== undefined;
