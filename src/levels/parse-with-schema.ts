@@ -66,6 +66,13 @@ function addIssue(
     errors.add(path, 'value.range', { ...describeBound(issue, found), ...range });
   } else if (range.min !== undefined && (typeof found === 'string' || typeof found === 'number')) {
     errors.add(path, 'value.number', { found: formatValue(found), ...range });
+  } else if (issue.code === 'invalid_type' && issue.expected === 'object') {
+    const known = knownKeys(schema, issue.path, value).slice(0, 5).join(', ');
+    errors.add(path, 'value.type', {
+      expected: 'object',
+      found: typeName(found),
+      ...(known === '' ? {} : { known, cause: 'mapping' }),
+    });
   } else addWrongType(issue.code === 'invalid_type' ? issue.expected : issue.code, found, path, errors);
 }
 

@@ -6,6 +6,7 @@ import {
   isDatabaseFault,
   requiredDiskSizeMb,
 } from '#domain';
+import { listProgramCalls } from '#prompt';
 import { scenarioSizeToMb } from './fields.ts';
 import type { GivenEvs } from './given-schema.ts';
 import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
@@ -13,12 +14,15 @@ import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
 type ScenarioParts = Pick<TestScenario, 'given' | 'steps'>;
 
 const listActions = ({ given, steps }: ScenarioParts): readonly ScenarioStep[] =>
-  [...(given.longAgo ?? []), ...steps].map(
-    (step: ScenarioStep) => step.colleague?.step ?? step.refused?.step ?? step,
-  );
+  [...(given.longAgo ?? []), ...steps].map((step: ScenarioStep) => step.colleague?.step ?? step);
 
-/** The modes of `eseutil` and `isinteg` that write to a database. The others only read. */
-const changesDatabases = /\beseutil(\.exe)?"? +[/-](cc|[dpry])|\bisinteg\b.*[/-]fix\b/i;
+/** Whether a command line runs `eseutil` or `isinteg` in a mode that writes to a database. */
+const changesDatabases = (line: string): boolean =>
+  listProgramCalls(line).some(({ name, words }) =>
+    name === 'eseutil'
+      ? /^[/-](cc|[dpr])/i.test(words[0] ?? '')
+      : name === 'isinteg' && words.some((word) => /^[/-]fix$/i.test(word)),
+  );
 
 /** Whether a step works with transaction logs, store backups or database files. */
 function usesDatabases({ backUp, files, fault, systemManager, run = '' }: ScenarioStep): boolean {
@@ -28,7 +32,7 @@ function usesDatabases({ backUp, files, fault, systemManager, run = '' }: Scenar
     isDatabaseFault(fault?.kind) ||
     systemManager?.do === 'createRecoveryStorageGroup' ||
     systemManager?.do === 'setStorageGroupProperties' ||
-    changesDatabases.test(typeof run === 'string' ? run : run.line)
+    changesDatabases(typeof run === 'string' ? run : run.line)
   );
 }
 

@@ -31,6 +31,8 @@ describe('a check or a read-only command', () => {
     { expect: { volume: { resource: 'Disk (EVS1)' }, free: { atMost: '9000GB' } } },
     { expect: { event: 700, source: 'ESE', count: 1 } },
     { run: 'eseutil /mk E00.chk || isinteg /? || dir' },
+    { run: 'echo Do not run eseutil /p | find "eseutil /d"' },
+    { refused: { step: { files: { evs: 'EVS1', do: 'delete', which: 'database' } } } },
   ];
   const scenarios = readdirSync(folder)
     .filter((name) => name.endsWith('.yaml'))
@@ -107,6 +109,12 @@ describe('scenario file validation', () => {
     ['disks: { do: letter, node: A, disk: 2, letter: F, size: 1 }', { known: 'do, node, disk, letter' }],
     ['account: { name: ada, do: rename }', { allowed: 'setPassword, lock, unlock, disable, enable' }],
     ['account: { name: ada, do: setPassword }', { key: 'password' }],
+    ['systemManager: { do: createRecoveryStorageGroup, server: EVS1 }', { key: 'logPath' }],
+    [
+      'systemManager: { do: mountStore, server: EVS1, logPath: X }',
+      { rule: 'Remove this key. mountStore does not use it.' },
+    ],
+    ['expect: { store: EVS1 }', { known: 'evs, storageGroup, store' }],
     ['computerObject: { do: restor, of: N1 }', { meant: 'restore' }],
   ])('suggests the alternatives of the step itself for %s', (step, params) => {
     expect(parseFile(oneCase(`      - ${step}\n`))).toMatchObject({ error: [{ params }] });

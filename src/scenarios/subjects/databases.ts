@@ -116,8 +116,11 @@ export const databaseExpectations = {
     check(world, where, expected) {
       const evs = findEvsByName(world, where.evs);
       const placed = findSelectedStore(world, where);
-      if (evs === undefined || placed === undefined)
-        return `store ${where.store ?? `Mailbox Store (${where.evs})`} does not exist`;
+      if (evs === undefined) return `EVS ${where.evs} does not exist`;
+      if (placed === undefined) {
+        const stores = listAllStores(evs).map(({ group, store }) => `${group.name}\\${store.name}`);
+        return `no store matches; ${evs.name} has ${stores.join(', ')}`;
+      }
       const { name, mailboxes, file } = placed.store;
       const problem = getDismountReason(world, evs, placed);
       const shutdown = file === null ? 'missing' : getShutdownState(file);

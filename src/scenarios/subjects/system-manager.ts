@@ -132,10 +132,15 @@ function systemManagerCommand(step: SystemManagerStep, firstNode: string, world:
 export const systemManagerSteps = {
   /** An action in Exchange System Manager. The step must have exactly the fields of its action. */
   systemManager: defineStep(
-    fields.refine(
-      (step) => parseCommand(commandValue(step, 'A')).ok,
-      'Include all required fields and remove any that do not apply to this action.',
-    ),
+    fields.superRefine((step, context) => {
+      const parsed = parseCommand(commandValue(step, 'A'));
+      if (parsed.ok) return;
+      const { path, message } = parsed.error;
+      const remedy = message.startsWith('unknown key')
+        ? `Remove this key. ${step.do} does not use it.`
+        : message;
+      context.addIssue({ code: 'custom', path: [path], message: remedy });
+    }),
     (step, { plan, world }) => [systemManagerCommand(step, plan.nodes[0] ?? '', world)],
   ),
 };

@@ -1,16 +1,19 @@
 import type { BackupPolicy } from './world.ts';
 
+const databaseFaults: readonly unknown[] = [
+  'badPage',
+  'storeDamaged',
+  'logMissing',
+  'mailLoop',
+  'dataDriveFull',
+  'storeLeftDismounted',
+  'tapeDrive',
+];
+
 /** The faults, commands and objectives that make the backups part of an exercise, by the field that names them. */
 const databaseTopics: Readonly<Record<string, readonly unknown[]>> = {
-  fault: [
-    'badPage',
-    'storeDamaged',
-    'logMissing',
-    'mailLoop',
-    'dataDriveFull',
-    'storeLeftDismounted',
-    'tapeDrive',
-  ],
+  fault: databaseFaults,
+  faultKind: databaseFaults,
   type: [
     'backUpStores',
     'scheduleBackup',
@@ -28,8 +31,7 @@ const databaseTopics: Readonly<Record<string, readonly unknown[]>> = {
 };
 
 /** Whether a fault leaves it to the administrator to recover a database or its logs. */
-export const isDatabaseFault = (kind: string | undefined): boolean =>
-  databaseTopics.fault?.includes(kind) === true;
+export const isDatabaseFault = (kind: string | undefined): boolean => databaseFaults.includes(kind);
 
 function mentionsDatabases(value: unknown): boolean {
   if (typeof value !== 'object' || value === null) return false;
