@@ -132,3 +132,40 @@ cases:
       - backUp: { evs: EVS1, kind: incremental }
       - wait: 20m
       - expect: { backup: { evs: EVS1 }, state: Errors }
+  - id: D-1-another-servers-database-prevents-a-mount-until-a-restore-overwrites-it
+    cites: [D-1, D-60]
+    given: { nodes: [A, B], evs: [{ name: EVS1, storeSize: 2GB }, { name: EVS2, storeSize: 1GB, owner: A }] }
+    steps:
+      - backUp: { evs: EVS2 }
+      - wait: 10m
+      - systemManager: { do: dismountStore, server: EVS1 }
+      - systemManager: { do: dismountStore, server: EVS2 }
+      - run: { line: 'copy /y E:\Exchsrvr\MDBDATA\priv1.* F:\Exchsrvr\MDBDATA', on: A }
+      - refused: { step: { systemManager: { do: mountStore, server: EVS2 } }, code: database.foreignFile }
+      - systemManager: { do: setStoreProperties, server: EVS2, canBeOverwritten: true }
+      - restore: { evs: EVS2 }
+      - wait: 20m
+      - systemManager: { do: mountStore, server: EVS2 }
+      - expect: { store: { evs: EVS2 }, mounted: true, mail: all }
+      - run: { line: 'dir F:\Exchsrvr\MDBDATA\priv1.* | find "2 File(s)"', on: A }
+  - id: D-67-two-servers-logs-need-separate-folders
+    cites: [D-67]
+    given: { nodes: [A, B], evs: [{ name: EVS1 }, { name: EVS2, owner: A }] }
+    steps:
+      - run: { line: 'copy E:\Exchsrvr\MDBDATA\E0000001.log \\DC\Archive', on: A }
+      - refused: { step: { run: { line: 'copy F:\Exchsrvr\MDBDATA\E0000001.log \\DC\Archive', on: A } } }
+      - run: { line: 'md \\DC\Archive\EVS2 && copy F:\Exchsrvr\MDBDATA\E0000001.log \\DC\Archive\EVS2', on: A }
+  - id: D-44-a-partly-restored-database-is-dirty
+    cites: [D-44, D-74]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }] }
+    steps:
+      - backUp: { evs: EVS1 }
+      - wait: 30m
+      - systemManager: { do: dismountStore, server: EVS1 }
+      - systemManager: { do: setStoreProperties, server: EVS1, canBeOverwritten: true }
+      - restore: { evs: EVS1 }
+      - wait: 2m
+      - move: { group: EVS1, to: B }
+      - wait: 5m
+      - expect: { store: { evs: EVS1 }, mounted: false, shutdown: dirty }
+      - refused: { step: { systemManager: { do: mountStore, server: EVS1 } }, code: store.damaged }

@@ -459,6 +459,7 @@ export const reasonCodes = [
   'store.damaged',
   'database.streamMissing',
   'database.streamLeftBehind',
+  'database.foreignFile',
   'database.notInStore',
   'database.noneInFolder',
   'goexchange.notInstalled',

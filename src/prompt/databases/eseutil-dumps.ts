@@ -156,7 +156,7 @@ export const dumpCheckpoint = dumpFile('data', ({ world }, found) => {
     fields({
       'Checkpoint file': found.path,
       Checkpoint: `(${formatLogGeneration(file.log)},8,0)`,
-      Signature: formatSignature(group.name, file.signature),
+      Signature: formatSignature(evs.name + group.name, file.signature),
       'Log file path': group.logPath,
       'Circular logging': group.circularLogging === true ? 'on' : 'off',
     }),
@@ -172,7 +172,7 @@ const dumpLogHeader = dumpFile('log', (context, { origin, path, writtenAt }) =>
       'Base name': getLogPrefix(origin.evs, origin.group),
       lGeneration: `${origin.generation} (${formatLogGeneration(origin.generation)})`,
       'Last write': formatTime(context, writtenAt),
-      Signature: formatSignature(origin.group.name, origin.signature),
+      Signature: formatSignature(origin.evs.name + origin.group.name, origin.signature),
     }),
   ),
 );

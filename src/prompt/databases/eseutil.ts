@@ -18,6 +18,7 @@ import {
 import { askToProceed } from '../confirmation.ts';
 import { createTransferProgram } from '../file-commands/transfer.ts';
 import { resolveWindowsPath } from '../files/paths.ts';
+import { notSimulatedResponse } from '../programs/switch-table.ts';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramCall, ProgramResponse } from '../prompt-types.ts';
 import { blankLine, notRecognizedResponse, outputResponse } from '../responses.ts';
@@ -97,7 +98,10 @@ const runTool =
     const file = findExchangeFile(call, target);
     if (file === undefined) return fileNotFound(call, target);
     const database = isOfKind('data')(file) ? findDatabaseOf(call.world, file) : undefined;
-    if (database === undefined) return wrongFileType(file);
+    if (database === undefined)
+      return tool === 'checksum' && /\.(stm|chk)$/i.test(file.name)
+        ? notSimulatedResponse('eseutil', `/k ${file.name}`)
+        : wrongFileType(file);
     const { path, placed, storageGroup, image } = database;
     const { evs } = file.origin;
     const stream = toStreamingPath(path);
@@ -117,7 +121,7 @@ const runTool =
       ...(switches.has('createstm') ? { createStream: true } : {}),
     };
     const heading = [
-      databaseLine(`eseutil.mode.${tool}`, { path }),
+      databaseLine(`eseutil.mode.${tool}`, { path: tool === 'checksum' ? file.path : path }),
       ...(temp.tempPath === undefined ? [] : [databaseLine('eseutil.temporary', { path: temp.tempPath })]),
       ...(lacksStream && switches.has('createstm')
         ? [databaseLine('eseutil.newStream', { path: stream })]
@@ -221,6 +225,13 @@ const dump =
   (call, { target }) =>
     read(call, target);
 
+/** `/k` verifies logs, a whole database, or only its streaming file if that is the target. */
+const verifyChecksums: ModeHandler = (call, args) => {
+  if (/(^|\\)[er]0\d(\w*\.log)?$/i.test(args.target)) return dumpLogs(call, args.target);
+  const switches = /\.stm$/i.test(args.target) ? new Map(args.switches).set('e', '') : args.switches;
+  return runTool('checksum')(call, { ...args, switches });
+};
+
 const handlers = {
   mh: dump(dumpHeader),
   mk: dump(dumpCheckpoint),
@@ -231,8 +242,7 @@ const handlers = {
   p: runTool('repair'),
   d: runTool('defragment'),
   g: runTool('integrity'),
-  k: (call, args) =>
-    (/(^|\\)[er]0\d(\w*\.log)?$/i.test(args.target) ? dump(dumpLogs) : runTool('checksum'))(call, args),
+  k: verifyChecksums,
   cc: hardRecovery,
   y: (call, { target, switches }) =>
     createTransferProgram('copy')({ ...call, words: [target, switches.get('d') || '.'] }),

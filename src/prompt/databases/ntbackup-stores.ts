@@ -51,7 +51,10 @@ export function backUpStores(
   };
   return commandResponse({
     commands: [command],
-    getOutput: () => [databaseLine('ntbackup.started', { server })],
+    getOutput: () => [
+      ...(usesTape ? [databaseLine('ntbackup.oneTape')] : []),
+      databaseLine('ntbackup.started', { server }),
+    ],
     formatError: () => [],
   });
 }

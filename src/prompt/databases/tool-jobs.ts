@@ -74,6 +74,11 @@ export function toolResponse(
       cancel: { type: 'stopDatabaseTool', node: command.node, program: getToolProgram(command.tool) },
     },
     outcome: ([verdict], world) => {
+      if (verdict?.ok === false && verdict.reason === 'file.noSpace')
+        return jetFailure(
+          'DiskFull',
+          databaseLine('eseutil.noTemporarySpace', { neededMb: verdict.params.neededMb ?? 0 }),
+        );
       if (verdict?.ok === false) return jetRejection(verdict);
       const job = findJob(world);
       return job === undefined ? { output: [], exitCode: IO_PENDING } : reportJob(world, job, report);

@@ -1,4 +1,4 @@
-import { listComputerObjects, listPrincipalNames } from '#domain';
+import { findAccountByName, listComputerObjects, listPrincipalNames } from '#domain';
 import { asksForHelp } from '../programs/switches.ts';
 import type { Program, ProgramEntry } from '../prompt-types.ts';
 import {
@@ -30,6 +30,8 @@ const run: Program = (call) => {
   const [principalName = '', account = principalName] = words;
   const name = account.replace(/^.*\\|\$$/g, '');
   const names = listPrincipalNames(call.world, name);
+  if (names === undefined && findAccountByName(call.world, name) !== undefined)
+    return outputResponse([systemLine('setspn.userAccount', { name })], 1);
   if (names === undefined) return outputResponse([systemLine('setspn.notFound', { name })], 1);
   const object = inDomain(call.world, `CN=${name.toUpperCase()},CN=Computers`);
   if (action === undefined)

@@ -80,11 +80,27 @@ function listTakenNames(names: readonly string[], { folder, mask }: Destination)
   return names.map((name) => applyMask(name, mask)).filter((name) => taken.has(name.toLowerCase()));
 }
 
+/** Whether logs would keep their names in a folder where a different storage group uses the same prefix. */
+function mixesLogSequences({ fields, names }: SelectedLogs, { folder }: Destination): boolean {
+  const prefix = names[0]?.originalName.slice(0, 3) ?? '';
+  return folder
+    .listFiles()
+    .some(
+      ({ origin }) =>
+        origin?.kind === 'log' &&
+        origin.mask === undefined &&
+        origin.originalName.startsWith(prefix) &&
+        (origin.evs.name !== fields.server || origin.group.name !== fields.storageGroup),
+    );
+}
+
 function findProblem(selection: FileSelection, target: Destination): PromptOutputItem | null {
   const { names, logs, dataFiles } = selection;
   const { folder, mask } = target;
   if (names.length > 1 && !hasWildcard(mask)) return databaseLine('file.notAFolder', { name: mask });
   if (logs.some((one) => toLogNaming(one, mask) === null)) return databaseLine('file.logRenamed');
+  if (logs.some((one) => toLogNaming(one, mask)?.newMask === undefined && mixesLogSequences(one, target)))
+    return databaseLine('file.otherLogs', { path: folder.path });
   const renamed = logs.flatMap((one) => (toLogNaming(one, mask)?.newMask === undefined ? [] : one.names));
   const [path] = listTakenNames(
     renamed.map(({ name }) => name),

@@ -53,7 +53,11 @@ export function withSwitchTable(program: string, groups: readonly SwitchGroup[],
       const isMode = group.startsWithMode === true && words.length === 0;
       const match = isMode ? undefined : matchSwitch(group, stripQuotes(word), remaining[0]);
       const value = match?.takesNextWord === true ? remaining.splice(0, 1) : [];
-      if (match?.support === 'notSimulated') return notSimulatedResponse(program, match.word);
+      if (match?.support === 'notSimulated')
+        return notSimulatedResponse(
+          program,
+          group.startsWithMode === true ? `${words[0]} ${match.word}` : match.word,
+        );
       if (match?.support === 'noEffect') ignored.push(match.word);
       else words.push(word, ...value);
     }

@@ -61,6 +61,12 @@ describe.each(charts)('the $machine statechart', (chart) => {
     }
   });
 
+  it.each(localeFolders)('has room for the %s title of every compound state', (language) => {
+    const labels = createChartLabels(chart.machine, lookUpIn(language));
+    const boxes = [...chart.compact.boxes, ...chart.detailed.boxes].filter(({ hasChildren }) => hasChildren);
+    expect(boxes.filter(({ path, width }) => estimateTextWidth(labels.state(path)) > width)).toEqual([]);
+  });
+
   it.each(localeFolders)('has a label in %s for every state, event, guard and timer', (language) => {
     const lookUp = lookUpIn(language);
     const missing = new Set<string>();

@@ -78,6 +78,13 @@ describe('eseutil', () => {
     expect(prompt.type('eseutil /ms priv1.edb').text).toContain('amount to 0 MB');
   });
 
+  test('/k checks only the streaming file if that is its target', () => {
+    const prompt = createDatabasePrompt('badPage');
+    prompt.dismount();
+    expect(prompt.type('eseutil /k priv1.stm').text).toMatch(/priv1\.stm.*Bad checksums: 0/s);
+    expect(prompt.type('eseutil /k E00.chk').exitCode).toBe(50);
+  });
+
   test('/p asks first, and isinteg must then be repeated (D-77, D-80)', () => {
     const prompt = createDatabasePrompt('storeDamaged');
     expect(prompt.type('eseutil /p priv1.edb')).toMatchObject({

@@ -67,7 +67,7 @@ describe('DNS', () => {
     ['dnscmd /enumrecords corp.example nobody', /9714/],
     ['dnscmd /recorddelete corp.example evs1 A 10.1.0.99 /f', /9701/],
     ['dnscmd /recorddelete corp.example evs1 MX /f', /9701/],
-    ['dnscmd /recorddelete corp.example node2 A /f', /only those records/],
+    ['dnscmd /recorddelete corp.example node2 A /f', /only the records of network names/],
     ['dnscmd /recorddelete corp.example evs1', /syntax/],
     ['dnscmd /zonemake x', /not valid/],
     ['netsh wins server delete name Name=EVS1', /no static mapping/],

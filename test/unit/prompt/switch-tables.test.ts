@@ -114,7 +114,9 @@ describe.each(cases)('$line', ({ program, group, mode, line }) => {
 
   it.each(notSimulated)('/%s is refused with an explanation', (entry) => {
     expect(observe(`${line} ${typeSwitch(entry)}`)).toMatchObject({
-      text: expect.stringContaining(`supports /${entry.replace('=', '')}, but this simulation does not`),
+      text: expect.stringMatching(
+        `supports (/\\w+ )?/${entry.replace('=', '')}, but this simulation does not`,
+      ),
       commands: [],
       exitCode: 50,
     });

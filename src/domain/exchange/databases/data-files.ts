@@ -1,3 +1,4 @@
+import type { EvsId } from '../../core/ids.ts';
 import { rows, sameName } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
@@ -128,6 +129,31 @@ export function changeDataFiles(
     updateGroup(tx, id, group.name, (one) => ({ ...one, hasCheckpoint }));
   }
   tx.patch('evs', id, { looseFiles: [...evs.looseFiles.filter(({ kind }) => kind === 'logs'), ...unused] });
+}
+
+export const withoutFilesAt = (
+  files: readonly DataFile[],
+  locations: readonly FileLocation[],
+): readonly DataFile[] => files.filter((file) => !locations.some((one) => isAtLocation(file, one)));
+
+/** Removes the other servers' files from the locations to which a server has written. A path holds one file. */
+export function removeOtherServersFiles(
+  tx: Tx,
+  { id }: ExchangeVirtualServer,
+  written: readonly FileLocation[],
+): void {
+  for (const other of rows(tx.world, 'evs').filter((one) => one.id !== id)) {
+    const files = listDataFiles(tx.world, other);
+    const kept = withoutFilesAt(files, written);
+    if (kept.length < files.length) changeDataFiles(tx, other, () => kept);
+  }
+}
+
+/** Lets the files that a server's stores have created or restored overwrite any that other servers left there. */
+export function overwriteForeignFiles(tx: Tx, id: EvsId): void {
+  if (rows(tx.world, 'evs').every((one) => one.id === id || one.looseFiles.length === 0)) return;
+  const evs = tx.get('evs', id);
+  removeOtherServersFiles(tx, evs, listDataFiles(tx.world, { ...evs, looseFiles: [] }));
 }
 
 /** Whether the Information Store or another program has a file open. */

@@ -1,5 +1,6 @@
 import { assertDefined } from '../../core/checks.ts';
 import type { Reason } from '../../core/reasons.ts';
+import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
 import { freeSpaceAtPathMb } from '../free-space.ts';
@@ -49,7 +50,11 @@ export function findFileProblem(
   if (folder !== undefined) return { reason: 'database.needsHardRecovery', params: { ...params, folder } };
   const stream = { ...params, path: toStreamingPath(store.database) };
   if (store.file?.streamMb === null) return { reason: 'database.streamMissing', params: stream };
-  if (store.file === null && evs.looseFiles.some((file) => isAtLocation(file, { path: stream.path })))
+  const isUnusedFileAt = (path: string): boolean =>
+    rows(world, 'evs').some(({ looseFiles }) => looseFiles.some((file) => isAtLocation(file, { path })));
+  if (store.file === null && isUnusedFileAt(store.database))
+    return { reason: 'database.foreignFile', params: { ...params, path: store.database } };
+  if (store.file === null && isUnusedFileAt(stream.path))
     return { reason: 'database.streamLeftBehind', params: stream };
   if (missing !== undefined) {
     const file = formatLogFileName(getLogPrefix(evs, group), missing[0], getCurrentLog(world, group));

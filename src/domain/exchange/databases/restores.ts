@@ -98,8 +98,9 @@ export function beginRestore(tx: Tx, node: ComputerNode, target: LocatedStore, p
   if (image === undefined) return;
   const stream = { path: toStreamingPath(target.store.database) };
   changeDataFiles(tx, target.evs, (files) => files.filter((file) => !isAtLocation(file, stream)));
+  const requiredLogs = { signature: plan.saved.logSignature, logs: plan.set.logs };
   updateStore(tx, target.evs.id, target, (store) =>
-    withAdoptedDatabase({ ...store, file: { ...image.file, damaged: true } }),
+    withAdoptedDatabase({ ...store, file: { ...image.file, damaged: true, requiredLogs } }),
   );
 }
 

@@ -14,6 +14,7 @@ import { findOriginalStore, type LocatedStore, listAllStores } from '../stores.t
 import type { ExchangeVirtualServer } from '../world.ts';
 import { startScheduledBackup } from './backup-schedules.ts';
 import { settleBackups } from './backups.ts';
+import { overwriteForeignFiles } from './data-files.ts';
 import { isDatabaseOpen } from './database-files.ts';
 import { applyToolInterruption, findToolDatabase, getToolProgram } from './database-tools.ts';
 import { queueDefaultBackup, runDefaultBackup } from './default-backup.ts';
@@ -110,7 +111,9 @@ export function settleDatabases(tx: Tx): void {
     if (haveFilesChanged(tx, id) && settleFullLogDrives(tx, id)) settleStores(tx, id);
     settleStoreJobs(tx, id);
     settleBackups(tx, id);
-    if (haveFilesChanged(tx, id)) watchDiskSpace(tx, id);
+    if (!haveFilesChanged(tx, id)) continue;
+    overwriteForeignFiles(tx, id);
+    watchDiskSpace(tx, id);
   }
 }
 

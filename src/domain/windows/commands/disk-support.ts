@@ -126,7 +126,7 @@ export function listExchangeFilesOnDriveWarnings(world: World, number: number): 
  */
 export function concurrentAccessWarnings(world: World, nodeName: string, number: number): readonly Reason[] {
   const disk = findDiskByNumber(world, number);
-  if (disk === undefined) return [];
+  if (disk === undefined || findDiskResource(world, disk.id) !== undefined) return [];
   return rows(world, 'node')
     .filter((node) => node.id !== findNodeByName(world, nodeName)?.id)
     .filter((node) => isWindowsRunning(world, node.id) && isDiskVisible(world, node.id, disk.id))

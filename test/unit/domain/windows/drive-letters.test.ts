@@ -103,8 +103,8 @@ describe('a drive that contains Exchange databases', () => {
 
   it('prevents its stores from mounting if its letter changes while they are offline', () => {
     const run = createClusterRun();
-    expect(warningsOf(run, letter('T'))).toEqual(['disk.inUseByOtherNode', 'letter.mailFiles']);
-    expect(warningsOf(run, letter('S'))).toEqual(['disk.inUseByOtherNode']);
+    expect(warningsOf(run, letter('T'))).toEqual(['letter.mailFiles']);
+    expect(warningsOf(run, letter('S'))).toEqual([]);
     run.do({ type: 'offlineResource', resource: 'Exchange Information Store Instance - (EVS1)' });
     run.wait(minutes(5));
     run.do(letter('T'));

@@ -1,6 +1,7 @@
 import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../../core/checks.ts';
 import type { CommandSpec } from '../../../core/command-spec.ts';
+import { rows } from '../../../core/tables.ts';
 import type { Tx } from '../../../core/tx.ts';
 import type { World } from '../../../core/world.ts';
 import { getNodeByName } from '../../../windows/commands/computer-checks.ts';
@@ -17,7 +18,9 @@ import {
   findStoreAt,
   isDataFileLocked,
   listDataFiles,
+  removeOtherServersFiles,
   toStreamingLocation,
+  withoutFilesAt,
 } from '../data-files.ts';
 import { type FileLocation, isAtLocation, isDatabaseOf, locateFile, looseFileMb } from '../loose-files.ts';
 import { signalStore } from '../store-actions.ts';
@@ -83,10 +86,8 @@ function replaceFiles(
 ): void {
   const evs = getEvsByName(tx.world, fields.server);
   const replaced = [...removed, ...added];
-  changeDataFiles(tx, evs, (files) => [
-    ...files.filter((file) => !replaced.some((one) => isAtLocation(file, one))),
-    ...added,
-  ]);
+  removeOtherServersFiles(tx, evs, added);
+  changeDataFiles(tx, evs, (files) => [...withoutFilesAt(files, replaced), ...added]);
   if (fields.singleFile === true) return;
   for (const { store } of replaced.flatMap((one) => findStoreAt(evs, one) ?? []))
     signalStore(tx, store, { type: 'DISMOUNT' });
@@ -116,13 +117,13 @@ function listArrivingFiles(world: World, command: MoveDataFile): readonly DataFi
 function checkArrival(world: World, command: MoveDataFile, file: DataFile): CheckResult {
   const evs = getEvsByName(world, command.server);
   const { path } = file;
-  const isOwnFile = listDataFiles(world, evs).some((one) => isAtLocation(one, file));
-  const isOverwritten = command.overwrite === true && isOwnFile;
+  const isTaken = findDataFile(world, file) !== undefined && command.overwrite !== true;
+  const isLocked = rows(world, 'evs').some((one) => isDataFileLocked(world, one, file));
   const placed = findStoreAt(evs, file);
   const belongsThere = placed === undefined || isDatabaseOf(file, findOriginalStore(evs, placed));
   return (
-    rejectIf(findDataFile(world, file) !== undefined && !isOverwritten, 'file.exists', { path }) ??
-    rejectIf(isDataFileLocked(world, evs, file), 'file.inUse', { path }) ??
+    rejectIf(isTaken, 'file.exists', { path }) ??
+    rejectIf(isLocked, 'file.inUse', { path }) ??
     rejectIf(!belongsThere, 'database.otherStore', { path: command.path, store: placed?.store.name ?? '' })
   );
 }
