@@ -16,12 +16,17 @@ type ScenarioParts = Pick<TestScenario, 'given' | 'steps'>;
 const listActions = ({ given, steps }: ScenarioParts): readonly ScenarioStep[] =>
   [...(given.longAgo ?? []), ...steps].map((step: ScenarioStep) => step.colleague?.step ?? step);
 
-/** Whether a command line runs `eseutil` or `isinteg` in a mode that writes to a database. */
+/** The arguments with which a program writes to a database. */
+const writingArguments: ReadonlyMap<string, RegExp> = new Map([
+  ['eseutil', /^[/-](cc|[dpr].)/i],
+  ['isinteg', /[/-]fix\b/i],
+]);
+
 const changesDatabases = (line: string): boolean =>
-  listProgramCalls(line).some(({ name, words }) =>
-    name === 'eseutil'
-      ? /^[/-](cc|[dpr])/i.test(words[0] ?? '')
-      : name === 'isinteg' && words.some((word) => /^[/-]fix$/i.test(word)),
+  listProgramCalls(line).some(
+    ({ name, words }) =>
+      !words.some((word) => /^[/-]\?/.test(word)) &&
+      writingArguments.get(name)?.test(words.join(' ')) === true,
   );
 
 /** Whether a step works with transaction logs, store backups or database files. */

@@ -31,6 +31,7 @@ describe('a check or a read-only command', () => {
     { expect: { volume: { resource: 'Disk (EVS1)' }, free: { atMost: '9000GB' } } },
     { expect: { event: 700, source: 'ESE', count: 1 } },
     { run: 'eseutil /mk E00.chk || isinteg /? || dir' },
+    { run: 'eseutil /p /? & eseutil /d & isinteg -fix /?' },
     { run: 'echo Do not run eseutil /p | find "eseutil /d"' },
     { refused: { step: { files: { evs: 'EVS1', do: 'delete', which: 'database' } } } },
   ];

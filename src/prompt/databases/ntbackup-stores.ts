@@ -38,8 +38,8 @@ export function backUpStores(
   const backupType = storeBackupTypes.find((type) => sameName(type, typedType));
   const [path] = switches.get('f') ?? [];
   const usesTape = switches.has('p') || switches.has('t');
-  if (backupType === undefined || usesTape === (path !== undefined))
-    return invalid(messageLine('help.ntbackup'));
+  if (backupType === undefined) return invalid(messageLine('help.ntbackup'));
+  if (usesTape === (path !== undefined)) return invalid(databaseLine('ntbackup.oneDestination'));
   const storageGroups = items.flatMap((item) => item?.[2] ?? []);
   const command: Command = {
     type: 'backUpStores',

@@ -12,6 +12,7 @@ export const directoryPrograms: Readonly<Record<string, ProgramEntry>> = {
     run: adrestore,
     summary: 'prompt-system:summary.adrestore',
     complete: (world) => ['-r', ...listTombstoneNames(world)],
+    switches: [{ effective: ['r'], noEffect: ['accepteula'] }],
   },
   dcpromo: { run: dcpromo, summary: 'prompt-system:summary.dcpromo', complete: () => [] },
   dsadd,

@@ -114,7 +114,7 @@ interface LogSet {
   readonly logs: readonly Range[];
   /** Whether the Information Store has the current log open. */
   readonly isOpen?: boolean;
-  /** When the logs were put into their folder. It dates the logs of an earlier sequence. */
+  /** When the logs were put into their folder. None is later, and it dates an earlier sequence. */
   readonly writtenAt?: number;
   readonly mask?: string;
 }
@@ -137,7 +137,7 @@ function logFiles(
     const originalName = formatLogFileName(prefix, generation, current);
     const origin = { kind: 'log', evs, group, signature, generation, originalName, mask, isLocked } as const;
     const name = mask === undefined ? originalName : applyMask(originalName, mask);
-    return binaryFile(name, LOG_FILE_MB, timeOf(generation), origin);
+    return binaryFile(name, LOG_FILE_MB, Math.min(timeOf(generation), writtenAt), origin);
   });
 }
 

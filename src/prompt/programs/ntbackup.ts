@@ -1,9 +1,10 @@
+import { databaseLine } from '../databases/messages.ts';
 import { backUpStores, isStoreSelection } from '../databases/ntbackup-stores.ts';
 import type { Program, SwitchGroup } from '../prompt-types.ts';
 import { blankLine, commandResponse, messageLine, outputResponse } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
-import { notSimulatedResponse } from './switch-table.ts';
-import { parseSwitches } from './switches.ts';
+import { NOT_SUPPORTED } from './switch-table.ts';
+import { asksForHelp, parseSwitches } from './switches.ts';
 
 /** The labels, reports and media options of a backup, none of which the simulation records. */
 const jobOptions = ['j=', 'n=', 'd=', 'a', 'um', 'v=', 'r=', 'l=', 'rs=', 'hc=', 'snap='];
@@ -34,11 +35,11 @@ export const ntbackup: Program = (call) => {
       output: [messageLine('ntbackup.window'), blankLine, messageLine('help.ntbackup')],
       opensConsole: 'backup',
     };
-  if (verb === '/?') return outputResponse([messageLine('help.ntbackup')]);
+  if (asksForHelp(call)) return outputResponse([messageLine('help.ntbackup')]);
   if (verb === 'backup' && isStoreSelection(selection ?? ''))
     return backUpStores(call, args[1] ?? '', args.slice(2));
   if (verb === 'backup' && /^[a-z]:/.test(selection ?? ''))
-    return notSimulatedResponse('ntbackup', `backup ${args[1]}`);
+    return outputResponse([databaseLine('ntbackup.noFileBackups')], NOT_SUPPORTED);
   const switches = parseSwitches(args.slice(2), [], ['f']);
   const media = typeof switches === 'string' ? undefined : switches.get('f')?.[0];
   if (verb !== 'backup' || selection !== 'systemstate' || media === undefined)

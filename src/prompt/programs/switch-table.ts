@@ -3,7 +3,7 @@ import { outputResponse, systemLine } from '../responses.ts';
 import { stripQuotes } from '../tokens.ts';
 
 /** The Windows error ERROR_NOT_SUPPORTED. */
-const NOT_SUPPORTED = 50;
+export const NOT_SUPPORTED = 50;
 
 /** Says that a real switch or command is outside the simulation. */
 export const notSimulatedResponse = (program: string, word: string): ProgramResponse =>

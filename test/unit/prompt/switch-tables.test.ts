@@ -10,6 +10,7 @@ const selection = '"JET EVS1\\Microsoft Information Store"';
 
 /** A working command line for each mode. */
 const modeLines: Readonly<Record<string, readonly string[]>> = {
+  adrestore: [''],
   diskpart: [''],
   dnscmd: ['/enumzones'],
   eseutil: [
