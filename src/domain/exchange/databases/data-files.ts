@@ -131,10 +131,10 @@ export function changeDataFiles(
   tx.patch('evs', id, { looseFiles: [...evs.looseFiles.filter(({ kind }) => kind === 'logs'), ...unused] });
 }
 
-export const withoutFilesAt = (
-  files: readonly DataFile[],
+export const withoutFilesAt = <T extends FileLocation>(
+  files: readonly T[],
   locations: readonly FileLocation[],
-): readonly DataFile[] => files.filter((file) => !locations.some((one) => isAtLocation(file, one)));
+): readonly T[] => files.filter((file) => !locations.some((one) => isAtLocation(file, one)));
 
 /** Removes the other servers' files from the locations to which a server has written. A path holds one file. */
 export function removeOtherServersFiles(
@@ -151,9 +151,12 @@ export function removeOtherServersFiles(
 
 /** Lets the files that a server's stores have created or restored overwrite any that other servers left there. */
 export function overwriteForeignFiles(tx: Tx, id: EvsId): void {
-  if (rows(tx.world, 'evs').every((one) => one.id === id || one.looseFiles.length === 0)) return;
-  const evs = tx.get('evs', id);
-  removeOtherServersFiles(tx, evs, listDataFiles(tx.world, { ...evs, looseFiles: [] }));
+  for (const other of rows(tx.world, 'evs')) {
+    if (other.id === id || other.looseFiles.length === 0) continue;
+    const inUse = listDataFiles(tx.world, { ...tx.get('evs', id), looseFiles: [] });
+    const looseFiles = withoutFilesAt(other.looseFiles, inUse);
+    if (looseFiles.length < other.looseFiles.length) tx.patch('evs', other.id, { looseFiles });
+  }
 }
 
 /** Whether the Information Store or another program has a file open. */
