@@ -154,7 +154,8 @@ cases:
     steps:
       - run: { line: 'copy E:\Exchsrvr\MDBDATA\E0000001.log \\DC\Archive', on: A }
       - refused: { step: { run: { line: 'copy F:\Exchsrvr\MDBDATA\E0000001.log \\DC\Archive', on: A } } }
-      - run: { line: 'md \\DC\Archive\EVS2 && copy F:\Exchsrvr\MDBDATA\E0000001.log \\DC\Archive\EVS2', on: A }
+      - run:
+          { line: 'md \\DC\Archive\EVS2 && copy F:\Exchsrvr\MDBDATA\E0000001.log \\DC\Archive\EVS2', on: A }
   - id: D-44-a-partly-restored-database-is-dirty
     cites: [D-44, D-74]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }] }

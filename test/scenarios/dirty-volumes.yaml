@@ -79,6 +79,17 @@ cases:
       - never: { for: 9m, expect: { group: G1, state: Online } }
       - within: { time: 5m, expect: { group: G1, state: Online, owner: A } }
 
+  - id: H-6-no-node-joins-during-the-quorum-disk-check
+    cites: [H-6]
+    given: { nodes: [A, B] }
+    steps:
+      - fault: { kind: dirty, resource: "Disk Q:", takes: 10m }
+      - fault: { kind: serviceCrash, node: A }
+      - within: { time: 1m, expect: { running: chkdsk, on: B } }
+      - never: { for: 9m, expect: { node: A, service: Running } }
+      - within: { time: 5m, expect: { group: Cluster Group, state: Online, owner: B } }
+      - within: { time: 20m, expect: { node: A, state: Up } }
+
   - id: H-10-an-ended-quorum-disk-check-starts-again
     cites: [H-10, H-6]
     given:

@@ -35,6 +35,7 @@ import type { Group, Resource } from '../world.ts';
 import { clockSkewPreventsJoin } from './clock-skew.ts';
 import { type ClusterServiceFacts, clusterServiceMachine } from './cluster-service-machine.ts';
 import { isJoinBarred } from './join-barriers.ts';
+import { isWaitingForQuorumCheck } from './quorum-actions.ts';
 import { quorumKind } from './quorum-kind.ts';
 import {
   findServiceAccountBlock,
@@ -55,10 +56,12 @@ function facts(world: World, chartId: string): ClusterServiceFacts {
     computerRunning: isWindowsRunning(world, id),
     hasConfiguration: hasConfiguration(world, node),
     automatic: node?.serviceAutomatic ?? false,
-    sponsorFound: listAgreedMemberIds(world).some(
-      (other) =>
-        other !== id && isRunningAsClusterMember(world, other) && canExchangeHeartbeats(world, id, other),
-    ),
+    sponsorFound:
+      !isWaitingForQuorumCheck(world) &&
+      listAgreedMemberIds(world).some(
+        (other) =>
+          other !== id && isRunningAsClusterMember(world, other) && canExchangeHeartbeats(world, id, other),
+      ),
     pausedBefore: node?.paused ?? false,
     staleConfiguration: node?.staleConfiguration ?? false,
     logsOn:

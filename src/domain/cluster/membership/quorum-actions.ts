@@ -47,6 +47,15 @@ function challengerOf(world: World): NodeId | null {
   return (world.charts.quorum?.context.challenger ?? null) as NodeId | null;
 }
 
+/** Returns how long the challenger needs to check the quorum disk. The whole cluster waits for it (H-6). */
+function getQuorumCheckMs(world: World): number {
+  const challenger = challengerOf(world);
+  return challenger === null ? 0 : getVolumeCheckMs(world, quorumResource(world), challenger);
+}
+
+export const isWaitingForQuorumCheck = (world: World): boolean =>
+  chartStatePath(world, 'quorum') === 'mounting' && getQuorumCheckMs(world) > 0;
+
 /**
  * Rejects a challenge. A node that was trying to form the cluster stays down, and an active partition
  * terminates (Q-17, N-18).
@@ -107,8 +116,7 @@ export const quorumMachineSpec: MachineSpec = {
     },
     checkDisk(tx) {
       const challenger = challengerOf(tx.world);
-      if (challenger === null || getVolumeCheckMs(tx.world, quorumResource(tx.world), challenger) === 0)
-        return;
+      if (challenger === null || getQuorumCheckMs(tx.world) === 0) return;
       startVolumeCheck(tx, quorumResource(tx.world), challenger);
       // The regroup cannot end before the check does, but a stopped node's groups must not look online until then.
       for (const group of rows(tx.world, 'group'))
@@ -119,14 +127,5 @@ export const quorumMachineSpec: MachineSpec = {
     settle: (tx) => tx.ask('membership', { type: 'QUORUM_SETTLED' }),
     disappoint: (tx, _chartId, params) => stopChallenger(tx, params.challenger as NodeId),
   },
-  // The whole cluster waits while the quorum disk is checked (H-6).
-  delays: {
-    quorumMountMs({ world }) {
-      const challenger = challengerOf(world);
-      return (
-        world.timing.quorumMountMs +
-        (challenger === null ? 0 : getVolumeCheckMs(world, quorumResource(world), challenger))
-      );
-    },
-  },
+  delays: { quorumMountMs: ({ world }) => world.timing.quorumMountMs + getQuorumCheckMs(world) },
 };
