@@ -5,10 +5,11 @@ course: { minutes: 5, difficulty: 1, skills: [cabling, failover] }
 weekday: monday
 starts: "09:00"
 deadline: 2h
-horizon: 24h
+horizon: 720h
 mailUsers: 120
 certification: [70-223.prepare-hardware]
 coach: on
+constraints: [{ kind: keepRunning, node: NODE1 }]
 tools:
   - cluster-administrator
   - event-viewer

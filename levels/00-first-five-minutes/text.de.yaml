@@ -9,7 +9,6 @@ briefing:
   - >-
     Aufgabe: Verbinden Sie NODE2 mit dem Netzwerk und schalten Sie ihn ein. Beobachten Sie dann, wie der
     Cluster auf einen Serverausfall reagiert.
-  - "Vorgaben: Lassen Sie NODE1 angeschlossen und eingeschaltet."
 plan:
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2" }
   - { label: E-Mail-Server, value: "EVS1, auf NODE1" }

@@ -7,7 +7,6 @@ briefing:
   - >-
     Task: Connect NODE2 to the network and turn it on. Then watch how the cluster responds to a server
     failure.
-  - "Constraints: Do not unplug or turn off NODE1."
 plan:
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2" }
   - { label: Mail server, value: "EVS1, on NODE1" }

@@ -5,7 +5,7 @@ course: { minutes: 25, difficulty: 2, skills: [cabling, windows, cluster, exchan
 weekday: wednesday
 starts: "09:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 500
 certification: [70-293.recover-nodes, 70-284.prepare-clusters, 70-223.prepare-hardware]
 coach: offered

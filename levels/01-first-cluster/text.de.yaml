@@ -14,7 +14,7 @@ briefing:
     Exchange-Server (EVS) online. Bei einer späteren Störung muss das Failover automatisch erfolgen. Ermitteln
     Sie die Ursache und stellen Sie die Redundanz bis zum Ende des Arbeitstags wieder her.
   - >-
-    Vorgaben: Verwenden Sie die beiden Stromkreise PDU-A und UPS-A. Jeder Knoten hat zwei Hostbusadapter (HBA1
+    Hinweise: Verwenden Sie die beiden Stromkreise PDU-A und UPS-A. Jeder Knoten hat zwei Hostbusadapter (HBA1
     und HBA2) für die Speichercontroller A und B. Die Ausfallzeit wird erst gewertet, nachdem Sie den EVS zum
     ersten Mal online geschaltet haben. Nehmen Sie sich also Zeit für einen sorgfältigen Aufbau.
 plan:

@@ -12,8 +12,8 @@ briefing:
     cluster must recover without your intervention. By the end of the workday, identify the cause of the
     failure and restore redundancy.
   - >-
-    Constraints: Use the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1
-    and HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
+    Advice: Use the two available power feeds, PDU-A and UPS-A. Each node has two host bus adapters, HBA1 and
+    HBA2, for connecting to array controllers A and B. Your score is based on downtime. Downtime is not
     counted until the EVS first comes online, so take your time building the cluster.
 plan:
   - { label: Domain, value: "corp.example, domain controller and DNS server 10.1.0.10" }

@@ -5,9 +5,10 @@ course: { minutes: 10, difficulty: 1, skills: [cabling, storage], buildsOn: [00-
 weekday: friday
 starts: "08:30"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 40
 certification: [70-223.prepare-hardware, 70-284.run-clusters]
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

@@ -14,8 +14,7 @@ briefing:
     hat freie Ausgänge. Die Knoten und das Speichersystem verfügen über je ein zweites Netzteil. Auch der
     zweite Speichercontroller ist noch frei.
   - >-
-    Vorgaben: Die Postfächer müssen während der Arbeiten verfügbar bleiben. Schon das kurze Abziehen eines
-    Kabels kann einen Ausfall verursachen.
+    Hinweise: Schon das kurze Abziehen eines Kabels kann einen Ausfall verursachen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1" }

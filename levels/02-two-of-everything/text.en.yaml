@@ -13,8 +13,7 @@ briefing:
     outlets. The nodes and the array each have an unused second power supply. The array's second controller is
     also unused.
   - >-
-    Constraints: Keep the mailboxes available while you work. Unplugging a cable, even briefly, can cause an
-    outage.
+    Advice: Unplugging a cable, even briefly, can cause an outage.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1" }

@@ -5,9 +5,10 @@ course: { minutes: 10, difficulty: 1, skills: [networks], buildsOn: [02-two-of-e
 weekday: tuesday
 starts: "10:00"
 deadline: 6h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 certification: [70-223.prepare-hardware, 70-223.cluster-service, 70-284.run-clusters]
+constraints: [{ kind: keepCabling }]
 tools:
   - cluster-administrator
   - event-viewer

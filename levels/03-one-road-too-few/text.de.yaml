@@ -11,7 +11,6 @@ briefing:
   - >-
     Aufgabe: Richten Sie einen zweiten Netzwerkpfad für die Taktsignale ein, damit der Cluster die heutigen
     Störungen ohne Eingriff übersteht.
-  - "Vorgaben: Behalten Sie die vorhandene Verkabelung bei."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Öffentliches Netzwerk, value: "10.1.0.0, Maske 255.255.0.0, Switch LAN-SW1" }

@@ -11,7 +11,6 @@ briefing:
   - >-
     Task: Provide a second network path for heartbeats so that the cluster can handle today's failures
     automatically.
-  - "Constraints: Leave the existing cabling in place."
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Public network, value: "10.1.0.0, mask 255.255.0.0, switch LAN-SW1" }

@@ -5,9 +5,10 @@ course: { minutes: 15, difficulty: 1, skills: [exchange, failover], buildsOn: [0
 weekday: monday
 starts: "09:00"
 deadline: 6h
-horizon: 24h
+horizon: 720h
 mailUsers: 200
 certification: [70-284.prepare-clusters, 70-284.run-clusters]
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

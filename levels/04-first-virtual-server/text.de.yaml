@@ -11,8 +11,7 @@ briefing:
     Netzwerkname, Datenträger und Systemaufsicht hinzu. Im weiteren Verlauf reagiert einer der Knoten nicht
     mehr. Das Failover erfolgt automatisch, den Knoten müssen Sie jedoch selbst neu starten.
   - >-
-    Vorgaben: Sobald der virtuelle Server online ist, muss er für 200 Benutzer verfügbar bleiben. Ab diesem
-    Zeitpunkt zählt jede Unterbrechung als Ausfallzeit.
+    Hinweise: Ab diesem Zeitpunkt zählt jede Unterbrechung als Ausfallzeit.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Gruppe, value: "EVS1" }

@@ -10,8 +10,7 @@ briefing:
     System Attendant, in that order. Later, one node will stop responding. Failover is automatic, but you must
     restart the unresponsive node manually.
   - >-
-    Constraints: After you bring the virtual server online, keep it available for its 200 users. Any
-    interruption after that point counts as downtime.
+    Advice: Any interruption after that point counts as downtime.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Group, value: "EVS1" }

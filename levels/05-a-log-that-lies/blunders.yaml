@@ -10,22 +10,22 @@ blunders:
           - { wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1 } }
     expect: { outcome: lost, unmet: [mail, redundancy] }
 
-  # The correct start parameter is used after a short delay.
+  # The correct start parameter is used after 15 minutes.
   - id: reads-for-long
     leaveOut: [reset, second]
     insert:
       - after: on
         steps:
-          - { wait: 390s, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
+          - { wait: 15m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
           - { wait: 1m, do: { type: pressPowerButton, device: NODE2 } }
-    expect: { outcome: won, loss: { kind: diagnosis, userMinutes: 1000 } }
+    expect: { outcome: won, medal: silver, loss: { kind: diagnosis, userMinutes: 1000 } }
 
-  # The correct start parameter is used after 20 minutes.
+  # The correct start parameter is used after 30 minutes.
   - id: sleeps-over-it
     leaveOut: [reset, second]
     insert:
       - after: on
         steps:
-          - { wait: 20m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
+          - { wait: 30m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
           - { wait: 1m, do: { type: pressPowerButton, device: NODE2 } }
     expect: { outcome: won, medal: bronze, loss: { kind: diagnosis, userMinutes: 4000 } }

@@ -5,7 +5,7 @@ course: { minutes: 10, difficulty: 2, skills: [diagnosis, quorum], buildsOn: [01
 weekday: saturday
 starts: "07:00"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 certification: [70-293.recover-nodes, 70-284.run-clusters, 70-223.cluster-service]
 tools:
@@ -87,6 +87,6 @@ causes:
     role: root
     kind: quorumLog
     components: ["Disk Q:", Cluster Group]
-    fixed: [{ kind: everyoneServed }]
+    fixed: [{ kind: everyoneServed }, { kind: startedNormally }]
     required: true
     clues: [{ kind: event, id: 1148, computer: NODE1 }]

@@ -9,7 +9,7 @@ briefing:
     Konfigurationsdaten des Clusters. Es genügt daher nicht, die Knoten einzuschalten.
   - "Aufgabe: Stellen Sie den Postfachzugriff wieder her und nehmen Sie danach den zweiten Knoten in Betrieb."
   - >-
-    Vorgaben: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
+    Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits. Die Ausfallzeit wird
     ab Beginn des Levels erfasst.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }

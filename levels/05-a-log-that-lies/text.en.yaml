@@ -9,8 +9,8 @@ briefing:
     on the nodes will not be enough to start the cluster.
   - "Task: Restore mailbox access, and then make sure that the second node rejoins the cluster."
   - >-
-    Constraints: Work quickly, because the 300 users on the early shift are already waiting. Downtime is
-    counted from the start of the level.
+    Advice: Work quickly, because the 300 users on the early shift are already waiting. Downtime is counted
+    from the start of the level.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q, on ARRAY1" }

@@ -5,9 +5,10 @@ course: { minutes: 20, difficulty: 2, skills: [diagnosis], buildsOn: [02-two-of-
 weekday: thursday
 starts: "13:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

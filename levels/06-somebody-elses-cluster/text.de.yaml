@@ -8,10 +8,11 @@ briefing:
     Kollegen, der keine Dokumentation hinterlassen hat. Der Cluster mit 400 Postfächern lief bisher
     störungsfrei. Verkabelung und Konfiguration enthalten allerdings sechs Fehler. Diese Fehler bleiben im
     Normalbetrieb unbemerkt. Bei einem Defekt kann jedoch jeder dieser Fehler zu einem langen Ausfall führen.
-  - "Aufgabe: Prüfen Sie Verkabelung und Konfiguration und beheben Sie alle sechs Fehler."
   - >-
-    Vorgaben: Die Postfächer müssen während der Arbeiten verfügbar bleiben. Am Nachmittag fällt ein Knoten
-    aus. Bis dahin muss der andere Knoten für das Failover bereit sein.
+    Aufgabe: Prüfen Sie Verkabelung und Konfiguration und beheben Sie alle sechs Fehler.
+  - >-
+    Hinweise: Am Nachmittag fällt ein Knoten aus. Bis dahin muss der andere Knoten für das Failover bereit
+    sein.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, auf NODE1, Datenträger S" }

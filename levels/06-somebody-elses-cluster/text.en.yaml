@@ -8,10 +8,10 @@ briefing:
     left no documentation. The cluster serves 400 users and has never had a failure. However, the installation
     contains six cabling and configuration errors. These errors do not affect normal operation, but any one of
     them could cause a long outage if a component fails.
-  - "Task: Inspect the cabling and the configuration, and fix all six errors."
   - >-
-    Constraints: Keep the mailboxes available while you work. One node will fail this afternoon, and the other
-    must be ready to take over.
+    Task: Inspect the cabling and the configuration, and fix all six errors.
+  - >-
+    Advice: One node will fail this afternoon, and the other must be ready to take over.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1, disk S" }

@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 2, skills: [failover, planning], buildsOn: [0
 weekday: monday
 starts: "09:30"
 deadline: 10h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 mailboxes:
   EVS1: { users: 300 }

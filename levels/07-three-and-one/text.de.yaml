@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Konfigurieren Sie die Gruppen so, dass das Failover auf den passiven Knoten erfolgt. Sorgen Sie
     nach dem ersten Ausfall dafür, dass wieder ein passiver Knoten bereitsteht.
   - >-
-    Vorgaben: In einem Cluster mit vier Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
+    Hinweise: In einem Cluster mit vier Knoten kann pro Knoten nur ein virtueller Exchange-Server laufen. Der
     Clusterdienst berücksichtigt diese Einschränkung bei der Wahl des Zielknotens nicht. Überschreitet eine
     Gruppe ihren Failoverschwellenwert, bleibt sie im Fehlerzustand.
 plan:

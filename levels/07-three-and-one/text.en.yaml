@@ -10,8 +10,8 @@ briefing:
     Task: Configure the groups to fail over to the passive node. Make sure that a passive node is available
     again before the second failure.
   - >-
-    Constraints: In a four-node cluster, each node can host only one Exchange Virtual Server. The Cluster
-    service does not consider this limit when it selects a failover target. A group that exceeds its failover
+    Advice: In a four-node cluster, each node can host only one Exchange Virtual Server. The Cluster service
+    does not consider this limit when it selects a failover target. A group that exceeds its failover
     threshold remains in the Failed state.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }

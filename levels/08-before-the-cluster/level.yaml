@@ -5,9 +5,10 @@ course: { minutes: 30, difficulty: 2, skills: [windows, cluster, exchange], buil
 weekday: thursday
 starts: "08:00"
 deadline: 9h
-horizon: 24h
+horizon: 720h
 mailUsers: 200
 certification: [70-284.prepare-clusters, 70-284.directory, 70-223.prepare-hardware]
+constraints: [{ kind: offUntilCluster, node: NODE2 }]
 tools:
   - cluster-administrator
   - event-viewer

@@ -5,7 +5,7 @@ course: { minutes: 40, difficulty: 3, skills: [cabling, storage, cluster], build
 weekday: friday
 starts: "08:00"
 deadline: 9h
-horizon: 24h
+horizon: 720h
 mailUsers: 200
 certification: [70-223.prepare-hardware, 70-293.recover-nodes]
 tools:

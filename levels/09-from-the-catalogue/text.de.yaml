@@ -12,7 +12,7 @@ briefing:
     Sie das Speichersystem an einen parallelen SCSI-Bus an. Die beiden Server bilden die Busenden. Alternativ
     können Sie das iSCSI-Speichersystem mit dem vorhandenen Switch verbinden.
   - >-
-    Vorgaben: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Beachten Sie die Windows-Edition und
+    Hinweise: Verwenden Sie nur Teile, die sich für einen Cluster eignen. Beachten Sie die Windows-Edition und
     die Liste der zertifizierten Clusterhardware. Statten Sie beide Knoten identisch aus. Alle Komponenten
     befinden sich im Auslieferungszustand.
 plan:

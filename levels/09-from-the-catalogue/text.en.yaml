@@ -12,7 +12,7 @@ briefing:
     parallel SCSI bus with one server at each end. Alternatively, connect the iSCSI array to the existing
     switch.
   - >-
-    Constraints: Use only parts that are suitable for a cluster. Check the Windows edition and the list of
+    Advice: Use only parts that are suitable for a cluster. Check the Windows edition and the list of
     certified cluster hardware. Equip both nodes identically. All parts are set to their factory defaults.
 plan:
   - { label: Rack positions, value: "NODE2 below NODE1; storage array below the domain controller" }

@@ -5,9 +5,10 @@ course: { minutes: 40, difficulty: 3, skills: [windows, cluster], buildsOn: [08-
 weekday: monday
 starts: "08:30"
 deadline: 9h
-horizon: 24h
+horizon: 720h
 mailUsers: 150
 certification: [70-293.recover-nodes, 70-284.prepare-clusters, 70-223.prepare-hardware]
+constraints: [{ kind: exclusiveDisks }]
 tools:
   - cluster-administrator
   - event-viewer

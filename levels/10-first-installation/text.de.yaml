@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Installieren Sie eine geeignete Windows-Edition und erstellen Sie den Cluster. Noch heute müssen
     Postfächer für 150 Benutzer verfügbar sein.
   - >-
-    Vorgaben: Bis der Cluster erstellt ist, darf nur ein Server auf die gemeinsamen Datenträger zugreifen.
+    Hinweise: Bis der Cluster erstellt ist, darf nur ein Server auf die gemeinsamen Datenträger zugreifen.
     Andernfalls kann ein Server die Daten des anderen überschreiben. Konfigurieren Sie zuerst die Netzwerke.
     Richten Sie dann die Datenträger ein, während nur ein Server läuft. Erstellen Sie den Cluster, bevor Sie
     den zweiten Server wieder einschalten.

@@ -11,8 +11,8 @@ briefing:
     Task: Install a suitable edition of Windows and build the cluster. Mailboxes for 150 users must be
     available by the end of the day.
   - >-
-    Constraints: Until you create the cluster, allow only one server to access the shared disks. Otherwise,
-    the servers can overwrite each other's data. Configure the networks first, and then prepare the disks with
+    Advice: Until you create the cluster, allow only one server to access the shared disks. Otherwise, the
+    servers can overwrite each other's data. Configure the networks first, and then prepare the disks with
     only one server running. Create the cluster before you turn the second server back on.
 plan:
   - { label: Windows, value: "Computer names NODE1 and NODE2, workgroup WORKGROUP, edition of your choice" }

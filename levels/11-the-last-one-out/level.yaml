@@ -5,13 +5,14 @@ course: { minutes: 20, difficulty: 2, skills: [exchange, cluster], buildsOn: [04
 weekday: saturday
 starts: "10:00"
 deadline: 6h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 mailboxes:
   EVS1: { users: 300 }
   EVS2: { users: 250 }
   EVS3: { users: 0 }
 certification: [70-284.run-clusters]
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - exchange-system-manager

@@ -12,8 +12,8 @@ briefing:
     Knoten aus dem Cluster. Es genügt nicht, EVS3 offline zu schalten. Solange EVS3 in Active Directory
     eingetragen ist, senden andere Server weiterhin Nachrichten an EVS3.
   - >-
-    Vorgaben: Die 550 Benutzer auf EVS1 und EVS2 müssen weiterarbeiten können. Die Hardware ist alt und könnte
-    ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne Exchange als Failoverziel gewählt werden.
+    Hinweise: Die Hardware ist alt und könnte ausfallen. Solange NODE3 zum Cluster gehört, kann er auch ohne
+    Exchange als Failoverziel gewählt werden.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 bis NODE4" }
   - { label: EVS1 (beibehalten), value: "300 Benutzer, auf NODE1, enthält den MTA des Clusters" }

@@ -11,9 +11,8 @@ briefing:
     Task: Remove EVS3, uninstall Exchange from NODE3, and then evict NODE3. Taking EVS3 offline is not enough.
     As long as EVS3 is listed in Active Directory, other servers continue to route messages to EVS3.
   - >-
-    Constraints: Do not interrupt service for the 550 users on EVS1 and EVS2. The hardware is aging and could
-    fail. Until you evict NODE3, the cluster can select it as a failover target even if Exchange is no longer
-    installed there.
+    Advice: The hardware is aging and could fail. Until you evict NODE3, the cluster can select it as a
+    failover target even if Exchange is no longer installed there.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1 (keep), value: "300 users, on NODE1, hosts the cluster's MTA" }

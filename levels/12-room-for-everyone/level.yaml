@@ -5,12 +5,13 @@ course: { minutes: 20, difficulty: 2, skills: [exchange, storage], buildsOn: [04
 weekday: tuesday
 starts: "08:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 320
 mailboxes:
   EVS1: { users: 320 }
   EVS2: { users: 60 }
 certification: [70-284.storage]
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

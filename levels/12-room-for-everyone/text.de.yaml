@@ -12,11 +12,11 @@ briefing:
   - >-
     Aufgabe: Erstellen Sie auf EVS2 eine Speichergruppe und einen Postfachspeicher für den Vertrieb.
     Verschieben Sie die 120 Postfächer der Abteilung dorthin. Beseitigen Sie außerdem die Ursache des
-    Fehlalarms, damit dieser keine echte Störung verdeckt.
+    Fehlalarms, damit dieser keine echte Störung verdeckt. Beim Ausfall eines Datenträgers dürfen Datenbank
+    und Transaktionsprotokolle nicht zugleich verloren gehen.
   - >-
-    Vorgaben: Beim Ausfall eines Datenträgers dürfen Datenbank und Transaktionsprotokolle nicht zugleich
-    verloren gehen. Der leere Datenträger U ist für die Protokolle vorgesehen. Jedes Postfach darf beim
-    Verschieben einige Sekunden gesperrt sein. Weitere Unterbrechungen sind nicht zulässig.
+    Hinweise: Der leere Datenträger U ist für die Protokolle vorgesehen. Jedes Postfach darf beim Verschieben
+    einige Sekunden gesperrt sein.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: EVS1, value: "320 Postfächer, auf NODE1, Datenträger S" }

@@ -10,11 +10,10 @@ briefing:
     critical.
   - >-
     Task: On EVS2, create a storage group and a mailbox store for the sales department. Move the department's
-    120 mailboxes to the new store. Then resolve the false alarm so that it does not hide a real problem.
+    120 mailboxes to the new store. Then resolve the false alarm so that it does not hide a real problem. A
+    single disk failure must not destroy both the database and its transaction logs.
   - >-
-    Constraints: A single disk failure must not destroy both the database and its transaction logs. Disk U is
-    empty and reserved for the logs. The only acceptable downtime is the few seconds that it takes to move
-    each mailbox.
+    Advice: Disk U is empty and reserved for the logs.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: EVS1, value: "320 mailboxes, on NODE1, disk S" }

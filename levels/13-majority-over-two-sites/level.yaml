@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 3, skills: [quorum, networks], buildsOn: [05-
 weekday: wednesday
 starts: "08:00"
 deadline: 12h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 certification: [70-293.plan-clusters, 70-284.run-clusters, 70-285.availability]
 tools:

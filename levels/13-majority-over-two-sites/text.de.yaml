@@ -12,7 +12,7 @@ briefing:
     Aufgabe: Stellen Sie auf ein Quorummodell um, das ohne gemeinsamen Datenträger auskommt. Die Postfächer
     müssen den ganzen Tag über verfügbar bleiben.
   - >-
-    Vorgaben: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später wird bei
+    Hinweise: Die Umstellung muss vor dem Ausfall des Quorumdatenträgers abgeschlossen sein. Später wird bei
     Bauarbeiten die Leitung zwischen den Gebäuden unterbrochen. Am frühen Nachmittag fallen beide Knoten im
     Hauptgebäude nacheinander dauerhaft aus.
 plan:

@@ -12,9 +12,9 @@ briefing:
     Task: Switch to a quorum model that does not depend on a shared disk. Keep the mailboxes available
     throughout the day.
   - >-
-    Constraints: Change the quorum model before the quorum disk fails. Later, construction work will cut the
-    link between the buildings. In the early afternoon, both nodes in the main building will fail permanently,
-    one after the other.
+    Advice: Change the quorum model before the quorum disk fails. Later, construction work will cut the link
+    between the buildings. In the early afternoon, both nodes in the main building will fail permanently, one
+    after the other.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1, NODE2, and NODE3" }
   - { label: Main building, value: "Rack A: NODE1, NODE2, and the domain controller" }

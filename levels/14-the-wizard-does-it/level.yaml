@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 2, skills: [cluster, exchange, quorum], build
 weekday: thursday
 starts: "13:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 200
 certification: [70-293.recover-nodes, 70-284.prepare-clusters, 70-223.cluster-service]
 tools:

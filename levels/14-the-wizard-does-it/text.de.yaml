@@ -13,7 +13,7 @@ briefing:
     einer neuen Gruppe oder in einer vorhandenen Datenträgergruppe an. Sobald die Postfächer verfügbar sind,
     fügen Sie NODE2 hinzu und bereiten Sie ihn für das Failover vor.
   - >-
-    Vorgaben: Die Voraussetzungen für Exchange müssen Sie selbst schaffen. Der Assistent berücksichtigt diese
+    Hinweise: Die Voraussetzungen für Exchange müssen Sie selbst schaffen. Der Assistent berücksichtigt diese
     Voraussetzungen nicht und erstellt auch keine Postfächer. Etwa zwei Stunden nach der ersten
     Benutzeranmeldung fällt der aktive Knoten aus.
 plan:

@@ -12,8 +12,8 @@ briefing:
     The wizard creates the IP address and network name in either a new group or an existing disk group. When
     users can access their mailboxes, add NODE2 and prepare it for failover.
   - >-
-    Constraints: Configure the Exchange prerequisites manually. The wizard does not handle prerequisites or
-    create mailboxes. The active node will fail about two hours after the first user connects.
+    Advice: Configure the Exchange prerequisites manually. The wizard does not handle prerequisites or create
+    mailboxes. The active node will fail about two hours after the first user connects.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, node NODE1; service account password Heart-8eat" }
   - { label: Virtual server, value: "EVS1, 10.1.0.31, mask 255.255.0.0, Public network" }

@@ -31,7 +31,7 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE3 } }
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE4 } }
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
-    expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 600 } }
+    expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 600 } }
 
   # The Information Store is restarted unnecessarily.
   - id: restarts-the-store

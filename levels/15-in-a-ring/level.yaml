@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 2, skills: [planning, failover], buildsOn: [0
 weekday: tuesday
 starts: "09:00"
 deadline: 10h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 certification: [70-293.plan-clusters, 70-285.availability]
 tools:

@@ -12,7 +12,7 @@ briefing:
     Aufgabe: Konfigurieren Sie einen Failoverring: von NODE1 zu NODE2, von NODE2 zu NODE3, von NODE3 zu NODE4
     und von NODE4 zu NODE1.
   - >-
-    Vorgaben: Bei jedem Knotenausfall muss die betroffene Gruppe automatisch auf den vorgesehenen Knoten
+    Hinweise: Bei jedem Knotenausfall muss die betroffene Gruppe automatisch auf den vorgesehenen Knoten
     wechseln. Heute fallen im Abstand von einigen Stunden drei Knoten aus. Reparieren Sie den betroffenen
     Knoten jeweils vor dem nächsten Ausfall.
 plan:

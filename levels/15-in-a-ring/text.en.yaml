@@ -11,8 +11,8 @@ briefing:
     Task: Configure the groups to fail over in a ring: from NODE1 to NODE2, from NODE2 to NODE3, from NODE3 to
     NODE4, and from NODE4 to NODE1.
   - >-
-    Constraints: When a node fails, its group must fail over to the designated node automatically. Three nodes
-    will fail today, several hours apart. Repair each failed node before the next one fails.
+    Advice: When a node fails, its group must fail over to the designated node automatically. Three nodes will
+    fail today, several hours apart. Repair each failed node before the next one fails.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 to NODE4" }
   - { label: EVS1 (300 users), value: "Node order: NODE1, NODE2, NODE3, NODE4" }

@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 3, skills: [planning, storage], buildsOn: [15
 weekday: thursday
 starts: "09:00"
 deadline: 10h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 mailboxes:
   EVS1: { users: 300 }

@@ -12,7 +12,7 @@ briefing:
     dieses Risiko als fehlender Speicherpfad angezeigt.
   - "Aufgabe: Beschränken Sie jede Gruppe auf das Knotenpaar, das auf ihre Datenträger zugreifen kann."
   - >-
-    Vorgaben: Stellen Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her. Zuerst fällt ein Knoten
+    Hinweise: Stellen Sie die Redundanz jeweils vor dem nächsten Ausfall wieder her. Zuerst fällt ein Knoten
     des ersten Paars aus, dann einer des zweiten Paars. Zuletzt fällt der andere Knoten des ersten Paars aus.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Hauptknotensatz, Knoten NODE1 bis NODE4" }

@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 3, skills: [planning, exchange], buildsOn: [0
 weekday: friday
 starts: "08:00"
 deadline: 9h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 mailboxes:
   EVS1: { users: 300, storageGroups: 3 }

@@ -12,7 +12,7 @@ briefing:
     Aufgabe: Schaffen Sie genügend Kapazität, damit für jeden der beiden virtuellen Server ein Failover
     möglich ist. NODE3 ist eingebaut, verkabelt und konfiguriert. Exchange ist dort noch nicht installiert.
   - >-
-    Vorgaben: Vor jedem Ausfall muss ein passiver Knoten bereitstehen. Am Vormittag fällt NODE1 aus. Gegen
+    Hinweise: Vor jedem Ausfall muss ein passiver Knoten bereitstehen. Am Vormittag fällt NODE1 aus. Gegen
     Mittag fällt auch der Knoten aus, auf dem EVS2 läuft.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2; Dienstkontokennwort Heart-8eat" }

@@ -12,8 +12,8 @@ briefing:
     Task: Provide enough capacity for either virtual server to fail over. NODE3 is racked, cabled, and
     configured, but it does not have Exchange installed.
   - >-
-    Constraints: A passive node must be available before each failure. NODE1 will fail this morning, and the
-    node that hosts EVS2 will fail around lunchtime.
+    Advice: A passive node must be available before each failure. NODE1 will fail this morning, and the node
+    that hosts EVS2 will fail around lunchtime.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2; service account password Heart-8eat

@@ -5,9 +5,10 @@ course: { minutes: 25, difficulty: 2, skills: [backup], buildsOn: [04-first-virt
 weekday: tuesday
 starts: "08:00"
 deadline: 7h
-horizon: 24h
+horizon: 720h
 mailUsers: 200
 certification: [70-293.plan-backups, 70-293.recover-nodes]
+constraints: [{ kind: noFailback, group: EVS1 }]
 tools:
   - cluster-administrator
   - event-viewer

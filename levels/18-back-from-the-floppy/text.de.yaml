@@ -10,9 +10,7 @@ briefing:
   - >-
     Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen ASR-Sicherungssatz (automatische
     Systemwiederherstellung). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie nach
-    dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her.
-  - >-
-    Vorgaben: Verhindern Sie ein Failback von EVS1 auf den wiederhergestellten Knoten. Nach Abschluss der
+    dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her. Nach Abschluss der
     Arbeiten muss wieder die ursprüngliche Failbackrichtlinie gelten.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }

@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 2, skills: [exchange, windows], buildsOn: [04
 weekday: tuesday
 starts: "08:00"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 clients: { outlook: 4, outlookCached: 3, owa: 2, pop3: 1 }
 certification: [70-284.protocols]

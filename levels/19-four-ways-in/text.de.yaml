@@ -13,7 +13,7 @@ briefing:
     Outlook Web Access mit seinen 60 Benutzern. Für diesen Zugang ist seit gestern SSL erforderlich. Der
     Bereich „Clientzugriff“ zeigt für jeden Clienttyp, wie viele Benutzer auf ihr Postfach zugreifen können.
   - >-
-    Vorgaben: Vermeiden Sie lange Verzögerungen bei der Zustellung. Solange keine externen E-Mails eingehen,
+    Hinweise: Vermeiden Sie lange Verzögerungen bei der Zustellung. Solange keine externen E-Mails eingehen,
     wird für jeden Benutzer eine geringe Ausfallzeit angerechnet. Bei Benutzern im Cachemodus wird ein Ausfall
     schwächer gewichtet, weil sie die lokale Kopie ihres Postfachs weiterhin lesen können.
 plan:

@@ -13,7 +13,7 @@ briefing:
     Outlook Web Access was configured to require SSL. The Client access panel shows how many users of each
     client type can access their mailboxes.
   - >-
-    Constraints: Minimize email delivery delays. While inbound email is delayed, a small amount of downtime is
+    Advice: Minimize email delivery delays. While inbound email is delayed, a small amount of downtime is
     counted for every user. Downtime is counted at a reduced rate for users in cached mode, because they can
     still read a local copy of their mailbox.
 plan:

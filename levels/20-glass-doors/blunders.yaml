@@ -34,7 +34,7 @@ blunders:
           - { do: { type: addNlbHost, node: WEB2, adapter: nic1, priority: 1, initialState: started } }
     expect: { outcome: won, refused: nlb.priorityTaken }
 
-  # Blocks the HTTPS port in the port rules and notices a minute later.
+  # Blocks the HTTPS port in the port rules and notices 16 minutes later.
   - id: port-forgotten
     insert:
       - after: cluster
@@ -42,7 +42,7 @@ blunders:
           - do:
               type: setNlbPortRules
               rules: [{ from: 443, to: 443, protocol: tcp, filtering: disabled, affinity: single }]
-          - wait: 1m
+          - wait: 16m
             do:
               type: setNlbPortRules
               rules: [{ from: 443, to: 443, protocol: tcp, filtering: multiple, affinity: single }]

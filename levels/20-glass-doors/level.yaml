@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 2, skills: [balancing], buildsOn: [19-four-wa
 weekday: thursday
 starts: "13:00"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 clients: { outlook: 2, owa: 1 }
 frontEnds: [WEB1, WEB2]

@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Erstellen Sie einen Netzwerklastenausgleich-Cluster (NLB-Cluster) mit den Hosts WEB1 und WEB2.
     NLB verteilt die Verbindungen auf die Hosts und erkennt den Ausfall eines Hosts innerhalb von Sekunden.
   - >-
-    Vorgaben: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Die beiden Front-End-Server leiten
+    Hinweise: Verwenden Sie für WEB1 und WEB2 keinen Servercluster. Die beiden Front-End-Server leiten
     Anforderungen an EVS1 weiter und enthalten selbst keine Postfächer. Verlassen Sie sich nicht allein auf
     WEB1. Auf diesem älteren Server kam es bereits zu einem Systemstillstand.
 plan:

@@ -11,9 +11,9 @@ briefing:
     Task: Create a Network Load Balancing (NLB) cluster with WEB1 and WEB2 as its hosts. NLB distributes
     connections between the hosts and detects a host failure within seconds.
   - >-
-    Constraints: Do not use a server cluster for WEB1 and WEB2. These front-end servers forward requests to
-    EVS1 and do not store mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in
-    the past.
+    Advice: Do not use a server cluster for WEB1 and WEB2. These front-end servers forward requests to EVS1
+    and do not store mailboxes. Do not rely on WEB1 alone. This older server has stopped responding in the
+    past.
 plan:
   - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, mask 255.255.0.0, unicast" }
   - { label: WEB1, value: "NIC1, 10.1.0.51, priority 1" }

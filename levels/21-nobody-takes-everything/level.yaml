@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 3, skills: [planning], buildsOn: [15-in-a-rin
 weekday: monday
 starts: "09:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 mailboxes:
   EVS1: { users: 300 }

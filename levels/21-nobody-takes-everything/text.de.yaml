@@ -13,7 +13,7 @@ briefing:
     verschiedene Knoten wechseln. Planen Sie auch einen zweiten Ausfall ein. Dieser Ausfall könnte den Knoten
     betreffen, der EVS1 übernimmt.
   - >-
-    Vorgaben: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen.
+    Hinweise: Wenn NODE1 ausfällt, muss der Cluster für den Rest des Tages ohne diesen Knoten auskommen.
     Sorgen Sie dafür, dass nach einem zweiten Ausfall pro Knoten höchstens drei Gruppen laufen. In diesem
     Cluster kann jeder Knoten nur einen virtuellen Exchange-Server ausführen.
 plan:

@@ -12,7 +12,7 @@ briefing:
     Task: Configure the three groups on NODE1 to fail over to three different nodes. Plan for a second
     failure as well, because the node that takes over EVS1 might be the next to fail.
   - >-
-    Constraints: If NODE1 fails, the cluster must run without it for the rest of the day. Make sure that each
+    Advice: If NODE1 fails, the cluster must run without it for the rest of the day. Make sure that each
     remaining node hosts at most three groups after a second failure. In this cluster, each node can run only
     one Exchange Virtual Server.
 plan:

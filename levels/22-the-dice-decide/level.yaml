@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 3, skills: [planning], buildsOn: [15-in-a-rin
 weekday: wednesday
 starts: "10:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 240
 certification: [70-293.plan-clusters, 70-284.run-clusters]
 tools:

@@ -12,7 +12,7 @@ briefing:
     Dienste können auf jedem Knoten laufen. Es wäre zu aufwendig, für jeden Dienst eine eigene Besitzerliste
     zu pflegen.
   - >-
-    Vorgaben: Jede Gruppe benötigt ein Failoverziel. Nach einem Failover müssen die Gruppen auf mindestens
+    Hinweise: Jede Gruppe benötigt ein Failoverziel. Nach einem Failover müssen die Gruppen auf mindestens
     zwei Knoten verteilt sein. NODE1 und NODE2 sind ältere Server aus derselben Lieferung. Rechnen Sie damit,
     dass beide bis zum Abend ausfallen und nicht repariert werden.
 plan:

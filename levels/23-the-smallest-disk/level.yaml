@@ -5,7 +5,7 @@ course: { minutes: 25, difficulty: 2, skills: [quorum, cluster], buildsOn: [14-t
 weekday: tuesday
 starts: "08:00"
 deadline: 9h
-horizon: 24h
+horizon: 720h
 mailUsers: 150
 certification: [70-293.recover-nodes, 70-223.cluster-service]
 tools:

@@ -13,7 +13,7 @@ briefing:
     verfügbar sein. Prüfen Sie im Assistenten für neue Servercluster das vorgeschlagene Quorum, bevor Sie die
     Konfiguration übernehmen.
   - >-
-    Vorgaben: Speichern Sie keine wichtigen Daten auf ARRAY2. Dieses System wird nach der Inbetriebnahme von
+    Hinweise: Speichern Sie keine wichtigen Daten auf ARRAY2. Dieses System wird nach der Inbetriebnahme von
     EVS1 dauerhaft ausfallen. Später fällt auch der aktive Knoten aus. Keiner der beiden Ausfälle soll den
     Betrieb länger als ein bis zwei Minuten unterbrechen.
 plan:

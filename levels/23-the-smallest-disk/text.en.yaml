@@ -12,9 +12,8 @@ briefing:
     Task: Create the cluster and install Exchange. EVS1 must be online for 150 users by the end of the day. In
     the New Server Cluster Wizard, review the proposed quorum before you accept the configuration.
   - >-
-    Constraints: Do not store critical data on ARRAY2. This array will fail permanently after EVS1 comes
-    online. The active node will fail later. Neither failure should interrupt service for more than a minute
-    or two.
+    Advice: Do not store critical data on ARRAY2. This array will fail permanently after EVS1 comes online.
+    The active node will fail later. Neither failure should interrupt service for more than a minute or two.
 plan:
   - label: Cluster
     value: >-

@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 2, skills: [exchange], buildsOn: [04-first-vi
 weekday: saturday
 starts: "08:00"
 deadline: 6h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 certification: [70-285.upgrade, 70-284.prepare-clusters]
 tools:

@@ -12,7 +12,7 @@ briefing:
     Exchange-Setup. Der Vorgang dauert pro Knoten etwa 15 Minuten. Den virtuellen Exchange-Server
     aktualisieren Sie in der Clusterverwaltung. Dieser Schritt dauert nur einen Moment.
   - >-
-    Vorgaben: Halten Sie den Mischbetrieb der beiden Exchange-Versionen so kurz wie möglich. In dieser Zeit
+    Hinweise: Halten Sie den Mischbetrieb der beiden Exchange-Versionen so kurz wie möglich. In dieser Zeit
     ist kein Failover möglich, weil der virtuelle Server und der Knoten dieselbe Version haben müssen. Schon
     70 Minuten nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen.
 plan:

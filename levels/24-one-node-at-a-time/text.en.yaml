@@ -10,9 +10,9 @@ briefing:
     takes about 15 minutes per node. To upgrade the Exchange Virtual Server, use Cluster Administrator. This
     step takes only a moment.
   - >-
-    Constraints: Minimize the time during which the nodes run different Exchange versions. EVS1 cannot fail
-    over during this time, because a virtual server's version must match that of its node. The active node
-    might fail as early as 70 minutes after you upgrade the first node.
+    Advice: Minimize the time during which the nodes run different Exchange versions. EVS1 cannot fail over
+    during this time, because a virtual server's version must match that of its node. The active node might
+    fail as early as 70 minutes after you upgrade the first node.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, on NODE1, 300 users" }

@@ -52,25 +52,25 @@ blunders:
           - { do: { type: holdPowerButton, device: NODE2 } }
     expect: { outcome: won, loss: { kind: ownAction, userMinutes: 190 } }
 
-  # Ignores the pager for 15 minutes.
+  # Ignores the pager for 30 minutes.
   - id: has-lunch
     leaveOut: [restore]
     insert:
       - after: tidy
         steps:
           - { untilObjective: service, patience: 4h, do: { type: connectCable, cableKind: power, from: NODE1/psu1, to: PDU-A/out1 } }
-          - { wait: 15m, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
+          - { wait: 30m, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
           - { wait: 10s, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, medal: bronze }
 
-  # Takes four minutes to reach the rack room.
+  # Takes 15 minutes to reach the rack room.
   - id: walks-slowly
     leaveOut: [restore]
     insert:
       - after: tidy
         steps:
           - { untilObjective: service, patience: 4h, do: { type: connectCable, cableKind: power, from: NODE1/psu1, to: PDU-A/out1 } }
-          - { wait: 4m, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
+          - { wait: 15m, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
           - { wait: 10s, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, medal: silver }
 

@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 2, skills: [quorum, cluster], buildsOn: [05-a
 weekday: friday
 starts: "08:00"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 120
 certification: [70-293.plan-clusters, 70-223.cluster-service]
 tools:

@@ -12,7 +12,7 @@ briefing:
     Sie das Quorum auf den Systemdatenträger. Ein einzelner Knoten benötigt für die Arbitrierung keinen
     gemeinsamen Datenträger.
   - >-
-    Vorgaben: Der Cluster muss bestehen bleiben, weil sich ein virtueller Exchange-Server nicht in einen
+    Hinweise: Der Cluster muss bestehen bleiben, weil sich ein virtueller Exchange-Server nicht in einen
     eigenständigen Server umwandeln lässt. Ein Failover ist künftig nicht mehr möglich. Wenn eine ausgefallene
     Komponente nicht automatisch neu gestartet wird, müssen Sie manuell eingreifen.
 plan:

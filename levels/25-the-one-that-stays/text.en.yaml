@@ -11,9 +11,9 @@ briefing:
     Task: Evict NODE2 and run NODE1 as a single-node cluster. Move the quorum to the node's system disk. A
     single node does not need a shared disk for arbitration.
   - >-
-    Constraints: You must keep the cluster, because an Exchange Virtual Server cannot be converted to a
-    standalone server. Failover will no longer be possible. If a failed component does not restart
-    automatically, you must restart it manually.
+    Advice: You must keep the cluster, because an Exchange Virtual Server cannot be converted to a standalone
+    server. Failover will no longer be possible. If a failed component does not restart automatically, you
+    must restart it manually.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30 (keep NODE1, evict NODE2)" }
   - { label: EVS1, value: "120 users, on NODE2, Disk S" }

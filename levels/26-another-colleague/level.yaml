@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 2, skills: [diagnosis, cluster], buildsOn: [0
 weekday: monday
 starts: "08:30"
 deadline: 8h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
 tools:

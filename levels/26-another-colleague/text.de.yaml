@@ -10,7 +10,7 @@ briefing:
     Aufgabe: Ermitteln und beheben Sie fünf Fehler in Verkabelung und Konfiguration. Noch sind keine Benutzer
     betroffen, aber jeder dieser Fehler kann bei einem Defekt zu einem Ausfall führen.
   - >-
-    Vorgaben: Schließen Sie die Arbeiten ab, bevor um die Mittagszeit eine Komponente ausfällt. Die Fehler und
+    Hinweise: Schließen Sie die Arbeiten ab, bevor um die Mittagszeit eine Komponente ausfällt. Die Fehler und
     die Art des Ausfalls variieren je nach Durchlauf. Wenn Sie die URL dieser Seite weitergeben, können andere
     dieselbe Variante spielen.
 plan:

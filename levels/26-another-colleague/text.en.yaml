@@ -10,8 +10,8 @@ briefing:
     Task: Find and fix five errors in the cabling and configuration. None of the errors affects users yet, but
     each could turn a component failure into an outage.
   - >-
-    Constraints: Complete your work before a component fails around midday. The errors and the failing
-    component vary from run to run. To let someone else play the same variant, send them the URL of this page.
+    Advice: Complete your work before a component fails around midday. The errors and the failing component
+    vary from run to run. To let someone else play the same variant, send them the URL of this page.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }

@@ -16,6 +16,7 @@ blunders:
     expect: { outcome: won }
 
   # Repairs NODE1 first and moves the group back, but the IP address conflict affects both nodes.
+  # The attempt harms no one and fits in the diagnosis allowance.
   - id: brings-the-old-node-back
     for: address
     leaveOut: [repair]
@@ -30,12 +31,12 @@ blunders:
           - { for: shut-down, wait: 3m, do: { type: pressPowerButton, device: NODE1 } }
           - { for: stopped, wait: 3m, do: { type: startClusterService, node: NODE1 } }
           - { patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
-    expect: { outcome: won, medal: silver }
+    expect: { outcome: won, medal: gold }
 
   - id: reads-for-long
     leaveOut: [read]
     insert:
       - after: start
         steps:
-          - { wait: 6m, do: { type: offlineGroup, group: EVS1 } }
+          - { wait: 15m, do: { type: offlineGroup, group: EVS1 } }
     expect: { outcome: won, medal: silver }

@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 2, skills: [diagnosis, failover], buildsOn: [
 weekday: tuesday
 starts: "07:40"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-293.recover-nodes]
 monitoring: alarms
@@ -156,7 +156,7 @@ causes:
     role: root
     kind: dnsRegistration
     components: [dns-service, DC1, EVS1 Network Name]
-    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }]
+    fixed: [{ kind: canHost, group: EVS1, node: NODE2 }, { kind: everyoneServed }, { kind: noFault, faultKind: dns }]
     required: true
     clues: [{ kind: event, id: 1196, computer: NODE2 }]
   - id: clock
@@ -215,6 +215,7 @@ causes:
     for: cords
     role: trigger
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     components: [NODE1]
     fixed: [{ kind: nodeReady, node: NODE1 }]
     required: true

@@ -31,6 +31,8 @@ steps:
   - { for: hidden-disk, do: { type: setLunMask, disk: 2, nodes: null } }
   - { for: second-name, do: { type: deleteResource, resource: EVS1 Old Name } }
   - { name: online, patience: 5m, do: { type: onlineGroup, group: EVS1 } }
+  # Clearing the requirement is a workaround. The DNS server still needs repair.
+  - { for: registration, name: dns, do: { type: callTechnician, fault: dns, target: { kind: cluster } } }
 
   - { for: hang, name: repair, do: { type: holdPowerButton, device: NODE1 } }
   - { for: cords, name: repair, do: { type: connectCable, cableKind: power, from: NODE1/psu1, to: PDU-A/out1 } }

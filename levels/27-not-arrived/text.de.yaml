@@ -12,7 +12,7 @@ briefing:
     Aufgabe: Stellen Sie zuerst den Postfachzugriff für alle 400 Benutzer wieder her. Sorgen Sie danach wieder
     für Redundanz.
   - >-
-    Vorgaben: Untersuchen Sie die Störung, bevor Sie Änderungen vornehmen. Ein Kollege drängt bereits: „Warum
+    Hinweise: Untersuchen Sie die Störung, bevor Sie Änderungen vornehmen. Ein Kollege drängt bereits: „Warum
     starten wir den anderen Server nicht einfach auch neu?“
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }

@@ -8,8 +8,8 @@ briefing:
     for weeks. Four days ago, EVS1 was successfully moved to NODE2 and back as a test.
   - "Task: Restore mailbox access for all 400 users, and then restore redundancy."
   - >-
-    Constraints: Investigate before you make changes. A colleague has already asked, “Why don't we just
-    restart the other server too?”
+    Advice: Investigate before you make changes. A colleague has already asked, “Why don't we just restart the
+    other server too?”
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }

@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 2, skills: [diagnosis, windows], buildsOn: [2
 weekday: monday
 starts: "09:10"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-223.cluster-service, 70-293.recover-nodes]
 monitoring: alarms
@@ -129,7 +129,7 @@ causes:
     role: root
     kind: servicePassword
     components: [service-account, NODE2]
-    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }]
+    fixed: [{ kind: nodeReady, node: NODE2 }, { kind: canHost, group: EVS1, node: NODE2 }, { kind: noFault, faultKind: passwordChanged }]
     required: true
     clues: [{ kind: event, id: 7038, computer: NODE2 }]
   - id: service-right

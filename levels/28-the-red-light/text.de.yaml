@@ -11,7 +11,8 @@ briefing:
     Starten Sie den anderen doch auch neu, dann sind beide auf demselben Stand.“
   - >-
     Aufgabe: Ermitteln Sie die Ursache des Alarms und stellen Sie die Redundanz wieder her.
-  - "Vorgaben: Beheben Sie die Störung, bevor um 10:00 Uhr die Prüfer eintreffen."
+  - >-
+    Hinweise: Beheben Sie die Störung, bevor um 10:00 Uhr die Prüfer eintreffen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }

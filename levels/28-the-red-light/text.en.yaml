@@ -9,7 +9,8 @@ briefing:
     by: “The status display at reception has been showing a red light since Sunday. Email works, so it can't
     be serious. Maybe the servers are just out of sync. Restart the other one too, and they'll match again.”
   - "Task: Find the cause of the alert and restore redundancy."
-  - "Constraints: Resolve the alert before the auditors arrive at 10:00 AM."
+  - >-
+    Advice: Resolve the alert before the auditors arrive at 10:00 AM.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }

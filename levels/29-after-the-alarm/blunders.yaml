@@ -14,7 +14,7 @@ blunders:
           - { do: { type: holdPowerButton, device: NODE2 } }
           - { wait: 5s, do: { type: pressPowerButton, device: NODE1 } }
           - { do: { type: pressPowerButton, device: NODE2 } }
-    expect: { outcome: won, medal: bronze, loss: { kind: diagnosis, userMinutes: 2500 } }
+    expect: { outcome: won, medal: silver, loss: { kind: diagnosis, userMinutes: 2000 } }
 
   # Resets the quorum log, although the real problem is a full disk.
   - id: resets-the-log
@@ -29,5 +29,5 @@ blunders:
   - id: tries-again
     insert:
       - after: start
-        steps: [{ wait: 150s, do: { type: startClusterService, node: NODE2 } }]
+        steps: [{ wait: 10m, do: { type: startClusterService, node: NODE2 } }]
     expect: { outcome: won, medal: silver }

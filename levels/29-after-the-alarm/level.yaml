@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 3, skills: [diagnosis, quorum], buildsOn: [05
 weekday: wednesday
 starts: "06:50"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 300
 certification: [70-293.recover-nodes, 70-223.cluster-service]
 monitoring: alarms
@@ -129,7 +129,7 @@ causes:
     role: root
     kind: quorumLog
     components: ["Disk Q:", Cluster Group]
-    fixed: [{ kind: everyoneServed }]
+    fixed: [{ kind: everyoneServed }, { kind: startedNormally }]
     required: true
     clues: [{ kind: event, id: 1148, computer: NODE1 }]
   - id: log-missing
@@ -137,7 +137,7 @@ causes:
     role: root
     kind: quorumLog
     components: ["Disk Q:", Cluster Group]
-    fixed: [{ kind: everyoneServed }]
+    fixed: [{ kind: everyoneServed }, { kind: startedNormally }]
     required: true
     clues: [{ kind: event, id: 1147, computer: NODE1 }]
   - id: disk-full
@@ -145,7 +145,7 @@ causes:
     role: root
     kind: diskFull
     components: ["Disk Q:", Cluster Group]
-    fixed: [{ kind: everyoneServed }]
+    fixed: [{ kind: everyoneServed }, { kind: startedNormally }]
     required: true
     clues: [{ kind: event, id: 1022, computer: NODE1 }]
   - id: controller

@@ -11,7 +11,8 @@ briefing:
   - >-
     Aufgabe: Ermitteln Sie, warum der Cluster nicht startet. Stellen Sie zuerst den Postfachzugriff wieder
     her. Sorgen Sie danach wieder für Redundanz.
-  - "Vorgaben: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails."
+  - >-
+    Hinweise: Arbeiten Sie zügig, denn die 300 Benutzer der Frühschicht warten bereits auf ihre E-Mails.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Quorumdatenträger, value: "Datenträger 1, Laufwerk Q" }

@@ -10,7 +10,7 @@ briefing:
   - >-
     Task: Find out why the cluster does not start. Restore mailbox access first, and then restore redundancy.
   - >-
-    Constraints: Work quickly, because 300 users on the early shift are already waiting for their email.
+    Advice: Work quickly, because 300 users on the early shift are already waiting for their email.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Quorum disk, value: "Disk 1, drive Q" }

@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 2, skills: [diagnosis, failover], buildsOn: [
 weekday: thursday
 starts: "13:55"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
 monitoring: alarms

@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Halten Sie die Ausfallzeit so gering wie möglich. Stellen Sie außerdem sicher, dass der Cluster
     eine weitere Störung übersteht.
   - >-
-    Vorgaben: Prüfen Sie vor jedem Eingriff, ob bereits eine automatische Wiederherstellung läuft. Entscheiden
+    Hinweise: Prüfen Sie vor jedem Eingriff, ob bereits eine automatische Wiederherstellung läuft. Entscheiden
     Sie dann, wie lange Sie abwarten können.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }

@@ -10,8 +10,8 @@ briefing:
   - >-
     Task: Keep any outage as short as possible, and make sure that the cluster can survive another failure.
   - >-
-    Constraints: Before you intervene, check whether automatic recovery is already in progress. If recovery
-    has started, decide how long you can wait for it to finish.
+    Advice: Before you intervene, check whether automatic recovery is already in progress. If recovery has
+    started, decide how long you can wait for it to finish.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1, disk S" }

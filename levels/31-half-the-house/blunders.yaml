@@ -19,10 +19,10 @@ blunders:
           - { wait: 1m, do: { type: restartComputer, node: NODE1 } }
           - { do: { type: restartComputer, node: NODE2 } }
           - { wait: 6m, do: { type: startClusterService, node: NODE1 } }
-    expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 700 } }
+    expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 700 } }
 
   - id: looks-again
     insert:
       - after: start
-        steps: [{ wait: 2m, do: { type: startClusterService, node: NODE1 } }]
+        steps: [{ wait: 12m, do: { type: startClusterService, node: NODE1 } }]
     expect: { outcome: won, medal: silver }

@@ -5,12 +5,13 @@ course: { minutes: 15, difficulty: 2, skills: [diagnosis, exchange], buildsOn: [
 weekday: friday
 starts: "08:20"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 260
 mailboxes:
   EVS2: { users: 240 }
 certification: [70-284.storage, 70-284.run-clusters]
 monitoring: alarms
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer
@@ -19,6 +20,7 @@ tools:
   - command-prompt
   - network-connections
   - exchange-system-manager
+  - backup
   - disk-management
   - task-manager
   - system-properties

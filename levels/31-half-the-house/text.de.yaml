@@ -12,9 +12,6 @@ briefing:
   - >-
     Aufgabe: Stellen Sie den Postfachzugriff im zweiten Stock wieder her und sorgen Sie danach für
     vollständige Redundanz.
-  - >-
-    Vorgaben: Der Postfachzugriff im ersten Stock muss erhalten bleiben. Auch dort zählt jede Unterbrechung
-    als Ausfallzeit.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: EVS1, value: "Erster Stock, 10.1.0.31, Datenträger S, auf NODE1" }

@@ -9,11 +9,7 @@ briefing:
     and on again? That always works at home.” EVS1 serves the 260 users on the first floor, and EVS2 serves
     the 240 users on the second floor. Each node normally hosts one of these virtual servers.
   - >-
-    Task: Restore mailbox access for the second floor, and then make sure that the cluster is fully
-    redundant.
-  - >-
-    Constraints: Keep email available on the first floor. Any interruption on that floor also counts as
-    downtime.
+    Task: Restore mailbox access for the second floor, and then make sure that the cluster is fully redundant.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: EVS1, value: "First floor, 10.1.0.31, disk S, on NODE1" }

@@ -18,10 +18,10 @@ blunders:
         steps:
           - { wait: 4m, do: { type: restartComputer, node: WEB1 } }
           - { wait: 4m, do: { type: startClusterService, node: NODE1 } }
-    expect: { outcome: won, medal: bronze }
+    expect: { outcome: won, medal: silver }
 
   - id: looks-again
     insert:
       - after: start
-        steps: [{ wait: 2m, do: { type: startClusterService, node: NODE1 } }]
+        steps: [{ wait: 12m, do: { type: startClusterService, node: NODE1 } }]
     expect: { outcome: won, medal: silver }

@@ -5,12 +5,13 @@ course: { minutes: 15, difficulty: 2, skills: [diagnosis, balancing], buildsOn: 
 weekday: monday
 starts: "10:30"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 clients: { outlook: 1, owa: 1 }
 frontEnds: [WEB1, WEB2]
 certification: [70-293.run-balancing, 70-284.protocols]
 monitoring: alarms
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

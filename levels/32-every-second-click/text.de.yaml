@@ -10,9 +10,6 @@ briefing:
   - >-
     Aufgabe: Stellen Sie Outlook Web Access für die 200 Benutzer wieder her, die über WEB1 und WEB2 auf
     mail.corp.example zugreifen. Sorgen Sie danach für vollständige Redundanz.
-  - >-
-    Vorgaben: Die 200 nicht betroffenen Outlook-Benutzer müssen weiterarbeiten können. Auch für diese Benutzer
-    zählt jede Unterbrechung als Ausfallzeit.
 plan:
   - { label: NLB-Cluster, value: "mail.corp.example, 10.1.0.50, Hosts WEB1 und WEB2" }
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2, EVS1 auf NODE1" }

@@ -8,11 +8,8 @@ briefing:
     colleague but not for me, and sometimes it's the other way around. It might be down for everyone by now.
     It has to be the mail server. Can you please restart it?”
   - >-
-    Task: Restore Outlook Web Access for the 200 users who connect to mail.corp.example through WEB1 and
-    WEB2. Then make sure that the cluster is fully redundant.
-  - >-
-    Constraints: Do not interrupt service for the 200 Outlook users, who are currently unaffected. Any outage
-    for these users also counts as downtime.
+    Task: Restore Outlook Web Access for the 200 users who connect to mail.corp.example through WEB1 and WEB2.
+    Then make sure that the cluster is fully redundant.
 plan:
   - { label: NLB cluster, value: "mail.corp.example, 10.1.0.50, hosts WEB1 and WEB2" }
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2, EVS1 on NODE1" }

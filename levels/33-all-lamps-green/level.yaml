@@ -5,10 +5,11 @@ course: { minutes: 15, difficulty: 3, skills: [diagnosis, networks], buildsOn: [
 weekday: wednesday
 starts: "11:15"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-293.plan-clusters]
 monitoring: none
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

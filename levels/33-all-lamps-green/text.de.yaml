@@ -13,8 +13,7 @@ briefing:
     Aufgabe: Ermitteln Sie, warum NODE2 den Cluster verlassen hat, und nehmen Sie den Knoten wieder in
     Betrieb.
   - >-
-    Vorgaben: Unterbrechen Sie den laufenden Betrieb nicht. Derzeit können alle 400 Benutzer auf ihre
-    Postfächer zugreifen.
+    Hinweise: Derzeit können alle 400 Benutzer auf ihre Postfächer zugreifen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, auf NODE1" }

@@ -11,7 +11,7 @@ briefing:
   - >-
     Task: Find out why NODE2 left the cluster, and then return the node to service.
   - >-
-    Constraints: Do not interrupt service while you work. All 400 users can currently access their mailboxes.
+    Advice: All 400 users can currently access their mailboxes.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }

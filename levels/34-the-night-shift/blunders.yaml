@@ -14,5 +14,5 @@ blunders:
   - id: looks-again
     insert:
       - after: start
-        steps: [{ wait: 2m, do: { type: pauseNode, node: NODE1 } }, { do: { type: resumeNode, node: NODE1 } }]
+        steps: [{ wait: 12m, do: { type: pauseNode, node: NODE1 } }, { do: { type: resumeNode, node: NODE1 } }]
     expect: { outcome: won, medal: silver }

@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 3, skills: [diagnosis, cluster], buildsOn: [2
 weekday: thursday
 starts: "06:15"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 350
 certification: [70-284.run-clusters, 70-223.cluster-service]
 monitoring: none

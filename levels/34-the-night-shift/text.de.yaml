@@ -14,7 +14,7 @@ briefing:
     Aufgabe: Stellen Sie Postfachzugriff und Redundanz wieder her, indem Sie die verbliebenen Änderungen
     ermitteln und rückgängig machen.
   - >-
-    Vorgaben: Sie müssen ohne die Hilfe Ihres Kollegen auskommen. Er schläft und ist telefonisch nicht
+    Hinweise: Sie müssen ohne die Hilfe Ihres Kollegen auskommen. Er schläft und ist telefonisch nicht
     erreichbar.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }

@@ -12,7 +12,7 @@ briefing:
   - >-
     Task: To restore mailbox access and redundancy, find and undo your colleague's remaining changes.
   - >-
-    Constraints: You must work without help from your colleague, who is asleep and cannot be reached by phone.
+    Advice: You must work without help from your colleague, who is asleep and cannot be reached by phone.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S, usually on NODE1" }

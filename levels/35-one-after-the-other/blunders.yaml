@@ -27,10 +27,10 @@ blunders:
           - { wait: 5m, do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won, medal: bronze, loss: { kind: diagnosis, userMinutes: 2000 } }
 
-  # Moves EVS1 back to the repaired node during business hours.
+  # Moves EVS1 back to the repaired node during business hours, which counts as a test of the repair.
   - id: takes-the-mail-home
     for: then-hangs
     insert:
       - after: repair
         steps: [{ wait: 5m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE1 } }]
-    expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 200 } }
+    expect: { outcome: won, medal: gold, loss: { kind: ownAction, userMinutes: 200 } }

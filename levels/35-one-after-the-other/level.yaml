@@ -5,7 +5,7 @@ course: { minutes: 20, difficulty: 3, skills: [diagnosis, failover], buildsOn: [
 weekday: friday
 starts: "13:30"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-293.recover-nodes, 70-284.run-clusters]
 monitoring: none
@@ -126,6 +126,7 @@ causes:
     for: first-dark
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true

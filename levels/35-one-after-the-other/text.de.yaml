@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Sorgen Sie dafür, dass EVS1 heute Nachmittag verfügbar bleibt. Mindestens eine Komponente wird
     ohne Vorwarnung ausfallen.
   - >-
-    Vorgaben: Die Postfächer müssen bis spät am Abend verfügbar sein. Viele der 400 Benutzer arbeiten am
+    Hinweise: Die Postfächer müssen bis spät am Abend verfügbar sein. Viele der 400 Benutzer arbeiten am
     Quartalsabschluss.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }

@@ -9,8 +9,8 @@ briefing:
     why we have two servers.”
   - "Task: Keep EVS1 available this afternoon. At least one component will fail without warning."
   - >-
-    Constraints: Email must remain available until late in the evening. Many of the 400 users are working on
-    the quarter-end close.
+    Advice: Email must remain available until late in the evening. Many of the 400 users are working on the
+    quarter-end close.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, on NODE1" }

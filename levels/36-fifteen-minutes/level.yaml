@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 1, skills: [diagnosis, failover], buildsOn: [
 weekday: friday
 starts: "16:40"
 deadline: 15m
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
 tools:
@@ -117,6 +117,7 @@ causes:
     for: first-power
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
@@ -151,6 +152,7 @@ causes:
     for: second-power
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     fault: second
     fixed: [{ kind: nodeReady }]
     required: true

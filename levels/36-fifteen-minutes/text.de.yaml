@@ -9,10 +9,10 @@ briefing:
     ausgelegt.
   - >-
     Aufgabe: Beheben Sie die Störungen, die während Ihrer Schicht auftreten. Lassen Sie außerdem das Failback
-    für EVS1 zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr.
+    für EVS1 zu, möglichst im Zeitfenster von 2:00 bis 4:00 Uhr. Bei Schichtende müssen alle Postfächer
+    verfügbar sein. Die Schicht dauert 15 Minuten in Echtzeit.
   - >-
-    Vorgaben: Bei Schichtende müssen alle Postfächer verfügbar sein. Die Schicht dauert 15 Minuten in
-    Echtzeit. Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
+    Hinweise: Störungen treten zufällig und ohne Vorwarnung auf. Die Benutzer melden sich, sobald sie ein
     Problem bemerken. Ein ausgefallener Knoten steht erst nach der Reparatur wieder als Failoverziel zur
     Verfügung.
 plan:

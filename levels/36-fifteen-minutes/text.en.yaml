@@ -8,10 +8,10 @@ briefing:
     4:55 PM. The two-node cluster is healthy and has redundant power feeds and storage paths.
   - >-
     Task: Respond to incidents as they occur. You also need to allow failback for EVS1, preferably with a
-    window from 2:00 to 4:00 AM.
+    window from 2:00 to 4:00 AM. All mailboxes must be available at the end of the shift. The shift lasts 15
+    minutes in real time.
   - >-
-    Constraints: All mailboxes must be available at the end of the shift. The shift lasts 15 minutes in real
-    time. Failures occur at random and without warning. Users will report any problems that they notice. A
+    Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }

@@ -5,7 +5,7 @@ course: { minutes: 30, difficulty: 2, skills: [diagnosis, failover], buildsOn: [
 weekday: saturday
 starts: "22:00"
 deadline: 30m
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
 monitoring: alarms
@@ -136,6 +136,7 @@ causes:
     for: first-power
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     fault: first
     fixed: [{ kind: nodeReady }]
     required: true
@@ -206,6 +207,7 @@ causes:
     for: third-power
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     fault: third
     fixed: [{ kind: nodeReady }]
     required: true

@@ -5,7 +5,7 @@ course: { minutes: 60, difficulty: 3, skills: [diagnosis, failover], buildsOn: [
 weekday: monday
 starts: "07:00"
 deadline: 60m
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
 monitoring: none
@@ -165,6 +165,7 @@ causes:
     for: second-power
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     fault: second
     fixed: [{ kind: nodeReady }]
     required: true
@@ -250,6 +251,7 @@ causes:
     for: fourth-power
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     fault: fourth
     fixed: [{ kind: nodeReady }]
     required: true

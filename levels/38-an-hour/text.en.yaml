@@ -10,10 +10,10 @@ briefing:
     in early.
   - >-
     Task: Respond to incidents as they occur. You also need to create an Automated System Recovery (ASR)
-    backup of each node.
+    backup of each node. All mailboxes must be available at the end of the shift. The shift lasts 60 minutes
+    in real time.
   - >-
-    Constraints: All mailboxes must be available at the end of the shift. The shift lasts 60 minutes in real
-    time. Failures occur at random and without warning. Users will report any problems that they notice. A
+    Advice: Failures occur at random and without warning. Users will report any problems that they notice. A
     failed node is unavailable for failover until you repair it.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }

@@ -12,7 +12,7 @@ briefing:
     Aufgabe: Planen Sie für EVS1 eine monatliche Wartung, die erstmals heute um 22:00 Uhr beginnt. Führen Sie
     außerdem bis morgen um 10:00 Uhr eine einmalige Wartung von EVS2 durch.
   - >-
-    Vorgaben: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren. Für
+    Hinweise: Die einzige Lizenz wird an den Knoten gebunden, auf dem Sie GOexchange zuerst installieren. Für
     die Wartung hebt GOexchange die Bereitstellung der Datenbanken mehrere Stunden lang auf. Den Benutzern
     wurde ein Wartungslauf pro virtuellem Server angekündigt. Nur zusätzliche Läufe wirken sich auf Ihre
     Medaille aus.

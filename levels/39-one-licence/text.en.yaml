@@ -11,10 +11,10 @@ briefing:
     Task: Schedule monthly maintenance for EVS1 at 10:00 PM, starting tonight. In addition, complete a
     one-time maintenance run on EVS2 by 10:00 AM tomorrow.
   - >-
-    Constraints: You have only one license. The license is tied to the first node on which you install
-    GOexchange. Stores are dismounted for several hours during maintenance. Users have been told to expect one
-    maintenance run per virtual server. This planned downtime does not affect your medal, but downtime from
-    additional runs does.
+    Advice: You have only one license. The license is tied to the first node on which you install GOexchange.
+    Stores are dismounted for several hours during maintenance. Users have been told to expect one maintenance
+    run per virtual server. This planned downtime does not affect your medal, but downtime from additional
+    runs does.
 plan:
   - { label: EVS1, value: "200 users, on NODE1" }
   - { label: EVS2, value: "120 users, on NODE2" }

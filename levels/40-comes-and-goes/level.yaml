@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 3, skills: [diagnosis, networks], buildsOn: [
 weekday: wednesday
 starts: "10:00"
 deadline: 2h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
 monitoring: alarms

@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Achten Sie auf sporadische Störungen. Ermitteln Sie die defekte Komponente und lassen Sie sie von
     einem Techniker reparieren.
   - >-
-    Vorgaben: Rufen Sie erst einen Techniker, wenn die Störung mehrmals aufgetreten ist. Jeder
+    Hinweise: Rufen Sie erst einen Techniker, wenn die Störung mehrmals aufgetreten ist. Jeder
     Technikereinsatz dauert 20 Minuten. Ist das Problem um 10:45 Uhr nicht gelöst, verschiebt Tom EVS1 auf den
     anderen Knoten. Dabei wird die Verbindung aller Benutzer unterbrochen.
 plan:

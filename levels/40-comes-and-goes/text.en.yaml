@@ -10,9 +10,9 @@ briefing:
   - >-
     Task: Watch for intermittent faults. Identify the failing component, and call a technician to repair it.
   - >-
-    Constraints: Before you call a technician, wait for the fault to recur so that you can confirm the cause.
-    Each technician visit takes 20 minutes. Unless the problem is resolved by 10:45 AM, Tom will move EVS1 to
-    the other node, which interrupts all users.
+    Advice: Before you call a technician, wait for the fault to recur so that you can confirm the cause. Each
+    technician visit takes 20 minutes. Unless the problem is resolved by 10:45 AM, Tom will move EVS1 to the
+    other node, which interrupts all users.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }

@@ -5,7 +5,7 @@ course: { minutes: 15, difficulty: 2, skills: [diagnosis, windows], buildsOn: [2
 weekday: thursday
 starts: "11:30"
 deadline: 2h
-horizon: 24h
+horizon: 720h
 mailUsers: 400
 certification: [70-284.run-clusters, 70-223.cluster-service]
 monitoring: alarms
@@ -125,6 +125,7 @@ causes:
     for: controller-power
     role: root
     kind: powerLoss
+    otherKinds: [cableUnplugged]
     components: [DC1]
     fault: cause
     fixed: [{ kind: faultMended, fault: cause }]

@@ -9,7 +9,7 @@ briefing:
     „Dafür ist der Cluster doch da.“
   - "Aufgabe: Ermitteln und beheben Sie die Ursache der von den Benutzern gemeldeten Probleme."
   - >-
-    Vorgaben: Lesen Sie Toms Nachrichten aufmerksam, denn er sagt nicht immer genau, was er geändert hat.
+    Hinweise: Lesen Sie Toms Nachrichten aufmerksam, denn er sagt nicht immer genau, was er geändert hat.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, Datenträger S" }

@@ -9,7 +9,7 @@ briefing:
     for.”
   - "Task: Diagnose and resolve the problems that users report."
   - >-
-    Constraints: Read Tom's messages carefully, because he does not always say exactly what he has changed.
+    Advice: Read Tom's messages carefully, because he does not always say exactly what he has changed.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31, disk S" }

@@ -101,7 +101,7 @@ blunders:
       - after: overwrite
         steps:
           - { do: { type: moveGroup, group: EVS1, to: NODE2 } }
-          - { wait: 5m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
+          - { wait: 12m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
           - wait: 3m
             patience: 5m
             do:

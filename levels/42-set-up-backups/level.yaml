@@ -11,6 +11,7 @@ mailboxes:
   EVS1: { users: 300, logsSince: 144h }
 certification: [70-284.storage, 70-293.plan-backups]
 examLab: false
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

@@ -12,12 +12,9 @@ briefing:
     Aufgabe: Sichern Sie alle Informationsspeicher vollständig und planen Sie eine nächtliche Vollsicherung.
     Stellen Sie den Postfachspeicher zum Test in einer Speichergruppe für die Wiederherstellung wieder her und
     entfernen Sie diese Gruppe anschließend. Fällt in dieser Woche eine Datenbank aus, stellen Sie sie aus der
-    Sicherung am ursprünglichen Speicherort wieder her.
-  - >-
-    Vorgaben: Sie haben zwei Tage Zeit.
-    Sicherung und Test dürfen den Betrieb nicht unterbrechen. Der nächtliche Auftrag darf sich nicht
-    mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden. Zugestellte E-Mails dürfen nicht verloren
-    gehen.
+    Sicherung am ursprünglichen Speicherort wieder her. Sie haben zwei Tage Zeit. Der nächtliche Auftrag darf
+    sich nicht mit der Onlinewartung von 0:00 bis 5:00 Uhr überschneiden. Zugestellte E-Mails dürfen nicht
+    verloren gehen.
 plan:
   - { label: EVS1, value: '300 Benutzer, auf NODE1' }
   - { label: Datenbanken, value: 'S:\Exchsrvr\MDBDATA' }

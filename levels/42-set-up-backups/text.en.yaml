@@ -8,11 +8,8 @@ briefing:
   - >-
     Task: Take a full backup of every store, and schedule a nightly full backup. Test the backup by restoring
     the mailbox store to a recovery storage group, and then remove that group. If a database fails this week,
-    restore it from backup to its original location.
-  - >-
-    Constraints: Finish within two days.
-    The backups and the test must not interrupt users. The nightly job must not overlap online
-    maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
+    restore it from backup to its original location. Finish within two days. The nightly job must not overlap
+    online maintenance, which runs from midnight to 5:00 AM. No delivered email may be lost.
 plan:
   - { label: EVS1, value: '300 users, on NODE1' }
   - { label: Databases, value: 'S:\Exchsrvr\MDBDATA' }

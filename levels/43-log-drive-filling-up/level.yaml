@@ -5,7 +5,7 @@ course: { minutes: 25, difficulty: 2, skills: [diagnosis, backup, exchange], bui
 weekday: friday
 starts: "09:00"
 deadline: 12h
-horizon: 24h
+horizon: 720h
 mailUsers: 500
 certification: [70-284.storage, 70-293.plan-backups]
 examLab: false
@@ -160,6 +160,7 @@ causes:
     for: tape-drive
     role: root
     kind: backupFailure
+    otherKinds: [hardwareFailure]
     components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1, First Storage Group]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }
@@ -220,6 +221,7 @@ causes:
     for: drive-full
     role: root
     kind: backupFailure
+    otherKinds: [hardwareFailure]
     components: [EVS1, "Disk L:", Exchange Information Store Instance - (EVS1), NODE1, First Storage Group]
     fixed:
       - { kind: logSpaceFree, evs: EVS1 }

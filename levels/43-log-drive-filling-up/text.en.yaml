@@ -10,11 +10,10 @@ briefing:
   - >-
     Task: Free at least half of drive L. Find out why the logs have accumulated, and make sure that the
     nightly backup protects every store. Also fix anything that would hinder a restore or reduce redundancy,
-    and handle any other failure that occurs today.
+    and handle any other failure that occurs today. Finish by 9:00 PM. You must be able to restore each store
+    without losing email.
   - >-
-    Constraints: Finish by 9:00 PM.
-    When drive L is full, Exchange dismounts every store in the storage group. You must be able
-    to restore each store without losing email.
+    Advice: When drive L is full, Exchange dismounts every store in the storage group.
 plan:
   - { label: EVS1, value: 'On NODE1, one storage group' }
   - { label: Stores, value: 'Mailbox Store (460 users), Management (40 users), Public Folder Store' }

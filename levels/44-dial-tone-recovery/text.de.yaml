@@ -14,12 +14,11 @@ briefing:
     können. Spielen Sie die Sicherung in eine Speichergruppe für die Wiederherstellung zurück. Tauschen Sie
     danach die beiden Datenbanken und übernehmen Sie die neuen E-Mails in die ursprüngliche Datenbank. Löschen
     Sie zum Schluss die Speichergruppe für die Wiederherstellung und erstellen Sie eine vollständige
-    Sicherung.
+    Sicherung. Sie haben bis Mitternacht Zeit. Es dürfen keine E-Mails verloren gehen, auch keine, die während
+    der Arbeiten eintreffen.
   - >-
-    Vorgaben: Sie haben bis Mitternacht Zeit.
-    Es dürfen keine E-Mails verloren gehen, auch keine, die während der Arbeiten eintreffen.
-    Verschieben oder löschen Sie keine Transaktionsprotokolle. Die Zeit mit leerem Postfach zählt zu 30 % als
-    Ausfallzeit. Der Tausch erfordert eine zweite Unterbrechung. Bereiten Sie ihn vor, damit sie kurz bleibt.
+    Hinweise: Die Zeit mit leerem Postfach zählt zu 30 % als Ausfallzeit. Der Tausch erfordert eine zweite
+    Unterbrechung. Bereiten Sie ihn vor, damit sie kurz bleibt.
 plan:
   - { label: EVS1, value: '500 Postfächer in Mailbox Store (EVS1), auf NODE1' }
   - { label: Datenbankdateien, value: 'S:\Exchsrvr\MDBDATA\priv1.edb und priv1.stm' }

@@ -11,12 +11,11 @@ briefing:
   - >-
     Task: Mount an empty database, known as a dial-tone database, so that users can work. Restore the backup
     into a recovery storage group. Then swap the two databases and merge the new email into the original
-    database. Finally, delete the recovery storage group and run a full backup.
+    database. Finally, delete the recovery storage group and run a full backup. Finish by midnight. Do not
+    lose any email, including messages that arrive during the recovery.
   - >-
-    Constraints: Finish by midnight.
-    Do not lose any email, including messages that arrive during the recovery. Do not move or
-    delete the transaction logs. Time with an empty mailbox counts as 30% downtime. The swap requires a second
-    outage, so prepare for it and keep it short.
+    Advice: Time with an empty mailbox counts as 30% downtime. The swap requires a second outage, so prepare
+    for it and keep it short.
 plan:
   - { label: EVS1, value: '500 mailboxes in Mailbox Store (EVS1), on NODE1' }
   - { label: Database files, value: 'S:\Exchsrvr\MDBDATA\priv1.edb and priv1.stm' }

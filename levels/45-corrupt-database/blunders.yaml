@@ -12,7 +12,7 @@ blunders:
           - { wait: 3m, do: { type: restoreStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1), folder: S:\Restore, lastRestoreSet: true, mountAfterRestore: true } }
           - { wait: 8m, do: { type: onlineGroup, group: EVS1 } }
           - { wait: 3m, patience: 10m, do: { type: restoreStore, node: NODE1, server: EVS1, storageGroup: First Storage Group, store: Mailbox Store (EVS1), folder: S:\Restore, lastRestoreSet: true, mountAfterRestore: true } }
-    expect: { outcome: won, medal: bronze, refused: storeRestore.serviceOffline }
+    expect: { outcome: won, medal: silver, refused: storeRestore.serviceOffline }
 
   # Repairs the database although a good backup exists, which discards mail (D-77).
   - id: repairs-damaged-database

@@ -11,11 +11,7 @@ briefing:
   - >-
     Aufgabe: Ermitteln Sie die Ursache und sorgen Sie dafür, dass alle Informationsspeicher fehlerfrei laufen
     und sämtliche E-Mails enthalten. Erstellen Sie danach eine neue vollständige Sicherung und sorgen Sie für
-    vollständige Redundanz.
-  - >-
-    Vorgaben: Sie haben bis 16:30 Uhr Zeit.
-    Es dürfen keine zugestellten E-Mails verloren gehen. Second Storage Group muss verfügbar
-    bleiben, denn auch dort zählt jede Unterbrechung als Ausfallzeit.
+    vollständige Redundanz. Sie haben bis 16:30 Uhr Zeit. Es dürfen keine zugestellten E-Mails verloren gehen.
 plan:
   - { label: EVS1, value: 'Auf NODE1, Datenbanken auf Laufwerk S, Transaktionsprotokolle auf Laufwerk L' }
   - { label: Vertrieb, value: '250 Postfächer in Mailbox Store (EVS1), First Storage Group' }

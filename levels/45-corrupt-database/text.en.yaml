@@ -10,11 +10,8 @@ briefing:
     are in Second Storage Group. A full backup is scheduled for 1:00 AM every night.
   - >-
     Task: Find the cause, and return every store to a healthy state with all of its email. Then run a new full
-    backup, and make sure that the cluster is fully redundant.
-  - >-
-    Constraints: Finish by 4:30 PM.
-    Do not lose any delivered email. Keep Second Storage Group available, because any
-    interruption for its users also counts as downtime.
+    backup, and make sure that the cluster is fully redundant. Finish by 4:30 PM. Do not lose any delivered
+    email.
 plan:
   - { label: EVS1, value: 'On NODE1, databases on drive S, transaction logs on drive L' }
   - { label: Sales, value: '250 mailboxes in Mailbox Store (EVS1), First Storage Group' }

@@ -126,10 +126,10 @@ objectives:
     after: [both-nodes]
   # The current owner meets one of these two objectives. The other requires the test move (Y-13).
   - id: test-node1
-    need: { kind: groupOnline, group: EVS1, on: [NODE1] }
+    need: { kind: groupOnline, group: EVS1, on: [NODE1], moved: true }
     after: [redundancy]
   - id: test-node2
-    need: { kind: groupOnline, group: EVS1, on: [NODE2] }
+    need: { kind: groupOnline, group: EVS1, on: [NODE2], moved: true }
     after: [redundancy]
   - id: new-backup # Y-14
     need: { kind: storesBackedUp, evs: EVS1, fresh: true }

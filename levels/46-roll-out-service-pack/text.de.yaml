@@ -12,13 +12,13 @@ briefing:
     Aufgabe: Erstellen Sie eine Vollsicherung und aktualisieren Sie dann beide Knoten und EVS1 auf Service
     Pack 2. Setup dauert pro Knoten etwa 25 Minuten und startet den Knoten anschließend neu. Stellen Sie die
     volle Redundanz her. Prüfen Sie, ob EVS1 auf beiden Knoten läuft, und erstellen Sie zum Abschluss eine
-    weitere Vollsicherung.
+    weitere Vollsicherung. Schließen Sie die Arbeiten bis 16:00 Uhr ab und halten Sie Unterbrechungen
+    möglichst kurz. Die erste Sicherung zählt nur, wenn Sie sie vor dem Start von Setup und vor der
+    Aktualisierung von EVS1 erstellen.
   - >-
-    Vorgaben: Schließen Sie die Arbeiten bis 16:00 Uhr ab und halten Sie Unterbrechungen möglichst kurz. Die
-    erste Sicherung zählt nur, wenn Sie sie vor dem Start von Setup und vor der Aktualisierung von EVS1
-    erstellen. Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon
-    zweieinhalb Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Wurde
-    ein Knoten schon vor Ihrer Ankunft aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
+    Hinweise: Solange die Knoten unterschiedliche Versionen haben, ist kein Failover möglich. Schon
+    zweieinhalb Stunden nach der Aktualisierung des ersten Knotens kann der aktive Knoten ausfallen. Wurde ein
+    Knoten schon vor Ihrer Ankunft aktualisiert, müssen Sie ab 10:30 Uhr damit rechnen.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31, 300 Benutzer" }

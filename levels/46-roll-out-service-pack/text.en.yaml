@@ -10,10 +10,10 @@ briefing:
   - >-
     Task: Take a full backup, and then update both nodes and EVS1 to Service Pack 2. Setup takes about 25
     minutes per node and then restarts the node. Make sure that the cluster is fully redundant, verify that
-    EVS1 runs on each node, and finish with another full backup.
+    EVS1 runs on each node, and finish with another full backup. Finish by 4:00 PM. The first backup counts
+    only if you take it before you run Setup or upgrade EVS1.
   - >-
-    Constraints: Finish by 4:00 PM. The first backup counts only if you take it before you run Setup or
-    upgrade EVS1. Keep interruptions as short as possible. EVS1 cannot fail over while the nodes run different
+    Advice: Keep interruptions as short as possible. EVS1 cannot fail over while the nodes run different
     versions. The active node might fail as early as two and a half hours after the first node is updated, or
     at 10:30 AM if a colleague updated a node before you arrived.
 plan:

@@ -10,6 +10,7 @@ mailUsers: 500
 certification: [70-284.directory, 70-284.run-clusters]
 examLab: false
 monitoring: alarms
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

@@ -13,10 +13,8 @@ briefing:
     Heute verteilen andere Teams zwischen 7:00 und 8:00 Uhr Sicherheitseinstellungen und Serverupdates.
   - >-
     Aufgabe: Ermitteln Sie die Ursache und stellen Sie den Postfachzugriff für alle 500 Benutzer wieder her.
-    Der Cluster muss danach vollständig redundant sein und eine unterstützte Konfiguration haben.
-  - >-
-    Vorgaben: Schließen Sie die Arbeiten bis 10:30 Uhr ab. Unterbrechen Sie keine Benutzer, die noch arbeiten
-    können.
+    Der Cluster muss danach vollständig redundant sein und eine unterstützte Konfiguration haben. Schließen
+    Sie die Arbeiten bis 10:30 Uhr ab.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31" }

@@ -12,9 +12,7 @@ briefing:
     8:00 this morning, other teams are rolling out security settings and installing server updates.
   - >-
     Task: Find the cause, and restore mailbox access for all 500 users. Leave the cluster fully redundant and
-    in a supported configuration.
-  - >-
-    Constraints: Finish by 10:30 AM. Do not interrupt any users who can still work.
+    in a supported configuration. Finish by 10:30 AM.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31" }

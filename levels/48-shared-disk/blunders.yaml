@@ -66,7 +66,7 @@ blunders:
           - { wait: 7m, do: { type: stopVolumeCheck, node: NODE1 } }
     expect: { outcome: won, medal: silver }
 
-  # The other node has to run the whole check again (H-10).
+  # The other node has to run the whole check again (H-10), and the failover does not count as the test.
   - id: resets-node
     for: dirty
     tempting: true
@@ -75,7 +75,7 @@ blunders:
         steps:
           - { wait: 7m, do: { type: holdPowerButton, device: NODE1 } }
           - { wait: 30s, do: { type: pressPowerButton, device: NODE1 } }
-    expect: { outcome: won }
+    expect: { outcome: lost, unmet: [test] }
 
   # Runs the failover test while the USB disk still has the drive letter (F2-49).
   - id: tests-without-checking

@@ -128,7 +128,7 @@ objectives:
     need: { kind: redundancyRestored }
     after: [access]
   - id: test
-    need: { kind: groupOnline, group: EVS1, on: [NODE2] }
+    need: { kind: groupOnline, group: EVS1, on: [NODE2], moved: true }
     after: [mail]
 
 causes:

@@ -12,11 +12,10 @@ briefing:
   - >-
     Aufgabe: Ermitteln Sie die Ursache und stellen Sie alle Informationsspeicher für die 500 Benutzer bereit.
     Sorgen Sie danach für vollständige Redundanz und testen Sie das Failover, indem Sie EVS1 auf NODE2
-    verschieben.
+    verschieben. Schließen Sie die Arbeiten bis 15:00 Uhr ab. Es darf keine zugestellte E-Mail verloren gehen.
   - >-
-    Vorgaben: Schließen Sie die Arbeiten bis 15:00 Uhr ab. Es darf keine zugestellte E-Mail verloren gehen.
-    Das Storage-Team ist nicht mehr vor Ort. Sie können die LUNs aber selbst verwalten, indem Sie ARRAY1 im
-    Rack öffnen.
+    Hinweise: Das Storage-Team ist nicht mehr vor Ort. Sie können die LUNs aber selbst verwalten, indem Sie
+    ARRAY1 im Rack öffnen.
 plan:
   - { label: EVS1, value: "Normalerweise auf NODE1, 500 Postfächer in First Storage Group" }
   - { label: Quorum, value: "Datenträger 1 auf ARRAY1, 1 GB, Laufwerk Q" }

@@ -9,11 +9,10 @@ briefing:
     back online, but Disk S does not come online. Tom says: “Let's reset the node. If that doesn't help, we'll format the disk.
     We have last night's backup.”
   - >-
-    Task: Find the cause, and mount all stores for the 500 users. Then make sure that the cluster is
-    fully redundant, and test failover by moving EVS1 to NODE2.
+    Task: Find the cause, and mount all stores for the 500 users. Then make sure that the cluster is fully
+    redundant, and test failover by moving EVS1 to NODE2. Finish by 3:00 PM. Do not lose any delivered email.
   - >-
-    Constraints: Finish by 3:00 PM. Do not lose any delivered email. The storage team has left, but you can
-    manage the LUNs yourself by opening ARRAY1 in the rack.
+    Advice: The storage team has left, but you can manage the LUNs yourself by opening ARRAY1 in the rack.
 plan:
   - { label: EVS1, value: "Normally on NODE1, 500 mailboxes in First Storage Group" }
   - { label: Quorum, value: "Disk 1 on ARRAY1, 1 GB, drive Q" }

@@ -139,7 +139,7 @@ blunders:
           - { untilFault: offloading, wait: 8m, do: { type: installServicePack, node: NODE2, pack: 2 } }
           - { wait: 25m, patience: 15m, do: { type: restartComputer, node: NODE2 } }
           - { wait: 6m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
-    expect: { outcome: won }
+    expect: { outcome: lost }
 
   # Deleting the name also deletes the Exchange resources that depend on it (F2-15).
   - id: deletes-network-name

@@ -11,6 +11,7 @@ certification: [70-284.run-clusters, 70-223.cluster-service]
 examLab: false
 monitoring: alarms
 servicePacks: [2]
+constraints: [{ kind: keepAddress, resource: EVS1 IP Address, address: 10.1.0.41 }]
 tools:
   - cluster-administrator
   - event-viewer

@@ -11,11 +11,9 @@ briefing:
   - >-
     Aufgabe: Lösen Sie das offene Ticket und bearbeiten Sie danach alle weiteren Störungen. Ermitteln Sie die
     Ursache, bevor Sie eingreifen, denn auch ein unnötiger Neustart oder ein unnötiges Failover verursacht
-    Ausfallzeit.
+    Ausfallzeit. Bei Schichtende um 9:30 Uhr müssen alle Postfächer verfügbar sein.
   - >-
-    Vorgaben: Bei Schichtende um 9:30 Uhr müssen alle Postfächer verfügbar sein. EVS1 soll die neue Adresse
-    behalten. Für Gold müssen Sie auch die Ursachen beheben. Die Zeit zwischen den Störungen können Sie mit
-    „Nächstes Ereignis“ überspringen.
+    Hinweise: Die Zeit zwischen den Störungen können Sie mit „Nächstes Ereignis“ überspringen.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2

@@ -9,11 +9,10 @@ briefing:
     will run the monthly failover test.
   - >-
     Task: Resolve the open ticket, and then respond to incidents as they occur. Find the cause before you act,
-    because an unnecessary restart or failover also causes downtime.
+    because an unnecessary restart or failover also causes downtime. All mailboxes must be available when the
+    shift ends at 9:30 AM.
   - >-
-    Constraints: All mailboxes must be available when the shift ends at 9:30 AM. EVS1 must keep its new
-    address. For gold, you must also fix the underlying causes. Between incidents, you can skip ahead with
-    “Next event”.
+    Advice: Between incidents, you can skip ahead with “Next event”.
 plan:
   - label: Cluster
     value: MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2

@@ -71,7 +71,7 @@ blunders:
         steps:
           - { wait: 7m, do: { type: restartComputer, node: WEB1 } }
           - { do: { type: restartComputer, node: WEB2 } }
-    expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 500 } }
+    expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 500 } }
 
   # A failover fixes no variant, and it interrupts the Outlook users as well.
   - id: moves-group

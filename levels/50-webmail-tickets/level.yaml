@@ -13,6 +13,7 @@ webAccess: { owaName: mail.corp.example, usersFrom: { subnet: 2, outside: 1 } }
 certification: [70-293.run-balancing, 70-284.protocols]
 examLab: false
 monitoring: alarms
+constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator
   - event-viewer

@@ -12,10 +12,9 @@ briefing:
     nichts eingetragen, und die Nachtschicht ist bereits gegangen.
   - >-
     Aufgabe: Ermitteln Sie die Ursache und beheben Sie sie dauerhaft. Alle 600 Benutzer müssen normal arbeiten
-    können, und beide Cluster müssen vollständig redundant sein.
+    können, und beide Cluster müssen vollständig redundant sein. Schließen Sie die Arbeiten bis 9:00 Uhr ab.
   - >-
-    Vorgaben: Schließen Sie die Arbeiten bis 9:00 Uhr ab. Unterbrechen Sie keine Benutzer, die noch arbeiten
-    können. Sie dürfen alle Server- und Netzwerkeinstellungen ändern.
+    Hinweise: Sie dürfen alle Server- und Netzwerkeinstellungen ändern.
 plan:
   - { label: Cluster, value: "MAILCLUS, Knoten NODE1 und NODE2" }
   - { label: Virtueller Exchange-Server, value: "EVS1, 10.1.0.31" }

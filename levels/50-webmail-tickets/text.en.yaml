@@ -12,10 +12,9 @@ briefing:
     log yet, and the night shift has gone home.
   - >-
     Task: Find the cause, and fix it permanently. All 600 users must be able to work normally, and both
-    clusters must be fully redundant.
+    clusters must be fully redundant. Finish by 9:00 AM.
   - >-
-    Constraints: Finish by 9:00 AM. Do not interrupt any users who can still work. You are authorized to
-    change any server or network setting.
+    Advice: You are authorized to change any server or network setting.
 plan:
   - { label: Cluster, value: "MAILCLUS, nodes NODE1 and NODE2" }
   - { label: Exchange Virtual Server, value: "EVS1, 10.1.0.31" }

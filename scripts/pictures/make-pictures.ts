@@ -32,6 +32,7 @@ async function main(): Promise<void> {
     await room.screenshot({ path: `${FOLDER}/room.png` });
     const debrief = await openGamePage(browser, getPreviewUrl(server));
     await importRun(debrief, wonSession());
+    await debrief.reload();
     await debrief.waitForTimeout(3000);
     await debrief.screenshot({ path: `${FOLDER}/debrief.png` });
   } finally {

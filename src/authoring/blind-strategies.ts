@@ -12,7 +12,14 @@ import {
 } from '#domain';
 import { shuffled } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createSession, runScript, type ScriptTarget, sessionToScriptTarget, simulateUntil } from '#session';
+import {
+  createSession,
+  getOutcome,
+  runScript,
+  type ScriptTarget,
+  sessionToScriptTarget,
+  simulateUntil,
+} from '#session';
 
 /** Lists the commands that a trainee tries in one round, without looking for the cause. */
 type BlindStrategy = (world: World) => readonly Command[];
@@ -87,7 +94,7 @@ function earnsGold(
     simulateUntil(target, Math.min(deadlineMs, target.world().now + ROUND_MS), () => false);
   }
   runScript(session, [], deadlineMs + 1);
-  return target.world().goal.outcome === 'won' && session.report().medal === 'gold';
+  return getOutcome(session) === 'won' && session.report().medal === 'gold';
 }
 
 /** Waives the planned work of an on-call shift, which a trainee can complete without any diagnosis. */

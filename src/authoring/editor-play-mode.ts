@@ -34,6 +34,7 @@ const NOT_ON_SHELF: readonly DeviceModelName[] = ['server-1u', 'server-2u-pci'];
 const endless = {
   twists: undefined,
   causes: undefined,
+  constraints: undefined,
   colleagues: [],
   objectives: [{ id: 'made', need: { kind: 'faultSurvived', fault: 'never' } }],
   faults: [

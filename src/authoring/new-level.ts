@@ -14,7 +14,7 @@ course: { minutes: 15, difficulty: 1, skills: [cluster] }
 weekday: monday
 starts: "09:00"
 deadline: 4h
-horizon: 24h
+horizon: 720h
 mailUsers: 100
 certification: [70-284.run-clusters]
 tools: [cluster-administrator, event-viewer]

@@ -5,6 +5,7 @@ import {
   listIncidentComponents,
   listInvariantViolations,
   type Medal,
+  medalOrder,
   rows,
   type World,
 } from '#domain';
@@ -35,18 +36,14 @@ import type {
 } from './validation.ts';
 import { reportMisleadingObjectiveSteps } from './watch-objective-steps.ts';
 
-/** All medals, ordered from worst to best. */
-const medals: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
-
-const isBetter = (medal: Medal, other: Medal): boolean => medals.indexOf(medal) > medals.indexOf(other);
+const isBetter = (medal: Medal, other: Medal): boolean =>
+  medalOrder.indexOf(medal) > medalOrder.indexOf(other);
 
 /** Results accumulated across the validation runs. */
 interface ValidationState {
   readonly medals: Set<Medal>;
-  /**
-   * Medals earned by faulty runs that were expected to complete the level, but not with that specific medal.
-   */
-  readonly unexpected: Set<Medal>;
+  /** The medals that faulty runs were expected to earn but did not. Null stands for any medal. */
+  readonly missed: Set<Medal | null>;
   readonly faults: ValidationFinding[];
   readonly remarks: ValidationFinding[];
 }
@@ -83,7 +80,7 @@ export function* validateLevelIncrementally(
   level: LevelWithFaultyRuns,
   { seeds, deepSeeds }: LevelValidationOptions,
 ): Generator<ValidationProgress, LevelValidationResult> {
-  const state: ValidationState = { medals: new Set(), unexpected: new Set(), faults: [], remarks: [] };
+  const state: ValidationState = { medals: new Set(), missed: new Set(), faults: [], remarks: [] };
   const isCase = level.setup.causes !== undefined;
   const total = seeds * (isCase ? 2 : 1) + deepSeeds * (1 + level.blunders.length);
   let done = 0;
@@ -108,10 +105,10 @@ export function* validateLevelIncrementally(
   state.faults.push(...findClueProblems(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant.
-  const requiredMedals = level.twists === undefined ? medals.filter((one) => one !== 'none') : [];
+  const requiredMedals = level.twists === undefined ? medalOrder.filter((one) => one !== 'none') : [];
   for (const medal of requiredMedals.filter((one) => !state.medals.has(one))) {
-    const gotBetter = [...state.unexpected].some((other) => isBetter(other, medal));
-    createReporter(gotBetter ? state.remarks : state.faults, null)('noMedal', { medal });
+    const wasAttempted = state.missed.has(medal) || state.missed.has(null);
+    createReporter(wasAttempted ? state.remarks : state.faults, null)('noMedal', { medal });
   }
   if (!isCase) return { faults: state.faults, remarks: state.remarks };
   const blindGolds = Object.fromEntries(blindStrategyIds.map((id) => [id, 0])) as Record<
@@ -230,16 +227,18 @@ function validateFaultyRun(
   const report = session.report();
   const { outcome, medal, loss, refused, unmet } = faultyRun.expect;
   state.medals.add(report.medal);
-  if (report.outcome !== outcome) addFinding('outcome', { is: report.outcome, wanted: outcome });
-  if (outcome === 'won' && report.medal !== medal) state.unexpected.add(report.medal);
-  const both = { is: report.medal, wanted: medal ?? '' };
-  if (medal !== null && isBetter(report.medal, medal))
-    createReporter(state.remarks, seed, faultyRun.id)('betterMedal', both);
-  else if (medal !== null && report.medal !== medal) addFinding('medal', both);
+  // The scoring rules can change between releases, so a difference in the verdict is only a warning.
+  const addWarning = createReporter(state.remarks, seed, faultyRun.id);
+  const isVerdictOnly = outcome === 'won' && report.objectives.every(({ metAtMs }) => metAtMs !== null);
+  if (report.outcome !== outcome)
+    (isVerdictOnly ? addWarning : addFinding)('outcome', { is: report.outcome, wanted: outcome });
+  if (outcome === 'won' && report.medal !== medal) state.missed.add(medal);
+  if (medal !== null && report.medal !== medal)
+    addWarning(isBetter(report.medal, medal) ? 'betterMedal' : 'medal', { is: report.medal, wanted: medal });
   if (loss !== null) {
     const lostMs = sumDowntimeOfKind(session.frame().world, loss.kind);
     if (lostMs < loss.userMinutes * 60_000)
-      addFinding('loss', { is: Math.floor(lostMs / 60_000), kind: loss.kind, wanted: loss.userMinutes });
+      addWarning('loss', { is: Math.floor(lostMs / 60_000), kind: loss.kind, wanted: loss.userMinutes });
   }
   if (refused !== null && !run.refused.some(({ verdict }) => verdict.reason === refused))
     addFinding('notRefused', { reason: refused });

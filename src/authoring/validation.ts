@@ -47,7 +47,7 @@ export interface ValidationFinding {
 export interface LevelValidationResult {
   /** Validation errors. Empty if the level is valid. */
   readonly faults: readonly ValidationFinding[];
-  /** Warnings about runs that earn a better medal than expected. These do not disadvantage the trainee. */
+  /** Warnings about faulty runs whose medal or downtime category differs from the expected one. */
   readonly remarks: readonly ValidationFinding[];
   /** The number of seeds on which each blind strategy earned gold. Present only for a case. */
   readonly blindGolds?: Readonly<Record<BlindStrategyId, number>>;

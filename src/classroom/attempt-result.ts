@@ -11,7 +11,14 @@ export interface VerificationFailure {
 
 /** A shortcoming of a finished attempt. `id` names an objective or a cause in the level, and is otherwise empty. */
 export interface Mistake {
-  readonly kind: 'unmetObjective' | 'unfixedCause' | 'wrongDiagnosis' | 'ownOutage' | 'dataLoss';
+  readonly kind:
+    | 'unmetObjective'
+    | 'unfixedCause'
+    | 'wrongDiagnosis'
+    | 'ownOutage'
+    | 'unsafeAct'
+    | 'usersDown'
+    | 'dataLoss';
   readonly id: string;
 }
 

@@ -6,7 +6,7 @@ import {
   isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
-import { fullLog, type Session } from '#session';
+import { fullLog, getOutcome, type Session } from '#session';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
 export interface DeskProgress {
@@ -31,7 +31,8 @@ export interface DeskProgress {
 
 export function getDeskProgress(session: Session): DeskProgress {
   const { world } = session.frame();
-  const { objectives, outcome, incident } = world.goal;
+  const { objectives, incident } = world.goal;
+  const outcome = getOutcome(session);
   const met = new Set(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [id])));
   const open = objectives.find(({ id, after }) => !met.has(id) && after.every((other) => met.has(other)));
   const withoutMail = countAllAffectedUsers(world);

@@ -18,16 +18,19 @@ import {
   computeCounterfactuals,
   createSession,
   findMistakes,
+  findNeedlessChanges,
   type Mistake,
   runScript,
   type ScriptResult,
   type Session,
+  type TimedCommand,
 } from '#session';
 import { exitCodes, type JsonOption, type Output, reportLevelErrors, reportUsageError } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
 import {
   formatCounterfactualLines,
   formatMistakeLines,
+  formatNeedlessChangeLines,
   formatReportLines,
   formatTimelineLines,
   formatUnfixedCauseLines,
@@ -76,12 +79,14 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   const report = session.report();
   const spared = computeCounterfactuals(session);
   const mistakes = findMistakes(session);
-  if (json) output.line(JSON.stringify(toJson(session, { ...report, spared, mistakes })));
+  const needlessChanges = findNeedlessChanges(session, mistakes);
+  if (json) output.line(JSON.stringify(toJson(session, { ...report, spared, mistakes, needlessChanges })));
   else {
     const lines = [
       ...formatReportLines(report),
       ...formatUnfixedCauseLines(session.frame().world, level.texts['en']),
       ...formatMistakeLines(mistakes),
+      ...formatNeedlessChangeLines(needlessChanges),
       ...formatCounterfactualLines(spared),
     ];
     const refused = [...run.refused, ...rejectRemainingSteps(session, script.value, run)];
@@ -140,6 +145,7 @@ function asStep(step: unknown): unknown {
 interface AnalyzedReport extends ScoreReport {
   readonly spared: CounterfactualList;
   readonly mistakes: readonly Mistake[];
+  readonly needlessChanges: readonly TimedCommand[];
 }
 
 function toJson(session: Session, report: AnalyzedReport): unknown {

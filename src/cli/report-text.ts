@@ -1,13 +1,22 @@
 import {
   describeCommand,
   describeDomainEvent,
+  describeSafePractice,
+  describeUnsafeAct,
   downtimeKindMessageKey,
   getFaultEndMessageParams,
 } from '#content';
-import { eventsSinceRunStart, listUnfixedCauses, type ScoreReport, type World } from '#domain';
+import {
+  type DowntimeAccount,
+  eventsSinceRunStart,
+  listUnfixedCauses,
+  type ScoreReport,
+  type UnsafeAct,
+  type World,
+} from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { getCauseText, type LevelText } from '#levels';
-import { type CounterfactualList, fillRunPlaceholders, type Mistake } from '#session';
+import { type CounterfactualList, fillRunPlaceholders, type Mistake, type TimedCommand } from '#session';
 
 /** Formats elapsed simulated time as `1:02:03`. */
 export function formatElapsedTime(ms: number): string {
@@ -26,6 +35,34 @@ function formatDiagnosisLines({ diagnosis }: ScoreReport): readonly string[] {
   if (diagnosis === undefined) return [];
   const cause = translateEnglish(`incident:cause.${diagnosis.cause}`, {});
   return [`Diagnosis       ${diagnosis.grade}: ${cause} (${diagnosis.component})`];
+}
+
+function formatAssessmentLines({ assessment }: ScoreReport): readonly string[] {
+  if (assessment === undefined) return [];
+  const { usersDown, downtime, unsafeActs, undoneObjectives } = assessment;
+  const formatAccount = ({ userMs, parUserMs }: DowntimeAccount) =>
+    `${formatUserMinutes(userMs)} user-minutes (par: ${formatUserMinutes(parUserMs)})`;
+  const formatAct = (act: UnsafeAct) =>
+    `${describeUnsafeAct(act, translateEnglish)} ${describeSafePractice(act, translateEnglish)}`;
+  return [
+    ...(downtime === null
+      ? []
+      : [
+          `Incident        ${formatAccount(downtime.incident)}`,
+          `Self-inflicted  ${formatAccount(downtime.own)}`,
+        ]),
+    ...(usersDown === 0 ? [] : [`Users down      ${usersDown} at the end`]),
+    ...unsafeActs.map((act) => `Unsafe act      ${formatElapsedTime(act.at)}  ${formatAct(act)}`),
+    ...undoneObjectives.map((id) => `Undone          The objective "${id}" no longer held at closing.`),
+  ];
+}
+
+/** Formats the changes that fixed nothing. Empty if there were none. */
+export function formatNeedlessChangeLines(changes: readonly TimedCommand[]): readonly string[] {
+  const lines = changes.map(
+    ({ at, command }) => `  ${formatElapsedTime(at)}  ${describeCommand(command, translateEnglish)}`,
+  );
+  return lines.length === 0 ? [] : ['Changes that fixed nothing', ...lines];
 }
 
 /** Formats the causes of a case that occurred and were not fixed. */
@@ -50,6 +87,7 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
     ...(report.takenBack === undefined ? [] : [`Actions undone  ${report.takenBack}`]),
     ...(report.realTime === undefined ? [] : ['Mode            real time']),
     ...formatDiagnosisLines(report),
+    ...formatAssessmentLines(report),
     'Objectives',
   ];
   for (const { id, metAtMs } of report.objectives) {

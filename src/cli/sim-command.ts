@@ -6,6 +6,7 @@ import type { JsonOption } from './output.ts';
 import type { PlayOptions } from './play.ts';
 import type { CliInvocation } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
+import type { LevelsOptions } from './validate-levels.ts';
 
 const json = () => new Option('--json', 'print the result as JSON');
 const data = () => new Option('--data <folder>', 'data folder with custom exams, questions and levels');
@@ -80,10 +81,11 @@ function addValidationCommands(sim: Command, invocation: CliInvocation): void {
       'number of seeds for testing the reference solution',
       createIntegerParser(1, 9999),
     )
+    .option('--laws', 'also check the laws of scoring on every variant')
     .addHelpText('after', '\nExit codes: 0 = all levels passed, 1 = a level failed, 2 = invalid file.')
-    .action(async (levels: string[], { seeds }: { seeds?: number }) => {
-      const { runLevelsCommand: proveLevels } = await import('./validate-levels.ts');
-      invocation.exitCode = proveLevels(levels, seeds, invocation.output);
+    .action(async (levels: string[], options: LevelsOptions) => {
+      const { runLevelsCommand } = await import('./validate-levels.ts');
+      invocation.exitCode = runLevelsCommand(levels, options, invocation.output);
     });
   sim
     .command('items')

@@ -1,24 +1,36 @@
-import { defaultValidationOptions, validateLevel } from '#authoring';
+import { checkLaws, defaultValidationOptions, listSeedsCoveringVariants, validateLevel } from '#authoring';
 import { describeLevelValidationFinding } from '#content';
 import { listBuiltInLevelIds, loadLevel } from '#courseware';
 import { translateEnglish } from '#i18n/english';
-import type { CompiledLevel } from '#levels';
+import type { CompiledLevel, LevelWithFaultyRuns } from '#levels';
 import { instantiateLevel } from '#session';
 import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
+
+export interface LevelsOptions {
+  readonly seeds?: number;
+  readonly laws?: boolean;
+}
 
 /**
  * Runs `sim levels`, which compiles and validates the specified levels, or all built-in levels by default.
  */
 export function runLevelsCommand(
   levels: readonly string[],
-  seeds: number | undefined,
+  { seeds = defaultValidationOptions.seeds, laws = false }: LevelsOptions,
   output: Output,
 ): number {
   const names = levels.length > 0 ? levels : listBuiltInLevelIds();
   let code: number = exitCodes.ok;
-  for (const name of names)
-    code = Math.max(code, validateAndReport(name, seeds ?? defaultValidationOptions.seeds, output));
+  for (const name of names) {
+    const level = loadLevel(name);
+    const result = level.ok
+      ? validateAndReport(name, level.value, seeds, output)
+      : reportLoadError(output, level.error);
+    const obeysLaws =
+      !laws || !level.ok || result !== exitCodes.ok || checkLawsAndReport(level.value, output);
+    code = Math.max(code, obeysLaws ? result : exitCodes.notWon);
+  }
   return code;
 }
 
@@ -31,18 +43,16 @@ function describeVariantCount(level: CompiledLevel, seeds: number): string {
   return `variant combinations: ${new Set(drawn).size}, `;
 }
 
-function validateAndReport(name: string, seeds: number, output: Output): number {
-  const level = loadLevel(name);
-  if (!level.ok) return reportLoadError(output, level.error);
-  const { faults, remarks, blindGolds } = validateLevel(level.value, {
+function validateAndReport(name: string, level: LevelWithFaultyRuns, seeds: number, output: Output): number {
+  const { faults, remarks, blindGolds } = validateLevel(level, {
     seeds,
     deepSeeds: Math.min(seeds, defaultValidationOptions.deepSeeds),
   });
-  const { blunders, objectives } = level.value;
+  const { blunders, objectives } = level;
   const isValid = faults.length === 0;
   if (isValid) {
     output.line(
-      `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level.value, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces the expected result.`,
+      `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces the expected result.`,
     );
   } else output.error(`${name}: Validation failed.`);
   if (blindGolds !== undefined) {
@@ -53,4 +63,17 @@ function validateAndReport(name: string, seeds: number, output: Output): number 
   for (const remark of remarks)
     output.line(`  Note: ${describeLevelValidationFinding(remark, translateEnglish)}`);
   return isValid ? exitCodes.ok : exitCodes.notWon;
+}
+
+/** Checks the laws of scoring on every variant. Returns whether the level obeys them all. */
+function checkLawsAndReport(level: CompiledLevel, output: Output): boolean {
+  const checks = listSeedsCoveringVariants(level).flatMap((seed) => [...checkLaws(level, seed)]);
+  const counts = [1, 2, 3, 4, 5, 6, 7, 8].map(
+    (law) => `law ${law}: ${checks.filter((one) => one.law === law).length}`,
+  );
+  output.line(`  Runs that check the laws of scoring: ${counts.join(', ')}`);
+  const violations = checks.filter(({ isObeyed }) => !isObeyed);
+  for (const { law, seed, variation, report } of violations)
+    output.error(`  seed ${seed}: The variation "${variation}" breaks law ${law} (medal: ${report.medal}).`);
+  return violations.length === 0;
 }

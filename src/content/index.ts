@@ -33,6 +33,7 @@ export { configAnalysisMessageKey, describeReason, reasonMessageKey } from './re
 export { describeResourceFailure } from './resource-failure-text.ts';
 export { faultTargetName } from './target-name.ts';
 export { downtimeKindMessageKey, localizeEnumValue } from './values.ts';
+export { describeConstraint, describeSafePractice, describeUnsafeAct } from './verdict-text.ts';
 export {
   explainWindowsEvent,
   findWindowsEventFactId,

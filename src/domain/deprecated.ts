@@ -203,7 +203,6 @@ export {
 } from './records/cluster-log.ts';
 export { /** @deprecated */ listNicLoads as connectionLoads } from './records/system-load.ts';
 export { /** @deprecated */ listWindowsEvents as windowsEvents } from './records/windows-events.ts';
-export { /** @deprecated */ listFailoverTests as triesOf } from './run/failover-tests.ts';
 export { /** @deprecated */ listDetectedNodeFailures as noticedFailures } from './run/failure-detection.ts';
 export { /** @deprecated */ getFaultTargetAndNewOwner as happened } from './run/fault-outcome.ts';
 export {
@@ -224,6 +223,7 @@ export {
   /** @deprecated */
   riskReportingModes as monitoringGrades,
 } from './run/monitoring.ts';
+export { /** @deprecated */ listFailoverTests as triesOf } from './run/own-outages.ts';
 export { /** @deprecated */ getConditionProgress as progressOf } from './run/progress.ts';
 export { /** @deprecated */ listCurrentRiskReasons as riskReasons } from './run/risk.ts';
 export {

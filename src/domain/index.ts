@@ -52,7 +52,14 @@ export type * from './goexchange/world.ts';
 export type { DeviceSetup } from './hardware/device-setup.ts';
 export type * from './hardware/world.ts';
 export type * from './records/clue.ts';
-export { type FailoverTest, listFailoverTests } from './run/failover-tests.ts';
+export { listUnsafeActs } from './run/conduct/record-unsafe-acts.ts';
+export {
+  type Constraint,
+  isTraineeCause,
+  type UnsafeAct,
+  type UnsafeRule,
+  unsafeRules,
+} from './run/conduct/unsafe-act.ts';
 export { faultKinds, faultSpecs, findAffectedObjectName, findFaultSpec } from './run/faults/fault-specs.ts';
 export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
@@ -62,13 +69,26 @@ export type * from './run/incident/incident.ts';
 export { causeKinds, causeRoles, incidentStatuses } from './run/incident/incident.ts';
 export { listInvariantViolations } from './run/invariants.ts';
 export type * from './run/ledger.ts';
+export {
+  getMedalLimits,
+  type MedalLimits,
+  type MedalMargins,
+  medalMargins,
+  medalOrder,
+} from './run/medal.ts';
+export {
+  countOwnUsers,
+  type FailoverTest,
+  listFailoverTests,
+  listOwnOutages,
+  type OwnOutage,
+} from './run/own-outages.ts';
 export type * from './run/predicate.ts';
 export {
   buildScoreReport,
   type EvsDowntimeRow,
   getSlaCreditBand,
   listDowntimeRows,
-  type MedalMargins,
 } from './run/score.ts';
 export type * from './run/score-report.ts';
 export type { RemedyCommand } from './run/weaknesses/weakness.ts';

@@ -118,6 +118,7 @@ export * from './records/store-memory.ts';
 export * from './records/system-load.ts';
 export { missingRightsStatus } from './records/windows-event-catalog.ts';
 export * from './records/windows-events.ts';
+export { areObjectivesMet, CLOSING_MS, countUsersDown, isWrappingUp, WRAP_UP_MS } from './run/closing.ts';
 export { listComplaints } from './run/complaints.ts';
 export * from './run/failure-detection.ts';
 export * from './run/fault-outcome.ts';
@@ -131,16 +132,16 @@ export {
   MAX_STATUS_UPDATES,
 } from './run/incident/incident-commands.ts';
 export {
-  isWrappingUp,
   listUnfixedCauses,
   listUnfixedRequiredCauseIds,
-  WRAP_UP_MS,
 } from './run/incident/incident-state.ts';
 export * from './run/monitoring.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
 export * from './run/progress.ts';
+export { isSettling } from './run/recovery-phase.ts';
 export * from './run/risk.ts';
 export * from './run/run-events.ts';
+export { listUndoneObjectiveIds } from './run/standing-objectives.ts';
 export * from './windows/accounts.ts';
 export { findAddressOwner } from './windows/address-conflicts.ts';
 export * from './windows/backups.ts';

@@ -1,10 +1,13 @@
 import { z } from 'zod';
-import { causeKinds, causeRoles, type WeaknessId, weaknessIds } from '#domain';
+import { causeKinds, causeRoles, faultKinds, faultSpecs, type WeaknessId, weaknessIds } from '#domain';
 import { clueSchema } from './clue-schema.ts';
 import { objectiveConditionSchema } from './condition-schema.ts';
 import { groupNameSchema, machineNameSchema, portNameSchema, slugSchema } from './field-schemas.ts';
 
 const objectName = z.string().min(1).max(100);
+
+/** The faults that affect the cluster as a whole, so that a condition needs no target. */
+const clusterFaultKinds = faultKinds.filter((kind) => faultSpecs[kind].targets === 'cluster');
 
 const fixConditionSchema = z.discriminatedUnion('kind', [
   ...objectiveConditionSchema.options,
@@ -12,6 +15,8 @@ const fixConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('canHost'), group: groupNameSchema, node: machineNameSchema }),
   z.strictObject({ kind: z.literal('heartbeatPath'), network: objectName }),
   z.strictObject({ kind: z.literal('webResponds'), node: machineNameSchema }),
+  z.strictObject({ kind: z.literal('noFault'), faultKind: z.enum(clusterFaultKinds) }),
+  z.strictObject({ kind: z.literal('startedNormally') }),
   z.strictObject({ kind: z.literal('portConnected'), port: portNameSchema }),
   z.strictObject({
     kind: z.literal('noWeakness'),

@@ -22,6 +22,15 @@ export function checkLevelConsistency(level: LevelFile, errors: LevelErrorCollec
     const names = level.computers.map((computer) => computer.name);
     checkKnownName(name, names, 'computer', at('frontEnds', index), errors);
   }
+  for (const [index, constraint] of (level.constraints ?? []).entries())
+    if ('node' in constraint)
+      checkKnownName(
+        constraint.node,
+        computerNames(level),
+        'computer',
+        at('constraints', index, 'node'),
+        errors,
+      );
   checkShelf(level, errors, at);
   checkObjectives(level, errors, at);
   checkVariants(level, errors);

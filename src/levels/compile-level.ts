@@ -140,7 +140,14 @@ export function toSetup(level: LevelFile): WorldSetup {
     ...(level.clients === undefined ? {} : { clients: level.clients }),
     ...(level.frontEnds === undefined ? {} : { frontEnds: level.frontEnds }),
     ...(level.webAccess === undefined ? {} : { webAccess: level.webAccess }),
-    objectives: level.objectives.map(({ id, need, after }) => ({ id, predicate: need, after })),
+    objectives: level.objectives.map(({ id, need, after, standing }) => ({
+      id,
+      predicate: need,
+      after,
+      ...(standing === undefined ? {} : { isStanding: standing }),
+    })),
+    ...(level.constraints === undefined ? {} : { constraints: level.constraints }),
+    ...(level.diagnosisTime === undefined ? {} : { diagnosisMs: durationToMs(level.diagnosisTime) }),
     deadlineMs: durationToMs(level.deadline),
     faults: level.faults.map(toScheduledFault),
   };

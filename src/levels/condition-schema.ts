@@ -32,6 +32,10 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
       .max(8)
       .optional()
       .describe('The nodes that can host the group. By default, any node is accepted.'),
+    moved: z
+      .boolean()
+      .optional()
+      .describe('Requires a deliberate move. A failover, or a move during an incident, does not count.'),
   }),
   z.strictObject({
     kind: z.literal('groupsOnline'),

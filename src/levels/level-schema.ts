@@ -4,6 +4,7 @@ import { causeSchema } from './cause-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
 import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
 import { consoleIds } from './console-ids.ts';
+import { constraintSchema } from './constraint-schema.ts';
 import { skills } from './course-metadata.ts';
 import { type CardModelName, cardModels, type DeviceModelName, deviceModels } from './device-models.ts';
 import { examObjectiveIds, legacyWholeExamIds } from './exam-objectives.ts';
@@ -315,6 +316,12 @@ export const levelSchema = z.strictObject({
         id: slugSchema,
         need: objectiveConditionSchema,
         after: z.array(slugSchema).default([]),
+        standing: z
+          .boolean()
+          .optional()
+          .describe(
+            'Whether the objective must still hold at closing. The default depends on the condition.',
+          ),
         steps: z
           .array(z.strictObject({ id: slugSchema, need: stepConditionSchema }))
           .min(1)
@@ -325,6 +332,15 @@ export const levelSchema = z.strictObject({
     )
     .min(1)
     .max(20),
+  constraints: z
+    .array(constraintSchema)
+    .min(1)
+    .max(10)
+    .optional()
+    .describe('The prohibitions that the briefing states. Breaking one limits the medal to silver.'),
+  diagnosisTime: durationSchema
+    .optional()
+    .describe('The time that par allows for diagnosing each incident. The default is 10 minutes.'),
   faults: z.array(scheduledFaultSchema).default([]),
   colleagues: colleagueActionsSchema,
   causes: z

@@ -1,5 +1,4 @@
 import {
-  buildScoreReport,
   type Command,
   type CommandParseError,
   CopyOnWriteTables,
@@ -19,9 +18,9 @@ import { getInitialWorld, getWorldAtLogStart } from './initial-world.ts';
 import { instantiateLevel } from './instantiate-level.ts';
 import { toSaveFile } from './save-file.ts';
 import { isActor } from './save-shape.ts';
+import { scoreRun } from './scoring/score-run.ts';
 import type { Frame, RunStateAtMigration, Session } from './session-types.ts';
 import { advanceWorld, type Checkpoint, replayFromCheckpoint, Timeline } from './timeline.ts';
-import { unavoidableLoss } from './unavoidable-loss.ts';
 
 /** Starts a new session at time 0 with an empty log. */
 export function createSession(options: { readonly level: CompiledLevel; readonly seed: number }): Session {
@@ -160,6 +159,8 @@ class LiveSession implements Session {
     this.entries.push(envelope);
     this.traineeCommands = null;
     this.publish(world);
+    // Closing lets a recovery in progress finish, which the trainee does not have to watch.
+    if (command.type === 'closeIncident' && world.goal.closesBy !== null) this.advanceTo(world.goal.closesBy);
     return verdict;
   }
 
@@ -230,14 +231,9 @@ class LiveSession implements Session {
   }
 
   report(): ScoreReport {
-    const { world, level } = this;
-    if (this.cachedReport?.world !== world) {
-      // Computing par requires extra simulation runs, so defer it until the run has ended.
-      const floorUserMs = world.goal.outcome === 'running' ? null : unavoidableLoss(this);
-      const margins = this.base?.criteria?.margins;
-      const report = buildScoreReport(world, { horizonMs: level.horizonMs, floorUserMs, margins });
-      this.cachedReport = { world, report: { ...report, ...this.undoCountField() } };
-    }
+    const { world } = this;
+    if (this.cachedReport?.world !== world)
+      this.cachedReport = { world, report: { ...scoreRun(this), ...this.undoCountField() } };
     return this.cachedReport.report;
   }
 

@@ -6,9 +6,13 @@ import type { Session } from './session-types.ts';
 /** Whether the run is played without pause and undo. */
 export const isRealTime = ({ goal }: World): boolean => goal.incident?.isRealTime === true;
 
-/** Closes a case whose objectives are met, without a diagnosis. Returns false if there is none to close. */
+/** Closes a run whose objectives are met, without a diagnosis. Returns false if there is none to close. */
 export function closeOpenIncident(session: Session): boolean {
-  return isWrappingUp(session.frame().world) && session.submit({ type: 'closeIncident' }).ok;
+  const { closesBy } = session.frame().world.goal;
+  if (closesBy !== null) session.advanceTo(closesBy);
+  return (
+    (isWrappingUp(session.frame().world) && session.submit({ type: 'closeIncident' }).ok) || closesBy !== null
+  );
 }
 
 /**

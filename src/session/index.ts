@@ -17,6 +17,7 @@ export {
   findMistakesStepwise,
 } from './counterfactual/find-mistakes.ts';
 export { forkWithFixes } from './counterfactual/fork-with-fixes.ts';
+export { findNeedlessChanges } from './counterfactual/needless-changes.ts';
 export {
   findFutileMove,
   findManualRecoveries,
@@ -46,6 +47,8 @@ export {
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
 export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
+export { slowToHumanPace } from './scoring/reference-run.ts';
+export { getOutcome } from './scoring/score-run.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 export { type RejectedStep, type ScriptResult, type ScriptTarget, simulateUntil } from './script-runner.ts';
 export type * from './session-types.ts';

@@ -10,6 +10,8 @@ export interface ObjectiveView {
   readonly state: 'met' | 'open' | 'later';
   /** The simulated time at which the objective was met, or null if it has not been met. */
   readonly metAtMs: number | null;
+  /** Whether the trainee has undone a standing objective that was met. */
+  readonly isUndone: boolean;
   /** The number of hints revealed so far, out of `hints`. */
   readonly hintsShown: number;
   readonly hints: number;
@@ -93,7 +95,7 @@ function objectiveViews(
 ): readonly ObjectiveView[] {
   const { objectives } = world.goal;
   const met = new Map(objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [[id, metAt]])));
-  return objectives.map(({ id, metAt, after, predicate }) => {
+  return objectives.map(({ id, metAt, after, predicate, lapse }) => {
     const { hints = 0, steps = [] } = objectivesById.get(id) ?? {};
     const isOpen = metAt === null && after.every((other) => met.has(other));
     // Repair progress is measured against the state when the objective opened.
@@ -103,6 +105,7 @@ function objectiveViews(
       id,
       state: metAt !== null ? 'met' : isOpen ? 'open' : 'later',
       metAtMs: metAt,
+      isUndone: lapse === 'undone',
       hintsShown: Math.min(revealed.get(id) ?? 0, hints),
       hints,
       need: predicate,

@@ -28,7 +28,7 @@ export interface ScriptResult {
 }
 
 /**
- * Runs a script, then advances until the run ends or `untilMs` is reached. If the script leaves a case open,
+ * Runs a script, then advances until the run ends or `untilMs` is reached. If the script leaves a wrap-up open,
  * it is closed without a diagnosis as soon as the required repairs are complete.
  */
 export function runScriptOnTarget(
@@ -62,10 +62,19 @@ export function* runStepwise(
     if (!verdict.ok) refused.push({ step: index + 1, command, verdict });
   }
   yield* advanceUntil(target, untilMs, () => isWrappingUp(target.world()) && isRepaired(target.world()));
-  const world = target.world();
-  if (isWrappingUp(world) && (isRepaired(world) || world.now >= world.goal.deadlineMs))
-    target.submit({ type: 'closeIncident' });
+  yield* close(target);
   return { refused, given };
+}
+
+/** Closes a run that is repaired or past its deadline, and lets any recovery in progress finish. */
+function* close(target: ScriptTarget): Generator<void> {
+  const finishClosing = () =>
+    advanceUntil(target, target.world().goal.closesBy ?? 0, () => target.world().goal.closesBy === null);
+  const isPastDeadline = target.world().now >= target.world().goal.deadlineMs;
+  if (isPastDeadline) yield* finishClosing();
+  if (!isWrappingUp(target.world()) || !(isPastDeadline || isRepaired(target.world()))) return;
+  target.submit({ type: 'closeIncident' });
+  yield* finishClosing();
 }
 
 const isRepaired = (world: World): boolean => listUnfixedRequiredCauseIds(world).length === 0;

@@ -7,19 +7,16 @@ import { findScreenProblems } from '../support/screens/screen-problems.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 import { playNeedlessRestart } from '../support/timed-run.ts';
 
-it('the debrief of a case explains the cause, the clues, the mistake and the fix before the score', async () => {
+it('the debrief of a case explains the cause, the clues, the fix and the mistake', async () => {
   const page = await sharedDesktopPage();
   await importRun(page, playNeedlessRestart({ component: 'NODE1', cause: 'clockSkew' }));
   const mistake = page.getByRole('region', { name: 'Your costliest mistake' });
   await mistake.getByText('Restart a computer: NODE1').waitFor();
-  const headings = await page.getByRole('heading', { level: 2 }).allTextContents();
-  expect(headings.slice(0, 5)).toEqual([
-    'Root cause',
-    'Clues',
-    'Your costliest mistake',
-    'The right fix',
-    'Result',
-  ]);
+  const headings = await page
+    .locator('#debrief-lessons')
+    .getByRole('heading', { level: 2 })
+    .allTextContents();
+  expect(headings.slice(0, 3)).toEqual(['Root cause', 'Clues', 'The right fix']);
   const causes = await page.getByRole('region', { name: 'Root cause' }).textContent();
   expect(causes).toContain('Clock skew (NODE2)');
   expect(causes).toContain('You named the right cause but the wrong component.');
@@ -53,6 +50,6 @@ it('the debrief lists the paused node first and replays the failure with that we
   await close.click();
   await page.getByRole('button', { name: 'Close without a diagnosis' }).click();
   await page.getByRole('link', { name: 'View debrief' }).click();
-  await page.getByRole('region', { name: 'Result' }).getByText('856.1', { exact: true }).waitFor();
+  await page.getByRole('heading', { name: 'Downtime: 856 user-minutes' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });

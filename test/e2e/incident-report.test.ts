@@ -8,6 +8,7 @@ import { correctReportFor, sessionBeforeWrapUp } from '../support/cases.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import {
   blockRackScene,
+  expandDebrief,
   exportRun,
   importRun,
   openGamePage,
@@ -79,6 +80,7 @@ it('a trainee pins evidence, wraps up a case and is credited with the diagnosis'
   await page.goto(`${inject('baseUrl')}#/skills`);
   await page.getByText('Correct diagnoses: 1 of 1').first().waitFor();
   await reloadAtRoute(page, inject('baseUrl'), `#/debrief/${CASE}`);
+  await expandDebrief(page);
   await page.getByText('Output of cluster').click();
   await page.getByText(/>cluster node/).waitFor();
   expect(pageProblems(page)).toEqual([]);

@@ -48,9 +48,10 @@ test('a trainee sees step progress, the successful failover, the medal and the n
   await page.getByText('You completed the level.').waitFor();
 
   await page.getByRole('link', { name: 'View debrief' }).click();
+  await page.getByRole('link', { name: 'Next: Build your first cluster' }).waitFor();
+  await page.evaluate('location.hash = "#/course"');
   const next = page.getByRole('region', { name: 'Up next' });
   await next.getByText('This level builds on “Your first failover”, which you have completed.').waitFor();
-  await next.getByRole('link', { name: 'Go to “Build your first cluster”' }).waitFor();
   // Ignore download errors, because the test deliberately blocks the rack room code.
   expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
 });

@@ -2,7 +2,13 @@ import { readFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { beforeAll, describe, expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
-import { importText, openGamePage, reloadAtRoute, seedBrowserStore } from '../support/screens/game-page.ts';
+import {
+  expandDebrief,
+  importText,
+  openGamePage,
+  reloadAtRoute,
+  seedBrowserStore,
+} from '../support/screens/game-page.ts';
 
 /** Reads a fixture from the first release: its browser storage or an exported progress file. */
 const read = (name: string): string =>
@@ -25,7 +31,7 @@ describe('a profile from the first release', () => {
     await reloadAtRoute(page, baseUrl, '#/play/04-first-virtual-server');
     await page.getByText('09:00:02', { exact: true }).waitFor();
     await reloadAtRoute(page, baseUrl, '#/debrief/07-three-and-one');
-    await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+    await expandDebrief(page);
     await page.getByText('1,200.5').first().waitFor();
     expect(pageProblems(page)).toEqual([]);
     await page.context().close();

@@ -92,7 +92,7 @@ describe.each(['deleted', 'disabled', 'audit-right'])('the %s variant of level 4
   it('is resolved only after the whole group is online', () => {
     const { world } = play(FAILOVER_TEST, variant).frame();
     const online = world.events.findLast(({ type }) => type === 'group.online');
-    expect(world.goal.incident?.wrapUpFrom).toBe(online?.at);
+    expect(world.goal.wrapUpFrom).toBe(online?.at);
     expect(findFutileMove(world)).toBeUndefined();
   });
 });

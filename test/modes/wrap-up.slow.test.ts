@@ -34,7 +34,7 @@ describe.each(caseIds)('the wrap-up of %s', (id) => {
   const copy = () => open.fork(open.frame().world.now);
   beforeAll(() => {
     open = wrappingUpSession(id, SEED);
-    wrapUpFrom = open.frame().world.goal.incident?.wrapUpFrom ?? 0;
+    wrapUpFrom = open.frame().world.goal.wrapUpFrom ?? 0;
   });
 
   it('is not skipped by a desk that catches up with a shared clock', () => {

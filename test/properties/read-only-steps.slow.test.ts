@@ -1,20 +1,14 @@
-import { readdirSync, readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { parseScenarios, runScenario, type ScenarioStep } from '#scenarios';
-import { parseYaml } from '../../src/authoring/parse-yaml.ts';
+import { runScenario, type ScenarioStep } from '#scenarios';
 import { createEnglishFormatter } from '../../src/courseware/prompt-formatter.ts';
 import { buildInitialLab } from '../../src/scenarios/build-initial-state.ts';
+import { scenarioFiles } from '../scenarios/scenario-files.ts';
 
 const INTERVAL = Number(process.env.READ_ONLY_INTERVAL ?? 8);
-const folder = new URL('../scenarios/', import.meta.url);
 
-const scenarios = readdirSync(folder)
-  .filter((name) => name.endsWith('.yaml'))
-  .flatMap((name) => {
-    const file = parseYaml(readFileSync(new URL(name, folder), 'utf8'), name);
-    const parsed = parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
-    return parsed.ok ? parsed.value.filter(({ given }) => given.evs !== undefined) : [];
-  })
+const scenarios = scenarioFiles
+  .flatMap(({ cases }) => cases)
+  .filter(({ given }) => given.evs !== undefined)
   .filter((_scenario, index) => index % INTERVAL === 0);
 
 const readOnlySteps: readonly ScenarioStep[] = [

@@ -1,22 +1,12 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { parseScenarios, runScenario, type ScenarioStep, scenarioJsonSchema } from '#scenarios';
-import { parseYaml } from '../../src/authoring/parse-yaml.ts';
+import { runScenario, type ScenarioStep, scenarioJsonSchema } from '#scenarios';
 import { runSimCli } from '../../src/cli/run.ts';
 import { createEnglishFormatter } from '../../src/courseware/prompt-formatter.ts';
 import { createLabPlan } from '../../src/scenarios/build-initial-state.ts';
+import { parseFile, scenarioFiles } from './scenario-files.ts';
 
-const folder = new URL('.', import.meta.url);
-
-function parseFile(text: string, name = 'cases.yaml') {
-  const file = parseYaml(text, name);
-  expect(file.problems).toEqual([]);
-  return parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
-}
-
-describe.each(readdirSync(folder).filter((name) => name.endsWith('.yaml')))('%s', (name) => {
-  const parsed = parseFile(readFileSync(new URL(name, folder), 'utf8'), name);
-  const cases = parsed.ok ? parsed.value : [];
+describe.each(scenarioFiles)('$name', ({ parsed, cases }) => {
   it('parses, and every scenario cites at least one fact', () => {
     expect(parsed).toMatchObject({ ok: true });
     for (const { id, cites = [] } of cases) expect(cites, id).not.toEqual([]);
@@ -35,12 +25,9 @@ describe('a check or a read-only command', () => {
     { run: 'echo Do not run eseutil /p | find "eseutil /d"' },
     { refused: { step: { files: { evs: 'EVS1', do: 'delete', which: 'database' } } } },
   ];
-  const scenarios = readdirSync(folder)
-    .filter((name) => name.endsWith('.yaml'))
-    .flatMap((name) => {
-      const parsed = parseFile(readFileSync(new URL(name, folder), 'utf8'), name);
-      return parsed.ok ? parsed.value.filter(({ given }) => given.evs?.[0]?.name === 'EVS1') : [];
-    });
+  const scenarios = scenarioFiles
+    .flatMap(({ cases }) => cases)
+    .filter(({ given }) => given.evs?.[0]?.name === 'EVS1');
 
   it('never changes the world in which a scenario starts', () => {
     expect(scenarios.length).toBeGreaterThan(100);

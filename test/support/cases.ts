@@ -45,7 +45,7 @@ export function wrappingUpSession(levelId: string, seed: number, first: readonly
 /** A case one second before its last objective is met. */
 export function sessionBeforeWrapUp(levelId: string, seed: number): Session {
   const session = wrappingUpSession(levelId, seed);
-  return session.fork(ms((session.frame().world.goal.incident?.wrapUpFrom ?? 0) - 1000));
+  return session.fork(ms((session.frame().world.goal.wrapUpFrom ?? 0) - 1000));
 }
 
 /** The command that closes the incident with a correct diagnosis. */

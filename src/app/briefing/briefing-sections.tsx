@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { describeConstraint } from '#content';
+import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { TopologyDiagram } from './topology.tsx';
@@ -14,6 +16,7 @@ export function BriefingContent(props: {
   const { level } = props;
   const { t, i18n } = useTranslation('app');
   const text = getLocalizedLevelText(level, i18n.language);
+  const constraints = (level.setup.constraints ?? []).map((one) => describeConstraint(one, translate));
   const plan = text !== null && text.plan.length > 0 && (
     <BriefingCard area="plan" title={t('brief.plan')}>
       <AddressPlanTable plan={text.plan} lang={text.lang} />
@@ -27,10 +30,24 @@ export function BriefingContent(props: {
           <p key={paragraph}>{paragraph}</p>
         ))}
       </section>
+      {constraints.length > 0 && (
+        <BriefingCard area="constraints" title={t('brief.constraints')}>
+          <ul className="briefing-rules">
+            {constraints.map((line) => (
+              <li key={line}>{line}</li>
+            ))}
+          </ul>
+        </BriefingCard>
+      )}
       {props.isPlanFirst !== true && plan}
       <BriefingCard area="score" title={t('brief.score')}>
+        <ol className="briefing-rules">
+          <li>{t('brief.question.service')}</li>
+          <li>{t('brief.question.downtime')}</li>
+          <li>{t('brief.question.safety')}</li>
+          <li>{t(level.setup.causes === undefined ? 'brief.question.job' : 'brief.question.caseJob')}</li>
+        </ol>
         <p>{t('brief.scoreBody')}</p>
-        {level.setup.causes !== undefined && <p>{t('brief.goldRule')}</p>}
       </BriefingCard>
     </div>
   );
@@ -57,7 +74,7 @@ export function BriefingTopologyAndObjectives({ level }: { readonly level: Compi
 }
 
 function BriefingCard(props: {
-  readonly area: 'picture' | 'plan' | 'objectives' | 'score';
+  readonly area: 'picture' | 'plan' | 'objectives' | 'constraints' | 'score';
   readonly title: string;
   readonly children: ReactNode;
 }) {

@@ -8,8 +8,8 @@ export function listGuidingQuestions(world: World, text: LevelText | null): read
   const hasOutage = countAllAffectedUsers(world) > 0;
   // A cause that needs no repair is of interest only while users are affected.
   const open = (world.goal.incident?.causes ?? []).filter(
-    ({ occurredAt, fixed, fixedAt }) =>
-      occurredAt !== null && fixedAt === null && (fixed.length > 0 || hasOutage),
+    ({ occurredAt, fixed, fixedAt, lapse }) =>
+      occurredAt !== null && (fixedAt === null || lapse === 'undone') && (fixed.length > 0 || hasOutage),
   );
   const specific = new Set(open.flatMap(({ id }) => (text && getCauseText(text, id).question) ?? []));
   if (isWrappingUp(world))

@@ -30,6 +30,7 @@ const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'servi
   restartOff: 'cluster',
   groupUnaffected: 'cluster',
   failoverOff: 'cluster',
+  noAntiAffinity: 'cluster',
   failbackAtOnce: 'cluster',
 };
 

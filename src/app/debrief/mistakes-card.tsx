@@ -1,6 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { describeCommand } from '#content';
+import { describeCommand, describeSafePractice, describeUnsafeAct } from '#content';
 import type { DowntimeKind, ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import {
@@ -29,7 +29,7 @@ interface Props {
   readonly onSeek: (at: number) => void;
 }
 
-/** The number of mistakes that are listed. The downtime table shows the cost of the others. */
+/** The number of mistakes that are listed besides unsafe acts. The downtime table shows the cost of the others. */
 const MAX_LISTED = 3;
 
 const formatMinutes = (value: number) => formatNumber(value, value < 10 ? 1 : 0);
@@ -38,8 +38,14 @@ const formatMinutes = (value: number) => formatNumber(value, value < 10 ? 1 : 0)
 export function MistakesCard(props: Props) {
   const { t } = useTranslation('debrief');
   const { session, search, report } = props;
-  const mistakes = search.kind === 'found' ? search.mistakes.slice(0, MAX_LISTED) : [];
   const lossCauses = useMemo(() => (report.dataLoss ? listMailLossCauses(session) : []), [session, report]);
+  const { mistakes: found = [], needlessChanges = [] } = search.kind === 'found' ? search : {};
+  // An unsafe act that lost mail is explained once, by that loss.
+  const mistakes = found
+    .filter(({ rule }, index) => rule !== undefined || index < MAX_LISTED)
+    .filter(
+      ({ at, command }) => !lossCauses.some((one) => one.at === at && one.command.type === command.type),
+    );
   const requiredMinutes =
     useRequiredDowntime(session, report).reduce((sum, { userMs }) => sum + userMs, 0) / USER_MS_PER_MINUTE;
   const count = lossCauses.length + mistakes.length;
@@ -72,12 +78,24 @@ export function MistakesCard(props: Props) {
           ))}
         </ol>
       )}
-      {mistakes.length > 0 && <p className="debrief-when">{t('mistakes.aboutReplay')}</p>}
+      {mistakes.some(({ without, lostUserMinutes }) => without < lostUserMinutes) && (
+        <p className="debrief-when">{t('mistakes.aboutReplay')}</p>
+      )}
       {report.dataLoss && report.outcome !== 'running' && <p>{t('mistakes.lostMail')}</p>}
       {requiredMinutes > 0 && (
         <p>{t('mistakes.requiredDismount', { minutes: formatMinutes(requiredMinutes) })}</p>
       )}
       {search.kind === 'found' && <ProcessNotes {...props} costliest={mistakes[0]} />}
+      {needlessChanges.length > 0 && (
+        <>
+          <h3>{t('mistakes.needless')}</h3>
+          <ul className="case-steps">
+            {needlessChanges.map(({ command, at }) => (
+              <li key={`${at} ${JSON.stringify(command)}`}>{describeCommand(command, translate)}</li>
+            ))}
+          </ul>
+        </>
+      )}
     </section>
   );
 }
@@ -101,7 +119,10 @@ function NoMistakes({
   // The process notes explain these lapses, and an all-clear would contradict them.
   const hasLapse = (findFutileMove(world) ?? findVersionMismatch(world)) !== undefined;
   if (own === 0) return hasLapse ? null : <p>{t('mistakes.none')}</p>;
-  const key = isOverPar(report) ? 'mistakes.ownOverPar' : 'mistakes.ownWithinPar';
+  const hasAvoidable = (report.assessment?.downtime?.avoidable.length ?? 0) > 0;
+  const key = (report.assessment === undefined ? isOverPar(report) : hasAvoidable)
+    ? 'mistakes.ownOverPar'
+    : 'mistakes.ownWithinPar';
   return <p>{t(key, { minutes: formatMinutes(own) })}</p>;
 }
 
@@ -122,19 +143,29 @@ function ProcessNotes({
 
 function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake }) {
   const { t } = useTranslation('debrief');
-  const { together = [], lostUserMinutes: lost, without } = mistake;
+  const { together = [], lostUserMinutes: lost, without, rule, subject = '' } = mistake;
   return (
     <ActionItem {...props} actions={[mistake, ...together]}>
-      <p>
-        {t('mistakes.without', {
-          count: 1 + together.length,
-          without: formatMinutes(without),
-          lost: formatMinutes(lost),
-        })}
-      </p>
-      <div className="spared-bar" aria-hidden="true">
-        <span style={{ inlineSize: `${(100 * without) / lost}%` }} />
-      </div>
+      {rule !== undefined && (
+        <p>
+          {describeUnsafeAct({ rule, subject }, translate)}{' '}
+          {describeSafePractice({ ...mistake, rule }, translate)}
+        </p>
+      )}
+      {without < lost && (
+        <>
+          <p>
+            {t('mistakes.without', {
+              count: 1 + together.length,
+              without: formatMinutes(without),
+              lost: formatMinutes(lost),
+            })}
+          </p>
+          <div className="spared-bar" aria-hidden="true">
+            <span style={{ inlineSize: `${(100 * without) / lost}%` }} />
+          </div>
+        </>
+      )}
     </ActionItem>
   );
 }

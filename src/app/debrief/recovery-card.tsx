@@ -6,7 +6,7 @@ import { t as anyText, formatDuration, formatNumber, formatPercent } from '#i18n
 import type { Session } from '#session';
 import { ToneIcon } from '#ui';
 import { formatSimulatedClock, weekdayKey } from '../play/clock-text.ts';
-import { Statistic } from './result-summary.tsx';
+import { Statistic } from './run-figures.tsx';
 import { listStoreRecoveries, type StoreRecovery } from './store-recoveries.ts';
 
 const formatTime = (world: World, at: number): string =>

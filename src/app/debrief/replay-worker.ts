@@ -9,10 +9,12 @@ import {
   createSession,
   findClosestMistake,
   findMistakesStepwise,
+  findNeedlessChanges,
   type Mistake,
   openSave,
   runScript,
   type Session,
+  type TimedCommand,
 } from '#session';
 import { listOutages, type Outage } from './timeline-model.ts';
 
@@ -31,7 +33,12 @@ export interface ReferenceRun {
 export type ReplayWorkerMessage =
   | { readonly kind: 'reference'; readonly run: ReferenceRun }
   | { readonly kind: 'progress'; readonly share: number }
-  | { readonly kind: 'found'; readonly list: CounterfactualList; readonly mistakes: readonly Mistake[] }
+  | {
+      readonly kind: 'found';
+      readonly list: CounterfactualList;
+      readonly mistakes: readonly Mistake[];
+      readonly needlessChanges: readonly TimedCommand[];
+    }
   /** The save could not be replayed. */
   | { readonly kind: 'failed' };
 
@@ -74,5 +81,5 @@ self.addEventListener('message', ({ data }: MessageEvent<unknown>) => {
   if (isOver) send({ kind: 'reference', run: playReferenceRun(opened.value) });
   const mistakes = runSearch(findMistakesStepwise(opened.value), 0);
   const list = runSearch(computeCounterfactualsStepwise(opened.value), 1);
-  send({ kind: 'found', list, mistakes });
+  send({ kind: 'found', list, mistakes, needlessChanges: findNeedlessChanges(opened.value, mistakes) });
 });

@@ -1,17 +1,13 @@
-import { useMemo } from 'react';
 import type { ScoreReport, World } from '#domain';
 import { listCurrentRiskReasons } from '#domain/selectors';
 import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { listEncounteredVariants, type Session } from '#session';
-import { NextLevelCard } from '../shell/next-level-card.tsx';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
-import { analyzeCase, type CauseFinding } from './case-analysis.ts';
+import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, formatCauseName, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
 import { MistakesCard } from './mistakes-card.tsx';
-import { RecoveryCard } from './recovery-card.tsx';
-import { ResultSummary } from './result-summary.tsx';
 import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
 import type { ReplayResults } from './use-replays.ts';
 import { VariantSummaryCard } from './variant-summary.tsx';
@@ -24,8 +20,8 @@ interface Props extends ReplayResults {
   readonly formatEvent: EventFormatter;
   /** Moves the debrief's timeline to the given time. */
   readonly onSeek: (at: number) => void;
-  /** In a class, the instructor decides what comes next, so no level is recommended. */
-  readonly isInClass: boolean;
+  /** The causes of a finished case. Null for any other run. */
+  readonly findings: readonly CauseFinding[] | null;
 }
 
 /** A line of a list. It has a language only if it is level text that stands in for a missing translation. */
@@ -34,45 +30,20 @@ interface ListLine {
   readonly lang?: string | undefined;
 }
 
-/** The cards above the timeline. A completed case starts with its causes, and any other run with its score. */
-export function RunReview(props: Props) {
-  const { session, world, report, text, reference } = props;
-  const { level } = session;
-  const findings = useMemo(() => analyzeCase(level, world, text), [level, world, text]);
-  const variants = findings === null ? listEncounteredVariants(level, world) : [];
+/** Shows a case's causes, clues and fix, followed by the level's takeaways and the unresolved problems. */
+export function LessonCards(props: Props) {
+  const { session, world, report, text, findings } = props;
   const takeaways = [...(findings ?? []).flatMap(({ takeaway }) => takeaway ?? []), ...(text?.lessons ?? [])];
-  const unfixed = (findings ?? []).filter(({ cause }) => report.unfixedCauses?.includes(cause.id));
   const isOpenCase = findings === null && world.goal.incident !== undefined;
-  const summary = (
-    <VariantSummaryCard
-      variants={variants}
-      text={text}
-      report={report}
-      approaches={reference?.answers ?? null}
-      closestMistake={reference?.closestMistake ?? null}
-    />
-  );
   return (
     <>
-      {findings === null ? (
-        <>
-          <ResultSummary report={report} unfixed={[]} />
-          <RecoveryCard session={session} world={world} />
-          {variants.length > 0 && summary}
-          {(report.lostUserMs > 0 || report.dataLoss) && <MistakesCard {...props} />}
-        </>
-      ) : (
+      {findings !== null && (
         <>
           <div className="debrief-pair">
             <RootCauseCard findings={findings} world={world} report={report} />
             <CluesCard findings={findings} world={world} session={session} />
           </div>
-          <div className="debrief-pair">
-            <MistakesCard {...props} />
-            <RightFixCard findings={findings} />
-          </div>
-          <ResultSummary report={report} unfixed={unfixed.map(formatCauseName)} />
-          <RecoveryCard session={session} world={world} />
+          <RightFixCard findings={findings} />
         </>
       )}
       <div className="debrief-pair">
@@ -81,23 +52,36 @@ export function RunReview(props: Props) {
         )}
         <TextListCard id="broken" lines={listUnresolved(props, findings ?? [])} />
       </div>
-      {report.outcome !== 'running' && !props.isInClass && (
-        <NextLevelCard after={{ levelId: level.id, report }} />
-      )}
+    </>
+  );
+}
+
+/** Shows what the trainee's actions and omissions cost, and compares the run with other approaches. */
+export function ActionCards(props: Props) {
+  const { session, world, report, text, findings, reference } = props;
+  return (
+    <>
+      <MistakesCard {...props} />
       <AvoidableDowntimeCard {...props} />
-      {variants.length === 0 && summary}
+      <VariantSummaryCard
+        variants={findings === null ? listEncounteredVariants(session.level, world) : []}
+        text={text}
+        report={report}
+        approaches={reference?.answers ?? null}
+        closestMistake={reference?.closestMistake ?? null}
+      />
     </>
   );
 }
 
 /** Describes the unfixed causes, the unrepaired faults that no cause accounts for, and a case's remaining risk. */
 function listUnresolved(
-  { world, formatEvent }: Props,
+  { world, report, formatEvent }: Props,
   findings: readonly CauseFinding[],
 ): readonly ListLine[] {
   const unfixed = findings.filter(({ isUnfixed }) => isUnfixed);
   const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
-  const isClosedCase = findings.length > 0 && world.goal.outcome === 'won';
+  const isClosedCase = findings.length > 0 && report.outcome === 'won';
   const risks = isClosedCase ? listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`)) : [];
   return [
     ...unfixed.map((finding) =>

@@ -1,12 +1,11 @@
 import { useEffect, useState } from 'react';
-import type { CounterfactualList, Mistake, Session } from '#session';
+import type { Session } from '#session';
 import type { ReferenceRun, ReplayWorkerMessage } from './replay-worker.ts';
 
 /** The state of the search for avoidable downtime. `share` is its progress, from 0 to 1. */
 export type CounterfactualSearchState =
   | { readonly kind: 'searching'; readonly share: number }
-  | { readonly kind: 'found'; readonly list: CounterfactualList; readonly mistakes: readonly Mistake[] }
-  | { readonly kind: 'failed' };
+  | Extract<ReplayWorkerMessage, { kind: 'found' | 'failed' }>;
 
 /** The results received from the replay worker so far. */
 export interface ReplayResults {

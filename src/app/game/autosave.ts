@@ -1,4 +1,4 @@
-import type { ObjectiveTracker, Session } from '#session';
+import { getOutcome, type ObjectiveTracker, type Session } from '#session';
 import type { RunRecord } from '../store/runs.ts';
 import { requestPersistentStorage } from '../store/storage-persistence.ts';
 import { beforeReloadHooks } from '../updates/new-build.ts';
@@ -39,7 +39,7 @@ export function startAutosave(
       version: 1,
       levelId: session.level.id,
       save: session.save(),
-      outcome: world.goal.outcome,
+      outcome: getOutcome(session),
       hints: director.shown(),
       joined: undoHistory.groupedCommandSeqs(),
       pinnedOutput: pinnedOutput.get(),

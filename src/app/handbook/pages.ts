@@ -400,6 +400,12 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     },
     // Facts about best practices
     { id: 'best-practice', room: 'careless', see: ['rolling-upgrade', 'failback', 'requirements'] },
+    // Facts about unsafe actions: H-10, D-69, D-77, L-47
+    {
+      id: 'unsafe-actions',
+      room: 'careless',
+      see: ['best-practice', 'dirty-volumes', 'transaction-logs', 'database-repair', 'service-account'],
+    },
     // The comparison with current products is general knowledge [GK].
     { id: 'then-and-now', room: 'move', see: ['cluster', 'evs', 'quorum'], drawn: ['failover', 'copies'] },
   ]),

@@ -1,5 +1,5 @@
 import type { CauseKind, DomainEvent, WeaknessId, World } from '#domain';
-import { findFaultSpec } from '#domain';
+import { findFaultSpec, listUnsafeActs } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { handbookPages, type PageId } from './pages.ts';
 
@@ -84,6 +84,7 @@ const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
   restartOff: 'restart',
   groupUnaffected: 'restart',
   failoverOff: 'failover-limits',
+  noAntiAffinity: 'anti-affinity',
   failbackAtOnce: 'failback',
 };
 
@@ -141,7 +142,7 @@ const pageByEvent: { readonly [Type in DomainEvent['type']]?: PageId } = {
 };
 
 /**
- * Returns the pages for a case's causes, then for the run's weaknesses, faults and other events, and finally
+ * Returns the pages for unsafe acts and a case's causes, then for the run's weaknesses, faults and other events, and finally
  * best practices. The causes stay hidden while the run is in progress.
  */
 export function recommendPagesForRun(world: World, weaknesses: readonly WeaknessId[]): readonly PageId[] {
@@ -150,6 +151,7 @@ export function recommendPagesForRun(world: World, weaknesses: readonly Weakness
   const causes = outcome === 'running' ? [] : (incident?.causes ?? []);
   return [
     ...new Set<PageId>([
+      ...(listUnsafeActs(world).length > 0 ? (['unsafe-actions'] as const) : []),
       ...causes.flatMap(({ kind, occurredAt }) => (occurredAt === null ? [] : pageByCause[kind])),
       ...weaknesses.map((weakness) => pageByWeakness[weakness]),
       ...events.flatMap((event) =>

@@ -122,7 +122,7 @@ function fingerprintOf(key: string, value: unknown): string {
   if (RUN_KEY.test(key)) {
     const { save, outcome, hints } = value as RunRecord;
     const { log, takenBack, world } = save as Partial<SaveFile>;
-    return JSON.stringify([log?.length, takenBack, outcome, hints, world?.goal.incident?.wrapUpFrom]);
+    return JSON.stringify([log?.length, takenBack, outcome, hints, world?.goal.wrapUpFrom]);
   }
   if (!key.startsWith('exam:')) return JSON.stringify(value);
   const { running, past } = value as Partial<ExamRecord>;

@@ -9,7 +9,9 @@ import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import './objectives.css';
 
 const stageNames = ['nudge', 'way', 'steps'] as const;
-const stateSymbols = { met: '✓', open: '○', later: '·' } as const;
+const stateSymbols = { met: '✓', open: '○', later: '·', undone: '!' } as const;
+
+const getDisplayState = ({ state, isUndone }: ObjectiveView) => (isUndone ? 'undone' : state);
 
 /** Lists the level's objectives, with hints in three levels of detail. */
 export function ObjectivesPanel({
@@ -32,14 +34,17 @@ export function ObjectivesPanel({
       </h2>
       <ol className="app-card objectives">
         {views.map((view) => (
-          <li key={view.id} data-state={view.state}>
+          <li key={view.id} data-state={getDisplayState(view)}>
             <p className="objective-line">
               <span aria-hidden="true" className="objective-sign">
-                {stateSymbols[view.state]}
+                {stateSymbols[getDisplayState(view)]}
               </span>
               <span>
                 <span lang={text?.lang}>{text?.objectives[view.id]?.title ?? view.id}</span>
-                <span className="u-hidden"> ({t(`objectives.${view.state}`)})</span>
+                <span className={view.isUndone ? undefined : 'u-hidden'}>
+                  {' '}
+                  ({t(`objectives.${getDisplayState(view)}`)})
+                </span>
               </span>
             </p>
             {view.state === 'open' && (

@@ -1,5 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { getOutcome } from '#session';
 import type { Game } from '../game/game.ts';
 import { useSessionValue } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
@@ -11,21 +12,22 @@ import { hrefOf } from '../routes/route.ts';
  */
 export function RunEndedNotice({ game: { session, tasks, debrief } }: { readonly game: Game }) {
   const { t } = useTranslation('room');
-  const { outcome, incident } = useSessionValue(session, ({ goal }) => goal);
-  const isCase = incident !== undefined;
+  const { wrapUpFrom } = useSessionValue(session, ({ goal }) => goal);
+  const outcome = getOutcome(session);
+  const hadWrapUp = wrapUpFrom !== null;
   const link = useRef<HTMLAnchorElement>(null);
   const previousOutcome = useRef(outcome);
   useEffect(() => {
     if (previousOutcome.current === 'running' && outcome !== 'running') {
       showNotice(
         outcome === 'won' ? 'done' : 'warning',
-        `${t(`play.ended.${outcome}`)}. ${t(`play.endedBody.${outcome}`)}`,
+        `${t(`play.ended.${outcome}`)}. ${t(`play.endedBody.${outcome === 'lost' && hadWrapUp ? 'usersDown' : outcome}`)}`,
       );
       // Closing an incident removes the report's button, which had the focus.
-      if (isCase && document.activeElement === document.body) link.current?.focus();
+      if (hadWrapUp && document.activeElement === document.body) link.current?.focus();
     }
     previousOutcome.current = outcome;
-  }, [outcome, isCase, t]);
+  }, [outcome, hadWrapUp, t]);
   if (outcome === 'running') return null;
   return (
     <div className="top-ended">

@@ -14,7 +14,7 @@ export function useSlowdownNotice(game: Game): void {
     const stop = game.pacer.onSlowedDown((failure) => {
       const { goal, now } = game.session.frame().world;
       // Do not replace the notice that announces the wrap-up.
-      if (goal.incident?.wrapUpFrom === now) return;
+      if (goal.wrapUpFrom === now) return;
       const what = createPagerCard(failure, translate)?.title ?? t('room:play.somethingFailed');
       showNotice('warning', t('room:play.slowedDown', { what }));
     });
@@ -25,13 +25,16 @@ export function useSlowdownNotice(game: Game): void {
   }, [game]);
 }
 
-/** Shows a notice when the objectives of a case are met and the trainee can close the incident. */
+/** Shows a notice when the objectives are met and the wrap-up begins. */
 export function useWrapUpNotice({ session }: Game): void {
   useEffect(
     () =>
-      session.subscribe(({ events, jump }) => {
-        if (!jump && events.some(({ type }) => type === 'incident.resolved'))
-          showNotice('done', `${t('incident:wrapUp.title')} ${t('incident:wrapUp.next')}`, isWrappingUp);
+      session.subscribe(({ world, events, jump }) => {
+        if (jump || !events.some(({ type }) => type === 'incident.resolved')) return;
+        const next = t(
+          world.goal.incident === undefined ? 'incident:wrapUp.unfinished' : 'incident:wrapUp.next',
+        );
+        showNotice('done', `${t('incident:wrapUp.title')} ${next}`, isWrappingUp);
       }),
     [session],
   );

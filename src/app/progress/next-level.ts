@@ -7,8 +7,6 @@ export interface LevelRecommendation {
   readonly id: string;
   readonly why:
     | { readonly kind: 'first' }
-    /** The trainee has just failed this level. */
-    | { readonly kind: 'lost' }
     /** The level builds on the completed level `after` and introduces `skill`. */
     | { readonly kind: 'ready'; readonly after: string | null; readonly skill: Skill | null }
     /** The level is a prerequisite of `before`, and the trainee has earned only bronze in it. */

@@ -20,7 +20,6 @@ interface EndedRun {
 function nextAfter(progress: Progress, after: EndedRun | null): LevelRecommendation | null {
   if (after === null) return recommendNextLevel(levelsInTeachingOrder, progress);
   const { levelId, report } = after;
-  if (report.outcome === 'lost') return { id: levelId, why: { kind: 'lost' } };
   // An imported run is not recorded in the progress, but a win still counts for this recommendation.
   const isCounted = getLevelProgress(progress, levelId).wins > 0;
   return recommendNextLevel(
@@ -29,14 +28,19 @@ function nextAfter(progress: Progress, after: EndedRun | null): LevelRecommendat
   );
 }
 
+/** Returns the recommended next level, or null if there is none that the trainee can open. */
+export function useNextLevel(after: EndedRun | null): LevelRecommendation | null {
+  const next = nextAfter(useStore(useServices().progress), after);
+  return next !== null && canOpenRoute({ screen: 'briefing', levelId: next.id }) ? next : null;
+}
+
 /** Links to the recommended next level and explains the recommendation. */
-export function NextLevelCard({ after = null }: { readonly after?: EndedRun | null }) {
+export function NextLevelCard() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTitleLookup();
-  const progress = useStore(useServices().progress);
-  const next = nextAfter(progress, after);
+  const next = useNextLevel(null);
   const why = useReasonFormatter();
-  if (next === null || !canOpenRoute({ screen: 'briefing', levelId: next.id })) return null;
+  if (next === null) return null;
   const { title } = textsOf(next.id);
   return (
     <section className="app-card next-card" aria-labelledby="next-level">
@@ -60,7 +64,7 @@ function useReasonFormatter(): (next: LevelRecommendation) => string {
   const textsOf = useLevelTitleLookup();
   const titleOf = (id: string): string => textsOf(id).title;
   return ({ why }) => {
-    if (why.kind === 'first' || why.kind === 'medal' || why.kind === 'lost') return t(`next.why.${why.kind}`);
+    if (why.kind === 'first' || why.kind === 'medal') return t(`next.why.${why.kind}`);
     if (why.kind === 'firmer') return t('next.why.firmer', { level: titleOf(why.before) });
     const after = why.after === null ? null : t('next.why.ready', { level: titleOf(why.after) });
     const skill = why.skill === null ? null : t('next.why.skill', { skill: t(`course.skill.${why.skill}`) });

@@ -1,5 +1,6 @@
 import type { z } from 'zod/mini';
 import type { Actor } from '#kernel';
+import type { RuleViolation } from '../run/conduct/unsafe-act.ts';
 import type { ReasonCode, Verdict } from './reasons.ts';
 import type { Tx } from './tx.ts';
 import type { World } from './world.ts';
@@ -50,6 +51,8 @@ export interface CommandSpec<C extends BaseCommand> {
   readonly query: (world: World, command: C) => Verdict;
   /** Applies the command. Called only immediately after `query` has allowed it. */
   readonly execute: (tx: Tx, command: C) => void;
+  /** Returns the rule of safe work that the command would break. Called only after `query` has allowed it. */
+  readonly unsafe?: (world: World, command: C) => RuleViolation | null;
   /** Logs a failed attempt, if the real product does. Called only after `query` has rejected the command. */
   readonly logRejection?: (tx: Tx, command: C, reason: ReasonCode) => void;
 }

@@ -82,11 +82,13 @@ export class Tx {
 
   private readonly stepped = new Map<string, Set<string>>();
   private readonly own: CopyOnWriteTables;
+  private readonly eventCountBefore: number;
 
   /** Starts a transaction. `own` holds the tables that earlier transactions in the batch already copied. */
   constructor(world: World, cause: Cause, own = new CopyOnWriteTables(), observer?: TransitionObserver) {
     this.world = world;
     this.worldBefore = world;
+    this.eventCountBefore = world.events.length;
     this.cause = cause;
     this.own = own;
     this.observer = observer;
@@ -140,6 +142,11 @@ export class Tx {
   /** Returns the IDs of this machine's instances that the transaction changed. */
   chartsThatRan(machine: string): Iterable<string> {
     return this.stepped.get(machine) ?? [];
+  }
+
+  /** Lists the events that this transaction has emitted so far. */
+  listEmittedEvents(): readonly DomainEvent[] {
+    return this.world.events.slice(this.eventCountBefore);
   }
 
   /** Returns the row, or undefined if it does not exist. */

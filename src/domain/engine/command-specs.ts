@@ -55,6 +55,8 @@ export interface CommandParseError {
   readonly message: string;
   /** A suggested correction, such as the closest known name. Empty if there is no close match. */
   readonly expected: string;
+  /** Present if the command does not have the field at `path`. */
+  readonly isUnknownKey?: true;
 }
 
 function toCommandError(type: CommandType, issue: z.core.$ZodIssue): CommandParseError {
@@ -67,6 +69,7 @@ function toCommandError(type: CommandType, issue: z.core.$ZodIssue): CommandPars
     path: path === '' ? key : `${path}.${key}`,
     message: `unknown key ${key}`,
     expected: findClosestMatch(key, known) ?? '',
+    isUnknownKey: true,
   };
 }
 

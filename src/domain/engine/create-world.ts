@@ -1,11 +1,14 @@
 import { ms, type SimTime } from '#kernel';
+import type { Cause } from '../core/domain-event.ts';
 import { deviceId, type PortId } from '../core/ids.ts';
 import { emptyNetworkFaultState } from '../core/network-environment.ts';
 import { Tx } from '../core/tx.ts';
 import type { Entities, World } from '../core/world.ts';
 import { addDevice, addDisk } from '../hardware/device-setup.ts';
+import { isTraineeCause } from '../run/conduct/unsafe-act.ts';
 import { openIncident } from '../run/incident/incident-state.ts';
 import { emptyLedger } from '../run/settle-ledger.ts';
+import { isStandingByDefault } from '../run/standing-objectives.ts';
 import { startMissingStatecharts } from '../shelf/hardware-lifecycle.ts';
 import { addComputer } from '../windows/clean-install.ts';
 import { advanceWorldTo, settleDerivedState, simVersion } from './engine.ts';
@@ -52,7 +55,16 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
     ...(setup.windowsCds === undefined ? {} : { windowsCds: setup.windowsCds }),
     ...(setup.servicePacks === undefined ? {} : { servicePacks: setup.servicePacks }),
     ...(setup.boughtLicences === undefined ? {} : { boughtLicences: setup.boughtLicences }),
-    goal: { objectives: [], deadlineMs: setup.deadlineMs, outcome: 'running', endedAt: null },
+    goal: {
+      objectives: [],
+      deadlineMs: setup.deadlineMs,
+      outcome: 'running',
+      endedAt: null,
+      wrapUpFrom: null,
+      closesBy: null,
+      constraints: [],
+      unsafeActs: [],
+    },
     ledger: emptyLedger,
     events: [],
   };
@@ -96,12 +108,24 @@ export function createBaseWorld(setup: WorldSetup, seed: number, at: SimTime): W
 
 /** Starts the scored run: sets the objectives, planned faults and deadline, and clears the ledger. */
 export function beginRun(world: World, setup: WorldSetup): World {
-  const tx = new Tx(world, { kind: 'start' });
-  const objectives = setup.objectives.map((objective) => ({ ...objective, metAt: null }));
-  const { colleagues, causes } = setup;
+  const start = { kind: 'start' } as const;
+  // The later effects of the setup steps must not be mistaken for those of the trainee's commands.
+  const queue = world.queue.map((item) =>
+    isTraineeCause(item.cause as Cause) ? { ...item, cause: start } : item,
+  );
+  const tx = new Tx({ ...world, queue }, start);
+  const objectives = setup.objectives.map((objective) => ({
+    isStanding: isStandingByDefault(objective.predicate),
+    ...objective,
+    metAt: null,
+    lapse: null,
+  }));
+  const { colleagues, causes, constraints = [] } = setup;
   tx.setGoal({
     ...world.goal,
     objectives,
+    constraints,
+    unsafeActs: [],
     ...(colleagues === undefined ? {} : { colleagues }),
     ...(causes === undefined ? {} : { incident: openIncident(causes) }),
   });

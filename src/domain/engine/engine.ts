@@ -5,6 +5,8 @@ import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { recordUnsafeAct } from '../run/conduct/record-unsafe-acts.ts';
+import { noteIncidentsAtCommand } from '../run/outage-cause.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
 import { queuedEventHandlers } from './handlers.ts';
 import { getMachineSpec } from './machine-specs.ts';
@@ -104,7 +106,11 @@ export function executeCommand(
   const tx = new Tx(world, { kind: 'command', seq, actor }, own, observer);
   if (verdict.ok) {
     tx.emit('command.accepted', command.type, { seq, command: command.type }, 'debug');
-    getCommandSpec(command.type).execute(tx, command as never);
+    const spec = getCommandSpec(command.type);
+    const violation = spec.unsafe?.(tx.world, command as never) ?? null;
+    if (violation !== null) recordUnsafeAct(tx, violation);
+    noteIncidentsAtCommand(tx);
+    spec.execute(tx, command as never);
   } else {
     tx.emit('command.refused', command.type, { seq, command: command.type, reason: verdict.reason }, 'debug');
     getCommandSpec(command.type).logRejection?.(tx, command as never, verdict.reason);

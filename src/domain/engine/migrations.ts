@@ -3,6 +3,7 @@ import { withNamedServicesInstalled } from '../windows/installed-services.ts';
 import { simVersion } from './engine.ts';
 import { migrateDatabases } from './version-12/databases.ts';
 import { migrateNlb } from './version-12/nlb.ts';
+import { migrateScoring } from './version-12/scoring.ts';
 
 /** A world saved under older rules, as plain JSON. Only the migrations in this file interpret its fields. */
 export type OldWorld = Readonly<Record<string, unknown>>;
@@ -60,9 +61,9 @@ function migrateToVersion11(old: OldWorld): OldWorld {
   return withNamedServicesInstalled(old, [old.entities, old.goal]);
 }
 
-/** Version 12 has one database model, and statecharts for stores and for NLB (ADR 0019). */
+/** Version 12 has one database model, statecharts for stores and for NLB (ADR 0019), and the verdict (ADR 0021). */
 function migrateToVersion12(old: OldWorld): OldWorld {
-  return { ...migrateNlb(migrateDatabases(old as unknown as World)) };
+  return { ...migrateScoring(migrateNlb(migrateDatabases(old as unknown as World))) };
 }
 
 /** The rules version and migrations of this build. */

@@ -6,6 +6,7 @@ import type { InitialMailboxLayout } from '../exchange/world.ts';
 import type { PurchasedLicenses } from '../goexchange/world.ts';
 import type { DeviceSetup } from '../hardware/device-setup.ts';
 import type { CableKind } from '../hardware/world.ts';
+import type { Constraint } from '../run/conduct/unsafe-act.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
 import type { CauseSetup } from '../run/incident/incident.ts';
 import type { Shelf } from '../shelf/world.ts';
@@ -58,7 +59,12 @@ export interface WorldSetup {
   readonly frontEnds?: readonly string[];
   /** How browsers reach Outlook Web Access (I-45, J-2, J-7). */
   readonly webAccess?: Pick<NetworkEnvironment, 'owaName' | 'usersFrom' | 'nlbPlug'>;
-  readonly objectives: readonly Omit<Objective, 'metAt'>[];
+  readonly objectives: readonly (Pick<Objective, 'id' | 'predicate' | 'after'> &
+    Partial<Pick<Objective, 'isStanding'>>)[];
+  /** The prohibitions that the briefing states, if any. */
+  readonly constraints?: readonly Constraint[];
+  /** The time that par allows for diagnosing each incident, if it differs from the default. */
+  readonly diagnosisMs?: number;
   readonly deadlineMs: number;
   readonly faults: readonly Omit<PlannedFault, 'state' | 'strikesAt' | 'hit'>[];
   /** Scripted actions that colleagues perform during the run, if any. */

@@ -16,17 +16,24 @@ export function findCachedDnsRecord(world: World, evs: ExchangeVirtualServer): D
     : undefined;
 }
 
-/** Counts the users for whom the server's name resolves to another address or to none (I-15, I-23, I-25). */
-export function countMisdirectedUsers(world: World, evs: ExchangeVirtualServer): number {
+function countMisdirected(world: World, evs: ExchangeVirtualServer, includesCaches: boolean): number {
   const record = findDnsRecord(world, evs.name);
   const resource = record && findNameResource(world, evs.name);
   if (record === undefined || resource === undefined) return 0;
   const { cached: _cached, ...current } = record;
-  const isCached = findCachedDnsRecord(world, evs) !== undefined;
+  const isCached = includesCaches && findCachedDnsRecord(world, evs) !== undefined;
   return Math.round(
     evs.users * misdirectedClientFraction(isCached ? record : current, listNameAddresses(world, resource)),
   );
 }
+
+/** Counts the users for whom the server's name resolves to another address or to none (I-15, I-23, I-25). */
+export const countMisdirectedUsers = (world: World, evs: ExchangeVirtualServer): number =>
+  countMisdirected(world, evs, true);
+
+/** Counts the misdirected users who will find the server again when their DNS caches expire. */
+export const countUsersWithStaleCaches = (world: World, evs: ExchangeVirtualServer): number =>
+  Math.max(0, countMisdirected(world, evs, true) - countMisdirected(world, evs, false));
 
 /** Counts the users whose connection the node's network driver has dropped (K-47). */
 export function countDisconnectedUsers(world: World, evs: ExchangeVirtualServer): number {

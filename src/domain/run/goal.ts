@@ -1,6 +1,7 @@
 import type { SimTime } from '#kernel';
 import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
+import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
 import type { Incident } from './incident/incident.ts';
 import type { Predicate } from './predicate.ts';
 
@@ -9,12 +10,16 @@ export interface Objective {
   readonly predicate: Predicate;
   /** Objectives that must be met first. */
   readonly after: readonly string[];
-  /**
-   * The time at which the objective was met, or null. A later failure adds downtime but does not reopen the
-   * objective.
-   */
+  /** The time at which the objective was first met, or null. */
   readonly metAt: SimTime | null;
+  /** Whether the objective must still hold at closing. Otherwise, it is a milestone. */
+  readonly isStanding: boolean;
+  /** Why a standing objective no longer holds. Null if it holds or has not been met. */
+  readonly lapse: Lapse | null;
 }
+
+/** `undone` means that the trainee ended a result, and `overtaken` means that a fault or someone else did. */
+export type Lapse = 'undone' | 'overtaken';
 
 /** The objectives, deadline and outcome of a run. */
 export interface Goal {
@@ -23,6 +28,14 @@ export interface Goal {
   readonly deadlineMs: number;
   readonly outcome: 'running' | 'won' | 'lost';
   readonly endedAt: SimTime | null;
+  /** The start of the wrap-up, during which the trainee can finish their work and close the run. */
+  readonly wrapUpFrom: SimTime | null;
+  /** The latest end of the wait for a recovery in progress. Null unless the run is closing. */
+  readonly closesBy: SimTime | null;
+  readonly constraints: readonly Constraint[];
+  readonly unsafeActs: readonly UnsafeAct[];
+  /** Present if the run began in an earlier release, whose medals depended on downtime and causes alone. */
+  readonly usesEarlierScoring?: true;
   /** The colleague actions that have not been triggered yet. Absent if the level has none. */
   readonly colleagues?: readonly ColleagueAction[];
   /** The state of a case. Absent if the level declares no causes. */

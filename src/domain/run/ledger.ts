@@ -8,9 +8,9 @@ export type DowntimeKind =
   | 'detection'
   /** The cluster is recovering through a regroup, arbitration, restart or failover. */
   | 'failover'
-  /** The cluster cannot recover automatically, and the trainee has not acted yet. */
+  /** The cluster cannot recover automatically, and no repair is in progress. */
   | 'diagnosis'
-  /** The trainee has started a repair, but access has not been restored yet. */
+  /** A technician, a restore or another job is at work, or a server is starting. */
   | 'repair'
   /** The trainee's own command caused the outage. */
   | 'ownAction';
@@ -25,6 +25,8 @@ export interface DowntimeEntry {
   readonly counted?: number;
   readonly kind: DowntimeKind;
   readonly cause: Cause;
+  /** In an `ownAction` interval, the weighted users whom an incident had already affected. Absent if none. */
+  readonly incidentUsers?: number;
 }
 
 /** An area that lacks redundancy and therefore adds to the time at risk. */
@@ -41,16 +43,28 @@ export interface OngoingOutage {
   readonly counted?: number;
   /** Whether some of the weighted users have empty mailboxes (D-63). */
   readonly hasEmptyMailboxes?: true;
+  /** See {@link DowntimeEntry.incidentUsers}. */
+  readonly incidentUsers?: number;
+  /** Present while recovery repeats work that the trainee discarded. Afterward, `cause` applies again. */
+  readonly repeating?: { readonly until: SimTime; readonly cause: Cause };
   /** The start of the whole outage, including its earlier intervals. */
   readonly began: SimTime;
   /** Whether the downtime is due only to planned mailbox moves rather than a server outage. */
   readonly moving?: boolean;
 }
 
+/** The weighted number of users whom an incident affected at one time, and the cause of their outage. */
+export interface IncidentImpact {
+  readonly users: number;
+  readonly cause: Cause;
+}
+
 /** The record of a run's downtime and time at risk. All amounts are integers, in user-ms or ms. */
 export interface Ledger {
   readonly entries: readonly DowntimeEntry[];
   readonly open: Readonly<Record<EvsId, OngoingOutage>>;
+  /** The incidents during which the trainee issued commands, keyed by EVS ID and sequence number. */
+  readonly incidentsAtCommands: Readonly<Record<string, IncidentImpact>>;
   readonly riskMs: number;
   /** The start of the current period at risk. Null if there is no risk or an outage is in progress. */
   readonly riskSince: SimTime | null;

@@ -2,12 +2,15 @@
 import { listClusterNodes } from '../cluster/members.ts';
 import { groupState, nodeState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
-import { findGroupByName } from '../core/tables.ts';
+import type { DomainEvent } from '../core/domain-event.ts';
+import { findGroupByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countWeightedAffectedEvsUsers } from '../exchange/availability.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
+import { findIncidentAtCommand } from './outage-cause.ts';
+import type { Predicate } from './predicate.ts';
 
 export const isMemberUp = (world: World, node: ComputerNode): boolean =>
   listClusterNodes(world).includes(node) && nodeState(world, node.id) === 'Up';
@@ -22,6 +25,37 @@ export const getGroupOwnerName = (world: World, group: Group | undefined): strin
 /** Whether one of the named nodes owns the group. Without a list, any owner is accepted. */
 export const isGroupOnAnyOf = (world: World, group: Group, nodes: readonly string[] | undefined): boolean =>
   nodes?.includes(getGroupOwnerName(world, group)) ?? true;
+
+const ownerChanges: readonly DomainEvent['type'][] = [
+  'group.moving',
+  'group.failingOver',
+  'group.failingBack',
+];
+
+/** Whether the trainee's Move Group command put the group on its owner while no incident affected its users. */
+function wasMovedDeliberately(world: World, group: Group): boolean {
+  const { events } = world;
+  const last = events.findLast(
+    ({ at, type, subject }) => at < 0 || (subject === group.id && ownerChanges.includes(type)),
+  );
+  if (last?.type !== 'group.moving' || last.at < 0 || last.cause.kind !== 'command') return false;
+  const { seq } = last.cause;
+  const command = events.findLast(({ type, data }) => type === 'command.accepted' && data.seq === seq);
+  return (
+    command?.subject === 'moveGroup' &&
+    last.data.to === getGroupOwnerName(world, group) &&
+    rows(world, 'evs').every(
+      (evs) => evs.group !== group.id || findIncidentAtCommand(world, evs.id, seq) === undefined,
+    )
+  );
+}
+
+/** Whether the group is where a `groupOnline` condition requires it, and got there in the required way. */
+export const isGroupPlaced = (
+  world: World,
+  group: Group,
+  { on, moved }: Extract<Predicate, { kind: 'groupOnline' }>,
+): boolean => isGroupOnAnyOf(world, group, on) && (moved !== true || wasMovedDeliberately(world, group));
 
 /** Returns the named group if it is online. */
 export function findOnlineGroup(world: World, name: string): Group | undefined {

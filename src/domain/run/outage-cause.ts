@@ -5,11 +5,14 @@ import type { Group } from '../cluster/world.ts';
 import type { Cause, DomainEvent } from '../core/domain-event.ts';
 import type { FaultKind } from '../core/faults.ts';
 import type { EvsId } from '../core/ids.ts';
+import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { getLossWeightedUserCount } from '../exchange/availability.ts';
+import type { ExchangeVirtualServer } from '../exchange/world.ts';
+import { isTraineeCause } from './conduct/unsafe-act.ts';
 import { faultSpecs } from './faults/fault-specs.ts';
-import type { DowntimeEntry, OngoingOutage } from './ledger.ts';
+import type { DowntimeEntry, IncidentImpact, OngoingOutage } from './ledger.ts';
 
 const nodeFailures: readonly DomainEvent['type'][] = ['computer.died', 'computer.hung', 'service.stopped'];
 
@@ -91,4 +94,33 @@ export function isRepairedFault({ events }: World, cause: Cause): boolean {
     cause.kind === 'fault' &&
     events.some(({ type, data }) => type === 'fault.healed' && data.fault === cause.fault)
   );
+}
+
+/** Returns the incident that affected an EVS when the trainee issued a command, if there was one. */
+export const findIncidentAtCommand = (
+  { ledger }: World,
+  evs: EvsId,
+  seq: number,
+): IncidentImpact | undefined => ledger.incidentsAtCommands[`${evs} ${seq}`];
+
+/** Returns the impact of an incident on an EVS. Users who merely complain are an incident without downtime. */
+function findIncident(world: World, { id, complaints }: ExchangeVirtualServer): IncidentImpact | null {
+  const open = world.ledger.open[id];
+  if (open === undefined) return complaints === undefined ? null : { users: 0, cause: { kind: 'start' } };
+  const isOwn = open.kind === 'ownAction' && open.repeating === undefined;
+  const users = isOwn ? (open.incidentUsers ?? 0) : getLossWeightedUserCount(open);
+  return users === 0 ? null : { users, cause: open.repeating?.cause ?? open.cause };
+}
+
+/** Records whom incidents already affect, so that the command's effects are not blamed for those users. */
+export function noteIncidentsAtCommand(tx: Tx): void {
+  const { cause, world } = tx;
+  if (!isTraineeCause(cause)) return;
+  const found = rows(world, 'evs').flatMap((evs) => {
+    const incident = findIncident(world, evs);
+    return incident === null ? [] : [[`${evs.id} ${cause.seq}`, incident] as const];
+  });
+  if (found.length === 0) return;
+  const incidentsAtCommands = { ...world.ledger.incidentsAtCommands, ...Object.fromEntries(found) };
+  tx.setLedger({ ...world.ledger, incidentsAtCommands });
 }

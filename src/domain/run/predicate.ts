@@ -11,7 +11,13 @@ export type Predicate =
   | { readonly kind: 'everyoneServed' }
   | { readonly kind: 'shiftOver' }
   /** The group is online. If `on` is present, its owner must be one of the nodes named there. */
-  | { readonly kind: 'groupOnline'; readonly group: string; readonly on?: readonly string[] | undefined }
+  | {
+      readonly kind: 'groupOnline';
+      readonly group: string;
+      readonly on?: readonly string[] | undefined;
+      /** Requires that the trainee moved the group there, and not in response to an outage. */
+      readonly moved?: boolean | undefined;
+    }
   /** All the groups are online. `atMost` limits how many of them one node can host (T-7, T-8, T-13). */
   | {
       readonly kind: 'groupsOnline';

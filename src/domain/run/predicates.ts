@@ -33,7 +33,7 @@ import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
 import {
   findOnlineGroup,
   hasExchange2003,
-  isGroupOnAnyOf,
+  isGroupPlaced,
   isMailServiceUp,
   isMemberUp,
   servesEveryone,
@@ -94,9 +94,9 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     listScoredEvss(world).length > 0 && listScoredEvss(world).every((evs) => servesEveryone(world, evs)),
   shiftOver: (world) =>
     world.now >= world.goal.deadlineMs && listScoredEvss(world).length > 0 && allMailboxesAvailable(world),
-  groupOnline: (world, { group, on }) => {
-    const row = findOnlineGroup(world, group);
-    return row !== undefined && isGroupOnAnyOf(world, row, on);
+  groupOnline: (world, predicate) => {
+    const row = findOnlineGroup(world, predicate.group);
+    return row !== undefined && isGroupPlaced(world, row, predicate);
   },
   groupsOnline: (world, { groups, atMost }) => {
     const online = groups.flatMap((name) => findOnlineGroup(world, name)?.owner ?? []);

@@ -12,7 +12,7 @@ import type { ComputerNode } from '../windows/world.ts';
 import {
   findOnlineGroup,
   hasExchange2003,
-  isGroupOnAnyOf,
+  isGroupPlaced,
   isMailServiceUp,
   isMemberUp,
   servesEveryone,
@@ -103,11 +103,11 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
     parts: evsItems(world, servesEveryone),
     isAwaited: world.now < world.goal.deadlineMs && evaluatePredicate(world, { kind: 'everyoneServed' }),
   }),
-  groupOnline: (world, { group, on }) => {
-    const row = findGroupByName(world, group);
+  groupOnline: (world, condition) => {
+    const row = findGroupByName(world, condition.group);
     const resources = row === undefined ? [] : listGroupResources(world, row);
     // Resources that are online on the wrong node are not progress.
-    const isPlaced = row !== undefined && isGroupOnAnyOf(world, row, on);
+    const isPlaced = row !== undefined && isGroupPlaced(world, row, condition);
     return {
       parts: resources.map(({ id, name }) => ({
         name,

@@ -20,6 +20,7 @@ const risks: Readonly<Record<WeaknessId, RiskReason | null>> = {
   restartOff: null,
   groupUnaffected: null,
   failoverOff: null,
+  noAntiAffinity: null,
   failbackAtOnce: null,
 };
 

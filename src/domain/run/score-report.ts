@@ -1,4 +1,5 @@
 import type { Cause } from '../core/domain-event.ts';
+import type { UnsafeAct } from './conduct/unsafe-act.ts';
 import type { GradedDiagnosis } from './incident/diagnosis.ts';
 import type { DowntimeKind } from './ledger.ts';
 
@@ -8,7 +9,7 @@ import type { DowntimeKind } from './ledger.ts';
  */
 export type SlaCreditBand = 0 | 1 | 2 | 3;
 
-/** The medal for a run, based on how its downtime compares with par. */
+/** The medal for a run, which follows from its {@link Assessment}. */
 export type Medal = 'gold' | 'silver' | 'bronze' | 'none';
 
 /** One row in the breakdown of downtime by cause. */
@@ -19,6 +20,39 @@ export interface DowntimeCauseRow {
   readonly userMs: number;
   readonly fromMs: number;
   readonly toMs: number;
+}
+
+/** Downtime and its par, in user-milliseconds. */
+export interface DowntimeAccount {
+  readonly userMs: number;
+  readonly parUserMs: number;
+}
+
+/** A self-inflicted outage, or the part of one, that par does not cover. */
+export interface AvoidableOutage {
+  /** The sequence number of the command that began it. */
+  readonly seq: number;
+  readonly userMs: number;
+  /** Whether a shorter outage of this kind would have been covered. */
+  readonly isOverrun: boolean;
+}
+
+/** The facts from which a finished run's medal follows. */
+export interface Assessment {
+  /** The users who were down at closing. It is 0 if the reference solution leaves as many. */
+  readonly usersDown: number;
+  /** Null if par is unknown. */
+  readonly downtime: {
+    readonly incident: DowntimeAccount;
+    readonly own: DowntimeAccount;
+    /** The part of the self-inflicted downtime that covered failover tests account for. */
+    readonly testsUserMs: number;
+    /** Costliest first. */
+    readonly avoidable: readonly AvoidableOutage[];
+  } | null;
+  readonly unsafeActs: readonly UnsafeAct[];
+  /** The IDs of the standing objectives that the trainee undid. */
+  readonly undoneObjectives: readonly string[];
 }
 
 /** The score of a run so far: its outcome, downtime, availability, time at risk and medal. */
@@ -38,12 +72,11 @@ export interface ScoreReport {
   readonly dataLoss: boolean;
   readonly causes: readonly DowntimeCauseRow[];
   readonly objectives: readonly { readonly id: string; readonly metAtMs: number | null }[];
-  /**
-   * Par in user-ms: the reference solution's downtime for this seed, plus an allowance for good practice.
-   * Null if unknown.
-   */
+  /** The sum of the pars of both downtime accounts, in user-ms. Null if unknown. */
   readonly floorUserMs: number | null;
   readonly medal: Medal;
+  /** Absent while the run is in progress, and if it began in a release that scored differently. */
+  readonly assessment?: Assessment;
   /** The IDs of the required causes that were not fixed, which rule out gold. Present only in a case. */
   readonly unfixedCauses?: readonly string[];
   /** The graded incident report. Absent if the trainee gave no diagnosis. */

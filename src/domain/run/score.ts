@@ -11,9 +11,11 @@ import {
   timeAtRiskMs,
 } from '../exchange/availability.ts';
 import { hasLostMail } from '../exchange/databases/recovery-status.ts';
+import { areObjectivesMet } from './closing.ts';
 import { gradeDiagnosis } from './incident/diagnosis.ts';
 import { listUnfixedRequiredCauseIds } from './incident/incident-state.ts';
-import type { DowntimeCauseRow, Medal, ScoreReport, SlaCreditBand } from './score-report.ts';
+import { awardMedal, type MedalMargins } from './medal.ts';
+import type { Assessment, DowntimeCauseRow, ScoreReport, SlaCreditBand } from './score-report.ts';
 
 /** The scoring parameters that are not stored in the world. */
 export interface ScoringParameters {
@@ -22,21 +24,9 @@ export interface ScoringParameters {
   readonly floorUserMs: number | null;
   /** The medal margins. Defaults to those of the current rules. */
   readonly margins?: MedalMargins | undefined;
+  /** The comparison with the reference solution. Without it, the medal depends on downtime and causes alone. */
+  readonly assessment?: Assessment;
 }
-
-/** How far a run may exceed the unavoidable loss and still earn each medal. */
-export interface MedalMargins {
-  readonly percent: Readonly<Record<'gold' | 'silver', number>>;
-  readonly graceUserMs: Readonly<Record<'gold' | 'silver', number>>;
-}
-
-/** The percentage by which downtime can exceed par for each medal. */
-const medalLimits = { gold: 10, silver: 60 } as const;
-/**
- * A fixed allowance in user-ms, so that even a par of zero has a margin: 10 user-minutes for gold and 100 for
- * silver.
- */
-const grace = { gold: 600_000, silver: 6_000_000 } as const;
 
 /**
  * Returns the SLA service credit band for an availability from 0 to 1. The thresholds are 99.9%, 99% and 95%.
@@ -45,20 +35,6 @@ export function getSlaCreditBand(availability: number): SlaCreditBand {
   if (availability >= 0.999) return 0;
   if (availability >= 0.99) return 1;
   return availability >= 0.95 ? 2 : 3;
-}
-
-function medalOf(
-  world: World,
-  lost: number,
-  { floorUserMs: unavoidableLoss, margins }: ScoringParameters,
-): Medal {
-  if (world.goal.outcome !== 'won') return 'none';
-  if (unavoidableLoss === null || hasLostMail(world)) return 'bronze';
-  const { percent, graceUserMs } = margins ?? { percent: medalLimits, graceUserMs: grace };
-  const earns = (medal: 'gold' | 'silver') =>
-    lost * 100 <= unavoidableLoss * (100 + percent[medal]) + graceUserMs[medal] * 100;
-  if (earns('gold') && listUnfixedRequiredCauseIds(world).length === 0) return 'gold';
-  return earns('silver') ? 'silver' : 'bronze';
 }
 
 /** Returns the report fields that only a case has. */
@@ -121,8 +97,11 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
   const byEvs = reportedEvsIds(world).map(
     (id) => [nameOf(id), lostUserMsForEvs(world, id) / 60_000] as const,
   );
-  return {
-    outcome: world.goal.outcome,
+  const { assessment, margins } = input;
+  // The engine does not know whether the reference solution leaves the same users down.
+  const isCompleted = assessment?.usersDown === 0 && areObjectivesMet(world);
+  const report = {
+    outcome: isCompleted ? 'won' : world.goal.outcome,
     seed: world.seed,
     endedAtMs: world.goal.endedAt ?? world.now,
     lostUserMs: lost,
@@ -135,7 +114,8 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     causes: listDowntimeRows(world).map(({ evs: _evs, ...row }) => row),
     objectives: world.goal.objectives.map(({ id, metAt }) => ({ id, metAtMs: metAt })),
     floorUserMs: input.floorUserMs,
-    medal: medalOf(world, lost, input),
+    ...(assessment === undefined ? {} : { assessment }),
     ...getIncidentFields(world),
   };
+  return { ...report, medal: awardMedal(report, margins) };
 }

@@ -2,18 +2,13 @@ import { addDelay } from '#kernel';
 import type { FaultId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
+import { failAtDeadline, isEnding, settleEnding } from './closing.ts';
 import { faultSpecs, findAffectedObjectName } from './faults/fault-specs.ts';
 import { scheduleFlapRecovery } from './faults/flapping.ts';
 import type { DelayedTrigger, PlannedFault } from './goal.ts';
-import {
-  FAULT_EFFECT_MS,
-  isWrappingUp,
-  markCausesOccurred,
-  settleCauses,
-  updateIncident,
-  WRAP_UP_MS,
-} from './incident/incident-state.ts';
+import { FAULT_EFFECT_MS, markCausesOccurred, settleCauses } from './incident/incident-state.ts';
 import { evaluatePredicate } from './predicates.ts';
+import { settleStandingObjectives } from './standing-objectives.ts';
 
 const isDue = ({ world }: Tx, { when }: DelayedTrigger): boolean =>
   when === null || evaluatePredicate(world, when);
@@ -65,7 +60,7 @@ function settleHealed(tx: Tx): void {
 
 /** Resolves a planned fault's target in the current world and injects the fault. */
 export function triggerPlannedFault(tx: Tx, faultId: FaultId): void {
-  if (isWrappingUp(tx.world)) return;
+  if (isEnding(tx.world)) return;
   const fault: PlannedFault = tx.get('fault', faultId);
   const spec = faultSpecs[fault.faultKind];
   const hit = findAffectedObjectName(tx.world, fault.faultKind, fault.target);
@@ -83,29 +78,16 @@ export function markFaultTakenEffect(tx: Tx, fault: FaultId): void {
   tx.patch('fault', fault, { felt: true });
 }
 
-export function endRun(tx: Tx, outcome: 'won' | 'lost'): void {
-  tx.setGoal({ ...tx.world.goal, outcome, endedAt: tx.world.now });
-  tx.emit('level.ended', 'level', { outcome });
-}
-
-/** Keeps a case open, so that the trainee can finish the repairs and write the report. */
-function beginWrapUp(tx: Tx): void {
-  updateIncident(tx, () => ({ wrapUpFrom: tx.world.now }));
-  tx.emit('incident.resolved', 'level', { minutes: WRAP_UP_MS / 60_000 });
-  tx.schedule('goal', { type: 'WRAP_UP_OVER' }, WRAP_UP_MS);
-}
-
 /**
  * Fails a run that is still incomplete at its deadline. A `shiftOver` objective can be met only now, so it is
  * evaluated first.
  */
 export function handleDeadline(tx: Tx): void {
   if (tx.world.goal.objectives.some(({ predicate }) => predicate.kind === 'shiftOver')) settleObjectives(tx);
-  if (tx.world.goal.outcome === 'running' && !isWrappingUp(tx.world)) endRun(tx, 'lost');
+  failAtDeadline(tx);
 }
 
 function settleObjectives(tx: Tx): void {
-  if (isWrappingUp(tx.world)) return;
   const { goal } = tx.world;
   const metIds = (): string[] =>
     tx.world.goal.objectives.filter((objective) => objective.metAt !== null).map(({ id }) => id);
@@ -118,10 +100,7 @@ function settleObjectives(tx: Tx): void {
     tx.setGoal({ ...tx.world.goal, objectives });
     tx.emit('objective.met', objective.id, { objective: objective.id });
   }
-  const { objectives, incident } = tx.world.goal;
-  if (objectives.length === 0 || objectives.some(({ metAt }) => metAt === null)) return;
-  if (incident === undefined) endRun(tx, 'won');
-  else beginWrapUp(tx);
+  settleEnding(tx);
 }
 
 /** Updates planned faults, colleague actions, causes and objectives after a change. */
@@ -131,5 +110,6 @@ export function settleGoal(tx: Tx): void {
   settleCauses(tx);
   scheduleTriggeredFaults(tx);
   settleColleagues(tx);
+  settleStandingObjectives(tx);
   settleObjectives(tx);
 }

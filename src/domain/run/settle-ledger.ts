@@ -1,7 +1,5 @@
-import { getNlbPhase } from '../balancing/hosts.ts';
-import { isNodeOperational } from '../cluster/connectivity.ts';
-import { groupState, isRunningAsClusterMember, listSteppedResources } from '../cluster/states.ts';
-import { groupChartId } from '../core/charts.ts';
+import { addDelay, ms } from '#kernel';
+import { listSteppedResources } from '../cluster/states.ts';
 import { assertDefined } from '../core/checks.ts';
 import type { EvsId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
@@ -15,130 +13,20 @@ import {
   listScoredEvss,
 } from '../exchange/availability.ts';
 import { sumAffectedUsers, sumWeightedUsers } from '../exchange/clients.ts';
-import { hasDatabaseJob } from '../exchange/databases/store-state.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
-import { listAllStores } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
-import { isTechnicianBusy } from './commands/call-technician.ts';
-import { findFaultSpec } from './faults/fault-specs.ts';
-import type { DowntimeEntry, DowntimeKind, Ledger, OngoingOutage } from './ledger.ts';
-import {
-  findEvsGroup,
-  findExposedFault,
-  findInterruptedInterval,
-  isFurtherFailure,
-  isLatentFault,
-  isRepairedFault,
-} from './outage-cause.ts';
+import { type Attribution, attributeFailure, attributeOngoingOutage } from './attribution.ts';
+import type { DowntimeEntry, Ledger, OngoingOutage } from './ledger.ts';
 import { listCurrentRiskReasons } from './risk.ts';
 
-export const emptyLedger: Ledger = { entries: [], open: {}, riskMs: 0, riskSince: null, riskReasons: [] };
-
-/**
- * Whether automatic recovery is in progress: a regroup, arbitration, failover, restart or NLB convergence.
- */
-function isClusterRecovering(world: World, evs: EvsId): boolean {
-  const group = findEvsGroup(world, evs);
-  if (group === undefined) return false;
-  const membership = String(world.charts.membership?.value);
-  const regroup = membership !== 'stable' && membership !== 'suspecting';
-  const quorumBusy = ['contested', 'mounting'].includes(String(world.charts.quorum?.value));
-  const groupBusy = world.charts[groupChartId(group.id)]?.value !== 'idle';
-  return (
-    getNlbPhase(world) === 'converging' ||
-    regroup ||
-    quorumBusy ||
-    (isRunningAsClusterMember(world, group.owner) && (groupBusy || groupState(world, group) === 'Pending'))
-  );
-}
-
-/** Whether a node or an NLB host is left that could detect a failure. */
-function canDetectFailure(world: World): boolean {
-  return (
-    getNlbPhase(world) === 'missing' || rows(world, 'node').some(({ id }) => isNodeOperational(world, id))
-  );
-}
-
-/**
- * Whether the failure is still undetected because a heartbeat timeout or health check is pending (W-6, R-38).
- */
-function isUndetected(world: World): boolean {
-  const isMembershipUnchanged = ['stable', 'suspecting'].includes(String(world.charts.membership?.value));
-  const isCheckPending = world.queue.some((item) => item.timerId === 'health' || item.to === 'membership');
-  return (
-    getNlbPhase(world) === 'missing' || (isMembershipUnchanged && isCheckPending && canDetectFailure(world))
-  );
-}
-
-/** Whether a technician, a restore or a database tool is at work. */
-function isRepairRunning(world: World, evs: EvsId): boolean {
-  const row = world.entities.evs[evs];
-  return (
-    isTechnicianBusy(world) ||
-    (row !== undefined && listAllStores(row).some(({ store }) => hasDatabaseJob(world, store)))
-  );
-}
-
-/** Whether the cause of the outage moves with the EVS, as an HTTP setting does, so that no failover helps (J-36). */
-function survivesFailover({ events }: World, { cause }: OngoingOutage): boolean {
-  if (cause.kind !== 'fault') return false;
-  // The event is recent, and a long run has tens of thousands of earlier ones.
-  const struck = events.findLast(({ type, data }) => type === 'fault.struck' && data.fault === cause.fault);
-  return struck?.type === 'fault.struck' && findFaultSpec(struck.data.faultKind)?.survivesFailover === true;
-}
-
-/**
- * Returns the downtime kind that applies from now on. `ownAction` and `repair` last until the outage ends.
- */
-function nextKind(tx: Tx, evs: EvsId, open: OngoingOutage): DowntimeKind {
-  if (open.kind === 'ownAction' || open.kind === 'repair') return open.kind;
-  if (isClusterRecovering(tx.world, evs) && !survivesFailover(tx.world, open)) return 'failover';
-  if (open.kind === 'detection' && isUndetected(tx.world)) return 'detection';
-  // Recovery can look idle for an instant between two steps, which does not make the rest of it a repair.
-  const isWaiting = tx.cause.kind === 'command' || (open.kind === 'diagnosis' && open.from < tx.world.now);
-  if (isWaiting && isRepairRunning(tx.world, evs)) return 'repair';
-  const acted = tx.cause.kind === 'command' && tx.cause.actor.startsWith('trainee');
-  return open.kind === 'diagnosis' && acted ? 'repair' : 'diagnosis';
-}
-
-function firstKind(tx: Tx): DowntimeKind {
-  if (tx.cause.kind === 'command') return 'ownAction';
-  const isPending = tx.cause.kind === 'start' ? isUndetected(tx.world) : canDetectFailure(tx.world);
-  return isPending ? 'detection' : 'diagnosis';
-}
-
-function firstAttribution(tx: Tx, evs: EvsId): Pick<OngoingOutage, 'cause' | 'kind'> {
-  const exposed = findExposedFault(tx, evs);
-  if (exposed === undefined) return { cause: tx.cause, kind: firstKind(tx) };
-  return { cause: exposed, kind: isClusterRecovering(tx.world, evs) ? 'failover' : 'diagnosis' };
-}
-
-/**
- * Returns the cause and kind that apply from now on. A further failure takes over an outage. When its effect
- * has passed, the remaining downtime is attributed to the cause that it interrupted.
- */
-function nextAttribution(
-  tx: Tx,
-  evs: EvsId,
-  open: OngoingOutage,
-  affected: number,
-): Pick<OngoingOutage, 'cause' | 'kind'> {
-  const { world } = tx;
-  const exposed = findExposedFault(tx, evs);
-  if (exposed !== undefined) return { cause: exposed, kind: open.kind === 'repair' ? 'repair' : 'failover' };
-  if (isFurtherFailure(tx, evs, open, affected)) return { cause: tx.cause, kind: firstKind(tx) };
-  const current = { cause: open.cause, kind: nextKind(tx, evs, open) };
-  const hasShrunk = affected < getLossWeightedUserCount(open);
-  const hasRecovered = open.kind === 'failover' && current.kind !== 'failover';
-  const earlier = hasShrunk || hasRecovered ? findInterruptedInterval(world, evs, open) : null;
-  if (earlier === null || affected > getLossWeightedUserCount(earlier) || isLatentFault(world, open.cause))
-    return current;
-  const owner = findEvsGroup(world, evs)?.owner;
-  const isHosted = owner !== undefined && isNodeOperational(world, owner);
-  const neededRepair = earlier.kind !== 'detection' && earlier.kind !== 'failover';
-  if (!(hasShrunk || (isHosted && neededRepair)) || isRepairedFault(world, earlier.cause)) return current;
-  return { cause: earlier.cause, kind: neededRepair ? earlier.kind : 'diagnosis' };
-}
+export const emptyLedger: Ledger = {
+  entries: [],
+  open: {},
+  incidentsAtCommands: {},
+  riskMs: 0,
+  riskSince: null,
+  riskReasons: [],
+};
 
 /** Returns the number of affected users, and the weighted count if it differs. */
 function currentImpact(
@@ -157,7 +45,14 @@ type Impact = ReturnType<typeof currentImpact>;
 
 function closeInterval(evs: EvsId, open: OngoingOutage, world: World): DowntimeEntry[] {
   if (open.from === world.now) return [];
-  const { from, began: _began, moving: _moving, hasEmptyMailboxes: _empty, ...rest } = open;
+  const {
+    from,
+    began: _began,
+    moving: _moving,
+    hasEmptyMailboxes: _empty,
+    repeating: _repeating,
+    ...rest
+  } = open;
   return [{ evs, from, to: world.now, ...rest }];
 }
 
@@ -167,7 +62,7 @@ function beginOutage(tx: Tx, evs: EvsId, impact: Impact): void {
   const loss: OngoingOutage = {
     from: world.now,
     began: world.now,
-    ...(moving ? { kind: 'ownAction', cause: tx.cause } : firstAttribution(tx, evs)),
+    ...attributeFailure(tx, evs, getLossWeightedUserCount(impact)),
     ...impact,
     ...(moving ? { moving } : {}),
   };
@@ -182,23 +77,49 @@ function emitUsersLost(tx: Tx, evs: EvsId, users: number): void {
   tx.emit('users.lost', evs, { evs: tx.get('evs', evs).name, users }, 'error');
 }
 
-function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): void {
-  const { cause, kind } = nextAttribution(tx, evs, open, getLossWeightedUserCount(impact));
-  if (
-    cause === open.cause &&
-    kind === open.kind &&
-    impact.users === open.users &&
-    getLossWeightedUserCount(impact) === getLossWeightedUserCount(open)
-  )
-    return;
+/** Ends the current interval of an outage and begins the next one. */
+function beginInterval(tx: Tx, evs: EvsId, open: OngoingOutage, fields: Attribution & Impact): void {
   const { world } = tx;
-  const { counted: _before, hasEmptyMailboxes: _empty, ...rest } = open;
-  const next = { ...rest, from: world.now, cause, kind, ...impact };
+  const next = {
+    from: world.now,
+    began: open.began,
+    ...(open.moving === true ? { moving: true } : {}),
+    ...fields,
+  };
   tx.setLedger({
     ...world.ledger,
     entries: [...world.ledger.entries, ...closeInterval(evs, open, world)],
     open: { ...world.ledger.open, [evs]: next },
   });
+}
+
+/** Charges the trainee with the time that each ongoing incident needs to regain the progress they discarded. */
+export function chargeDiscardedProgress(tx: Tx, progressMs: number): void {
+  if (progressMs === 0) return;
+  for (const [evs, open] of Object.entries(tx.world.ledger.open) as [EvsId, OngoingOutage][]) {
+    if (open.kind === 'ownAction' && open.repeating === undefined) continue;
+    const until = addDelay(open.repeating?.until ?? tx.world.now, ms(progressMs));
+    const repeating = { until, cause: open.repeating?.cause ?? open.cause };
+    beginInterval(tx, evs, open, {
+      ...currentImpact(tx.world, evs),
+      kind: 'ownAction',
+      cause: tx.cause,
+      repeating,
+    });
+    tx.schedule('goal', { type: 'PROGRESS_REGAINED' }, until - tx.world.now);
+  }
+}
+
+function updateOutage(tx: Tx, evs: EvsId, open: OngoingOutage, impact: Impact): void {
+  const attribution = attributeOngoingOutage(tx, evs, open, getLossWeightedUserCount(impact));
+  if (
+    attribution.cause === open.cause &&
+    attribution.kind === open.kind &&
+    impact.users === open.users &&
+    getLossWeightedUserCount(impact) === getLossWeightedUserCount(open)
+  )
+    return;
+  beginInterval(tx, evs, open, { ...attribution, ...impact });
   if (open.users === 0 && impact.users > 0) emitUsersLost(tx, evs, impact.users);
   if (open.users > 0 && impact.users === 0) emitUsersRestored(tx, evs, open);
 }

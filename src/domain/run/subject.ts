@@ -1,20 +1,16 @@
 import { assertDefined } from '../core/checks.ts';
 import type { FaultId } from '../core/ids.ts';
 import type { QueuedEventHandler, Subject } from '../core/subject.ts';
+import { beginClosing, continueClosing } from './closing.ts';
 import { callTechnician, finishTechnicianVisit } from './commands/call-technician.ts';
 import { healFault } from './commands/heal-fault.ts';
 import { applyInjectedFault, injectFault } from './commands/inject-fault.ts';
 import { settleComplaints } from './complaints.ts';
+import { settleConduct } from './conduct/record-unsafe-acts.ts';
 import { toggleFlappingFault } from './faults/flapping.ts';
 import { incidentCommands } from './incident/incident-commands.ts';
 import { settleCauses } from './incident/incident-state.ts';
-import {
-  endRun,
-  handleDeadline,
-  markFaultTakenEffect,
-  settleGoal,
-  triggerPlannedFault,
-} from './settle-goal.ts';
+import { handleDeadline, markFaultTakenEffect, settleGoal, triggerPlannedFault } from './settle-goal.ts';
 import { settleLedger } from './settle-ledger.ts';
 
 const onFault: Readonly<Record<string, QueuedEventHandler>> = {
@@ -28,7 +24,9 @@ const onFault: Readonly<Record<string, QueuedEventHandler>> = {
 const onGoal: Readonly<Record<string, QueuedEventHandler>> = {
   DEADLINE: handleDeadline,
   CHECK_CAUSES: settleCauses,
-  WRAP_UP_OVER: (tx) => endRun(tx, 'won'),
+  WRAP_UP_OVER: beginClosing,
+  CONTINUE_CLOSING: continueClosing,
+  PROGRESS_REGAINED: settleLedger,
 };
 
 /** Fault injection, the impact on users, and the objectives. */
@@ -43,5 +41,5 @@ export const runSubject = {
     faults: (tx, event) => assertDefined(onFault[event.type])(tx, event),
     goal: (tx, event) => assertDefined(onGoal[event.type])(tx, event),
   },
-  settle: [settleComplaints, settleLedger, settleGoal],
+  settle: [settleComplaints, settleConduct, settleLedger, settleGoal],
 } satisfies Subject;

@@ -135,10 +135,8 @@ export const systemManagerSteps = {
     fields.superRefine((step, context) => {
       const parsed = parseCommand(commandValue(step, 'A'));
       if (parsed.ok) return;
-      const { path, message } = parsed.error;
-      const remedy = message.startsWith('unknown key')
-        ? `Remove this key. ${step.do} does not use it.`
-        : message;
+      const { path, message, isUnknownKey } = parsed.error;
+      const remedy = isUnknownKey ? `Remove this key. ${step.do} does not use it.` : message;
       context.addIssue({ code: 'custom', path: [path], message: remedy });
     }),
     (step, { plan, world }) => [systemManagerCommand(step, plan.nodes[0] ?? '', world)],

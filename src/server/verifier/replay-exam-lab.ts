@@ -1,4 +1,5 @@
 import type { LogEntry, VerificationFailure } from '#classroom';
+import { CLOSING_MS, WRAP_UP_MS } from '#domain';
 import type { GradableRunReport, LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
 import { closeOpenIncident, FIRST_RECORDED_RULES_VERSION, getExamReport } from '#session';
@@ -10,7 +11,7 @@ export type LabReplayResult =
   | { readonly ok: false; readonly doubt: VerificationFailure };
 
 /** How far a run may extend past the level's deadline. Longer runs are rejected without a replay. */
-const MAX_OVERRUN_MS = 3_600_000;
+const MAX_OVERRUN_MS = WRAP_UP_MS + 2 * CLOSING_MS;
 
 /**
  * Verifies an exam lab by replaying it, and returns its save and report. Only the candidate's commands are

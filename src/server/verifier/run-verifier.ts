@@ -98,16 +98,24 @@ function listMistakes({
   causes,
   dataLoss,
   medal,
+  assessment,
 }: ScoreReport): readonly Mistake[] {
   const when = (isMade: boolean, kind: Mistake['kind']) => (isMade ? [{ kind, id: '' }] : []);
   // Later objectives often depend on the first one that was missed.
   const unmet = objectives.filter(({ metAtMs }) => metAtMs === null).slice(0, 1);
+  const undone = assessment?.undoneObjectives ?? [];
+  // A run from an earlier release has no assessment, so any interruption counts.
+  const hasOwnOutage =
+    assessment === undefined
+      ? causes.some(({ kind }) => kind === 'ownAction')
+      : (assessment.downtime?.avoidable.length ?? 0) > 0;
   return [
-    ...unmet.map(({ id }) => ({ kind: 'unmetObjective', id }) as const),
+    ...[...unmet.map(({ id }) => id), ...undone].map((id) => ({ kind: 'unmetObjective', id }) as const),
     ...unfixedCauses.map((id) => ({ kind: 'unfixedCause', id }) as const),
     ...when(diagnosis !== undefined && diagnosis.grade !== 'correct', 'wrongDiagnosis'),
-    // Some labs require an interruption, which does not prevent a gold medal.
-    ...when(medal !== 'gold' && causes.some(({ kind }) => kind === 'ownAction'), 'ownOutage'),
+    ...when(medal !== 'gold' && hasOwnOutage, 'ownOutage'),
+    ...when((assessment?.unsafeActs.length ?? 0) > 0, 'unsafeAct'),
+    ...when(unmet.length === 0 && (assessment?.usersDown ?? 0) > 0, 'usersDown'),
     ...when(dataLoss, 'dataLoss'),
   ];
 }

@@ -1,4 +1,4 @@
-import type { Command, Weakness } from '#domain';
+import type { Command, UnsafeAct, Weakness } from '#domain';
 
 /** A weakness that was present when an outage began. */
 export interface ExistingWeakness extends Weakness {
@@ -43,8 +43,14 @@ export interface TimedCommand {
   readonly at: number;
 }
 
-/** An action that added downtime and was not needed for anything that the run achieved. */
-export interface Mistake extends TimedCommand, DowntimeComparison {
+/**
+ * An action that added downtime and was not needed for anything that the run achieved, or an unsafe act. An
+ * unsafe act has a `rule`, and may have cost nothing.
+ */
+export interface Mistake
+  extends TimedCommand,
+    DowntimeComparison,
+    Partial<Pick<UnsafeAct, 'rule' | 'subject' | 'constraint'>> {
   /** The later actions that the replay also omitted, because they repeated or undid this one. */
   readonly together?: readonly TimedCommand[];
 }

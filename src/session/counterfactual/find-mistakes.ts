@@ -1,6 +1,16 @@
-import { type DowntimeCauseRow, listDowntimeRows, lostUserMs, type ScoreReport } from '#domain';
+import {
+  type DowntimeCauseRow,
+  listDowntimeRows,
+  listOwnOutages,
+  lostUserMs,
+  type ScoreReport,
+  type UnsafeAct,
+  type World,
+} from '#domain';
+import { sumOf } from '../scoring/allowances.ts';
+import { assessConduct } from '../scoring/assess-run.ts';
+import { isAutomatic } from '../scoring/fault-losses.ts';
 import type { Session } from '../session-types.ts';
-import { isAutomatic } from '../unavoidable-loss.ts';
 import type { CounterfactualProgress } from './compute-counterfactuals.ts';
 import type { Mistake } from './counterfactual-types.ts';
 import { type LogEntry, type OmissionReplay, replayWithout } from './replay-without.ts';
@@ -17,27 +27,28 @@ const MAX_FOLLOW_UP_ROUNDS = 2;
 
 type Search<T> = Generator<CounterfactualProgress, T>;
 
-/**
- * Returns the button press that turned a device back on after an omitted action had forced it off. During an
- * outage, the ledger attributes no downtime to that press.
- */
-function findPowerOn(actions: readonly LogEntry[], omitted: readonly LogEntry[]): LogEntry | undefined {
-  return omitted
-    .map(({ seq, command: off }) =>
+/** Adds the button press that turned a device back on after an action had forced it off. */
+function withPowerOns(actions: readonly LogEntry[], omitted: readonly LogEntry[]): readonly LogEntry[] {
+  const presses = omitted.flatMap(
+    ({ seq, command: off }) =>
       actions.find(
         ({ seq: later, command }) =>
           off.type === 'holdPowerButton' &&
           command.type === 'pressPowerButton' &&
           command.device === off.device &&
           later > seq,
-      ),
-    )
-    .find((entry) => entry !== undefined && !omitted.includes(entry));
+      ) ?? [],
+  );
+  return [...new Set([...omitted, ...presses])];
 }
+
+const sumOwnLoss = (world: World): number => sumOf(listOwnOutages(world).map(({ userMs }) => userMs));
 
 class MistakeSearch {
   private readonly session: Session;
   private readonly suspects: readonly LogEntry[];
+  private readonly unsafeActs: readonly UnsafeAct[];
+  private readonly hasAvoidableOutage: boolean;
   private readonly rows: readonly DowntimeCauseRow[];
   private readonly lost: number;
   private readonly variation: number;
@@ -47,7 +58,10 @@ class MistakeSearch {
   constructor(session: Session) {
     const { world } = session.frame();
     this.session = session;
-    this.suspects = listSuspectActions(session);
+    const conduct = assessConduct(session);
+    this.unsafeActs = conduct.unsafeActs;
+    this.hasAvoidableOutage = conduct.own.avoidable.length > 0;
+    this.suspects = listSuspectActions(session, conduct);
     this.rows = listDowntimeRows(world);
     this.lost = lostUserMs(world);
     const automatic = this.rows.filter(isAutomatic).reduce((sum, { userMs }) => sum + userMs, 0);
@@ -62,11 +76,32 @@ class MistakeSearch {
     const isGrouped = (one: OmissionReplay) => (other: OmissionReplay) =>
       other.omitted.includes(one.omitted[0] as LogEntry) && this.saving(other) > this.saving(one);
     const found = [...group, ...singles.values()].filter((one) => this.isMistake(one));
-    return found
+    const costly = found
       .filter((one) => !found.some(isGrouped(one)))
-      .filter((one, index, all) => all.findIndex((other) => other.omitted[0] === one.omitted[0]) === index)
-      .map((one) => this.toMistake(one))
-      .toSorted((a, b) => a.without - b.without || a.at - b.at);
+      .filter((one, index, all) => all.findIndex((other) => other.omitted[0] === one.omitted[0]) === index);
+    // Each unsafe act is a mistake of its own, whatever it cost.
+    const unsafe = this.unsafeActs.map((act) => this.toUnsafeMistake(act, singles, costly));
+    const isUnsafe = ({ seq }: LogEntry) => this.unsafeActs.some((act) => act.seq === seq);
+    const others = costly.filter(({ omitted }) => !omitted.some(isUnsafe)).map((one) => this.toMistake(one));
+    return [...unsafe, ...others].toSorted((a, b) => a.without - b.without || a.at - b.at);
+  }
+
+  /** An act that hides the cost of later ones is reported with the cost of them all. */
+  private toUnsafeMistake(
+    { seq, at: _at, ...violation }: UnsafeAct,
+    singles: ReadonlyMap<LogEntry, OmissionReplay>,
+    costly: readonly OmissionReplay[],
+  ): Mistake {
+    const { command, at } = this.session.log()[seq - 1] as LogEntry;
+    const replay = [...costly, ...singles.values()].find(({ omitted }) => omitted[0]?.seq === seq);
+    if (replay !== undefined && this.saving(replay) > 0) return { ...this.toMistake(replay), ...violation };
+    return {
+      command,
+      at,
+      lostUserMinutes: this.lost / USER_MINUTE,
+      without: this.lost / USER_MINUTE,
+      ...violation,
+    };
   }
 
   /**
@@ -100,15 +135,14 @@ class MistakeSearch {
    */
   private *omit(actions: readonly LogEntry[]): Search<OmissionReplay> {
     yield { done: this.done++, of: 3 * this.suspects.length + 1 };
-    let best = this.replay(actions);
+    const own = listOwnActions(this.session);
+    let best = this.replay(withPowerOns(own, actions));
     for (let round = 0, last = best; round < MAX_FOLLOW_UP_ROUNDS; round += 1) {
       const rows = listDowntimeRows(last.world);
       const { omitted } = last;
-      const own = listOwnActions(this.session);
-      const followUp =
-        own.find(
-          (entry) => !omitted.includes(entry) && directLoss(rows, entry) > 0 && !this.startedOutage(entry),
-        ) ?? findPowerOn(own, omitted);
+      const followUp = own.find(
+        (entry) => !omitted.includes(entry) && directLoss(rows, entry) > 0 && !this.startedOutage(entry),
+      );
       if (followUp === undefined) break;
       last = this.replay([...omitted, followUp]);
       if (this.saving(last) > this.saving(best)) best = last;
@@ -134,8 +168,13 @@ class MistakeSearch {
   }
 
   private isMistake(replay: OmissionReplay): boolean {
-    const isDirect = replay.omitted.some((entry) => this.startedOutage(entry));
-    return this.saving(replay) >= (isDirect ? USER_MINUTE : this.variation);
+    const isDirect = replay.omitted.some(
+      (entry) => this.suspects.includes(entry) && this.startedOutage(entry),
+    );
+    if (isDirect) return this.saving(replay) >= USER_MINUTE;
+    // An action is not a mistake merely because a covered test would have been impossible without it.
+    const ownSaving = Math.max(0, sumOwnLoss(this.session.frame().world) - sumOwnLoss(replay.world));
+    return this.saving(replay) - (this.hasAvoidableOutage ? 0 : ownSaving) >= this.variation;
   }
 
   private toMistake({ omitted, lostUserMs: without }: OmissionReplay): Mistake {
@@ -150,7 +189,7 @@ class MistakeSearch {
 }
 
 /**
- * Finds the trainee's actions that added downtime, costliest first, by replaying the run without each one.
+ * Lists the trainee's unsafe acts and the actions that added downtime, costliest first, by replaying the run without each one.
  * Yields progress between replays. The result is deterministic.
  */
 export function findMistakesStepwise(session: Session): Search<readonly Mistake[]> {

@@ -33,7 +33,14 @@ export interface OmissionReplay {
 const GRACE_MS = 600_000;
 
 /** An objective that depends on itself. It is never met, so a replay cannot end before the original run. */
-const unreachable: Objective = { id: '', predicate: { kind: 'everyoneServed' }, after: [''], metAt: null };
+const unreachable: Objective = {
+  id: '',
+  predicate: { kind: 'everyoneServed' },
+  after: [''],
+  metAt: null,
+  isStanding: false,
+  lapse: null,
+};
 
 /** Returns the log entries that were accepted. Setup steps are numbered separately, so they are skipped. */
 export function listAcceptedEntries(session: Session): readonly LogEntry[] {
@@ -69,24 +76,6 @@ function replayUntil(session: Session, omitted: readonly LogEntry[], until: SimT
   return advanceWorld(world, until, undefined, tables);
 }
 
-/**
- * Finishes a replay with the planned move that an objective still requires. An action during an outage can meet
- * such an objective as a side effect, for example a reset that makes the group fail over.
- */
-function finishWithMove(session: Session, replay: World, omitted: readonly LogEntry[]): World | undefined {
-  const goal = replay.goal.objectives.find(
-    ({ id, metAt }) => id !== unreachable.id && metAt === null,
-  )?.predicate;
-  const [first] = omitted;
-  if (first === undefined || goal?.kind !== 'groupOnline' || goal.on?.[0] === undefined) return undefined;
-  if (countAllAffectedUsers(session.worldAt(ms(Math.max(0, first.at - 1)))) === 0) return undefined;
-  const command: Command = { type: 'moveGroup', group: goal.group, to: goal.on[0] };
-  const seq = Math.max(...session.log().map((entry) => entry.seq)) + 1;
-  const moving = executeCommand(replay, { ...first, seq, at: replay.now, command }).world;
-  const finished = advanceWorld(moving, ms(replay.now + GRACE_MS));
-  return achievesAsMuch(finished, session.frame().world) ? finished : undefined;
-}
-
 /** Returns the first fault that affected a different target in the replay than in the original run. */
 function findRedirectedFault(replay: World, original: World): FaultOccurrence | undefined {
   const replayed = listFaultOccurrences(replay);
@@ -104,8 +93,6 @@ export function replayWithout(session: Session, omitted: readonly LogEntry[]): O
   const world = replayUntil(session, omitted, end.now);
   const isComplete =
     achievesAsMuch(world, end) || achievesAsMuch(advanceWorld(world, ms(end.now + GRACE_MS)), end);
-  const moved = isComplete ? undefined : finishWithMove(session, world, omitted);
-  if (moved !== undefined) return { omitted, world, lostUserMs: lostUserMs(moved), isComplete: true };
   const redirected = isComplete ? undefined : findRedirectedFault(world, end);
   if (redirected === undefined) return { omitted, world, lostUserMs: lostUserMs(world), isComplete };
   // The trainee's repairs now address the wrong node. From this fault on, count the actual downtime.

@@ -1,26 +1,21 @@
 import {
-  type CommandType,
   type DowntimeCauseRow,
+  eventsSinceRunStart,
   isCommandAllowedForActor,
   isIncidentCommand,
   listDowntimeRows,
+  listOwnOutages,
+  type World,
 } from '#domain';
 import { serializeCanonical } from '#kernel';
-import { createSession } from '../create-session.ts';
-import { canStartLevel } from '../initial-world.ts';
-import { runScript } from '../play-script.ts';
+import type { Conduct } from '../scoring/assess-run.ts';
+import { getReferenceRun } from '../scoring/reference-run.ts';
 import type { Session } from '../session-types.ts';
-import { listTestsCoveredByPar } from '../unavoidable-loss.ts';
 import { listRequiredDismounts } from './database-actions.ts';
 import { type LogEntry, listAcceptedEntries } from './replay-without.ts';
 
 /** The maximum number of actions to analyze, because each needs replays. */
 const MAX_ANALYZED_ACTIONS = 16;
-/** A reference solution step is suspect only if it caused this many times its downtime in that solution. */
-const REFERENCE_TOLERANCE = 2;
-
-/** The commands with which an administrator tests failover. */
-const testCommands: readonly CommandType[] = ['moveGroup', 'stopClusterService', 'failResource'];
 
 /** Returns the downtime, in user-milliseconds, that the ledger attributes to a command. */
 export function directLoss(rows: readonly DowntimeCauseRow[], { seq, at }: LogEntry): number {
@@ -39,47 +34,42 @@ export function listOwnActions(session: Session): readonly LogEntry[] {
   );
 }
 
-/** Removes the actions that the reference solution also performs at a comparable cost. */
-function withoutReferenceSteps({ level, seed }: Session, actions: readonly Suspect[]): readonly Suspect[] {
-  if (actions.length === 0 || !canStartLevel(level, seed)) return actions;
-  const reference = createSession({ level, seed });
-  runScript(reference, reference.level.reference, level.setup.deadlineMs);
-  const rows = listDowntimeRows(reference.frame().world);
-  const steps = reference
-    .log()
-    .map((entry) => ({ key: serializeCanonical(entry.command), loss: directLoss(rows, entry) }));
-  return actions.filter(({ entry, loss }) => {
-    const key = serializeCanonical(entry.command);
-    const index = steps.findIndex((step) => step.key === key && loss <= step.loss * REFERENCE_TOLERANCE);
+/** Removes the actions that the reference solution also performs. */
+function withoutReferenceSteps(session: Session, actions: readonly LogEntry[]): readonly LogEntry[] {
+  const steps = getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)) ?? [];
+  return actions.filter(({ command }) => {
+    const index = steps.indexOf(serializeCanonical(command));
     if (index >= 0) steps.splice(index, 1);
     return index < 0;
   });
 }
 
-interface Suspect {
-  readonly entry: LogEntry;
-  readonly loss: number;
-}
+/** Lists the commands that turned a device on. They undo an outage, so they are never mistakes of their own. */
+const listPowerOns = ({ events }: World): readonly number[] =>
+  eventsSinceRunStart(events).flatMap(({ type, cause }) =>
+    type === 'device.poweredOn' && cause.kind === 'command' ? cause.seq : [],
+  );
 
 /**
- * Returns the actions that could have added downtime, in log order. If there are too many, it keeps those
- * that started the costliest outages, and then those that came closest before or during an outage.
+ * Returns the actions whose cost a replay should measure, in log order: the unsafe acts, the commands that
+ * began an avoidable outage, and the others that could have prolonged an incident. If there are too many, it
+ * keeps them in that order, preferring the costliest outages and the actions closest to an outage.
  */
-export function listSuspectActions(session: Session): readonly LogEntry[] {
-  const rows = listDowntimeRows(session.frame().world);
-  const leadTime = ({ entry: { at } }: Suspect): number =>
+export function listSuspectActions(session: Session, { own, unsafeActs }: Conduct): readonly LogEntry[] {
+  const { world } = session.frame();
+  const rows = listDowntimeRows(world);
+  const leadTime = ({ at }: LogEntry): number =>
     Math.min(...rows.filter(({ toMs }) => toMs > at).map(({ fromMs }) => Math.max(0, fromMs - at)));
-  const actions = listOwnActions(session)
-    .map((entry) => ({ entry, loss: directLoss(rows, entry) }))
-    .filter((action) => Number.isFinite(leadTime(action)));
-  if (actions.length === 0) return [];
-  const tests = new Set(listTestsCoveredByPar(session).map(({ seq }) => seq));
-  const required = new Set(listRequiredDismounts(session).map(({ seq }) => seq));
-  return withoutReferenceSteps(session, actions)
-    .filter(({ entry }) => !required.has(entry.seq))
-    .filter(({ entry }) => !(tests.has(entry.seq) && testCommands.includes(entry.command.type)))
-    .toSorted((a, b) => b.loss - a.loss || leadTime(a) - leadTime(b))
+  const actions = listOwnActions(session);
+  const blamed = [...unsafeActs, ...own.avoidable].flatMap(
+    ({ seq }) => actions.find((one) => one.seq === seq) ?? [],
+  );
+  const judged = [...listOwnOutages(world), ...listRequiredDismounts(session)].map(({ seq }) => seq);
+  const excluded = new Set([...judged, ...listPowerOns(world)]);
+  const others = withoutReferenceSteps(session, actions)
+    .filter((entry) => !excluded.has(entry.seq) && Number.isFinite(leadTime(entry)))
+    .toSorted((a, b) => leadTime(a) - leadTime(b));
+  return [...new Set([...blamed, ...others])]
     .slice(0, MAX_ANALYZED_ACTIONS)
-    .map(({ entry }) => entry)
     .toSorted((a, b) => a.seq - b.seq);
 }

@@ -1,3 +1,4 @@
+import { expandDebrief } from '../screens/game-page.ts';
 import {
   addSecondNode,
   buildCluster,
@@ -93,4 +94,5 @@ async function recoverFromFailure(driver: UiDriver): Promise<void> {
 async function openDebrief(driver: UiDriver): Promise<void> {
   await driver.press(driver.page.getByRole('link', { name: 'View debrief' }));
   await driver.page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
+  await expandDebrief(driver.page);
 }

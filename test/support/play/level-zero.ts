@@ -1,4 +1,5 @@
 import type { Page } from 'playwright-core';
+import { expandDebrief } from '../screens/game-page.ts';
 import { button } from './ui-steps.ts';
 
 /** Plays level 00 from the rack room to its debrief, skipping ahead instead of waiting. */
@@ -13,5 +14,5 @@ export async function playLevelZero(page: Page): Promise<void> {
   while (!(await debrief.isVisible())) await skip.or(debrief).first().press('Space');
   await debrief.press('Enter');
   await page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
-  await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+  await expandDebrief(page);
 }

@@ -20,12 +20,20 @@ export async function reloadAtRoute(page: Page, baseUrl: string, hash: string): 
   await page.goto(`${baseUrl}${hash}`);
 }
 
-/** Imports a run and waits for the rack room or the debrief. */
+/** Opens every section of a finished run's debrief. */
+export async function expandDebrief(page: Page): Promise<void> {
+  await page.locator('.debrief-sections').waitFor();
+  const closed = page.locator('.debrief-sections > details:not([open]) > summary');
+  while ((await closed.count()) > 0) await closed.first().press('Enter');
+  await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+}
+
+/** Imports a run and waits for the rack room, or for the debrief with all of its sections open. */
 export async function importRun(page: Page, session: Session): Promise<void> {
   await importText(page, JSON.stringify(session.save()));
   const ended = session.frame().world.goal.outcome !== 'running';
   await page.waitForURL(ended ? /#\/debrief\// : /#\/(?:play|sandbox)\//);
-  if (ended) await page.getByRole('slider', { name: 'Timeline' }).waitFor();
+  if (ended) await expandDebrief(page);
   else await page.getByRole('radiogroup').first().waitFor();
 }
 

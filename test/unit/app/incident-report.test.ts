@@ -71,7 +71,7 @@ describe('the wrap-up', () => {
       frame();
     }
     const { now, goal } = session.frame().world;
-    expect([pacer.pace(), now]).toEqual([after, goal.incident?.wrapUpFrom]);
+    expect([pacer.pace(), now]).toEqual([after, goal.wrapUpFrom]);
   });
 
   it('is not used up by one skip to the next event', () => {

@@ -114,9 +114,10 @@ describe.each(cases)('$line', ({ program, group, mode, line }) => {
   });
 
   it.each(notSimulated)('/%s is refused with an explanation', (entry) => {
+    const modeSwitch = program === 'eseutil' ? '/\\w+ ' : '';
     expect(observe(`${line} ${typeSwitch(entry)}`)).toMatchObject({
       text: expect.stringMatching(
-        `supports (/\\w+ )?/${entry.replace('=', '')}, but this simulation does not`,
+        `supports ${modeSwitch}/${entry.replace('=', '')}, but this simulation does not`,
       ),
       commands: [],
       exitCode: 50,

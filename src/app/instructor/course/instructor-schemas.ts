@@ -27,6 +27,8 @@ export const reviewSchema: ResponseSchema<CourseReview> = z.object({
         'unfixedCause',
         'wrongDiagnosis',
         'ownOutage',
+        'unsafeAct',
+        'usersDown',
         'dataLoss',
         'unfinished',
       ]),

@@ -1,4 +1,6 @@
 import { useTranslation } from 'react-i18next';
+import { describeConstraint } from '#content';
+import { translate } from '#i18n';
 import type { LevelText } from '#levels';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { getAddressPlan } from './address-plan.ts';
@@ -36,6 +38,12 @@ export function LabSheet({ level, context, isForInstructor }: Props) {
             {paragraph}
           </p>
         ))}
+        {level.setup.constraints !== undefined && (
+          <p>
+            {translate('app:brief.constraints', {})}:{' '}
+            {level.setup.constraints.map((one) => describeConstraint(one, translate)).join(' ')}
+          </p>
+        )}
       </SheetSection>
       <SheetSection title={t('sheet.objectives')}>
         <StepList

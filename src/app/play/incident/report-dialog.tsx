@@ -3,9 +3,9 @@ import { useTranslation } from 'react-i18next';
 import { type CauseKind, causeKinds, type Diagnosis, type World } from '#domain';
 import { type IncidentComponent, listIncidentComponents } from '#domain/selectors';
 import type { Game } from '../../game/game.ts';
-import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { usePauseWhileMounted } from '../use-pause-while-mounted.ts';
+import { ClosingWarning } from './closing-warning.tsx';
 import { formatComponentName } from './component-name.ts';
 import { EvidenceList } from './evidence-list.tsx';
 import { WrapUpCountdown } from './wrap-up-countdown.tsx';
@@ -13,23 +13,20 @@ import { WrapUpCountdown } from './wrap-up-countdown.tsx';
 interface ReportDialogProps {
   readonly game: Game;
   readonly world: World;
+  readonly onSubmit: (diagnosis?: Diagnosis) => void;
   readonly onClose: () => void;
 }
 
 /** Asks for the diagnosis and closes the incident. The lists are complete, so they give nothing away. */
-export function IncidentReportDialog({ game, world, onClose }: ReportDialogProps) {
+export function IncidentReportDialog({ game, world, onSubmit, onClose }: ReportDialogProps) {
   const { t } = useTranslation('incident');
   const id = useId();
   const [components] = useState(() => listIncidentComponents(world));
   usePauseWhileMounted(game);
-  const closeIncident = (diagnosis?: Diagnosis) => {
-    onClose();
-    submitWithFeedback(game.session, { type: 'closeIncident', ...diagnosis });
-  };
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const fields = new FormData(event.currentTarget);
-    closeIncident({ component: String(fields.get('component')), cause: fields.get('cause') as CauseKind });
+    onSubmit({ component: String(fields.get('component')), cause: fields.get('cause') as CauseKind });
   };
   return (
     <ModalDialog title={t('report.title')} onClose={onClose} size="wide">
@@ -51,12 +48,13 @@ export function IncidentReportDialog({ game, world, onClose }: ReportDialogProps
         </select>
         <h3 className="app-eyebrow">{t('evidence.title')}</h3>
         <EvidenceList session={game.session} world={world} canRemove={false} />
+        <ClosingWarning world={world} />
         <WrapUpCountdown world={world} />
         <div className="app-row app-dialog-actions">
           <button type="button" className="app-button" onClick={onClose}>
             {t('report.back')}
           </button>
-          <button type="button" className="app-button" onClick={() => closeIncident()}>
+          <button type="button" className="app-button" onClick={() => onSubmit()}>
             {t('report.skip')}
           </button>
           <button type="submit" className="app-button" data-kind="primary">

@@ -1,33 +1,60 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
+import type { CommandOf, Diagnosis, World } from '#domain';
+import { countUsersDown } from '#domain/selectors';
 import type { Game } from '../../game/game.ts';
+import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
+import { CloseRunDialog } from './close-run-dialog.tsx';
+import { ClosingWarning } from './closing-warning.tsx';
 import { IncidentReportDialog } from './report-dialog.tsx';
 import { WrapUpCountdown } from './wrap-up-countdown.tsx';
 import './incident.css';
 
-/** Replaces the current objective while a case is being wrapped up. It never mentions what is unfixed. */
+/** Replaces the current objective during the wrap-up. A case ends with a report, and any other level at once. */
 export function WrapUpBar({ game, world }: { readonly game: Game; readonly world: World }) {
   const { t } = useTranslation('incident');
   const [isOpen, setOpen] = useState(false);
+  /** The closing that awaits the trainee's confirmation. */
+  const [pending, setPending] = useState<CommandOf<'closeIncident'> | null>(null);
+  const isCase = world.goal.incident !== undefined;
+  const submit = (command: CommandOf<'closeIncident'>) => {
+    setPending(null);
+    submitWithFeedback(game.session, command);
+  };
+  const close = (diagnosis?: Diagnosis) => {
+    setOpen(false);
+    const isComplete = isCase && countUsersDown(game.session.frame().world) === 0;
+    (isComplete ? submit : setPending)({ type: 'closeIncident', ...diagnosis });
+  };
   return (
     <div className="wrap-up">
       <p>
-        <strong>{t('wrapUp.title')}</strong> {t('wrapUp.next')}
+        <strong>{t('wrapUp.title')}</strong> {isCase && t('wrapUp.next')}
       </p>
+      <ClosingWarning world={world} />
       {game.isOwn && (
         <button
           type="button"
           className="app-button"
           data-kind="primary"
           data-size="small"
-          onClick={() => setOpen(true)}
+          onClick={() => (isCase ? setOpen(true) : close())}
         >
-          {t('wrapUp.open')}
+          {t(isCase ? 'wrapUp.open' : 'wrapUp.end')}
         </button>
       )}
       <WrapUpCountdown world={world} />
-      {isOpen && <IncidentReportDialog game={game} world={world} onClose={() => setOpen(false)} />}
+      {isOpen && (
+        <IncidentReportDialog game={game} world={world} onSubmit={close} onClose={() => setOpen(false)} />
+      )}
+      {pending !== null && (
+        <CloseRunDialog
+          game={game}
+          world={world}
+          onConfirm={() => submit(pending)}
+          onCancel={() => setPending(null)}
+        />
+      )}
     </div>
   );
 }

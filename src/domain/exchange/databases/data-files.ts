@@ -151,9 +151,10 @@ export function removeOtherServersFiles(
 
 /** Lets the files that a server's stores have created or restored overwrite any that other servers left there. */
 export function overwriteForeignFiles(tx: Tx, id: EvsId): void {
-  for (const other of rows(tx.world, 'evs')) {
-    if (other.id === id || other.looseFiles.length === 0) continue;
-    const inUse = listDataFiles(tx.world, { ...tx.get('evs', id), looseFiles: [] });
+  const others = rows(tx.world, 'evs').filter((one) => one.id !== id && one.looseFiles.length > 0);
+  if (others.length === 0) return;
+  const inUse = listDataFiles(tx.world, { ...tx.get('evs', id), looseFiles: [] });
+  for (const other of others) {
     const looseFiles = withoutFilesAt(other.looseFiles, inUse);
     if (looseFiles.length < other.looseFiles.length) tx.patch('evs', other.id, { looseFiles });
   }

@@ -4,7 +4,14 @@ type GroupEvent = ServerEvent & { storageGroup: string };
 type StoreEvent = GroupEvent & { store: string };
 /** `on` is the computer that runs Backup. */
 type BackupEvent = ServerEvent & { on: string; backupType: string };
-type LogFilesEvent = { server: string; storageGroup: string; logs: number; path: string };
+/** `leftLogFolder` is present if the files were removed from the storage group's log folder. */
+type LogFilesEvent = {
+  server: string;
+  storageGroup: string;
+  logs: number;
+  path: string;
+  leftLogFolder?: true;
+};
 
 /** The payload of each event that this subject logs. */
 export interface DatabaseEvents {

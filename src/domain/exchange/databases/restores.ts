@@ -8,11 +8,10 @@ import { updateDatabase, updateStore } from '../store-updates.ts';
 import type { LocatedStore } from '../stores.ts';
 import { findStoreByName, type StoreWithStorageGroup } from '../stores.ts';
 import type { ExchangeVirtualServer } from '../world.ts';
-import { changeDataFiles } from './data-files.ts';
+import { changeDataFiles, withoutFilesAt } from './data-files.ts';
 import { withAdoptedDatabase } from './database-files.ts';
 import { toStreamingPath } from './database-sizes.ts';
 import { hardRecover, LOG_REPLAY_MS, planLogReplay } from './hard-recovery.ts';
-import { isAtLocation } from './loose-files.ts';
 import { describeStore } from './mounting.ts';
 import { locateStore, releaseStore, type StoreJobFields, toStoreJobFields } from './operations.ts';
 import { countInRanges } from './ranges.ts';
@@ -97,7 +96,7 @@ export function beginRestore(tx: Tx, node: ComputerNode, target: LocatedStore, p
   const { image } = plan.saved;
   if (image === undefined) return;
   const stream = { path: toStreamingPath(target.store.database) };
-  changeDataFiles(tx, target.evs, (files) => files.filter((file) => !isAtLocation(file, stream)));
+  changeDataFiles(tx, target.evs, (files) => withoutFilesAt(files, [stream]));
   const requiredLogs = { signature: plan.saved.logSignature, logs: plan.set.logs };
   updateStore(tx, target.evs.id, target, (store) =>
     withAdoptedDatabase({ ...store, file: { ...image.file, damaged: true, requiredLogs } }),

@@ -62,4 +62,6 @@ export function finishTechnicianVisit(tx: Tx, event: QueuedEvent): void {
   const isFound = found.length > 0;
   tx.emit(isFound ? 'technician.mended' : 'technician.foundNothing', hit, { faultKind, hit });
   for (const { kind, target } of found) repairFault(tx, kind, target);
+  // The repair phase ends with the visit, even if it found nothing.
+  tx.touched = true;
 }

@@ -1,10 +1,25 @@
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { listAllStores } from '../../exchange/stores.ts';
-import { type CauseRole, causeRoles, type Diagnosis, type IncidentCause } from './incident.ts';
+import {
+  type CauseKind,
+  type CauseRole,
+  causeRoles,
+  type Diagnosis,
+  type IncidentCause,
+} from './incident.ts';
 
 /** The components that are neither devices nor cluster objects. */
 export const serviceComponents = ['service-account', 'active-directory', 'dns-service', 'router'] as const;
+
+/** For some kinds of cause, the more general kind that is always true as well. */
+const broaderKinds: Readonly<Partial<Record<CauseKind, CauseKind>>> = {
+  systemDiskFailure: 'hardwareFailure',
+  dnsServerAddress: 'adapterSettings',
+  offloading: 'adapterSettings',
+  groupPolicy: 'accountRights',
+  exchangeGroups: 'accountRights',
+};
 
 /** A component that an incident report can name. */
 export interface IncidentComponent {
@@ -71,7 +86,9 @@ export function gradeDiagnosis({ goal: { incident } }: World): GradedDiagnosis |
     .map((cause) => ({
       role: cause.role,
       isComponentCorrect: listCauseComponents(cause).includes(diagnosis.component),
-      isCauseCorrect: [cause.kind, ...(cause.otherKinds ?? [])].includes(diagnosis.cause),
+      isCauseCorrect: [cause.kind, broaderKinds[cause.kind], ...(cause.otherKinds ?? [])].includes(
+        diagnosis.cause,
+      ),
     }));
   const exact = matches.filter((one) => one.isComponentCorrect && one.isCauseCorrect).map(({ role }) => role);
   const namedRole = causeRoles.find((role) => exact.includes(role));

@@ -7,6 +7,7 @@ import { findGroupByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { exchangeResourceDll } from '../../exchange/resource-dll.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
+import { faultSpecs } from '../faults/fault-specs.ts';
 import { evaluatePredicate } from '../predicates.ts';
 import { hasWeakness } from '../weaknesses/weaknesses.ts';
 import type { FixCondition } from './incident.ts';
@@ -52,6 +53,10 @@ export function isFixConditionMet(world: World, condition: FixCondition, hit: st
       const node = findNodeByName(world, condition.node);
       return node !== undefined && isWindowsRunning(world, node.id) && node.webHung !== true;
     }
+    case 'noFault':
+      return faultSpecs[condition.faultKind].healed(world, world.cluster?.name ?? '');
+    case 'startedNormally':
+      return world.cluster?.startMode !== 'fixQuorum' && world.cluster?.startMode !== 'noQuorumLogging';
     case 'portConnected':
       return rows(world, 'cable').some(({ from, to }) => from === condition.port || to === condition.port);
     case 'noWeakness':

@@ -3,7 +3,7 @@ import { rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { countAllAffectedUsers } from '../../exchange/availability.ts';
-import { endRun } from '../settle-goal.ts';
+import { beginClosing, isWrappingUp } from '../closing.ts';
 import {
   type CauseKind,
   causeKinds,
@@ -12,13 +12,13 @@ import {
   incidentStatuses,
   type StatusUpdate,
 } from './incident.ts';
-import { isWrappingUp, updateIncident } from './incident-state.ts';
+import { updateIncident } from './incident-state.ts';
 
 /** These limits keep a case within the suspend data of SCORM 1.2. */
 export const MAX_EVIDENCE = 8;
 export const MAX_STATUS_UPDATES = 20;
 
-/** Ends a case whose objectives are met. The diagnosis is optional, but it needs both fields. */
+/** Ends the wrap-up. A case accepts an optional diagnosis, which needs both fields. */
 export interface CloseIncident {
   readonly type: 'closeIncident';
   readonly component?: string;
@@ -62,14 +62,14 @@ const closeIncident: CommandSpec<CloseIncident> = {
   place: 'Incident report ▸ Close incident',
   query: (world, { component, cause }) =>
     runChecks([
-      () => checkIsCase(world),
+      () => (isWrappingUp(world) && component === undefined ? null : checkIsCase(world)),
       () => rejectIf(!isWrappingUp(world), 'incident.objectivesOpen'),
       () => rejectIf((component === undefined) !== (cause === undefined), 'incident.diagnosisIncomplete'),
     ]),
   execute(tx, { component, cause }) {
     if (component !== undefined && cause !== undefined)
       updateIncident(tx, () => ({ diagnosis: { component, cause } }));
-    endRun(tx, 'won');
+    beginClosing(tx);
   },
 };
 

@@ -2,11 +2,9 @@ import { ms } from '#kernel';
 import type { FaultId } from '../../core/ids.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
+import { getLapse } from '../standing-objectives.ts';
 import { isFixConditionMet } from './fix-conditions.ts';
 import type { CauseSetup, Incident, IncidentCause } from './incident.ts';
-
-/** How long a case stays open after its objectives are met, unless the trainee closes it. */
-export const WRAP_UP_MS = 3_600_000;
 
 /** The delay before a fault's effects are certain to have appeared (W-6). */
 export const FAULT_EFFECT_MS = 60_000;
@@ -19,8 +17,8 @@ export function openIncident(causes: readonly CauseSetup[]): Incident {
       occurredAt: cause.fault === undefined ? ms(0) : null,
       hit: null,
       fixedAt: null,
+      lapse: null,
     })),
-    wrapUpFrom: null,
     evidence: [],
     updates: [],
     diagnosis: null,
@@ -35,10 +33,6 @@ export function updateIncident(tx: Tx, change: (incident: Incident) => Partial<I
     tx.setGoal({ ...goal, incident: { ...goal.incident, ...change(goal.incident) } });
 }
 
-/** Whether the objectives of a case are met and the trainee has not yet closed the incident. */
-export const isWrappingUp = ({ goal }: World): boolean =>
-  goal.outcome === 'running' && goal.incident?.wrapUpFrom != null;
-
 /** Records that a fault or colleague action has created its causes. */
 export function markCausesOccurred(tx: Tx, fault: FaultId, hit: string | null): void {
   if (tx.world.goal.incident?.causes.some((cause) => cause.fault === fault) !== true) return;
@@ -50,10 +44,10 @@ export function markCausesOccurred(tx: Tx, fault: FaultId, hit: string | null): 
   tx.schedule('goal', { type: 'CHECK_CAUSES' }, FAULT_EFFECT_MS);
 }
 
-const needsFix = ({ occurredAt, fixed, fixedAt }: IncidentCause): boolean =>
-  occurredAt !== null && fixed.length > 0 && fixedAt === null;
+const needsFix = ({ occurredAt, fixed, fixedAt, lapse }: IncidentCause): boolean =>
+  occurredAt !== null && fixed.length > 0 && (fixedAt === null || lapse === 'undone');
 
-/** Lists the causes that have occurred and have not been fixed. */
+/** Lists the causes that have occurred and have not been fixed, or whose fix the trainee has undone. */
 export const listUnfixedCauses = ({ goal }: World): readonly IncidentCause[] =>
   goal.incident?.causes.filter(needsFix) ?? [];
 
@@ -61,16 +55,23 @@ export const listUnfixedCauses = ({ goal }: World): readonly IncidentCause[] =>
 export const listUnfixedRequiredCauseIds = (world: World): readonly string[] =>
   listUnfixedCauses(world).flatMap(({ id, isRequired }) => (isRequired ? id : []));
 
-/** Records each cause whose fix conditions have become true. */
-export function settleCauses(tx: Tx): void {
+function settleCause(tx: Tx, cause: IncidentCause): IncidentCause {
   const { world } = tx;
-  const fixed = listUnfixedCauses(world).filter(
-    (cause) =>
-      (cause.fault === undefined || world.now >= (cause.occurredAt ?? 0) + FAULT_EFFECT_MS) &&
-      cause.fixed.every((condition) => isFixConditionMet(world, condition, cause.hit)),
-  );
-  if (fixed.length === 0) return;
-  updateIncident(tx, ({ causes }) => ({
-    causes: causes.map((cause) => (fixed.includes(cause) ? { ...cause, fixedAt: world.now } : cause)),
-  }));
+  const { occurredAt, fixedAt, fixed, fault, hit, isRequired } = cause;
+  if (occurredAt === null || fixed.length === 0) return cause;
+  const holds = () => fixed.every((condition) => isFixConditionMet(world, condition, hit));
+  if (fixedAt === null) {
+    const hasTakenEffect = fault === undefined || world.now >= occurredAt + FAULT_EFFECT_MS;
+    return hasTakenEffect && holds() ? { ...cause, fixedAt: world.now } : cause;
+  }
+  if (!isRequired || world.goal.usesEarlierScoring === true) return cause;
+  const lapse = getLapse(tx, holds(), cause.lapse);
+  return lapse === cause.lapse ? cause : { ...cause, lapse };
+}
+
+/** Records each cause whose fix conditions have become true, and each required fix that no longer holds. */
+export function settleCauses(tx: Tx): void {
+  const before = tx.world.goal.incident?.causes ?? [];
+  const causes = before.map((cause) => settleCause(tx, cause));
+  if (causes.some((cause, index) => cause !== before[index])) updateIncident(tx, () => ({ causes }));
 }

@@ -1,5 +1,7 @@
 import type { SimTime } from '#kernel';
+import type { FaultKind } from '../../core/faults.ts';
 import type { FaultId } from '../../core/ids.ts';
+import type { Lapse } from '../goal.ts';
 import type { Predicate } from '../predicate.ts';
 import type { WeaknessId } from '../weaknesses/weakness-id.ts';
 
@@ -87,6 +89,10 @@ export type FixCondition =
   | { readonly kind: 'heartbeatPath'; readonly network: string }
   /** Windows is running on the computer, and its web service responds. */
   | { readonly kind: 'webResponds'; readonly node: string }
+  /** The fault is not present on the cluster, so a workaround does not satisfy this condition. */
+  | { readonly kind: 'noFault'; readonly faultKind: FaultKind }
+  /** The cluster was formed without a recovery switch that bypasses the quorum or its log. */
+  | { readonly kind: 'startedNormally' }
   | { readonly kind: 'portConnected'; readonly port: string }
   | { readonly kind: 'noWeakness'; readonly weakness: WeaknessId; readonly subject: string };
 
@@ -115,8 +121,10 @@ export interface IncidentCause extends CauseSetup {
   readonly occurredAt: SimTime | null;
   /** The target of the fault. Null if there is no fault or it has not occurred. */
   readonly hit: string | null;
-  /** The time at which the fix conditions were first met. A later failure does not reset it. */
+  /** The time at which the fix conditions were first met. */
   readonly fixedAt: SimTime | null;
+  /** Why the fix of a required cause no longer holds. Null if it holds or has not been made. */
+  readonly lapse: Lapse | null;
 }
 
 export const evidenceSources = ['event', 'clusterLog', 'command'] as const;
@@ -152,8 +160,6 @@ export interface Diagnosis {
 /** The state of a case: its causes, and what the trainee has recorded about them. */
 export interface Incident {
   readonly causes: readonly IncidentCause[];
-  /** The time at which the last objective was met. From then on, the trainee can close the incident. */
-  readonly wrapUpFrom: SimTime | null;
   readonly evidence: readonly Evidence[];
   readonly updates: readonly StatusUpdate[];
   readonly diagnosis: Diagnosis | null;

@@ -94,3 +94,15 @@ export const immediateFailbackWeakness: WeaknessSpec = {
     { type: 'setGroupProperties', group, failback: defaultFailoverPolicy.failback },
   ],
 };
+
+const EXCHANGE_CLASS = 'Microsoft Exchange Virtual Server';
+
+/** Nothing keeps the group away from a node that already hosts an EVS, although a passive node exists (P-21). */
+export const noAntiAffinityWeakness: WeaknessSpec = {
+  standing(world) {
+    const servers = rows(world, 'evs').length;
+    if (servers < 2 || listClusterNodes(world).length <= servers) return [];
+    return groupNamesWhere(world, ({ antiAffinityClasses }) => antiAffinityClasses.length === 0);
+  },
+  remedy: (_world, group) => [{ type: 'setGroupProperties', group, antiAffinityClasses: [EXCHANGE_CLASS] }],
+};

@@ -16,4 +16,5 @@ export type WeaknessId =
   | 'restartOff'
   | 'groupUnaffected'
   | 'failoverOff'
+  | 'noAntiAffinity'
   | 'failbackAtOnce';

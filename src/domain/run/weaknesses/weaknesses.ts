@@ -11,6 +11,7 @@ import {
   affectGroupOffWeakness,
   failoverOffWeakness,
   immediateFailbackWeakness,
+  noAntiAffinityWeakness,
   ownerExcludedWeakness,
   protocolDisabledWeakness,
   restartOffWeakness,
@@ -34,6 +35,7 @@ const specs: Readonly<Record<WeaknessId, WeaknessSpec>> = {
   restartOff: restartOffWeakness,
   groupUnaffected: affectGroupOffWeakness,
   failoverOff: failoverOffWeakness,
+  noAntiAffinity: noAntiAffinityWeakness,
   failbackAtOnce: immediateFailbackWeakness,
 };
 

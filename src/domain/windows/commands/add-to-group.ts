@@ -1,4 +1,5 @@
 import type { CommandSpec } from '../../core/command-spec.ts';
+import { normalizePrincipalName } from '../security.ts';
 import type { GroupMembershipFields } from './group-membership.ts';
 import { createGroupMembershipSpec } from './group-membership.ts';
 
@@ -12,4 +13,7 @@ export const addToGroup: CommandSpec<AddToGroup> = {
   place: 'Active Directory Users and Computers ▸ user ▸ Properties ▸ Member Of; Computer Management ▸ Groups',
   prompt: 'net localgroup Administrators <account> /add',
   ...createGroupMembershipSpec(true),
+  // The act counts only for the Cluster service account, which needs no more than local rights (L-47).
+  unsafe: (world, { account, node }) =>
+    node === undefined ? { rule: 'domainPrivilege', subject: normalizePrincipalName(world, account) } : null,
 };

@@ -13,6 +13,7 @@ import { checkHasPowerButton } from '../../hardware/commands/hold-power-button.t
 import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
 import { computerState, findComputerByDevice, isWindowsRunning } from '../computers.ts';
+import { findPowerCutBySwitch } from '../power-cuts.ts';
 
 export interface PressPowerButton {
   readonly type: 'pressPowerButton';
@@ -49,6 +50,11 @@ export const pressPowerButton: CommandSpec<PressPowerButton> = {
       return verdict;
     const durationMs = isDeviceOn(world, device.id) ? world.timing.shutdownMs : world.timing.bootMs;
     return { ...verdict, simSeconds: durationMs / 1000 };
+  },
+  unsafe(world, { device: name }) {
+    const device = assertDefined(findDeviceByName(world, name));
+    const shutsDown = device.deviceKind === 'server' || device.deviceKind === 'domainController';
+    return shutsDown ? null : findPowerCutBySwitch(world, device);
   },
   execute(tx, { device: name }) {
     const device = assertDefined(findDeviceByName(tx.world, name));

@@ -11,6 +11,8 @@ import {
   storageGroupRefSchemaFields,
 } from '../../commands/exchange-support.ts';
 import { isStorageGroupBeingMoved } from '../../stores.ts';
+import type { StorageGroup } from '../../world.ts';
+import { isDatabaseOpen } from '../database-files.ts';
 import {
   addLogFiles,
   isLogFolder,
@@ -19,8 +21,9 @@ import {
   selectLogFiles,
 } from '../log-transfers.ts';
 import { type FileLocation, isAtLocation, locateFile } from '../loose-files.ts';
-import { countInRanges } from '../ranges.ts';
-import { LOG_FILE_MB } from '../transaction-logs.ts';
+import { countInRanges, intersectRanges } from '../ranges.ts';
+import { getCheckpointLog, getCurrentLog, LOG_FILE_MB } from '../transaction-logs.ts';
+import type { Range } from '../world.ts';
 import { checkComputerAndServer, checkDestination, checkPathReachable } from './file-support.ts';
 
 /** Selects log files of a storage group. `node` is the computer on which the command is typed. */
@@ -83,6 +86,18 @@ function checkSource(world: World, fields: LogFileFields): CheckResult {
   );
 }
 
+/** Lists the logs that an open or dirty database would need for soft recovery. */
+function listUncommittedLogs(world: World, group: StorageGroup): readonly Range[] {
+  const required = group.stores.flatMap(({ file }) =>
+    file?.requiredLogs === undefined ? [] : [file.requiredLogs.logs],
+  );
+  const isOpen = group.stores.some(isDatabaseOpen);
+  return isOpen ? [...required, [getCheckpointLog(world, group), getCurrentLog(world, group)]] : required;
+}
+
+const describeRemoval = (group: StorageGroup, source: FileLocation) =>
+  isLogFolder(group, source) ? ({ leftLogFolder: true } as const) : {};
+
 /** Deletes transaction logs. As in Windows, nothing checks whether a database still needs them (D-69). */
 export const deleteLogFiles: CommandSpec<DeleteLogFiles> = {
   type: 'deleteLogFiles',
@@ -90,10 +105,22 @@ export const deleteLogFiles: CommandSpec<DeleteLogFiles> = {
   place: 'Command Prompt',
   prompt: 'del <folder>\\E00*.log',
   query: (world, command) => runChecks([() => checkSource(world, command)]),
+  unsafe(world, command) {
+    const { evs, group, source, files } = resolve(world, command);
+    const isUncommitted =
+      isLogFolder(group, source) &&
+      listUncommittedLogs(world, group).some((range) => intersectRanges(files.logs, [range]).length > 0);
+    return { rule: isUncommitted ? 'uncommittedLogs' : 'logsWithoutBackup', subject: evs.name };
+  },
   execute(tx, command) {
     const { evs, group, source, files, data } = resolve(tx.world, command);
     removeLogFiles(tx, evs, group, source, files);
-    tx.emit('logs.deleted', evs.id, { ...data, path: source.path }, 'warning');
+    tx.emit(
+      'logs.deleted',
+      evs.id,
+      { ...data, path: source.path, ...describeRemoval(group, source) },
+      'warning',
+    );
   },
 };
 
@@ -133,6 +160,10 @@ export const moveLogFiles: CommandSpec<MoveLogFiles> = {
     const { evs, group, locate, source, files, data } = resolve(tx.world, command);
     if (command.copy !== true) removeLogFiles(tx, evs, group, source, files);
     addLogFiles(tx, evs, group, locate(command.destination, command.newMask), files);
-    tx.emit('logs.transferred', evs.id, { ...data, path: command.destination });
+    tx.emit('logs.transferred', evs.id, {
+      ...data,
+      path: command.destination,
+      ...(command.copy === true ? {} : describeRemoval(group, source)),
+    });
   },
 };

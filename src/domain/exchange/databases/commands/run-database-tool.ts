@@ -11,6 +11,7 @@ import {
   type StoreRefFields,
   storeRefSchemaFields,
 } from '../../commands/exchange-support.ts';
+import { canRollForward } from '../backup-history.ts';
 import { findStoreAt, isDataFileLocked } from '../data-files.ts';
 import { getShutdownState } from '../database-files.ts';
 import { toStreamingPath } from '../database-sizes.ts';
@@ -132,6 +133,14 @@ export const runDatabaseTool: CommandSpec<RunDatabaseTool> = {
         : { reason: 'database.repairChangesCopy', params: { path: run.copy.path } };
     const warnings = tool === 'repair' ? [warning] : [];
     return { ok: true, warnings, simSeconds: Math.ceil(estimateToolMs(world, run) / 1000) };
+  },
+  unsafe(world, command) {
+    const { server, storageGroup, store, tool, copy } = toToolRun(world, command);
+    if (tool !== 'repair' || copy !== undefined) return null;
+    const evs = getEvsByName(world, server);
+    const placed = getStoreByName(world, server, storageGroup, store);
+    const canRestore = placed.group !== evs.recoveryGroup && canRollForward(world, evs, placed);
+    return canRestore ? { rule: 'needlessRepair', subject: store } : null;
   },
   execute: (tx, command) =>
     beginDatabaseTool(tx, getNodeByName(tx.world, command.node), toToolRun(tx.world, command)),

@@ -1,33 +1,30 @@
 import { useTranslation } from 'react-i18next';
 import type { ScoreReport } from '#domain';
 import { formatDuration, formatNumber, formatPercent } from '#i18n';
-import { MedalBadge } from '../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 
-/** Shows the medal and the run's figures. `unfixed` names the required causes that ruled out gold. */
-export function ResultSummary({
-  report,
-  unfixed,
-}: {
-  readonly report: ScoreReport;
-  readonly unfixed: readonly string[];
-}) {
+/** Shows the run's figures and explains par. */
+export function RunFigures({ report }: { readonly report: ScoreReport }) {
   const { t } = useTranslation(['debrief', 'incident']);
-  const lost = formatNumber(report.lostUserMs / USER_MS_PER_MINUTE, 1);
-  const sla = report.slaBand === 0 ? 'slaMet' : 'slaMissed';
+  const formatMinutes = (userMs: number) => formatNumber(userMs / USER_MS_PER_MINUTE, 1);
   const isClosedCase = report.outcome === 'won' && report.unfixedCauses !== undefined;
+  const { floorUserMs, assessment } = report;
+  const testsUserMs = assessment?.downtime?.testsUserMs ?? 0;
   return (
-    <section className="app-card debrief-card debrief-result" aria-labelledby="result-title">
-      <div className="debrief-medal">
-        <h2 id="result-title">{t('debrief:result')}</h2>
-        <MedalBadge medal={report.medal} size="large" />
-        {isClosedCase && unfixed.length > 0 && (
-          <p>{t('debrief:medal.unfixed', { count: unfixed.length, causes: unfixed.join(', ') })}</p>
-        )}
-        <p className="app-text">{medalText(report, t)}</p>
-      </div>
+    <section className="app-card debrief-card" aria-labelledby="result-title">
+      <h2 id="result-title">{t('debrief:result')}</h2>
       <dl className="debrief-figures">
-        <Statistic label={t('debrief:figure.lost')} value={lost} />
+        <Statistic label={t('debrief:figure.lost')} value={formatMinutes(report.lostUserMs)} />
+        {floorUserMs !== null && (
+          <Statistic
+            label={t('debrief:figure.par')}
+            value={formatMinutes(floorUserMs)}
+            {...(assessment === undefined ? {} : { note: t('debrief:note.par') })}
+          />
+        )}
+        {testsUserMs > 0 && (
+          <Statistic label={t('debrief:figure.tests')} value={formatMinutes(testsUserMs)} />
+        )}
         {isClosedCase && (
           <Statistic
             label={t('debrief:figure.diagnosis')}
@@ -40,7 +37,7 @@ export function ResultSummary({
         <Statistic
           label={t('debrief:figure.availability')}
           value={report.served ? formatPercent(report.availability, 3) : '–'}
-          note={t(report.served ? `debrief:note.${sla}` : 'debrief:note.notServed')}
+          note={t(report.served ? 'debrief:note.availability' : 'debrief:note.notServed')}
         />
         <Statistic
           label={t('debrief:figure.atRisk')}
@@ -71,21 +68,34 @@ function MailboxData({ report: { dataLoss, outcome } }: { readonly report: Score
   return <Statistic label={label} value={t(dataLoss ? 'data.lost' : 'data.kept')} />;
 }
 
-function medalText(
-  report: ScoreReport,
-  t: ReturnType<typeof useTranslation<['debrief', 'incident']>>['t'],
-): string {
-  if (report.outcome === 'running') return t('debrief:medal.running');
-  if (report.outcome === 'lost') return t('debrief:medal.lost');
-  if (report.floorUserMs === null) return t('debrief:medal.noFloor');
-  if (report.dataLoss) return t('debrief:medal.dataLoss');
-  const over = (report.lostUserMs - report.floorUserMs) / USER_MS_PER_MINUTE;
-  // A difference that rounds to 0.0 counts as meeting par.
-  const result = t(over < 0.05 ? 'debrief:medal.metPar' : 'debrief:medal.overPar', {
-    floor: formatNumber(report.floorUserMs / USER_MS_PER_MINUTE, 1),
-    over: formatNumber(over, 1),
-  });
-  return `${result} ${t('debrief:medal.aboutPar')}`;
+/** Lists each objective with the time at which it was met. */
+export function ObjectivesCard(props: {
+  readonly report: ScoreReport;
+  readonly titleOf: (objective: string) => string;
+  readonly lang: string | undefined;
+}) {
+  const { t } = useTranslation('debrief');
+  const { objectives, assessment } = props.report;
+  const isUndone = (id: string) => assessment?.undoneObjectives.includes(id) === true;
+  return (
+    <section className="app-card debrief-card" aria-labelledby="objectives-done">
+      <h2 id="objectives-done">{t('objectives.title')}</h2>
+      <ol className="debrief-objectives">
+        {objectives.map(({ id, metAtMs }) => (
+          <li key={id} data-met={metAtMs !== null && !isUndone(id)}>
+            <span lang={props.lang}>{props.titleOf(id)}</span>
+            <span className="debrief-when">
+              {metAtMs === null
+                ? t('objectives.open')
+                : t(isUndone(id) ? 'objectives.undone' : 'objectives.met', {
+                    duration: formatDuration(metAtMs),
+                  })}
+            </span>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
 }
 
 export function Statistic(props: { readonly label: string; readonly value: string; readonly note?: string }) {

@@ -1,0 +1,91 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ScoreReport } from '#domain';
+import type { Session } from '#session';
+import { closeAndArchiveRun, getResumeRoute } from '../game/active-game.ts';
+import { createRandomSeed } from '../game/random-seed.ts';
+import { hrefOf } from '../routes/route.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { useLevelTitleLookup } from '../shell/level-title.ts';
+import { MedalBadge } from '../shell/medal-badge.tsx';
+import { useNextLevel } from '../shell/next-level-card.tsx';
+
+interface Props {
+  readonly session: Session;
+  readonly report: ScoreReport;
+  /** The name of a case's root cause, if it has occurred. */
+  readonly rootCause: string | undefined;
+  /** A link to the previous page, when showing another person's run. */
+  readonly back: ReactNode;
+  /** The controls that replace the retry buttons in a class. */
+  readonly classControls: ReactNode;
+}
+
+/** Shows the outcome, the medal, a case's root cause and diagnosis, and what the trainee can do next. */
+export function DebriefHeader({ session, report, rootCause, back, classControls }: Props) {
+  const { t } = useTranslation('debrief');
+  const { title, lang } = useLevelTitleLookup()(session.level.id);
+  const { outcome, medal, diagnosis } = report;
+  return (
+    <header className="app-page-header">
+      <div className="verdict-head">
+        {outcome === 'won' && <span className="medal verdict-disc" data-medal={medal} />}
+        <div>
+          <p className="app-eyebrow" lang={lang}>
+            {title}
+          </p>
+          <div className="debrief-outcome">
+            <h1>{t(`outcome.${outcome}`)}</h1>
+            {outcome === 'won' && <MedalBadge medal={medal} size="large" />}
+          </div>
+          {rootCause !== undefined && (
+            <p>
+              {t('verdict.rootCause', { cause: rootCause })}{' '}
+              {diagnosis !== undefined && t(`verdict.diagnosis.${diagnosis.grade}`)}
+            </p>
+          )}
+        </div>
+      </div>
+      <nav className="app-row" aria-label={t('actions.label')}>
+        {back}
+        {outcome === 'running' && back === undefined && (
+          <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
+            {t('actions.goOn')}
+          </a>
+        )}
+        {classControls}
+        {back === undefined && classControls === undefined && (
+          <SoloActions session={session} report={report} />
+        )}
+      </nav>
+    </header>
+  );
+}
+
+function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
+  const { t } = useTranslation('debrief');
+  const services = useServices();
+  const levelId = session.level.id;
+  const next = useNextLevel({ levelId, report });
+  const titleOf = useLevelTitleLookup();
+  const retry = async (seed: number) => {
+    await closeAndArchiveRun(services, levelId);
+    navigate({ screen: 'play', levelId, seed });
+  };
+  return (
+    <>
+      <button type="button" className="app-button" onClick={() => void retry(session.seed)}>
+        {t('actions.sameSeed')}
+      </button>
+      <button type="button" className="app-button" onClick={() => void retry(createRandomSeed())}>
+        {t('actions.newSeed')}
+      </button>
+      {report.outcome === 'won' && next !== null && next.id !== levelId && (
+        <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId: next.id })}>
+          {t('actions.next', { level: titleOf(next.id).title })}
+        </a>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,165 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { DowntimeAccount, Medal, ScoreReport } from '#domain';
+import { formatPercent } from '#i18n';
+import type { CounterfactualSearchState } from './use-replays.ts';
+import {
+  type Advice,
+  type Answer,
+  findAdvice,
+  formatUserMinutes,
+  type JudgedRun,
+  listAnswers,
+} from './verdict-text.ts';
+import './verdict.css';
+
+const signs: Readonly<Record<Medal, string>> = { gold: '✓', silver: '◆', bronze: '◆', none: '✕' };
+
+/** How long before an action a retry resumes the run. */
+const RETRY_LEAD_MS = 10_000;
+
+interface VerdictProps {
+  readonly run: JudgedRun;
+  readonly search: CounterfactualSearchState;
+  readonly onShow: (at: number) => void;
+  /** Resumes the run from a time. Absent if the run belongs to a class or to someone else. */
+  readonly onRetry: ((at: number) => Promise<void>) | undefined;
+}
+
+/** Shows the four answers, the downtime against par, and the one thing to do better. */
+export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
+  const { t } = useTranslation('debrief');
+  const { report, session } = run;
+  const downtime = <DowntimeCard report={report} horizonMs={session.level.horizonMs} />;
+  if (report.assessment === undefined)
+    return (
+      <>
+        {downtime}
+        <p className="app-notice">{t('verdict.earlierRules')}</p>
+      </>
+    );
+  const findings = search.kind === 'failed' ? { mistakes: [], list: [] } : search;
+  const advice = findAdvice(run, 'list' in findings ? findings : null);
+  const at = advice === 'pending' ? undefined : advice?.at;
+  return (
+    <>
+      <div className="debrief-pair">
+        <AnswersCard answers={listAnswers(run)} />
+        {downtime}
+      </div>
+      {advice !== null && (
+        <AdviceCard advice={advice} isCompleted={report.outcome === 'won'}>
+          {at !== undefined && (
+            <div className="app-row">
+              <button type="button" className="app-button" onClick={() => onShow(at)}>
+                {t('verdict.advice.watch')}
+              </button>
+              {onRetry !== undefined && at > 0 && (
+                <button
+                  type="button"
+                  className="app-button"
+                  onClick={() => void onRetry(Math.max(0, at - RETRY_LEAD_MS))}
+                >
+                  {t('verdict.advice.retry')}
+                </button>
+              )}
+            </div>
+          )}
+        </AdviceCard>
+      )}
+    </>
+  );
+}
+
+/** Lists the answers to the four questions that decide the medal. */
+function AnswersCard({ answers }: { readonly answers: readonly Answer[] }) {
+  const { t } = useTranslation('debrief');
+  return (
+    <section className="app-card debrief-card" aria-label={t('verdict.title')}>
+      <ol className="verdict-answers">
+        {answers.map(({ question, limit, title, detail }) => (
+          <li key={question} data-limit={limit}>
+            <span aria-hidden="true">{signs[limit]}</span>
+            <p>
+              <strong>{title}</strong> {detail}
+            </p>
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+/** The share of the service period that the company's 99.9% target allows as downtime. */
+const DOWNTIME_BUDGET = 0.001;
+const DAY_MS = 86_400_000;
+
+/** Draws each downtime account against its par, and states how much of the downtime budget the run used. */
+function DowntimeCard({ report, horizonMs }: { readonly report: ScoreReport; readonly horizonMs: number }) {
+  const { t } = useTranslation('debrief');
+  const { lostUserMs, floorUserMs, availability, assessment } = report;
+  const downtime = assessment?.downtime;
+  const total =
+    floorUserMs === null ? [] : [['total', { userMs: lostUserMs, parUserMs: floorUserMs }] as const];
+  const accounts = downtime
+    ? ([
+        ['incident', downtime.incident],
+        ['own', downtime.own],
+      ] as const)
+    : total;
+  const scale = Math.max(1, ...accounts.flatMap(([, { userMs, parUserMs }]) => [userMs, parUserMs]));
+  const budget = { share: formatPercent((1 - availability) / DOWNTIME_BUDGET, 0), count: horizonMs / DAY_MS };
+  return (
+    <section className="app-card debrief-card verdict-downtime" aria-labelledby="verdict-downtime">
+      <h2 id="verdict-downtime">{t('verdict.downtime.total', { minutes: formatUserMinutes(lostUserMs) })}</h2>
+      {accounts.map(([name, account]) => (
+        <AccountBar key={name} label={t(`verdict.account.${name}`)} account={account} scale={scale} />
+      ))}
+      {report.served && <p className="debrief-when">{t('verdict.budget', budget)}</p>}
+    </section>
+  );
+}
+
+function AccountBar(props: {
+  readonly label: string;
+  readonly account: DowntimeAccount;
+  readonly scale: number;
+}) {
+  const { t } = useTranslation('debrief');
+  const { userMs, parUserMs } = props.account;
+  const toWidth = (value: number) => `${(100 * value) / props.scale}%`;
+  return (
+    <div className="verdict-account">
+      <p>
+        <span>
+          {props.label}: <strong>{formatUserMinutes(userMs)}</strong>
+        </span>{' '}
+        <span>{t('verdict.account.par', { par: formatUserMinutes(parUserMs) })}</span>
+      </p>
+      <div className="verdict-bar" aria-hidden="true">
+        <span style={{ inlineSize: toWidth(Math.min(userMs, parUserMs)) }} />
+        <span data-over style={{ inlineSize: toWidth(Math.max(0, userMs - parUserMs)) }} />
+        <i style={{ insetInlineStart: toWidth(parUserMs) }} />
+      </div>
+    </div>
+  );
+}
+
+/** Shows the one thing to do better. `children` are the buttons for the moment that it refers to. */
+function AdviceCard(props: {
+  readonly advice: Advice | 'pending';
+  readonly isCompleted: boolean;
+  readonly children: ReactNode;
+}) {
+  const { t } = useTranslation('debrief');
+  const { advice } = props;
+  return (
+    <section className="app-card debrief-card verdict-advice" aria-labelledby="verdict-advice">
+      <h2 id="verdict-advice">
+        {t(props.isCompleted ? 'verdict.advice.forGold' : 'verdict.advice.toComplete')}
+      </h2>
+      <p aria-live="polite">{advice === 'pending' ? t('spared.searching') : advice.text}</p>
+      {props.children}
+    </section>
+  );
+}

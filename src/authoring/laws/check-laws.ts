@@ -1,0 +1,138 @@
+import { countUsersDown, faultIdStartedBy, type ScoreReport } from '#domain';
+import { ms, serializeCanonical } from '#kernel';
+import type { CompiledLevel, CompiledScriptStep } from '#levels';
+import {
+  createSession,
+  findMistakes,
+  instantiateLevel,
+  restoreSessionFromLog,
+  runScript,
+  type Session,
+  slowToHumanPace,
+} from '#session';
+import {
+  goodPractices,
+  type Insertion,
+  needlessOutages,
+  takeOffline,
+  undoRedundancy,
+  unsafeActs,
+} from './insertions.ts';
+import { listQuietMoments } from './quiet-moments.ts';
+
+/** One variation of the reference solution, and whether its result obeys a law of scoring. */
+export interface LawCheck {
+  /** The number of the law, from 1 to 8. */
+  readonly law: number;
+  readonly seed: number;
+  readonly variation: string;
+  readonly isObeyed: boolean;
+  readonly report: ScoreReport;
+}
+
+/** The highest seed to try when searching for seeds that select a variant. */
+const MAX_SEED = 1000;
+
+/** Returns the lowest seeds that together select every variant of a level. */
+export function listSeedsCoveringVariants(level: CompiledLevel): readonly number[] {
+  const missing = new Set(level.twists?.flatMap(({ from }) => from.map(({ id }) => id)));
+  const seeds: number[] = [];
+  for (let seed = 1; seed <= MAX_SEED && (missing.size > 0 || seeds.length === 0); seed++) {
+    const added = (instantiateLevel(level, seed).drawn ?? []).filter((id) => missing.delete(id));
+    if (added.length > 0 || seeds.length === 0) seeds.push(seed);
+  }
+  return seeds;
+}
+
+function play(
+  { level, seed }: Pick<Session, 'level' | 'seed'>,
+  script: readonly CompiledScriptStep[],
+): Session {
+  const session = createSession({ level, seed });
+  runScript(session, script, level.setup.deadlineMs + 1);
+  return session;
+}
+
+/** Describes the order of a run's steps, its faults and its deadline. */
+function describeOrder(session: Session): string {
+  const { events, goal } = session.frame().world;
+  const faults = events
+    .filter((event) => event.at >= 0 && faultIdStartedBy(event) !== null)
+    .map(({ at }) => at);
+  const steps = session.log().filter(({ command }) => command.type !== 'closeIncident');
+  return steps.map(({ at }) => [...faults, goal.deadlineMs].filter((time) => time <= at).length).join();
+}
+
+const namesOmission = ({ objectives, unfixedCauses = [], assessment }: ScoreReport): boolean =>
+  objectives.some(({ metAtMs }) => metAtMs === null) ||
+  unfixedCauses.length + (assessment?.undoneObjectives.length ?? 0) + (assessment?.usersDown ?? 0) > 0;
+
+/** Whether the same commands from a trainee give the same report as from a script. */
+function isSameForTrainee(session: Session): boolean {
+  const log = session.log().map((entry) => ({ ...entry, actor: 'trainee:1' as const }));
+  const replayed = restoreSessionFromLog(session.level, session.seed, log, ms(session.frame().world.now));
+  const describe = (run: Session) => serializeCanonical(run.report()).replaceAll('trainee:1', 'script');
+  return describe(replayed) === describe(session);
+}
+
+/**
+ * Checks the laws of scoring on one seed by varying the reference solution. A law is skipped if the run offers
+ * no moment at which it applies.
+ */
+export function* checkLaws(template: CompiledLevel, seed: number): Generator<LawCheck> {
+  const level = instantiateLevel(template, seed);
+  const reference = play({ level, seed }, level.reference);
+  const moments = listQuietMoments(reference);
+  const check = (law: number, variation: string, run: Session, isObeyed: boolean): LawCheck => ({
+    law,
+    seed,
+    variation,
+    isObeyed,
+    report: run.report(),
+  });
+  /** Inserts each variation at the first moment that allows it. The seed decides from which end to search. */
+  function* vary(insertions: Readonly<Record<string, Insertion>>, isFromEnd = seed % 2 === 0) {
+    for (const [name, insert] of Object.entries(insertions))
+      for (const moment of isFromEnd ? moments.toReversed() : moments) {
+        const run = moment.copy();
+        if (!insert(run)) continue;
+        yield [name, run.finish()] as const;
+        break;
+      }
+  }
+  const isGold = (run: Session) => run.report().medal === 'gold';
+  const keepsPar = (run: Session) => (run.report().floorUserMs ?? 0) <= (reference.report().floorUserMs ?? 0);
+
+  for (const [name, run] of vary(goodPractices))
+    yield check(1, name, run, isGold(run) && findMistakes(run).length === 0);
+
+  const paced = play(reference, slowToHumanPace(reference));
+  if (describeOrder(paced) === describeOrder(reference)) yield check(2, 'humanPace', paced, isGold(paced));
+
+  for (const [name, run] of vary({ takeOffline }, true))
+    if (countUsersDown(run.frame().world) > 0) yield check(3, name, run, run.report().outcome !== 'won');
+
+  for (const [name, run] of vary(unsafeActs)) {
+    const named = findMistakes(run).filter(({ rule }) => rule !== undefined);
+    yield check(4, name, run, !isGold(run) && named.length === 1);
+    yield check(6, name, run, keepsPar(run));
+  }
+
+  for (const [name, run] of vary(needlessOutages)) {
+    yield check(5, name, run, !isGold(run));
+    yield check(6, name, run, keepsPar(run));
+    yield check(8, name, run, isSameForTrainee(run));
+  }
+
+  for (const { id, for: variant, isRequired, occurredAt } of reference.frame().world.goal.incident?.causes ??
+    []) {
+    const script = level.reference.filter((step) => step.for === undefined || step.for !== variant);
+    if (!isRequired || occurredAt === null || script.length === level.reference.length) continue;
+    const run = play(reference, script);
+    yield check(7, `omit ${id}`, run, !isGold(run) && namesOmission(run.report()));
+  }
+  for (const [name, run] of vary({ undoRedundancy }, true))
+    yield check(7, name, run, !isGold(run) && namesOmission(run.report()));
+
+  yield check(8, 'humanPace', paced, isSameForTrainee(paced));
+}

@@ -1,0 +1,25 @@
+import type { Constraint, UnsafeAct } from '#domain';
+import type { Translate } from '#i18n';
+
+/** States a constraint as the briefing shows it. */
+export function describeConstraint(constraint: Constraint, translate: Translate): string {
+  const { kind, ...params } = constraint;
+  const forbidsTests = constraint.kind === 'noInterruption' && constraint.tests === false;
+  const names = Object.fromEntries(Object.entries(params).map(([key, value]) => [key, String(value)]));
+  return translate(`incident:constraint.${forbidsTests ? 'noTests' : kind}`, names);
+}
+
+/** Says what the trainee did, as in "You cut the power to NODE1 while it was in use." */
+export const describeUnsafeAct = (
+  { rule, subject }: Pick<UnsafeAct, 'rule' | 'subject'>,
+  translate: Translate,
+): string => translate(`debrief:unsafe.${rule}.act`, { subject });
+
+/** Says what to do instead of an unsafe act. */
+export const describeSafePractice = (
+  { rule, constraint }: Pick<UnsafeAct, 'rule' | 'constraint'>,
+  translate: Translate,
+): string =>
+  constraint === undefined
+    ? translate(`debrief:unsafe.${rule}.advice`, {})
+    : describeConstraint(constraint, translate);

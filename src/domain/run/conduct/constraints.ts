@@ -1,0 +1,46 @@
+import type { DomainEvent } from '../../core/domain-event.ts';
+import { findResourceByName, rows, sameName } from '../../core/tables.ts';
+import type { World } from '../../core/world.ts';
+import type { Constraint } from './unsafe-act.ts';
+
+type Check<K extends Constraint['kind']> = (
+  event: DomainEvent,
+  world: World,
+  constraint: Extract<Constraint, { kind: K }>,
+) => boolean;
+
+const isPortOf = (port: string, node: string): boolean => sameName(port.split('/')[0] ?? '', node);
+
+const wasConnectedDuringRun = ({ events }: World, cable: string): boolean =>
+  events.some(({ type, subject, at }) => type === 'cable.connected' && subject === cable && at >= 0);
+
+const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
+  // Whether an interruption was needed depends on the reference solution, so the assessment decides it.
+  noInterruption: () => false,
+  keepRunning: ({ type, data }, _, { node }) =>
+    type === 'cable.disconnected'
+      ? isPortOf(data.from, node) || isPortOf(data.to, node)
+      : (type === 'computer.died' || type === 'computer.shutDown') && sameName(data.node, node),
+  offUntilCluster: ({ type, data }, world, { node }) =>
+    type === 'device.poweredOn' &&
+    sameName(data.device, node) &&
+    world.cluster === null &&
+    rows(world, 'job').every(({ jobKind, state }) => jobKind !== 'createCluster' || state !== 'running'),
+  exclusiveDisks: ({ type }) => type === 'volume.corrupted',
+  keepCabling: ({ type, subject }, world) =>
+    type === 'cable.disconnected' && !wasConnectedDuringRun(world, subject),
+  noFailback: ({ type, data }, _, { group }) => type === 'group.failingBack' && sameName(data.group, group),
+  keepLogs: ({ type, data }) =>
+    (type === 'logs.deleted' || type === 'logs.transferred') && data.leftLogFolder === true,
+  keepAddress: (_, world, { resource, address }) => {
+    const current = findResourceByName(world, resource)?.parameters.address;
+    return current !== undefined && current !== address && hasNotBroken(world, 'keepAddress');
+  },
+};
+
+const hasNotBroken = ({ goal }: World, kind: Constraint['kind']): boolean =>
+  goal.unsafeActs.every(({ constraint }) => constraint?.kind !== kind);
+
+/** Returns the constraint that an event of the trainee's making breaks, if there is one. */
+export const findBrokenConstraint = (world: World, event: DomainEvent): Constraint | undefined =>
+  world.goal.constraints.find((one) => (checks[one.kind] as Check<Constraint['kind']>)(event, world, one));

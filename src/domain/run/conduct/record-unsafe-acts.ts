@@ -1,0 +1,75 @@
+import type { DomainEvent } from '../../core/domain-event.ts';
+import type { JobId } from '../../core/ids.ts';
+import { findEvsByName, sameName } from '../../core/tables.ts';
+import type { Tx } from '../../core/tx.ts';
+import type { World } from '../../core/world.ts';
+import { areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
+import type { Job, JobKind } from '../../windows/world.ts';
+import { chargeDiscardedProgress } from '../settle-ledger.ts';
+import { findBrokenConstraint } from './constraints.ts';
+import { isTraineeCause, type RuleViolation, type UnsafeAct } from './unsafe-act.ts';
+
+const setupJobs: readonly JobKind[] = [
+  'installExchange',
+  'installExchangeServicePack',
+  'installServicePack',
+  'removeExchange',
+  'prepareForest',
+  'prepareDomain',
+];
+const recoveryJobs: readonly JobKind[] = [
+  'checkVolume',
+  'repairVolume',
+  'restoreStore',
+  'restoreNode',
+  'restoreSystemState',
+];
+
+const isDatabaseRepair = (job: Job): boolean =>
+  job.jobKind === 'databaseTool' &&
+  job.payload.copy === undefined &&
+  (job.payload.tool === 'repair' || job.payload.tool === 'fixTables');
+
+/** Records a violation against the command that caused this transaction, unless that command already has one. */
+export function recordUnsafeAct(tx: Tx, violation: RuleViolation): void {
+  const { cause, world } = tx;
+  const { unsafeActs } = world.goal;
+  if (!isTraineeCause(cause) || unsafeActs.some(({ seq }) => seq === cause.seq)) return;
+  tx.setGoal({ ...world.goal, unsafeActs: [...unsafeActs, { ...violation, seq: cause.seq, at: world.now }] });
+}
+
+/** Many commands can end a job prematurely, so the interruption is recognized by its effect. */
+function settleInterruption(tx: Tx, { type, subject }: DomainEvent): void {
+  const { now, goal } = tx.world;
+  const job = type === 'job.failed' ? tx.find('job', subject as JobId) : undefined;
+  if (job === undefined || now >= job.endsAt) return;
+  const isRecovery = recoveryJobs.includes(job.jobKind) || isDatabaseRepair(job);
+  if (!isRecovery && !setupJobs.includes(job.jobKind)) return;
+  if (isRecovery) chargeDiscardedProgress(tx, now - job.startedAt);
+  // Starting a needless repair and aborting it is one mistake.
+  const abortsRepair =
+    isDatabaseRepair(job) &&
+    goal.unsafeActs.some(({ rule, at }) => rule === 'needlessRepair' && at === job.startedAt);
+  if (!abortsRepair) recordUnsafeAct(tx, { rule: 'interruptedWork', subject: tx.get('node', job.node).name });
+}
+
+/** Records the interrupted work and broken constraints among the effects of a trainee's command. */
+export function settleConduct(tx: Tx): void {
+  if (!isTraineeCause(tx.cause)) return;
+  for (const event of tx.listEmittedEvents()) {
+    settleInterruption(tx, event);
+    const constraint = findBrokenConstraint(tx.world, event);
+    if (constraint !== undefined) recordUnsafeAct(tx, { rule: 'constraint', subject: '', constraint });
+  }
+}
+
+/** Two rules depend on what the trainee did afterward. */
+function stillApplies(world: World, { rule, subject }: UnsafeAct): boolean {
+  if (rule === 'domainPrivilege') return sameName(world.cluster?.serviceAccount ?? '', subject);
+  const evs = rule === 'logsWithoutBackup' ? findEvsByName(world, subject) : undefined;
+  return evs === undefined || !areStoresBackedUp(world, evs, {});
+}
+
+/** Lists the unsafe acts that would count if the run ended now, oldest first. */
+export const listUnsafeActs = (world: World): readonly UnsafeAct[] =>
+  world.goal.unsafeActs.filter((act) => stillApplies(world, act));

@@ -1,0 +1,49 @@
+import type { Medal, ScoreReport } from './score-report.ts';
+
+/** How far a run's total downtime may exceed par and still earn each medal. */
+export interface MedalMargins {
+  readonly percent: Readonly<Record<'gold' | 'silver', number>>;
+  /** A fixed allowance, so that even a par of zero has a margin. */
+  readonly graceUserMs: Readonly<Record<'gold' | 'silver', number>>;
+}
+
+export const medalMargins: MedalMargins = {
+  percent: { gold: 10, silver: 60 },
+  graceUserMs: { gold: 600_000, silver: 6_000_000 },
+};
+
+type Facts = Omit<ScoreReport, 'medal'>;
+
+/** The best medal that the answer to each of the verdict's four questions allows. */
+export type MedalLimits = Readonly<Record<'service' | 'downtime' | 'safety' | 'completeness', Medal>>;
+
+/** All medals, from worst to best. */
+export const medalOrder: readonly Medal[] = ['none', 'bronze', 'silver', 'gold'];
+
+function limitByDowntime({ lostUserMs, floorUserMs, assessment }: Facts, margins: MedalMargins): Medal {
+  if (floorUserMs === null) return 'bronze';
+  const { percent, graceUserMs } = margins;
+  const isWithin = (medal: 'gold' | 'silver') =>
+    lostUserMs * 100 <= floorUserMs * (100 + percent[medal]) + graceUserMs[medal] * 100;
+  const own = assessment?.downtime?.own;
+  const isOwnWithin = own === undefined || own.userMs <= own.parUserMs + graceUserMs.gold;
+  if (isWithin('gold') && isOwnWithin) return 'gold';
+  return isWithin('silver') ? 'silver' : 'bronze';
+}
+
+export function getMedalLimits(facts: Facts, margins = medalMargins): MedalLimits {
+  const { unsafeActs = [], undoneObjectives = [] } = facts.assessment ?? {};
+  const { outcome, dataLoss, unfixedCauses = [] } = facts;
+  return {
+    service: outcome === 'won' ? 'gold' : 'none',
+    downtime: limitByDowntime(facts, margins),
+    safety: dataLoss ? 'bronze' : unsafeActs.length > 0 ? 'silver' : 'gold',
+    completeness: unfixedCauses.length + undoneObjectives.length > 0 ? 'silver' : 'gold',
+  };
+}
+
+/** Returns the lowest of the four limits. */
+export function awardMedal(facts: Facts, margins?: MedalMargins): Medal {
+  const limits = Object.values(getMedalLimits(facts, margins));
+  return medalOrder.find((medal) => limits.includes(medal)) ?? 'none';
+}

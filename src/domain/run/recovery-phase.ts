@@ -1,0 +1,95 @@
+import { getNlbPhase } from '../balancing/hosts.ts';
+import { isNodeOperational } from '../cluster/connectivity.ts';
+import { listGroupResources } from '../cluster/resources/resources.ts';
+import { isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
+import { chartStatePath, clusterServiceChartId, groupChartId } from '../core/charts.ts';
+import type { DomainEvent } from '../core/domain-event.ts';
+import type { EvsId, NodeId } from '../core/ids.ts';
+import { rows } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import { countAffectedEvsUsers, listScoredEvss } from '../exchange/availability.ts';
+import { countUsersWithStaleCaches } from '../exchange/client-problems.ts';
+import { computerState } from '../windows/computers.ts';
+import { isControllerRestarting, listDomainControllers } from '../windows/directory/controllers.ts';
+import { isTechnicianBusy } from './commands/call-technician.ts';
+import { findEvsGroup } from './outage-cause.ts';
+
+const transientServiceStates = ['starting', 'joining', 'arbitrating', 'forming', 'stopping'];
+const serviceEnds: readonly DomainEvent['type'][] = ['service.stopped', 'service.hung'];
+const serviceFailures = [...serviceEnds, 'node.couldNotJoinOrForm', 'service.logonFailed'];
+/** A period that contains at least two attempts of a Cluster service that keeps failing. */
+const RETRY_WINDOW_MS = 180_000;
+
+/** Whether Windows is restarting a Cluster service that failed (N-23). Retries after a failed start do not count. */
+function isServiceRestarting(world: World, node: NodeId): boolean {
+  const state = chartStatePath(world, clusterServiceChartId(node));
+  if (state !== 'waitingForRestart' && !transientServiceStates.includes(state)) return false;
+  const { events, now } = world;
+  const failures = events
+    .slice(events.findLastIndex(({ at }) => at < now - RETRY_WINDOW_MS) + 1)
+    .filter(({ type, subject }) => subject === node && serviceFailures.includes(type));
+  return failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type));
+}
+
+/** Whether all of the server's affected users will be served again when their DNS caches expire (I-23). */
+export function isWaitingForCaches(world: World, evs: EvsId): boolean {
+  const row = world.entities.evs[evs];
+  const stale = row === undefined ? 0 : countUsersWithStaleCaches(world, row);
+  return stale > 0 && stale >= countAffectedEvsUsers(world, evs);
+}
+
+/** Whether a regroup, arbitration, failover, restart or NLB convergence is in progress. */
+export function isClusterRecovering(world: World, evs: EvsId): boolean {
+  const group = findEvsGroup(world, evs);
+  if (group === undefined) return false;
+  const membership = String(world.charts.membership?.value);
+  const regroup = membership !== 'stable' && membership !== 'suspecting';
+  const quorumBusy = ['contested', 'mounting'].includes(String(world.charts.quorum?.value));
+  const groupBusy = world.charts[groupChartId(group.id)]?.value !== 'idle';
+  if (getNlbPhase(world) === 'converging' || regroup || quorumBusy) return true;
+  if (!isRunningAsClusterMember(world, group.owner)) return isServiceRestarting(world, group.owner);
+  // A group with a failed resource is shown as Failed even while the cluster restarts that resource.
+  return (
+    groupBusy ||
+    listGroupResources(world, group).some(({ id }) => resourceState(world, id).endsWith('Pending'))
+  );
+}
+
+/** Whether a node or an NLB host is left that could detect a failure. */
+function canDetectFailure(world: World): boolean {
+  return (
+    getNlbPhase(world) === 'missing' || rows(world, 'node').some(({ id }) => isNodeOperational(world, id))
+  );
+}
+
+/** Whether a heartbeat timeout or a health check that will detect the failure is pending (W-6, R-38). */
+export function isUndetected(world: World): boolean {
+  const isMembershipUnchanged = ['stable', 'suspecting'].includes(String(world.charts.membership?.value));
+  const isCheckPending = world.queue.some(
+    ({ timerId, to }) => timerId === 'health' || to === 'membership' || to.startsWith('interface:'),
+  );
+  return (
+    getNlbPhase(world) === 'missing' || (isMembershipUnchanged && isCheckPending && canDetectFailure(world))
+  );
+}
+
+/** Whether Windows or the Cluster service is starting or stopping on any server. */
+const isAnyNodeInTransition = (world: World): boolean =>
+  rows(world, 'node').some(
+    ({ id }) =>
+      ['starting', 'shuttingDown'].includes(computerState(world, id)) ||
+      transientServiceStates.includes(chartStatePath(world, clusterServiceChartId(id))),
+  );
+
+/** Whether a technician is at work, a server is starting, or a job other than a backup is running. */
+export const isRepairRunning = (world: World): boolean =>
+  isTechnicianBusy(world) ||
+  listDomainControllers(world).some(({ device }) => isControllerRestarting(world, device)) ||
+  rows(world, 'node').some(({ id }) => computerState(world, id) === 'starting') ||
+  rows(world, 'job').some(({ state, jobKind }) => state === 'running' && !jobKind.startsWith('backUp'));
+
+/** Whether the availability of a mailbox may still change without anyone's help. */
+export const isSettling = (world: World): boolean =>
+  isAnyNodeInTransition(world) ||
+  listScoredEvss(world).some(({ id }) => isClusterRecovering(world, id)) ||
+  (Object.keys(world.ledger.open).length > 0 && isUndetected(world));

@@ -1,0 +1,34 @@
+import { rows } from '../core/tables.ts';
+import type { Entities, World } from '../core/world.ts';
+import { isDeviceOn } from '../hardware/devices.ts';
+import type { Device } from '../hardware/world.ts';
+import type { RuleViolation } from '../run/conduct/unsafe-act.ts';
+import { computerState, findComputerByDevice } from './computers.ts';
+import { listNodesWithDiskMounted } from './storage.ts';
+
+/** Whether the device is a responsive server, or a storage array with a mounted disk. */
+function isInUse(world: World, { id, deviceKind }: Device): boolean {
+  const computer = findComputerByDevice(world, id);
+  if (computer !== undefined) return computerState(world, computer.id) === 'running';
+  return (
+    deviceKind === 'domainController' ||
+    rows(world, 'disk').some(
+      (disk) => disk.array === id && listNodesWithDiskMounted(world, disk.id).length > 0,
+    )
+  );
+}
+
+/** Returns a violation if this change to the hardware would cut the power to a device that is in use. */
+export function findPowerCut(world: World, change: Partial<Entities>): RuleViolation | null {
+  const changed = { ...world, entities: { ...world.entities, ...change } };
+  const device = rows(world, 'device').find(
+    (one) => isDeviceOn(world, one.id) && !isDeviceOn(changed, one.id) && isInUse(world, one),
+  );
+  return device === undefined ? null : { rule: 'powerCut', subject: device.name };
+}
+
+/** Returns a violation if switching the device off would cut the power to a device that is in use. */
+export const findPowerCutBySwitch = (world: World, device: Device): RuleViolation | null =>
+  findPowerCut(world, {
+    device: { ...world.entities.device, [device.id]: { ...device, switchedOn: false } },
+  });

@@ -1,0 +1,48 @@
+import {
+  listCurrentRiskReasons,
+  listOwnOutages,
+  listUnfixedCauses,
+  listUnrepairedFaults,
+  lostUserMs,
+  type World,
+} from '#domain';
+import { serializeCanonical } from '#kernel';
+import { getReferenceRun } from '../scoring/reference-run.ts';
+import type { Session } from '../session-types.ts';
+import type { Mistake, TimedCommand } from './counterfactual-types.ts';
+import { type LogEntry, replayWithout } from './replay-without.ts';
+import { listOwnActions } from './suspect-actions.ts';
+
+/** The maximum number of changes to analyze, because each needs a replay. */
+const MAX_ANALYZED_CHANGES = 8;
+
+const describeProblems = (world: World): string =>
+  serializeCanonical([
+    listUnfixedCauses(world).map(({ id }) => id),
+    listUnrepairedFaults(world).map(({ id }) => id),
+    listCurrentRiskReasons(world),
+  ]);
+
+/**
+ * Lists the changes in a finished case that fixed nothing and harmed nothing: without all of them, a replay has
+ * the same downtime and ends with the same problems.
+ */
+export function findNeedlessChanges(session: Session, mistakes: readonly Mistake[]): readonly TimedCommand[] {
+  const { world } = session.frame();
+  if (world.goal.incident === undefined || world.goal.outcome === 'running') return [];
+  const solution = new Set(getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)));
+  const reported = mistakes.flatMap((one) => [one, ...(one.together ?? [])]).map(({ command }) => command);
+  const outages = listOwnOutages(world).map(({ seq }) => seq);
+  const candidates = listOwnActions(session).filter(
+    ({ seq, command }) =>
+      !solution.has(serializeCanonical(command)) && !reported.includes(command) && !outages.includes(seq),
+  );
+  let needless: readonly LogEntry[] = [];
+  for (const entry of candidates.slice(0, MAX_ANALYZED_CHANGES)) {
+    const replay = replayWithout(session, [...needless, entry]);
+    const isSame =
+      replay.lostUserMs === lostUserMs(world) && describeProblems(replay.world) === describeProblems(world);
+    if (replay.isComplete && isSame) needless = [...needless, entry];
+  }
+  return needless.map(({ command, at }) => ({ command, at }));
+}

@@ -1,0 +1,120 @@
+import {
+  type Assessment,
+  countUsersDown,
+  listOwnOutages,
+  listUndoneObjectiveIds,
+  listUnsafeActs,
+  lostUserMs,
+  medalMargins,
+  type UnsafeAct,
+} from '#domain';
+import { ms } from '#kernel';
+import type { Session } from '../session-types.ts';
+import { sumOf } from './allowances.ts';
+import { getParAdjustment } from './incident-par.ts';
+import { type OwnAccount, settleOwnAccount } from './own-account.ts';
+import { getReferenceRun, type ReferenceRun } from './reference-run.ts';
+
+/** Removes the acts that the level asks for, which are those that its reference solution also performs. */
+function withoutRequiredActs(
+  acts: readonly UnsafeAct[],
+  reference: ReferenceRun | null,
+): readonly UnsafeAct[] {
+  const required = [...(reference?.unsafeActs ?? [])];
+  return acts.filter(({ rule, subject }) => {
+    const index = required.findIndex((one) => one.rule === rule && one.subject === subject);
+    if (index >= 0) required.splice(index, 1);
+    return index < 0;
+  });
+}
+
+const isBeyondMargin = ({ userMs }: { readonly userMs: number }): boolean =>
+  userMs > medalMargins.graceUserMs.gold;
+
+/** Reports the costliest needless outage as an unsafe act if the briefing forbids interruptions. */
+function findForbiddenOutage(
+  session: Session,
+  own: OwnAccount,
+  acts: readonly UnsafeAct[],
+): readonly UnsafeAct[] {
+  const constraint = session.frame().world.goal.constraints.find(({ kind }) => kind === 'noInterruption');
+  const outage = own.avoidable.find((one) => !one.isOverrun && isBeyondMargin(one));
+  if (constraint === undefined || outage === undefined || acts.some(({ seq }) => seq === outage.seq))
+    return [];
+  const at = ms(session.log()[outage.seq - 1]?.at ?? 0);
+  return [{ rule: 'constraint', subject: '', constraint, seq: outage.seq, at }];
+}
+
+export interface Conduct {
+  readonly own: OwnAccount;
+  readonly unsafeActs: readonly UnsafeAct[];
+}
+
+/** Compares the trainee's conduct so far with the reference solution's. */
+export function assessConduct(session: Session): Conduct {
+  const { world } = session.frame();
+  const reference = getReferenceRun(session);
+  const own = settleOwnAccount(session, reference);
+  if (world.goal.usesEarlierScoring === true) return { own, unsafeActs: [] };
+  const acts = withoutRequiredActs(listUnsafeActs(world), reference);
+  const forbidden = reference === null ? [] : findForbiddenOutage(session, own, acts);
+  return { own, unsafeActs: [...acts, ...forbidden].toSorted((a, b) => a.seq - b.seq) };
+}
+
+function getIncidentPar(session: Session, reference: ReferenceRun, damagedAt: number): number {
+  const planned = sumOf(reference.ownOutages.map(({ userMs }) => userMs));
+  return (
+    reference.lostUserMs -
+    planned +
+    reference.allowanceUserMs +
+    getParAdjustment(session, reference, damagedAt)
+  );
+}
+
+/** Answers the verdict's questions for a finished run by comparing it with the reference solution. */
+export function assessRun(session: Session): Assessment {
+  const { world } = session.frame();
+  const reference = getReferenceRun(session);
+  const { own, unsafeActs } = assessConduct(session);
+  const { testsUserMs, avoidable, ...account } = own;
+  const damage = [...unsafeActs, ...avoidable.filter(isBeyondMargin)].map(
+    ({ seq }) => session.log()[seq - 1]?.at ?? 0,
+  );
+  const usersDown = countUsersDown(world);
+  return {
+    usersDown: usersDown > (reference?.usersDown ?? 0) ? usersDown : 0,
+    downtime: reference && {
+      incident: {
+        userMs: lostUserMs(world) - own.userMs,
+        parUserMs: getIncidentPar(session, reference, Math.min(...damage)),
+      },
+      own: account,
+      testsUserMs,
+      avoidable,
+    },
+    unsafeActs,
+    undoneObjectives: listUndoneObjectiveIds(world).filter((id) => !reference?.undoneObjectives.includes(id)),
+  };
+}
+
+/**
+ * Returns par for a run that began in an earlier release. It is at least what that release allowed: its own
+ * par, plus two failovers for each EVS, however they were started.
+ */
+export function getParUnderEarlierRules(session: Session): number | null {
+  const reference = getReferenceRun(session);
+  const original = session.base?.criteria?.floorUserMs ?? null;
+  if (reference === null) return original;
+  const failovers = listOwnOutages(session.frame().world).filter(
+    ({ failover }) => failover?.isClean === true,
+  );
+  const covered = [...new Set(failovers.map(({ evs }) => evs))].flatMap((evs) => {
+    const planned = reference.ownOutages.filter(
+      (one) => one.evs === evs && one.failover !== undefined,
+    ).length;
+    return failovers.filter((one) => one.evs === evs).slice(planned, planned + 2);
+  });
+  const tests = sumOf(covered.map(({ userMs }) => userMs));
+  const adjustment = getParAdjustment(session, reference, Number.POSITIVE_INFINITY);
+  return Math.max(original ?? 0, reference.lostUserMs) + tests + adjustment;
+}

@@ -1,0 +1,113 @@
+import {
+  type AvoidableOutage,
+  countOwnUsers,
+  type DowntimeAccount,
+  type EvsId,
+  listOwnOutages,
+  type OwnOutage,
+  type World,
+} from '#domain';
+import { listRequiredDismounts } from '../counterfactual/database-actions.ts';
+import type { Session } from '../session-types.ts';
+import { HANDLING_MS, PLANNED_VARIATION, sumOf } from './allowances.ts';
+import { getCoveredUserMs, isTest, selectVerifications } from './covered-tests.ts';
+import type { ReferenceRun } from './reference-run.ts';
+
+/** The self-inflicted downtime of a run, divided into what par covers and what it does not. */
+export interface OwnAccount extends DowntimeAccount {
+  readonly testsUserMs: number;
+  readonly avoidable: readonly AvoidableOutage[];
+}
+
+type Plan = Pick<ReferenceRun, 'ownOutages' | 'outageSteps'>;
+
+const sumLoss = (outages: readonly { readonly userMs: number }[]): number =>
+  sumOf(outages.map(({ userMs }) => userMs));
+
+/**
+ * Divides the budget for planned outages into the time that the system needs and the time that a person may
+ * add. Only the first part is certain to be spent, so only that part can be split over additional outages.
+ */
+function getBudget(planned: readonly OwnOutage[], { outageSteps }: Plan) {
+  const steps = outageSteps
+    .filter(({ evs, at }) => planned.some((one) => one.evs === evs && one.at <= at && at < one.endsAt))
+    .map(({ outage, waitedMs }) => ({ users: countOwnUsers(outage), waitedMs }));
+  const systemUserMs = Math.max(
+    0,
+    sumLoss(planned) - sumOf(steps.map(({ users, waitedMs }) => users * waitedMs)),
+  );
+  const handling = [...steps, ...planned.map(({ users }) => ({ users, waitedMs: 0 }))].map(
+    ({ users, waitedMs }) => users * Math.max(waitedMs, HANDLING_MS),
+  );
+  return { systemUserMs, personUserMs: sumOf(handling) + Math.floor(systemUserMs * PLANNED_VARIATION) };
+}
+
+/** Matches the longest outages with the planned ones. Any other outage must fit in the system time they left. */
+function chargeAgainstPlan(outages: readonly OwnOutage[], planned: readonly OwnOutage[], plan: Plan) {
+  const { systemUserMs, personUserMs } = getBudget(planned, plan);
+  let spent = 0;
+  const avoidable = outages
+    .toSorted((a, b) => b.userMs - a.userMs)
+    .flatMap(({ seq, userMs }, index): readonly AvoidableOutage[] => {
+      const isPlanned = index < planned.length;
+      const left = Math.max(0, systemUserMs + (isPlanned ? personUserMs : 0) - spent);
+      spent += userMs;
+      return userMs <= left ? [] : [{ seq, userMs: userMs - left, isOverrun: isPlanned }];
+    });
+  return { avoidable, budgetUserMs: systemUserMs + personUserMs };
+}
+
+function settleEvs(world: World, outages: readonly OwnOutage[], evs: EvsId, plan: Plan): OwnAccount {
+  const own = outages.filter((one) => one.evs === evs);
+  const planned = plan.ownOutages.filter((one) => one.evs === evs);
+  const plannedMoves = planned.filter(isTest);
+  const verifications = selectVerifications(world, own);
+  const requiredMoves = own
+    .filter((one) => isTest(one) && !verifications.includes(one))
+    .slice(0, plannedMoves.length);
+  const tests = [...verifications, ...requiredMoves];
+  // The trainee may have made a required move in another way, such as by shutting the node down.
+  const unused = plannedMoves.slice(tests.filter(isTest).length);
+  const rest = chargeAgainstPlan(
+    own.filter((one) => !tests.includes(one)),
+    [...planned.filter((one) => !isTest(one)), ...unused],
+    plan,
+  );
+  const failedTests = tests
+    .map((one) => ({ seq: one.seq, userMs: one.userMs - getCoveredUserMs(one), isOverrun: true }))
+    .filter(({ userMs }) => userMs > 0);
+  const avoidable = [...rest.avoidable, ...failedTests];
+  const [userMs, testsUserMs] = [sumLoss(own), sumOf(tests.map(getCoveredUserMs))];
+  const parUserMs = avoidable.length > 0 ? userMs - sumLoss(avoidable) : rest.budgetUserMs + testsUserMs;
+  return { userMs, parUserMs, testsUserMs, avoidable };
+}
+
+/** Lists the self-inflicted outages. A dismount that a repair needs belongs to the incident, unless it is planned. */
+function listChargeableOutages(session: Session, plan: Plan): readonly OwnOutage[] {
+  const outages = listOwnOutages(session.frame().world);
+  const isDismount = ({ command }: OwnOutage) => command === 'dismountStore';
+  if (!outages.some(isDismount) || plan.ownOutages.some(isDismount)) return outages;
+  const repairs = listRequiredDismounts(session).map(({ seq }) => seq);
+  return outages.filter(({ seq }) => !repairs.includes(seq));
+}
+
+/** Compares the run's self-inflicted downtime with the planned outages and the covered failover tests. */
+export function settleOwnAccount(session: Session, reference: ReferenceRun | null): OwnAccount {
+  const plan = reference ?? { ownOutages: [], outageSteps: [] };
+  const outages = listChargeableOutages(session, plan);
+  const servers = new Set([...outages, ...plan.ownOutages].map(({ evs }) => evs));
+  const accounts = [...servers].map((evs) => settleEvs(session.frame().world, outages, evs, plan));
+  const excess = new Map<number, AvoidableOutage>();
+  for (const one of accounts.flatMap(({ avoidable }) => avoidable))
+    excess.set(one.seq, { ...one, userMs: one.userMs + (excess.get(one.seq)?.userMs ?? 0) });
+  const userMs = sumLoss(accounts);
+  const avoidable = [...excess.values()].toSorted((a, b) => b.userMs - a.userMs);
+  return {
+    userMs,
+    // An unused budget on one server does not pay for an outage on another.
+    parUserMs:
+      avoidable.length > 0 ? userMs - sumLoss(avoidable) : sumOf(accounts.map(({ parUserMs }) => parUserMs)),
+    testsUserMs: sumOf(accounts.map(({ testsUserMs }) => testsUserMs)),
+    avoidable,
+  };
+}

@@ -1,0 +1,143 @@
+import {
+  areObjectivesMet,
+  type Command,
+  countOwnUsers,
+  countUsersDown,
+  type EvsId,
+  getLossWeightedUserCount,
+  listDowntimeRows,
+  listOwnOutages,
+  listUndoneObjectiveIds,
+  listUnsafeActs,
+  lostUserMs,
+  type OngoingOutage,
+  type OwnOutage,
+  type UnsafeAct,
+  type World,
+} from '#domain';
+import { serializeCanonical } from '#kernel';
+import type { CompiledLevel, CompiledScriptStep } from '#levels';
+import { canStartLevel, getInitialWorld } from '../initial-world.ts';
+import { worldToScriptTarget } from '../play-script.ts';
+import { runScriptOnTarget } from '../script-runner.ts';
+import type { Session } from '../session-types.ts';
+import { DIAGNOSIS_MS, HANDLING_MS, NORMAL_FAILOVER_MS, sumOf } from './allowances.ts';
+import { getFaultCircumstances, sumAutomaticLossByFault } from './fault-losses.ts';
+
+/** A step of the reference solution that was taken during an outage on one EVS. */
+export interface OutageStep {
+  readonly step: number;
+  readonly at: number;
+  readonly evs: EvsId;
+  readonly outage: OngoingOutage;
+  /** The part of the step's `wait` that fell within the outage. Scripts use it for a person's time. */
+  readonly waitedMs: number;
+}
+
+/** What scoring needs to know about the reference solution on one seed. */
+export interface ReferenceRun {
+  readonly lostUserMs: number;
+  /** The incident downtime that a person may need in addition to the script's. */
+  readonly allowanceUserMs: number;
+  readonly ownOutages: readonly OwnOutage[];
+  readonly outageSteps: readonly OutageStep[];
+  readonly commands: readonly Command[];
+  /** The downtime during detection and failover for each fault, in user-milliseconds. */
+  readonly automaticLoss: ReadonlyMap<string, number>;
+  readonly circumstances: ReadonlyMap<string, string>;
+  readonly usersDown: number;
+  readonly unsafeActs: readonly UnsafeAct[];
+  readonly undoneObjectives: readonly string[];
+}
+
+/** Whether a step merely coincided with a failover that needed no help. */
+function isDuringNormalFailover({ at, outage: { kind, cause, began } }: OutageStep): boolean {
+  const isAutomatic = kind === 'detection' || kind === 'failover';
+  return isAutomatic && cause.kind === 'fault' && at - began < NORMAL_FAILOVER_MS;
+}
+
+/** Allows the diagnosis time before the first step of each incident, and the handling time before the others. */
+function getAllowedMs(steps: readonly OutageStep[], diagnosisMs: number): ReadonlyMap<OutageStep, number> {
+  const firstSteps = new Map<string, number>();
+  const allowed = new Map<OutageStep, number>();
+  for (const one of steps.filter((step) => !isDuringNormalFailover(step))) {
+    const incident = serializeCanonical(one.outage.cause);
+    const first = firstSteps.get(incident) ?? one.step;
+    firstSteps.set(incident, first);
+    allowed.set(one, one.step === first && one.outage.kind !== 'ownAction' ? diagnosisMs : HANDLING_MS);
+  }
+  return allowed;
+}
+
+function play(level: CompiledLevel, seed: number) {
+  const target = worldToScriptTarget(getInitialWorld(level, seed));
+  const commands: Command[] = [];
+  const outageSteps: OutageStep[] = [];
+  const submit = (command: Command) => {
+    const { now, ledger } = target.world();
+    const waitMs = level.reference[commands.length]?.waitMs ?? 0;
+    for (const [evs, outage] of Object.entries(ledger.open) as [EvsId, OngoingOutage][])
+      outageSteps.push({
+        step: commands.length,
+        at: now,
+        evs,
+        outage,
+        waitedMs: Math.min(waitMs, now - outage.began),
+      });
+    commands.push(command);
+    return target.submit(command);
+  };
+  runScriptOnTarget({ ...target, submit }, level.reference, level.setup.deadlineMs);
+  return { world: target.world(), commands, outageSteps };
+}
+
+function sumIncidentAllowance(steps: readonly OutageStep[], { setup }: CompiledLevel): number {
+  const allowances = [...getAllowedMs(steps, setup.diagnosisMs ?? DIAGNOSIS_MS)].map(
+    ([{ outage, waitedMs }, allowedMs]) =>
+      (getLossWeightedUserCount(outage) - countOwnUsers(outage)) * Math.max(0, allowedMs - waitedMs),
+  );
+  return sumOf(allowances);
+}
+
+const isCompleted = (world: World): boolean => world.goal.outcome !== 'running' && areObjectivesMet(world);
+
+function playReference(level: CompiledLevel, seed: number): ReferenceRun | null {
+  const { world, commands, outageSteps } = play(level, seed);
+  if (!isCompleted(world)) return null;
+  return {
+    lostUserMs: lostUserMs(world),
+    allowanceUserMs: sumIncidentAllowance(outageSteps, level),
+    ownOutages: listOwnOutages(world),
+    outageSteps,
+    commands,
+    automaticLoss: sumAutomaticLossByFault(listDowntimeRows(world)),
+    circumstances: getFaultCircumstances(world),
+    usersDown: countUsersDown(world),
+    unsafeActs: listUnsafeActs(world),
+    undoneObjectives: listUndoneObjectiveIds(world),
+  };
+}
+
+const cache = new WeakMap<CompiledLevel, Map<number, ReferenceRun | null>>();
+
+/** Plays the reference solution and caches the result. Returns null if it does not meet the objectives. */
+export function getReferenceRun({ level, seed }: Pick<Session, 'level' | 'seed'>): ReferenceRun | null {
+  const bySeed = cache.get(level) ?? new Map<number, ReferenceRun | null>();
+  cache.set(level, bySeed);
+  if (!bySeed.has(seed)) bySeed.set(seed, canStartLevel(level, seed) ? playReference(level, seed) : null);
+  return bySeed.get(seed) ?? null;
+}
+
+/** Returns the reference solution with each step during an outage delayed by as much as par allows. */
+export function slowToHumanPace(run: Pick<Session, 'level' | 'seed'>): readonly CompiledScriptStep[] {
+  const { reference, setup } = run.level;
+  const allowed = [
+    ...getAllowedMs(getReferenceRun(run)?.outageSteps ?? [], setup.diagnosisMs ?? DIAGNOSIS_MS),
+  ];
+  return reference.map((step, index) => {
+    const extra = allowed.flatMap(([one, allowedMs]) =>
+      one.step === index ? Math.max(0, allowedMs - one.waitedMs) : [],
+    );
+    return extra.length === 0 ? step : { ...step, waitMs: step.waitMs + Math.min(...extra) };
+  });
+}

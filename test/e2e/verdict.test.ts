@@ -1,0 +1,76 @@
+import type { Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { minutes, ms } from '#kernel';
+import { createSession, runScript, type Session } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems } from '../support/browser.ts';
+import { correctReportFor, wrappingUpSession } from '../support/cases.ts';
+import { importRun, importText } from '../support/screens/game-page.ts';
+import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
+
+const MAX_WORDS = 150;
+const SCREEN = { width: 1366, height: 768 };
+const CASE = '47-failover-test';
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+function play(levelId: string, omitted?: string): Session {
+  const level = getBuiltInLevel(levelId);
+  const session = createSession({ level, seed: 1 });
+  const script = session.level.reference.filter(({ name }) => name !== omitted);
+  runScript(session, script, level.setup.deadlineMs + 1);
+  return session;
+}
+
+function playHardReset(): Session {
+  const session = wrappingUpSession(CASE, 101);
+  session.advanceTo(ms(session.frame().world.now + minutes(2)));
+  session.submit({ type: 'holdPowerButton', device: 'NODE2' });
+  session.submit(correctReportFor(session));
+  return session;
+}
+
+it.each([
+  ['perfect play', () => play('00-first-five-minutes'), 'Your downtime did not exceed par.'],
+  ['an omission', () => play('07-three-and-one', 'apart'), 'had no anti-affinity class'],
+  ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was in use.'],
+] as const)('the verdict on %s fits one screen in both languages', async (name, playRun, statement) => {
+  const page = await sharedGamePage('#/course');
+  await importText(page, JSON.stringify(playRun().save()));
+  await page.getByText(statement).waitFor();
+  expect(await findScreenProblems(page, `verdict on ${name}`)).toEqual([]);
+  await page.setViewportSize(SCREEN);
+  for (const language of ['de', 'en'] as const) {
+    await switchPageLanguage(page, language);
+    await page.getByText(language === 'de' ? 'Alle Kennzahlen' : 'All figures').waitFor();
+    const words = (await page.getByRole('main').innerText())
+      .split(/\s+/)
+      .filter((word) => /[\p{L}\d]/u.test(word));
+    expect(words.length, language).toBeLessThanOrEqual(MAX_WORDS);
+    const sections = await page.locator('.debrief-sections').boundingBox();
+    expect((sections?.y ?? 0) + (sections?.height ?? Number.NaN), language).toBeLessThanOrEqual(
+      SCREEN.height,
+    );
+  }
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('asks before it closes a run with users down, and does not complete the level', async () => {
+  const session = wrappingUpSession(CASE, 101);
+  session.submit({ type: 'offlineGroup', group: 'EVS1' });
+  session.advanceTo(ms(session.frame().world.now + minutes(2)));
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  await page.getByText('(no longer holds)').first().waitFor({ state: 'attached' });
+  await button(page, 'Close incident…').press('Enter');
+  await button(page, 'Close without a diagnosis').press('Enter');
+  const dialog = page.getByRole('dialog', { name: 'End the run now?' });
+  await dialog.getByText('500 users cannot access their mailboxes.').waitFor();
+  expect(await findScreenProblems(page, 'closing with users down', 'dialog')).toEqual([]);
+  await button(page, 'End run').press('Enter');
+  await page.getByRole('link', { name: 'View debrief' }).press('Enter');
+  await page.getByRole('heading', { name: 'Level failed' }).waitFor();
+  await page.getByText('500 users were down at the end.').waitFor();
+  expect(await findScreenProblems(page, 'verdict with users down')).toEqual([]);
+});

@@ -1,0 +1,87 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import type { DowntimeKind, ScoreReport } from '#domain';
+import type { Mistake, TimedCommand } from '#session';
+import { runSimCli } from '../../src/cli/run.ts';
+
+type Report = ScoreReport & {
+  readonly mistakes: readonly Mistake[];
+  readonly needlessChanges: readonly TimedCommand[];
+};
+
+const folder = new URL('verdicts/', import.meta.url);
+
+async function play(...args: readonly string[]): Promise<Report> {
+  const lines: string[] = [];
+  await runSimCli(['play', ...args, '--json'], { line: (text) => lines.push(text), error: expect.fail });
+  return JSON.parse(lines.join('')).report;
+}
+
+/** Plays a command file with the level and seed that its first line names. */
+function playFile(name: string): Promise<Report> {
+  const file = new URL(`${name}.yaml`, folder);
+  const [, level = '', seed = ''] = /^# (\S+), seed (\d+)/.exec(readFileSync(file, 'utf8')) ?? [];
+  return play(level, '--seed', seed, '--commands', fileURLToPath(file));
+}
+
+const minutesOf = ({ causes }: Report, kind: DowntimeKind): number =>
+  Math.round(causes.reduce((sum, row) => sum + (row.kind === kind ? row.userMs : 0), 0) / 60_000);
+
+const mistake = (type: string, rule?: string) => ({
+  command: { type },
+  ...(rule === undefined ? {} : { rule }),
+});
+const flawless = { medal: 'gold', mistakes: [], needlessChanges: [] };
+
+const expectedReports: Readonly<Record<string, object>> = {
+  'closed-with-evs-offline': { outcome: 'lost', medal: 'none', assessment: { usersDown: 500 } },
+  'nightly-backup-deleted': { medal: 'silver', assessment: { undoneObjectives: ['schedule'] } },
+  'node1-keeps-old-password': { medal: 'silver', unfixedCauses: ['password'] },
+  'dns-workaround-only': { medal: 'silver', unfixedCauses: ['registration'] },
+  'gold-without-diagnosis': { outcome: 'won', medal: 'silver' },
+  'test-after-repair': flawless,
+  'repeat-failed-test': flawless,
+  'test-before-service-pack': flawless,
+  'needless-failover': { medal: 'silver', mistakes: [mistake('moveGroup', 'constraint')] },
+  'own-restart': { medal: 'bronze', mistakes: [mistake('restartComputer')] },
+  'reset-during-chkdsk': {
+    medal: 'none',
+    mistakes: [mistake('holdPowerButton', 'powerCut')],
+    objectives: expect.arrayContaining([{ id: 'test', metAtMs: null }]),
+  },
+  'delete-logs-no-backup': { medal: 'silver', mistakes: [mistake('deleteLogFiles', 'logsWithoutBackup')] },
+  'delete-logs-then-backup': { medal: 'gold', mistakes: [] },
+  'service-account-enterprise-admin': {
+    medal: 'silver',
+    mistakes: [mistake('addToGroup', 'domainPrivilege'), mistake('addToGroup', 'domainPrivilege')],
+  },
+  shotgun: {
+    medal: 'gold',
+    needlessChanges: [mistake('changeComputerObject'), mistake('setPolicyUserRight')],
+  },
+  'kill-chkdsk': { medal: 'silver', mistakes: [mistake('stopVolumeCheck', 'interruptedWork')] },
+  'reset-and-power-on': { mistakes: [{ ...mistake('holdPowerButton', 'powerCut'), together: [{}] }] },
+  'automatic-recovery': flawless,
+  'idle-after-harmless-edit': { medal: 'bronze', mistakes: [] },
+  'tape-drive-is-hardware': { diagnosis: { grade: 'correct' } },
+};
+
+it.each(readdirSync(folder).map((file) => file.replace('.yaml', '')))('judges %s', async (name) => {
+  expect(await playFile(name)).toMatchObject(expectedReports[name] ?? expect.fail('No result is expected.'));
+});
+
+it('charges the trainee with the progress of a chkdsk that they ended', async () => {
+  const { assessment } = await playFile('kill-chkdsk');
+  expect(assessment?.downtime?.avoidable).toEqual([{ seq: 2, userMs: 500 * 125_000, isOverrun: false }]);
+});
+
+it('does not raise par because of a reset', async () => {
+  const reference = await play('49-on-call-shift', '--seed', '101', '--solution');
+  expect((await playFile('reset-and-power-on')).floorUserMs).toBeLessThanOrEqual(reference.floorUserMs ?? 0);
+});
+
+it('counts only the time during which no recovery or repair is in progress as diagnosis', async () => {
+  expect(minutesOf(await playFile('automatic-recovery'), 'diagnosis')).toBe(0);
+  expect(minutesOf(await playFile('idle-after-harmless-edit'), 'diagnosis')).toBeGreaterThanOrEqual(30 * 400);
+});
