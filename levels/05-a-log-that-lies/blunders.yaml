@@ -10,13 +10,13 @@ blunders:
           - { wait: 4m, patience: 5m, do: { type: startClusterService, node: NODE1 } }
     expect: { outcome: lost, unmet: [mail, redundancy] }
 
-  # The correct start parameter is used after 15 minutes.
+  # The correct start parameter is used after 20 minutes.
   - id: reads-for-long
     leaveOut: [reset, second]
     insert:
       - after: on
         steps:
-          - { wait: 15m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
+          - { wait: 20m, patience: 5m, do: { type: startClusterService, node: NODE1, switches: /resetquorumlog } }
           - { wait: 1m, do: { type: pressPowerButton, device: NODE2 } }
     expect: { outcome: won, medal: silver, loss: { kind: diagnosis, userMinutes: 1000 } }
 

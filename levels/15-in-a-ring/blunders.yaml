@@ -22,7 +22,7 @@ blunders:
     leaveOut: [restore, again]
     expect: { outcome: lost, unmet: [again-four] }
 
-  # EVS1 is moved around the entire ring during business hours.
+  # EVS1 is moved around the entire ring twice during business hours.
   - id: tries-the-ring
     insert:
       - after: ring
@@ -31,7 +31,11 @@ blunders:
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE3 } }
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE4 } }
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
-    expect: { outcome: won, medal: silver, loss: { kind: ownAction, userMinutes: 600 } }
+          - { wait: 3m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE2 } }
+          - { wait: 3m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE3 } }
+          - { wait: 3m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE4 } }
+          - { wait: 3m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE1 } }
+    expect: { outcome: won, medal: bronze, loss: { kind: ownAction, userMinutes: 600 } }
 
   # The Information Store is restarted unnecessarily.
   - id: restarts-the-store

@@ -16,7 +16,7 @@ blunders:
     insert:
       - after: pop3
         steps:
-          - { name: late, wait: 25m, do: { type: onlineResource, resource: SMTP Virtual Server Instance - (EVS1) } }
+          - { name: late, wait: 45m, do: { type: onlineResource, resource: SMTP Virtual Server Instance - (EVS1) } }
     expect: { outcome: won, medal: silver }
 
   - id: forgets-the-senders-for-long

@@ -29,5 +29,5 @@ blunders:
   - id: tries-again
     insert:
       - after: start
-        steps: [{ wait: 10m, do: { type: startClusterService, node: NODE2 } }]
+        steps: [{ wait: 13m, do: { type: startClusterService, node: NODE2 } }]
     expect: { outcome: won, medal: silver }

@@ -31,6 +31,8 @@ blunders:
           - { wait: 5m, do: { type: offlineResource, resource: EVS1 Network Name } }
           - { wait: 1m, patience: 5m, do: { type: setResourceProperties, resource: EVS1 Network Name, parameters: { requireDns: true } } }
           - { wait: 30s, do: { type: onlineGroup, group: EVS1 } }
+      - after: register
+        steps: [{ wait: 3m, patience: 5m, do: { type: moveGroup, group: EVS1, to: NODE1 } }]
     expect: { outcome: won }
 
   # Restarts healthy nodes because of a false alarm (F2-64).

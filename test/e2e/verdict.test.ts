@@ -44,7 +44,7 @@ it.each([
   for (const language of ['de', 'en'] as const) {
     await switchPageLanguage(page, language);
     await page.getByText(language === 'de' ? 'Alle Kennzahlen' : 'All figures').waitFor();
-    const words = (await page.getByRole('main').innerText())
+    const words = String(await page.evaluate('document.querySelector("main").innerText'))
       .split(/\s+/)
       .filter((word) => /[\p{L}\d]/u.test(word));
     expect(words.length, language).toBeLessThanOrEqual(MAX_WORDS);

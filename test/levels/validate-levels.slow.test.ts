@@ -14,7 +14,7 @@ describe.each(listBuiltInLevelIds())('level %s', (id) => {
     if (!level.ok) return;
     const sampled = validateLevel(level.value, OPTIONS);
     // A medal can be attainable only on the second seed, which `sim levels` also plays.
-    const lacksMedal = sampled.faults.some(({ code }) => code === 'noMedal');
+    const lacksMedal = [...sampled.faults, ...sampled.remarks].some(({ code }) => code === 'noMedal');
     const result = lacksMedal ? validateLevel(level.value, { seeds: SEEDS, deepSeeds: 2 }) : sampled;
     expect(result).toMatchObject({ faults: [], remarks: [] });
   }, 900_000);

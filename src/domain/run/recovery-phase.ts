@@ -28,7 +28,10 @@ function isServiceRestarting(world: World, node: NodeId): boolean {
   const failures = events
     .slice(events.findLastIndex(({ at }) => at < now - RETRY_WINDOW_MS) + 1)
     .filter(({ type, subject }) => subject === node && serviceFailures.includes(type));
-  return failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type));
+  return (
+    failures.length > 0 &&
+    failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type))
+  );
 }
 
 /** Whether all of the server's affected users will be served again when their DNS caches expire (I-23). */

@@ -166,10 +166,13 @@ describe('creating a level by recording', () => {
     faultySession.advanceTo(ms(60_000));
     submitAll(faultySession, { type: 'disconnectCable', port: 'NODE1/nic1' });
     faultySession.advanceTo(ms(180_000));
-    submitAll(faultySession, cable('lan', 'NODE1/nic1', 'LAN-SW1/2'), {
-      type: 'pressPowerButton',
-      device: 'NODE2',
-    });
+    submitAll(faultySession, cable('lan', 'NODE1/nic1', 'LAN-SW1/2'));
+    faultySession.advanceTo(ms(200_000));
+    submitAll(
+      faultySession,
+      { type: 'onlineGroup', group: 'EVS1' },
+      { type: 'pressPowerButton', device: 'NODE2' },
+    );
     while (faultySession.frame().world.goal.outcome === 'running')
       faultySession.advanceTo(ms(faultySession.frame().world.now + 60_000));
     const { mistake, solutionEdits } = recordFaultyRun(

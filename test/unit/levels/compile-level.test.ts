@@ -108,7 +108,7 @@ describe('compiling a valid level', () => {
 describe('error reporting for an invalid level', () => {
   const cases: readonly [string, LevelFileKey, string | RegExp, string, string][] = [
     ['an unknown key', 'level', 'mailUsers', 'mailUser', 'mailUser key.unknownMeant'],
-    ['a missing key', 'level', 'horizon: 24h\n', '', ' key.missing'],
+    ['a missing key', 'level', 'horizon: 720h\n', '', ' key.missing'],
     ['a wrong type', 'level', 'mailUsers: 500', 'mailUsers: many', 'mailUsers value.number'],
     ['a number out of range', 'level', 'mailUsers: 500', 'mailUsers: 0', 'mailUsers value.range'],
     ['a malformed duration', 'level', 'deadline: 8h', 'deadline: 8 hours', 'deadline value.format'],

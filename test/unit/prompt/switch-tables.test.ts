@@ -114,7 +114,7 @@ describe.each(cases)('$line', ({ program, group, mode, line }) => {
   });
 
   it.each(notSimulated)('/%s is refused with an explanation', (entry) => {
-    const modeSwitch = program === 'eseutil' ? '/\\w+ ' : '';
+    const modeSwitch = program === 'eseutil' && mode !== '' ? '/\\w+ ' : '';
     expect(observe(`${line} ${typeSwitch(entry)}`)).toMatchObject({
       text: expect.stringMatching(
         `supports ${modeSwitch}/${entry.replace('=', '')}, but this simulation does not`,

@@ -128,7 +128,10 @@ it.each<readonly [Constraint, readonly Command[]]>([
   [{ kind: 'keepLogs' }, [{ type: 'moveLogFiles', ...store, logs: 'all', destination: 'C:\\Old' }]],
   [
     { kind: 'keepAddress', resource: 'EVS1 IP Address', address: '10.1.0.40' },
-    [{ type: 'setResourceProperties', resource: 'EVS1 IP Address', parameters: { address: '10.1.0.77' } }],
+    [
+      offline,
+      { type: 'setResourceProperties', resource: 'EVS1 IP Address', parameters: { address: '10.1.0.77' } },
+    ],
   ],
   [
     { kind: 'noFailback', group: 'EVS1' },

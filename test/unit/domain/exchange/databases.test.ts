@@ -205,8 +205,9 @@ describe('dial-tone recovery', () => {
     expect(listMailLosses(dialTone)).toMatchObject([{ mailboxes: 500, extent: 'everything' }]);
   });
 
-  it('records the time from the start of the restore as a repair', () => {
-    expect(Object.values(dialTone.ledger.open)).toMatchObject([{ kind: 'repair' }]);
+  it('records the restore as a repair, but not the wait after it', () => {
+    expect(dialTone.ledger.entries.at(-1)).toMatchObject({ kind: 'repair' });
+    expect(Object.values(dialTone.ledger.open)).toMatchObject([{ kind: 'diagnosis' }]);
   });
 
   it('loses the new mail after a swap, until it is merged (D-62)', () => {

@@ -78,9 +78,9 @@ describe('gold in a case', () => {
 });
 
 describe('an incident in progress', () => {
-  it('does not raise par for moving a healthy EVS', () => {
+  it('does not raise par for restarting the node of a healthy EVS', () => {
     const [careful, careless] = [start('31-half-the-house', 42), start('31-half-the-house', 42)];
-    careless.submit({ type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
+    careless.submit({ type: 'restartComputer', node: 'NODE1' });
     careless.advanceTo(ms(300_000));
     const [expected, actual] = [careful, careless].map((one) => play(one, one.level.reference));
     expect(actual?.lostUserMs).toBeGreaterThan(expected?.lostUserMs ?? 0);
