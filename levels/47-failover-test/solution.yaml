@@ -23,3 +23,18 @@ steps:
   - { for: node2-feed, name: cable, wait: 20s, do: { type: connectCable, cableKind: power, from: NODE2/psu1, to: PDU-A/out2 } }
   - { for: array-feed, name: cable, wait: 20s, do: { type: connectCable, cableKind: power, from: ARRAY1/psu2, to: UPS-A/out5 } }
   - { for: heartbeat, name: cable, wait: 20s, do: { type: connectCable, cableKind: crossover, from: NODE1/nic2, to: NODE2/nic2 } }
+
+alternatives:
+  # The name must come online without Kerberos first, so users are interrupted a second time (O-10).
+  - id: recreate-object
+    for: deleted
+    leaveOut: [repair, online]
+    insert:
+      - after: start
+        steps:
+          - { wait: 5m, do: { type: offlineResource, resource: EVS1 Network Name } }
+          - { patience: 2m, do: { type: setResourceProperties, resource: EVS1 Network Name, parameters: { requireKerberos: false } } }
+          - { do: { type: onlineGroup, group: EVS1 } }
+          - { wait: 3m, do: { type: offlineResource, resource: EVS1 Network Name } }
+          - { wait: 1m, do: { type: setResourceProperties, resource: EVS1 Network Name, parameters: { requireKerberos: true } } }
+          - { do: { type: onlineGroup, group: EVS1 } }

@@ -1,4 +1,4 @@
-import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { appendFileSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { build } from 'vite';
 import { runInCheckout, withCommit } from './check-out.ts';
@@ -20,7 +20,11 @@ function medalCriteria(level, seed) {
 export const engine = { createSession, continueSession, openSave, medalCriteria };
 `;
 
-const EXPORT_MARGINS = 'export const archivedMargins = { percent: medalLimits, graceUserMs: grace };';
+/** Exports the medal margins. The releases up to 265d97c9 keep them in two private constants. */
+const exportMargins = (folder: string): string =>
+  existsSync(join(folder, 'src/domain/run/medal.ts'))
+    ? "export { medalMargins as archivedMargins } from './medal.ts';"
+    : 'export const archivedMargins = { percent: medalLimits, graceUserMs: grace };';
 
 const PRINT_LEVELS = `
 import * as compiler from './src/courseware/level-json.ts';
@@ -38,7 +42,7 @@ console.log(JSON.stringify({ questions: bank, retired }));
 async function bundleEngine(folder: string): Promise<string> {
   const entry = join(folder, 'archived-engine.js');
   writeFileSync(entry, ENGINE_ENTRY);
-  appendFileSync(join(folder, 'src/domain/run/score.ts'), EXPORT_MARGINS);
+  appendFileSync(join(folder, 'src/domain/run/score.ts'), exportMargins(folder));
   const bundles = await build({
     root: folder,
     configFile: false,

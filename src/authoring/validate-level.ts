@@ -102,6 +102,12 @@ export function* validateLevelIncrementally(
       validateFaultyRun(level, faultyRun, seed, state);
       yield { done: ++done, of: total };
     }
+  for (const { id, for: variant } of level.alternatives ?? [])
+    for (const seed of findSeedsForVariant(level, variant, deepSeeds)) {
+      const script = instantiateLevel(level, seed).alternatives?.find((one) => one.id === id)?.script ?? [];
+      const { medal } = playOnce(level, seed, script, null).session.report();
+      if (medal !== 'gold') createReporter(state.faults, seed)('alternativeNotGold', { id, medal });
+    }
   state.faults.push(...findClueProblems(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant.

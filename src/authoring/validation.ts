@@ -10,6 +10,7 @@ export const validationCodes = [
   'faultTarget',
   'notWon',
   'notGold',
+  'alternativeNotGold',
   'stepRefused',
   'stepSpare',
   'stepDone',

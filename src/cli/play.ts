@@ -11,7 +11,7 @@ import {
   LevelErrorCollector,
   type LevelValuePath,
   parseWithSchema,
-  scriptSchema,
+  solutionSchema,
 } from '#levels';
 import {
   type CounterfactualList,
@@ -124,7 +124,7 @@ function readScript(path: string): Result<readonly CompiledScriptStep[], LoadErr
   const isList = Array.isArray(file.value);
   const locate = ([, ...steps]: LevelValuePath) => file.locate(isList ? steps.slice(1) : steps);
   const errors = new LevelErrorCollector(locate);
-  const shape = parseWithSchema(scriptSchema, asScript(file.value), ['solution'], errors);
+  const shape = parseWithSchema(solutionSchema, asScript(file.value), ['solution'], errors);
   const steps = shape === null ? [] : compileSteps(shape.steps, ['solution', 'steps'], errors);
   return errors.list.length > 0 ? err({ kind: 'level', errors: errors.list }) : ok(steps);
 }

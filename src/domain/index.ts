@@ -79,6 +79,7 @@ export {
 export {
   countOwnUsers,
   type FailoverTest,
+  isVersionMismatch,
   listFailoverTests,
   listOwnOutages,
   type OwnOutage,

@@ -14,7 +14,7 @@ import { applyCausesToTexts } from './cause-text.ts';
 import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
 import { compileCauses, compileClues } from './compile-causes.ts';
-import { compileFaultyRuns, compileSteps } from './compile-script.ts';
+import { compileFaultyRuns, compileScriptVariation, compileSteps } from './compile-script.ts';
 import { compileColleagueActions, compileVariantPools, toScheduledFault } from './compile-variant-pools.ts';
 import type { LevelSetupSteps, LevelWithFaultyRuns, UncheckedLevelData } from './compiled-level.ts';
 import { consoleIds } from './console-ids.ts';
@@ -26,7 +26,7 @@ import { type LevelFile, levelSchema } from './level-schema.ts';
 import { toMailboxLayouts } from './mailbox-layouts.ts';
 import { normalizeNameCase } from './normalize-name-case.ts';
 import { parseWithSchema } from './parse-with-schema.ts';
-import { faultyRunsSchema, scriptSchema } from './script-schema.ts';
+import { faultyRunsSchema, scriptSchema, solutionSchema } from './script-schema.ts';
 import { durationToMs, sizeToMb, timeOfDayToMs, weekdayOffsetMs } from './units.ts';
 import { checkScriptReferences } from './variants.ts';
 
@@ -43,7 +43,7 @@ export function compileLevel(
   }
   if (errors.list.length > 0) return err(errors.list);
   const parsed = parseWithSchema(levelSchema, sources.level, ['level'], errors);
-  const solution = parseWithSchema(scriptSchema, sources.solution, ['solution'], errors);
+  const solution = parseWithSchema(solutionSchema, sources.solution, ['solution'], errors);
   const blunders = parseWithSchema(faultyRunsSchema, sources.blunders, ['blunders'], errors);
   const level = parsed === null ? null : normalizeNameCase(parsed);
   if (level !== null) checkLevelConsistency(level, errors);
@@ -51,6 +51,9 @@ export function compileLevel(
   if (level === null || solution === null || blunders === null) return err(errors.list);
   const objectives = level.objectives.map((objective) => objective.id);
   const reference = compileSteps(solution.steps, ['solution', 'steps'], errors);
+  const alternatives = solution.alternatives?.map((entry, index) =>
+    compileScriptVariation(entry, reference, ['solution', 'alternatives', index], errors),
+  );
   const past = compileSetupSteps(level, sources, errors);
   const twists = compileVariantPools(level, errors);
   const faultyRuns = compileFaultyRuns(blunders, reference, objectives, errors);
@@ -82,6 +85,7 @@ export function compileLevel(
     ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),
     ...(testsDiagnosis(level) ? {} : { showsInternals: true }),
     reference,
+    ...(alternatives === undefined ? {} : { alternatives }),
     ...(tempting.length === 0 ? {} : { tempting }),
     past,
     ...(twists === null ? {} : { twists }),

@@ -1,8 +1,8 @@
 import { type Command, parseCommand } from '#domain';
 import { findClosestMatch } from '#kernel';
-import type { CompiledScriptStep, FaultyRun } from './compiled-level.ts';
+import type { CompiledScriptStep, FaultyRun, ScriptVariation } from './compiled-level.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
-import type { FaultyRunsFile, ScriptFile } from './script-schema.ts';
+import type { FaultyRunsFile, ScriptFile, SolutionFile } from './script-schema.ts';
 import { durationToMs } from './units.ts';
 
 type Steps = ScriptFile['steps'];
@@ -45,35 +45,44 @@ export function parseCommandOrReport(
   return null;
 }
 
-/** Builds the script for each faulty run by modifying the reference solution. */
+/** Builds a script by modifying the reference solution. */
+export function compileScriptVariation(
+  entry: NonNullable<SolutionFile['alternatives']>[number],
+  solution: readonly CompiledScriptStep[],
+  base: LevelValuePath,
+  errors: LevelErrorCollector,
+): ScriptVariation {
+  const names = [...new Set(solution.map((step) => step.name).filter((name) => name !== ''))];
+  for (const [place, name] of entry.leaveOut.entries())
+    reportIfUnknownName(name, names, 'step', [...base, 'leaveOut', place], errors);
+  const inserted = entry.insert.map((insert, place) => {
+    const path = [...base, 'insert', place];
+    reportIfUnknownName(insert.after, ['start', ...names], 'step', [...path, 'after'], errors);
+    return { after: insert.after, steps: compileSteps(insert.steps, [...path, 'steps'], errors) };
+  });
+  return {
+    id: entry.id,
+    ...(entry.for === undefined ? {} : { for: entry.for }),
+    script: applyScriptEdits(solution, entry.leaveOut, inserted),
+  };
+}
+
+/** Builds the script and the expected result of each faulty run. */
 export function compileFaultyRuns(
   file: FaultyRunsFile,
   solution: readonly CompiledScriptStep[],
   objectives: readonly string[],
   errors: LevelErrorCollector,
 ): readonly FaultyRun[] {
-  const names = new Set(solution.map((step) => step.name).filter((name) => name !== ''));
   return file.blunders.map((faultyRun, index) => {
     const base: LevelValuePath = ['blunders', 'blunders', index];
-    for (const [place, name] of faultyRun.leaveOut.entries()) {
-      reportIfUnknownName(name, [...names], 'step', [...base, 'leaveOut', place], errors);
-    }
-    for (const [place, id] of faultyRun.expect.unmet.entries()) {
-      reportIfUnknownName(id, objectives, 'objective', [...base, 'expect', 'unmet', place], errors);
-    }
-    const inserted = faultyRun.insert.map((insert, place) => {
-      const path = [...base, 'insert', place];
-      reportIfUnknownName(insert.after, ['start', ...names], 'step', [...path, 'after'], errors);
-      return { after: insert.after, steps: compileSteps(insert.steps, [...path, 'steps'], errors) };
-    });
+    const variation = compileScriptVariation(faultyRun, solution, base, errors);
     const { outcome, medal, loss, refused, unmet } = faultyRun.expect;
-    const expect = { outcome, medal: medal ?? null, loss: loss ?? null, refused: refused ?? null, unmet };
-    const variant = faultyRun.for === undefined ? {} : { for: faultyRun.for };
+    for (const [place, id] of unmet.entries())
+      reportIfUnknownName(id, objectives, 'objective', [...base, 'expect', 'unmet', place], errors);
     return {
-      id: faultyRun.id,
-      ...variant,
-      script: applyScriptEdits(solution, faultyRun.leaveOut, inserted),
-      expect,
+      ...variation,
+      expect: { outcome, medal: medal ?? null, loss: loss ?? null, refused: refused ?? null, unmet },
     };
   });
 }

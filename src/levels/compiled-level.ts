@@ -39,6 +39,8 @@ export interface CompiledLevel {
   /** Allows the cluster view to show facts that no console shows. Absent in troubleshooting levels. */
   readonly showsInternals?: true;
   readonly reference: readonly CompiledScriptStep[];
+  /** Other valid solutions, whose planned outages par also covers. Absent if the level defines none. */
+  readonly alternatives?: readonly ScriptVariation[];
   /** Plausible mistakes that the debrief explains. Absent if the level defines none. */
   readonly tempting?: readonly ScriptedMistake[];
   /** The setup steps that run before time 0, or null if there are none. */
@@ -119,9 +121,12 @@ export interface CompiledScriptStep {
 }
 
 /** A script that contains a deliberate mistake. */
-export interface ScriptedMistake {
+export type ScriptedMistake = ScriptVariation;
+
+/** A modified copy of the reference solution. */
+export interface ScriptVariation {
   readonly id: string;
-  /** The variant to which this mistake applies. */
+  /** The variant to which this script applies. */
   readonly for?: string;
   readonly script: readonly CompiledScriptStep[];
 }

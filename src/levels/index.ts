@@ -38,7 +38,7 @@ export { levelHashOf } from './level-hash.ts';
 export { levelLanguages, selectWrittenTexts, withFallbackTexts } from './level-languages.ts';
 export type { LevelFileInput } from './level-schema.ts';
 export { parseWithSchema } from './parse-with-schema.ts';
-export { type ScriptStepInput, scriptSchema } from './script-schema.ts';
+export { type ScriptStepInput, scriptSchema, solutionSchema } from './script-schema.ts';
 export { type CompiledTask, compileTask } from './tasks/compile-task.ts';
 export type { TaskFile } from './tasks/task-schema.ts';
 export type { PropertyMatcher, PropertyValue, TaskCondition, TaskSubject } from './tasks/task-types.ts';

@@ -28,8 +28,38 @@ const step = z.strictObject({
 /** The step list used by scripts, presets and setup steps. */
 export const scriptStepsSchema = z.array(step).max(500);
 
-/** The schema for `solution.yaml`, presets and `play --commands` files. */
+/** The schema for presets and `play --commands` files. */
 export const scriptSchema = z.strictObject({ steps: scriptStepsSchema.min(1) });
+
+/** The fields with which a script is derived from the reference solution. */
+const scriptEdits = {
+  leaveOut: z.array(slug).default([]).describe('The names of the solution steps to omit.'),
+  insert: z
+    .array(
+      z.strictObject({
+        after: slug.describe(
+          'Inserts the steps after the last step with this name. Use "start" to insert them at the beginning.',
+        ),
+        steps: scriptStepsSchema.min(1),
+      }),
+    )
+    .default([]),
+};
+
+/** The schema for `solution.yaml`. */
+export const solutionSchema = scriptSchema.extend({
+  alternatives: z
+    .array(
+      z.strictObject({
+        id: slug,
+        for: slug.optional().describe('Limits this entry to runs that include the specified variant.'),
+        ...scriptEdits,
+      }),
+    )
+    .max(10)
+    .optional()
+    .describe('Other valid solutions. Par also covers the outages that they need.'),
+});
 
 /** The schema for `blunders.yaml`, which lists scripted mistakes and the results that they must produce. */
 export const faultyRunsSchema = z.strictObject({
@@ -44,17 +74,7 @@ export const faultyRunsSchema = z.strictObject({
           .describe(
             'Shows this mistake and its cost in the debrief. Each text file must include an explanation.',
           ),
-        leaveOut: z.array(slug).default([]).describe('The names of the solution steps to omit.'),
-        insert: z
-          .array(
-            z.strictObject({
-              after: slug.describe(
-                'Inserts the steps after the last step with this name. Use "start" to insert them at the beginning.',
-              ),
-              steps: scriptStepsSchema.min(1),
-            }),
-          )
-          .default([]),
+        ...scriptEdits,
         expect: z.strictObject({
           outcome: z.enum(['won', 'lost']),
           medal: z.enum(['gold', 'silver', 'bronze', 'none']).optional(),
@@ -78,6 +98,7 @@ export const faultyRunsSchema = z.strictObject({
 
 /** The parsed contents of `solution.yaml` or another script. */
 export type ScriptFile = z.output<typeof scriptSchema>;
+export type SolutionFile = z.output<typeof solutionSchema>;
 /** The contents of `blunders.yaml` with defaults applied. */
 export type FaultyRunsFile = z.output<typeof faultyRunsSchema>;
 

@@ -1,7 +1,7 @@
 import { reportIfUnknownName } from './compile-script.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
-import type { FaultyRunsFile, ScriptFile } from './script-schema.ts';
+import type { FaultyRunsFile, SolutionFile } from './script-schema.ts';
 
 /** Lists all of a level's variants with their source paths. */
 export function listVariants({ twists = [] }: LevelFile) {
@@ -71,7 +71,7 @@ export function checkVariants(level: LevelFile, errors: LevelErrorCollector): vo
 /** Checks that solution steps and faulty runs refer only to existing variants and faults. */
 export function checkScriptReferences(
   level: LevelFile,
-  solution: ScriptFile,
+  solution: SolutionFile,
   { blunders }: FaultyRunsFile,
   errors: LevelErrorCollector,
 ): void {
@@ -86,5 +86,7 @@ export function checkScriptReferences(
     if (step.untilFault !== undefined)
       reportIfUnknownName(step.untilFault, faults, 'fault', [...path, 'untilFault'], errors);
   }
+  for (const [index, alternative] of (solution.alternatives ?? []).entries())
+    check(alternative.for, ['solution', 'alternatives', index]);
   for (const [index, faultyRun] of blunders.entries()) check(faultyRun.for, ['blunders', 'blunders', index]);
 }

@@ -6,6 +6,7 @@ import {
   type LevelText,
   type LevelVariant,
   levelHashOf,
+  type ScriptVariation,
   type VariantPool,
 } from '#levels';
 import { memoizeByLevelAndSeed } from './memoize.ts';
@@ -30,10 +31,8 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
     ...(colleagues.length === 0 ? {} : { colleagues }),
     ...(causes === undefined ? {} : { causes: filterByVariants(ids, causes) }),
   };
-  const tempting = filterByVariants(ids, level.tempting ?? []).map((one) => ({
-    ...one,
-    script: filterByVariants(ids, one.script),
-  }));
+  const select = (scripts: readonly ScriptVariation[]) =>
+    filterByVariants(ids, scripts).map((one) => ({ ...one, script: filterByVariants(ids, one.script) }));
   const steps = drawn.flatMap(({ past }) => past);
   const past = level.past === null ? null : { ...level.past, steps: [...level.past.steps, ...steps] };
   return {
@@ -44,7 +43,8 @@ export const instantiateLevel = memoizeByLevelAndSeed((level: CompiledLevel, see
     drawn: ids,
     brings: firstIncidentByVariant(drawn.filter((one) => one.past.length === 0)),
     reference: filterByVariants(ids, level.reference),
-    tempting,
+    ...(level.alternatives === undefined ? {} : { alternatives: select(level.alternatives) }),
+    tempting: select(level.tempting ?? []),
     texts: applyCausesToTexts(
       mapValues(level.texts, (text) => applyVariantsToText(text, drawn)),
       setup.causes,

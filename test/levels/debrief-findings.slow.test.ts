@@ -97,7 +97,7 @@ describe.each(['deleted', 'disabled', 'audit-right'])('the %s variant of level 4
   });
 });
 
-it('blames a reset during chkdsk, although its failover also met the test objective (H-10)', () => {
+it('blames a reset during chkdsk, whose failover does not meet the test objective (H-10)', () => {
   const session = startVariant('48-shared-disk', 'dirty');
   const { reference, setup } = session.level;
   session.advanceTo(ms(minutes(7)));
@@ -106,7 +106,7 @@ it('blames a reset during chkdsk, although its failover also met the test object
   session.submit({ type: 'pressPowerButton', device: 'NODE1' });
   for (const { command } of reference) if (command.type !== 'moveGroup') session.submit(command);
   runScript(session, [], setup.deadlineMs);
-  expect(session.report().outcome).toBe('won');
+  expect(session.report().objectives.at(-1)).toEqual({ id: 'test', metAtMs: null });
   const [mistake, ...others] = findMistakes(session);
   expect(mistake).toMatchObject({ command: { type: 'holdPowerButton' }, together: [{ at: minutes(8) }] });
   expect(others).toEqual([]);

@@ -35,11 +35,11 @@ describe('level 49', () => {
     expect(session.report()).toMatchObject({ outcome: 'won', medal: 'silver', unfixedCauses: ['scanner'] });
   });
 
-  it('withholds gold if a failover only hides the offloading problem (K-48)', () => {
+  it('is not completed if a failover only hides the offloading problem until the next one (K-48)', () => {
     const session = play('offloading-and-object', (command) =>
       command.type === 'disableOffloading' ? null : command,
     );
-    expect(session.report()).toMatchObject({ outcome: 'won', unfixedCauses: ['offloading'] });
+    expect(session.report()).toMatchObject({ outcome: 'lost', unfixedCauses: ['offloading'] });
     expect(lostUserMs(session.frame().world)).toBeGreaterThan(
       lostUserMs(play('offloading-and-object').frame().world),
     );

@@ -88,10 +88,10 @@ export class NextRelease {
       text.replace('  return value;', '  return Math.ceil(value * 0.9);'),
     );
     // Tighten the medal limits so that the reference solution no longer earns gold in a new run.
-    this.edit('src/domain/run/score.ts', (text) =>
+    this.edit('src/domain/run/medal.ts', (text) =>
       text
-        .replace(/medalLimits = { gold: \d+/, 'medalLimits = { gold: -50')
-        .replace(/grace = { gold: [\d_]+/, 'grace = { gold: -1'),
+        .replace(/percent: { gold: \d+/, 'percent: { gold: -50')
+        .replace(/graceUserMs: { gold: [\d_]+/, 'graceUserMs: { gold: -1'),
     );
   }
 

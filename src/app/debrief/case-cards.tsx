@@ -64,7 +64,7 @@ function CauseItem({ finding, world }: { readonly finding: CauseFinding; readonl
         <strong>{formatCauseName(finding)}</strong>{' '}
         {finding.isUnfixed && (
           <span className="case-tag" data-tone="bad">
-            {t('causes.unfixed')}
+            {t(finding.cause.fixedAt === null ? 'causes.unfixed' : 'causes.undone')}
           </span>
         )}
       </p>

@@ -80,7 +80,9 @@ export function DebriefView(props: DebriefViewProps) {
   const replays = useBackgroundReplays(session);
   const review = { ...replays, session, world, report, text, findings, formatEvent, onSeek: showOnTimeline };
   const root = findings?.find(({ cause }) => cause.role === 'root');
-  const unfixed = (findings ?? []).filter(({ cause }) => report.unfixedCauses?.includes(cause.id));
+  const unfixedCauses = (findings ?? [])
+    .filter(({ cause }) => report.unfixedCauses?.includes(cause.id))
+    .map((finding) => ({ name: formatCauseName(finding), wasFixed: finding.cause.fixedAt !== null }));
   // A run that was migrated to newer rules can be inspected only from that point.
   const { base } = session;
   const canInspect = at >= (base?.world.now ?? 0);
@@ -97,7 +99,7 @@ export function DebriefView(props: DebriefViewProps) {
         {classRun?.panel}
         {report.outcome !== 'running' && (
           <Verdict
-            run={{ session, world, report, titleOf, unfixedCauses: unfixed.map(formatCauseName) }}
+            run={{ session, world, report, titleOf, unfixedCauses }}
             search={replays.search}
             onShow={showOnTimeline}
             onRetry={back === undefined && classRun === undefined ? resumeFrom : undefined}

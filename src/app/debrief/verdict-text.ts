@@ -20,7 +20,7 @@ export interface JudgedRun {
   readonly world: World;
   readonly report: ScoreReport;
   readonly titleOf: (objective: string) => string;
-  readonly unfixedCauses: readonly string[];
+  readonly unfixedCauses: readonly { readonly name: string; readonly wasFixed: boolean }[];
 }
 
 /** The answer to one of the verdict's four questions. */
@@ -104,12 +104,14 @@ function describeSafety({ report }: JudgedRun): Text {
 }
 
 /** Names the first thing that is missing, or returns null if the job is finished. */
-function findOmission({ report, titleOf, unfixedCauses: [cause] }: JudgedRun) {
+function findOmission({ report, titleOf, unfixedCauses }: JudgedRun) {
   const unmet = findUnmetObjective(report);
   const undone = report.assessment?.undoneObjectives[0];
   if (unmet !== undefined) return { kind: 'unmet', name: titleOf(unmet.id) } as const;
-  if (cause !== undefined) return { kind: 'unfixed', name: cause } as const;
-  return undone === undefined ? null : ({ kind: 'undone', name: titleOf(undone) } as const);
+  const unfixed = unfixedCauses.find(({ wasFixed }) => !wasFixed);
+  if (unfixed !== undefined) return { kind: 'unfixed', name: unfixed.name } as const;
+  if (undone !== undefined) return { kind: 'undone', name: titleOf(undone) } as const;
+  return unfixedCauses[0] === undefined ? null : ({ kind: 'reverted', name: unfixedCauses[0].name } as const);
 }
 
 function describeCompleteness(run: JudgedRun): Text {

@@ -53,6 +53,7 @@ function isQuiet(world: World): boolean {
   return (
     goal.outcome === 'running' &&
     listScoredEvss(world).some(({ users }) => users > 0) &&
+    listScoredEvss(world).every(({ complaints }) => complaints === undefined) &&
     Object.keys(ledger.open).length === 0 &&
     !isSettling(world) &&
     (goal.wrapUpFrom !== null || !isFaultDue)

@@ -103,10 +103,16 @@ export const findIncidentAtCommand = (
   seq: number,
 ): IncidentImpact | undefined => ledger.incidentsAtCommands[`${evs} ${seq}`];
 
-/** Returns the impact of an incident on an EVS. Users who merely complain are an incident without downtime. */
+const hasOpenCause = ({ goal }: World): boolean =>
+  goal.incident?.causes.some(
+    ({ isRequired, occurredAt, fixedAt }) => isRequired && occurredAt !== null && fixedAt === null,
+  ) === true;
+
+/** Returns the impact of an incident on an EVS. Complaints about an open cause are an incident without downtime. */
 function findIncident(world: World, { id, complaints }: ExchangeVirtualServer): IncidentImpact | null {
   const open = world.ledger.open[id];
-  if (open === undefined) return complaints === undefined ? null : { users: 0, cause: { kind: 'start' } };
+  if (open === undefined)
+    return complaints !== undefined && hasOpenCause(world) ? { users: 0, cause: { kind: 'start' } } : null;
   const isOwn = open.kind === 'ownAction' && open.repeating === undefined;
   const users = isOwn ? (open.incidentUsers ?? 0) : getLossWeightedUserCount(open);
   return users === 0 ? null : { users, cause: open.repeating?.cause ?? open.cause };

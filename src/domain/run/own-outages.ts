@@ -40,6 +40,10 @@ export const countOwnUsers = (
 ): number =>
   loss.kind === 'ownAction' ? Math.max(0, getLossWeightedUserCount(loss) - (loss.incidentUsers ?? 0)) : 0;
 
+/** Whether a resource failed because its node and its EVS have different Exchange versions. */
+export const isVersionMismatch = (reason: string): boolean =>
+  ['evsNotUpgraded', 'exchangeOlder', 'exchangePartlyUpdated'].includes(reason);
+
 /** Groups the run's events by the trainee's command that caused them. The first event is its acceptance. */
 function groupEventsByCommand({ events }: World): ReadonlyMap<number, readonly DomainEvent[]> {
   const groups = new Map<number, DomainEvent[]>();
@@ -61,6 +65,8 @@ function describeFailover(
   const failures = effects
     .filter((event) => event.type === 'resource.failed')
     .filter(({ data }) => data.group === group.name);
+  // A move to a node with a different Exchange version is bound to fail, so it tests nothing (Y-18, Y-19).
+  if (failures.some(({ data }) => isVersionMismatch(data.reason))) return {};
   const isClean =
     failures.every(({ data }) => data.reason === 'initiated') &&
     effects.some(

@@ -61,6 +61,7 @@ export function stripSolutionAndHints({
     ...level,
     isTest: true,
     reference: [],
+    ...(level.alternatives === undefined ? {} : { alternatives: [] }),
     objectives: level.objectives.map(({ id }) => ({ id, hints: 0 })),
     texts: Object.fromEntries(texts),
     ...(level.task && {

@@ -94,7 +94,8 @@ class MistakeSearch {
   ): Mistake {
     const { command, at } = this.session.log()[seq - 1] as LogEntry;
     const replay = [...costly, ...singles.values()].find(({ omitted }) => omitted[0]?.seq === seq);
-    if (replay !== undefined && this.saving(replay) > 0) return { ...this.toMistake(replay), ...violation };
+    if (replay !== undefined && this.saving(replay) >= USER_MINUTE)
+      return { ...this.toMistake(replay), ...violation };
     return {
       command,
       at,

@@ -1,4 +1,10 @@
-import type { CommandType, DomainEvent, DowntimeCauseRow, World } from '#domain';
+import {
+  type CommandType,
+  type DomainEvent,
+  type DowntimeCauseRow,
+  isVersionMismatch,
+  type World,
+} from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import type { Session } from '../session-types.ts';
 import type { TimedCommand } from './counterfactual-types.ts';
@@ -13,7 +19,6 @@ export interface FailedRecovery {
 }
 
 const recoveryCommands: readonly CommandType[] = ['moveGroup', 'onlineGroup', 'onlineResource'];
-const versionFailures: readonly string[] = ['evsNotUpgraded', 'exchangeOlder', 'exchangePartlyUpdated'];
 
 const listFailures = (events: readonly DomainEvent[]) =>
   events.filter((event) => event.type === 'resource.failed');
@@ -70,7 +75,7 @@ export function findVersionMismatch({
   events,
 }: World): (FailedRecovery & { readonly fault: string }) | undefined {
   for (const { at, cause, data } of listFailures(eventsSinceRunStart(events)))
-    if (cause.kind === 'fault' && versionFailures.includes(data.reason))
+    if (cause.kind === 'fault' && isVersionMismatch(data.reason))
       return { at, fault: cause.fault, group: data.group, node: data.node, resource: data.resource };
   return undefined;
 }

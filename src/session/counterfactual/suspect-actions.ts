@@ -60,11 +60,12 @@ export function listSuspectActions(session: Session, { own, unsafeActs }: Conduc
   const rows = listDowntimeRows(world);
   const leadTime = ({ at }: LogEntry): number =>
     Math.min(...rows.filter(({ toMs }) => toMs > at).map(({ fromMs }) => Math.max(0, fromMs - at)));
-  const actions = listOwnActions(session);
+  const dismounts = listRequiredDismounts(session).map(({ seq }) => seq);
+  const actions = listOwnActions(session).filter(({ seq }) => !dismounts.includes(seq));
   const blamed = [...unsafeActs, ...own.avoidable].flatMap(
     ({ seq }) => actions.find((one) => one.seq === seq) ?? [],
   );
-  const judged = [...listOwnOutages(world), ...listRequiredDismounts(session)].map(({ seq }) => seq);
+  const judged = listOwnOutages(world).map(({ seq }) => seq);
   const excluded = new Set([...judged, ...listPowerOns(world)]);
   const others = withoutReferenceSteps(session, actions)
     .filter((entry) => !excluded.has(entry.seq) && Number.isFinite(leadTime(entry)))

@@ -45,6 +45,18 @@ function findForbiddenOutage(
   return [{ rule: 'constraint', subject: '', constraint, seq: outage.seq, at }];
 }
 
+/** Settles the self-inflicted account against whichever valid solution leaves the least of it uncovered. */
+function settleMostGenerously(session: Session, reference: ReferenceRun | null): OwnAccount {
+  const getExcess = ({ avoidable }: OwnAccount) => sumOf(avoidable.map(({ userMs }) => userMs));
+  let best = settleOwnAccount(session, reference);
+  for (const alternative of session.level.alternatives ?? []) {
+    if (getExcess(best) === 0) break;
+    const account = settleOwnAccount(session, getReferenceRun(session, alternative));
+    if (getExcess(account) < getExcess(best)) best = account;
+  }
+  return best;
+}
+
 export interface Conduct {
   readonly own: OwnAccount;
   readonly unsafeActs: readonly UnsafeAct[];
@@ -54,7 +66,7 @@ export interface Conduct {
 export function assessConduct(session: Session): Conduct {
   const { world } = session.frame();
   const reference = getReferenceRun(session);
-  const own = settleOwnAccount(session, reference);
+  const own = settleMostGenerously(session, reference);
   if (world.goal.usesEarlierScoring === true) return { own, unsafeActs: [] };
   const acts = withoutRequiredActs(listUnsafeActs(world), reference);
   const forbidden = reference === null ? [] : findForbiddenOutage(session, own, acts);

@@ -16,7 +16,7 @@ import {
   type World,
 } from '#domain';
 import { serializeCanonical } from '#kernel';
-import type { CompiledLevel, CompiledScriptStep } from '#levels';
+import type { CompiledLevel, CompiledScriptStep, ScriptVariation } from '#levels';
 import { canStartLevel, getInitialWorld } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
 import { runScriptOnTarget } from '../script-runner.ts';
@@ -69,13 +69,15 @@ function getAllowedMs(steps: readonly OutageStep[], diagnosisMs: number): Readon
   return allowed;
 }
 
-function play(level: CompiledLevel, seed: number) {
+type Script = readonly CompiledScriptStep[];
+
+function play(level: CompiledLevel, seed: number, script: Script) {
   const target = worldToScriptTarget(getInitialWorld(level, seed));
   const commands: Command[] = [];
   const outageSteps: OutageStep[] = [];
   const submit = (command: Command) => {
     const { now, ledger } = target.world();
-    const waitMs = level.reference[commands.length]?.waitMs ?? 0;
+    const waitMs = script[commands.length]?.waitMs ?? 0;
     for (const [evs, outage] of Object.entries(ledger.open) as [EvsId, OngoingOutage][])
       outageSteps.push({
         step: commands.length,
@@ -87,7 +89,7 @@ function play(level: CompiledLevel, seed: number) {
     commands.push(command);
     return target.submit(command);
   };
-  runScriptOnTarget({ ...target, submit }, level.reference, level.setup.deadlineMs);
+  runScriptOnTarget({ ...target, submit }, script, level.setup.deadlineMs);
   return { world: target.world(), commands, outageSteps };
 }
 
@@ -101,8 +103,8 @@ function sumIncidentAllowance(steps: readonly OutageStep[], { setup }: CompiledL
 
 const isCompleted = (world: World): boolean => world.goal.outcome !== 'running' && areObjectivesMet(world);
 
-function playReference(level: CompiledLevel, seed: number): ReferenceRun | null {
-  const { world, commands, outageSteps } = play(level, seed);
+function playSolution(level: CompiledLevel, seed: number, script: Script): ReferenceRun | null {
+  const { world, commands, outageSteps } = play(level, seed, script);
   if (!isCompleted(world)) return null;
   return {
     lostUserMs: lostUserMs(world),
@@ -118,14 +120,21 @@ function playReference(level: CompiledLevel, seed: number): ReferenceRun | null 
   };
 }
 
-const cache = new WeakMap<CompiledLevel, Map<number, ReferenceRun | null>>();
+const cache = new WeakMap<CompiledLevel, Map<string, ReferenceRun | null>>();
 
-/** Plays the reference solution and caches the result. Returns null if it does not meet the objectives. */
-export function getReferenceRun({ level, seed }: Pick<Session, 'level' | 'seed'>): ReferenceRun | null {
-  const bySeed = cache.get(level) ?? new Map<number, ReferenceRun | null>();
-  cache.set(level, bySeed);
-  if (!bySeed.has(seed)) bySeed.set(seed, canStartLevel(level, seed) ? playReference(level, seed) : null);
-  return bySeed.get(seed) ?? null;
+/**
+ * Plays the reference solution, or another valid solution, and caches the result. Returns null if it does not
+ * meet the objectives.
+ */
+export function getReferenceRun(
+  { level, seed }: Pick<Session, 'level' | 'seed'>,
+  { id, script }: ScriptVariation = { id: '', script: level.reference },
+): ReferenceRun | null {
+  const runs = cache.get(level) ?? new Map<string, ReferenceRun | null>();
+  cache.set(level, runs);
+  const key = `${seed} ${id}`;
+  if (!runs.has(key)) runs.set(key, canStartLevel(level, seed) ? playSolution(level, seed, script) : null);
+  return runs.get(key) ?? null;
 }
 
 /** Returns the reference solution with each step during an outage delayed by as much as par allows. */

@@ -7,14 +7,15 @@ export function scoreRun(session: Session): ScoreReport {
   const { world } = session.frame();
   const { horizonMs } = session.level;
   if (world.goal.outcome === 'running') return buildScoreReport(world, { horizonMs, floorUserMs: null });
-  if (world.goal.usesEarlierScoring === true) {
-    const margins = session.base?.criteria?.margins;
+  const { margins, floorUserMs: originalPar = null } = session.base?.criteria ?? {};
+  if (world.goal.usesEarlierScoring === true)
     return buildScoreReport(world, { horizonMs, floorUserMs: getParUnderEarlierRules(session), margins });
-  }
   const assessment = assessRun(session);
   const { downtime } = assessment;
-  const floorUserMs = downtime && downtime.incident.parUserMs + downtime.own.parUserMs;
-  return buildScoreReport(world, { horizonMs, floorUserMs, assessment });
+  const par = downtime && downtime.incident.parUserMs + downtime.own.parUserMs;
+  // A migrated run gets the higher par, because its outage could have occurred under either rules version.
+  const floorUserMs = originalPar === null ? par : Math.max(originalPar, par ?? 0);
+  return buildScoreReport(world, { horizonMs, floorUserMs, margins, assessment });
 }
 
 /** Returns the outcome in the run's report. The report is built only if users were down at closing. */

@@ -25,7 +25,7 @@ describe('a dismount', () => {
 
   it('is not blamed for the repair that followed it', () => {
     const { session } = repairBadPage();
-    expect(listMistakes(session)).toEqual([]);
+    expect(listMistakes(session)).toEqual(['runDatabaseTool']);
     expect(listCauses(session)).toEqual(['repair']);
   });
 

@@ -66,6 +66,8 @@ function settleCause(tx: Tx, cause: IncidentCause): IncidentCause {
   }
   if (!isRequired || world.goal.usesEarlierScoring === true) return cause;
   const lapse = getLapse(tx, holds(), cause.lapse);
+  // Many fix conditions require a running server, so an outage does not show that a fix was undone.
+  if (lapse === 'undone' && Object.keys(world.ledger.open).length > 0) return cause;
   return lapse === cause.lapse ? cause : { ...cause, lapse };
 }
 
