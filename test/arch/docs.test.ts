@@ -8,7 +8,7 @@ import { examSchema, questionFileSchema, syllabusSchema } from '#exam';
 import { requiredFaultFields } from '#scenarios';
 import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
-import { faultyRunsSchema, scriptSchema } from '../../src/levels/script-schema.ts';
+import { faultyRunsSchema, solutionSchema } from '../../src/levels/script-schema.ts';
 import { levelTextSchema } from '../../src/levels/text-schema.ts';
 import { scenarioFileSchema } from '../../src/scenarios/scenario-schema.ts';
 
@@ -39,7 +39,7 @@ function linkTargetExists(from: string, link: string): boolean {
 /** Schemas by an example's first key. Other examples are treated as `level.yaml` fragments. */
 const schemas: Readonly<Record<string, z.ZodType>> = {
   cases: scenarioFileSchema,
-  steps: scriptSchema,
+  steps: solutionSchema,
   blunders: faultyRunsSchema,
   items: questionFileSchema,
 };

@@ -1,4 +1,4 @@
-import { countUsersDown, faultIdStartedBy, type ScoreReport } from '#domain';
+import { countUsersDown, faultIdStartedBy, listUnfixedCauses, type ScoreReport } from '#domain';
 import { ms, serializeCanonical } from '#kernel';
 import type { CompiledLevel, CompiledScriptStep } from '#levels';
 import {
@@ -63,6 +63,9 @@ function describeOrder(session: Session): string {
   return steps.map(({ at }) => [...faults, goal.deadlineMs].filter((time) => time <= at).length).join();
 }
 
+const hasRejectedStep = (session: Session): boolean =>
+  session.frame().world.events.some(({ type, at }) => type === 'command.refused' && at >= 0);
+
 const namesOmission = ({ objectives, unfixedCauses = [], assessment }: ScoreReport): boolean =>
   objectives.some(({ metAtMs }) => metAtMs === null) ||
   unfixedCauses.length + (assessment?.undoneObjectives.length ?? 0) + (assessment?.usersDown ?? 0) > 0;
@@ -119,7 +122,8 @@ export function* checkLaws(template: CompiledLevel, seed: number): Generator<Law
   }
 
   for (const [name, run] of vary(needlessOutages)) {
-    yield check(5, name, run, !isGold(run));
+    // If a step is rejected afterward, the outage may have done that step's work and was not needless.
+    if (!hasRejectedStep(run)) yield check(5, name, run, !isGold(run));
     yield check(6, name, run, keepsPar(run));
     yield check(8, name, run, isSameForTrainee(run));
   }
@@ -129,7 +133,9 @@ export function* checkLaws(template: CompiledLevel, seed: number): Generator<Law
     const script = level.reference.filter((step) => step.for === undefined || step.for !== variant);
     if (!isRequired || occurredAt === null || script.length === level.reference.length) continue;
     const run = play(reference, script);
-    yield check(7, `omit ${id}`, run, !isGold(run) && namesOmission(run.report()));
+    // A later event can fix the cause as a side effect, in which case nothing is missing at the end.
+    const isFixedAnyway = !listUnfixedCauses(run.frame().world).some((cause) => cause.id === id);
+    yield check(7, `omit ${id}`, run, !isGold(run) && (isFixedAnyway || namesOmission(run.report())));
   }
   for (const [name, run] of vary({ undoRedundancy }, true))
     yield check(7, name, run, !isGold(run) && namesOmission(run.report()));

@@ -1,13 +1,10 @@
 import {
   type DowntimeCauseRow,
   listDowntimeRows,
-  listOwnOutages,
   lostUserMs,
   type ScoreReport,
   type UnsafeAct,
-  type World,
 } from '#domain';
-import { sumOf } from '../scoring/allowances.ts';
 import { assessConduct } from '../scoring/assess-run.ts';
 import { isAutomatic } from '../scoring/fault-losses.ts';
 import type { Session } from '../session-types.ts';
@@ -42,13 +39,10 @@ function withPowerOns(actions: readonly LogEntry[], omitted: readonly LogEntry[]
   return [...new Set([...omitted, ...presses])];
 }
 
-const sumOwnLoss = (world: World): number => sumOf(listOwnOutages(world).map(({ userMs }) => userMs));
-
 class MistakeSearch {
   private readonly session: Session;
   private readonly suspects: readonly LogEntry[];
   private readonly unsafeActs: readonly UnsafeAct[];
-  private readonly hasAvoidableOutage: boolean;
   private readonly rows: readonly DowntimeCauseRow[];
   private readonly lost: number;
   private readonly variation: number;
@@ -60,7 +54,6 @@ class MistakeSearch {
     this.session = session;
     const conduct = assessConduct(session);
     this.unsafeActs = conduct.unsafeActs;
-    this.hasAvoidableOutage = conduct.own.avoidable.length > 0;
     this.suspects = listSuspectActions(session, conduct);
     this.rows = listDowntimeRows(world);
     this.lost = lostUserMs(world);
@@ -172,10 +165,7 @@ class MistakeSearch {
     const isDirect = replay.omitted.some(
       (entry) => this.suspects.includes(entry) && this.startedOutage(entry),
     );
-    if (isDirect) return this.saving(replay) >= USER_MINUTE;
-    // An action is not a mistake merely because a covered test would have been impossible without it.
-    const ownSaving = Math.max(0, sumOwnLoss(this.session.frame().world) - sumOwnLoss(replay.world));
-    return this.saving(replay) - (this.hasAvoidableOutage ? 0 : ownSaving) >= this.variation;
+    return this.saving(replay) >= (isDirect ? USER_MINUTE : this.variation);
   }
 
   private toMistake({ omitted, lostUserMs: without }: OmissionReplay): Mistake {

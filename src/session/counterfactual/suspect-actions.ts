@@ -44,11 +44,19 @@ function withoutReferenceSteps(session: Session, actions: readonly LogEntry[]): 
   });
 }
 
-/** Lists the commands that turned a device on. They undo an outage, so they are never mistakes of their own. */
-const listPowerOns = ({ events }: World): readonly number[] =>
-  eventsSinceRunStart(events).flatMap(({ type, cause }) =>
-    type === 'device.poweredOn' && cause.kind === 'command' ? cause.seq : [],
-  );
+/** Lists the commands that turned a device or the Cluster service on, which restores redundancy. */
+const listStarts = ({ events }: World): readonly number[] =>
+  eventsSinceRunStart(events).flatMap(({ type, subject, cause }) => {
+    const isStart =
+      type === 'device.poweredOn' || (type === 'command.accepted' && subject === 'startClusterService');
+    return isStart && cause.kind === 'command' ? cause.seq : [];
+  });
+
+/** Whether the run has ended with no more incident downtime than par, so that no action prolonged an incident unduly. */
+function isIncidentWithinPar(session: Session): boolean {
+  const incident = session.report().assessment?.downtime?.incident;
+  return incident !== undefined && incident.userMs <= incident.parUserMs;
+}
 
 /**
  * Returns the actions whose cost a replay should measure, in log order: the unsafe acts, the commands that
@@ -66,8 +74,8 @@ export function listSuspectActions(session: Session, { own, unsafeActs }: Conduc
     ({ seq }) => actions.find((one) => one.seq === seq) ?? [],
   );
   const judged = listOwnOutages(world).map(({ seq }) => seq);
-  const excluded = new Set([...judged, ...listPowerOns(world)]);
-  const others = withoutReferenceSteps(session, actions)
+  const excluded = new Set([...judged, ...listStarts(world)]);
+  const others = withoutReferenceSteps(session, isIncidentWithinPar(session) ? [] : actions)
     .filter((entry) => !excluded.has(entry.seq) && Number.isFinite(leadTime(entry)))
     .toSorted((a, b) => leadTime(a) - leadTime(b));
   return [...new Set([...blamed, ...others])]

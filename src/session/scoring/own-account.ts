@@ -11,7 +11,7 @@ import { listRequiredDismounts } from '../counterfactual/database-actions.ts';
 import type { Session } from '../session-types.ts';
 import { HANDLING_MS, PLANNED_VARIATION, sumOf } from './allowances.ts';
 import { getCoveredUserMs, isTest, selectVerifications } from './covered-tests.ts';
-import type { ReferenceRun } from './reference-run.ts';
+import { listOpenRootCauseIds, type PlannedOutage, type ReferenceRun } from './reference-run.ts';
 
 /** The self-inflicted downtime of a run, divided into what par covers and what it does not. */
 export interface OwnAccount extends DowntimeAccount {
@@ -43,18 +43,27 @@ function getBudget(planned: readonly OwnOutage[], { outageSteps }: Plan) {
 }
 
 /** Matches the longest outages with the planned ones. Any other outage must fit in the system time they left. */
-function chargeAgainstPlan(outages: readonly OwnOutage[], planned: readonly OwnOutage[], plan: Plan) {
+function chargeAgainstPlan(
+  outages: readonly OwnOutage[],
+  planned: readonly OwnOutage[],
+  plan: Plan,
+): readonly AvoidableOutage[] {
   const { systemUserMs, personUserMs } = getBudget(planned, plan);
   let spent = 0;
-  const avoidable = outages
+  return outages
     .toSorted((a, b) => b.userMs - a.userMs)
-    .flatMap(({ seq, userMs }, index): readonly AvoidableOutage[] => {
+    .flatMap(({ seq, userMs }, index) => {
       const isPlanned = index < planned.length;
       const left = Math.max(0, systemUserMs + (isPlanned ? personUserMs : 0) - spent);
       spent += userMs;
       return userMs <= left ? [] : [{ seq, userMs: userMs - left, isOverrun: isPlanned }];
     });
-  return { avoidable, budgetUserMs: systemUserMs + personUserMs };
+}
+
+/** Whether an outage could be a planned one. An outage that repairs a root cause is planned only while that cause is open. */
+function canServePlan(world: World, { at }: OwnOutage, planned: readonly PlannedOutage[]): boolean {
+  const open = listOpenRootCauseIds(world, at);
+  return planned.some(({ repairs }) => repairs.length === 0 || repairs.some((id) => open.includes(id)));
 }
 
 function settleEvs(world: World, outages: readonly OwnOutage[], evs: EvsId, plan: Plan): OwnAccount {
@@ -63,23 +72,31 @@ function settleEvs(world: World, outages: readonly OwnOutage[], evs: EvsId, plan
   const plannedMoves = planned.filter(isTest);
   const verifications = selectVerifications(world, own);
   const requiredMoves = own
-    .filter((one) => isTest(one) && !verifications.includes(one))
+    .filter((one) => isTest(one) && !verifications.includes(one) && canServePlan(world, one, plannedMoves))
     .slice(0, plannedMoves.length);
-  const tests = [...verifications, ...requiredMoves];
+  const tests = [...requiredMoves, ...verifications];
   // The trainee may have made a required move in another way, such as by shutting the node down.
-  const unused = plannedMoves.slice(tests.filter(isTest).length);
-  const rest = chargeAgainstPlan(
-    own.filter((one) => !tests.includes(one)),
-    [...planned.filter((one) => !isTest(one)), ...unused],
-    plan,
-  );
-  const failedTests = tests
-    .map((one) => ({ seq: one.seq, userMs: one.userMs - getCoveredUserMs(one), isOverrun: true }))
-    .filter(({ userMs }) => userMs > 0);
-  const avoidable = [...rest.avoidable, ...failedTests];
-  const [userMs, testsUserMs] = [sumLoss(own), sumOf(tests.map(getCoveredUserMs))];
-  const parUserMs = avoidable.length > 0 ? userMs - sumLoss(avoidable) : rest.budgetUserMs + testsUserMs;
-  return { userMs, parUserMs, testsUserMs, avoidable };
+  const remaining = [
+    ...planned.filter((one) => !isTest(one)),
+    ...plannedMoves.slice(tests.filter(isTest).length),
+  ];
+  const others = own.filter((one) => !tests.includes(one));
+  const candidates = others.filter((one) => canServePlan(world, one, remaining));
+  const avoidable = [
+    ...chargeAgainstPlan(candidates, remaining, plan),
+    ...others
+      .filter((one) => !candidates.includes(one))
+      .map(({ seq, userMs }) => ({ seq, userMs, isOverrun: false })),
+    ...tests.map((one) => ({ seq: one.seq, userMs: one.userMs - getCoveredUserMs(one), isOverrun: true })),
+  ].filter(({ userMs }) => userMs > 0);
+  const { systemUserMs, personUserMs } = getBudget(planned, plan);
+  const testsUserMs = sumOf(tests.slice(plannedMoves.length).map(getCoveredUserMs));
+  return {
+    userMs: sumLoss(own),
+    parUserMs: systemUserMs + personUserMs + testsUserMs,
+    testsUserMs,
+    avoidable,
+  };
 }
 
 /** Lists the self-inflicted outages. A dismount that a repair needs belongs to the incident, unless it is planned. */
@@ -104,9 +121,11 @@ export function settleOwnAccount(session: Session, reference: ReferenceRun | nul
   const avoidable = [...excess.values()].toSorted((a, b) => b.userMs - a.userMs);
   return {
     userMs,
-    // An unused budget on one server does not pay for an outage on another.
+    // An unused budget does not pay for an outage that it was not meant for.
     parUserMs:
-      avoidable.length > 0 ? userMs - sumLoss(avoidable) : sumOf(accounts.map(({ parUserMs }) => parUserMs)),
+      avoidable.length > 0
+        ? userMs - sumLoss(avoidable)
+        : Math.max(userMs, sumOf(accounts.map(({ parUserMs }) => parUserMs))),
     testsUserMs: sumOf(accounts.map(({ testsUserMs }) => testsUserMs)),
     avoidable,
   };

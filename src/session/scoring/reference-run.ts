@@ -34,12 +34,27 @@ export interface OutageStep {
   readonly waitedMs: number;
 }
 
+/** An outage that a solution causes. `repairs` lists the root causes that were open when it began. */
+export interface PlannedOutage extends OwnOutage {
+  readonly repairs: readonly string[];
+}
+
+/** Lists the IDs of the root causes that had occurred and needed a repair at the given time. */
+export const listOpenRootCauseIds = ({ goal }: World, at: number): readonly string[] =>
+  (goal.incident?.causes ?? [])
+    .filter(({ role, isRequired }) => role === 'root' && isRequired)
+    .filter(
+      ({ occurredAt, fixedAt }) =>
+        occurredAt !== null && occurredAt <= at && (fixedAt === null || at < fixedAt),
+    )
+    .map(({ id }) => id);
+
 /** What scoring needs to know about the reference solution on one seed. */
 export interface ReferenceRun {
   readonly lostUserMs: number;
   /** The incident downtime that a person may need in addition to the script's. */
   readonly allowanceUserMs: number;
-  readonly ownOutages: readonly OwnOutage[];
+  readonly ownOutages: readonly PlannedOutage[];
   readonly outageSteps: readonly OutageStep[];
   readonly commands: readonly Command[];
   /** The downtime during detection and failover for each fault, in user-milliseconds. */
@@ -109,7 +124,10 @@ function playSolution(level: CompiledLevel, seed: number, script: Script): Refer
   return {
     lostUserMs: lostUserMs(world),
     allowanceUserMs: sumIncidentAllowance(outageSteps, level),
-    ownOutages: listOwnOutages(world),
+    ownOutages: listOwnOutages(world).map((one) => ({
+      ...one,
+      repairs: listOpenRootCauseIds(world, one.at),
+    })),
     outageSteps,
     commands,
     automaticLoss: sumAutomaticLossByFault(listDowntimeRows(world)),
