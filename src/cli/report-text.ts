@@ -70,7 +70,7 @@ export function formatUnfixedCauseLines(world: World, levelText: LevelText | und
   const lines = listUnfixedCauses(world).map(({ id, kind, isRequired }) => {
     const summary =
       (levelText && getCauseText(levelText, id).summary) ?? translateEnglish(`incident:cause.${kind}`, {});
-    return `  ${id}${isRequired ? ' (required for gold)' : ''}: ${fillRunPlaceholders(summary, world)}`;
+    return `  ${id}${isRequired ? ' (required for gold)' : ' (not required)'}: ${fillRunPlaceholders(summary, world)}`;
   });
   return lines.length === 0 ? [] : ['Unfixed causes', ...lines];
 }
@@ -90,8 +90,9 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
     ...formatAssessmentLines(report),
     'Objectives',
   ];
-  for (const { id, metAtMs } of report.objectives) {
-    lines.push(`  ${metAtMs === null ? 'not met' : formatElapsedTime(metAtMs)}  ${id}`);
+  for (const { id, metAtMs, isBlocked } of report.objectives) {
+    const note = isBlocked === true ? ' (requires an earlier objective)' : '';
+    lines.push(`  ${metAtMs === null ? 'not met' : formatElapsedTime(metAtMs)}  ${id}${note}`);
   }
   if (report.causes.length > 0) lines.push('Downtime by cause (user-minutes)');
   for (const { kind, cause, userMs, fromMs, toMs } of report.causes) {

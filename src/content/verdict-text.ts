@@ -9,7 +9,7 @@ export function describeConstraint(constraint: Constraint, translate: Translate)
   return translate(`incident:constraint.${forbidsTests ? 'noTests' : kind}`, names);
 }
 
-/** Says what the trainee did, as in "You cut the power to NODE1 while it was in use." */
+/** Says what the trainee did, as in "You cut the power to NODE1 while it was running." */
 export const describeUnsafeAct = (
   { rule, subject }: Pick<UnsafeAct, 'rule' | 'subject'>,
   translate: Translate,

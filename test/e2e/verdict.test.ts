@@ -34,7 +34,7 @@ function playHardReset(): Session {
 it.each([
   ['perfect play', () => play('00-first-five-minutes'), 'Your downtime did not exceed par.'],
   ['an omission', () => play('07-three-and-one', 'apart'), 'had no anti-affinity class'],
-  ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was in use.'],
+  ['a hard reset', playHardReset, 'You cut the power to NODE2 while it was running.'],
 ] as const)('the verdict on %s fits one screen in both languages', async (name, playRun, statement) => {
   const page = await sharedGamePage('#/course');
   await importText(page, JSON.stringify(playRun().save()));

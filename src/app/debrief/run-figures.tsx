@@ -81,12 +81,12 @@ export function ObjectivesCard(props: {
     <section className="app-card debrief-card" aria-labelledby="objectives-done">
       <h2 id="objectives-done">{t('objectives.title')}</h2>
       <ol className="debrief-objectives">
-        {objectives.map(({ id, metAtMs }) => (
+        {objectives.map(({ id, metAtMs, isBlocked }) => (
           <li key={id} data-met={metAtMs !== null && !isUndone(id)}>
             <span lang={props.lang}>{props.titleOf(id)}</span>
             <span className="debrief-when">
               {metAtMs === null
-                ? t('objectives.open')
+                ? t(isBlocked === true ? 'objectives.blocked' : 'objectives.open')
                 : t(isUndone(id) ? 'objectives.undone' : 'objectives.met', {
                     duration: formatDuration(metAtMs),
                   })}

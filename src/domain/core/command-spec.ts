@@ -3,7 +3,7 @@ import type { Actor } from '#kernel';
 import type { RuleViolation } from '../run/conduct/unsafe-act.ts';
 import type { ReasonCode, Verdict } from './reasons.ts';
 import type { Tx } from './tx.ts';
-import type { World } from './world.ts';
+import type { Entities, World } from './world.ts';
 
 /**
  * The base type of all commands. They refer to objects by name, so that logs and level files are readable.
@@ -53,6 +53,8 @@ export interface CommandSpec<C extends BaseCommand> {
   readonly execute: (tx: Tx, command: C) => void;
   /** Returns the rule of safe work that the command would break. Called only after `query` has allowed it. */
   readonly unsafe?: (world: World, command: C) => RuleViolation | null;
+  /** Returns the hardware as it would be afterward, if the command can cut power. That can be unsafe too. */
+  readonly cutsPower?: (world: World, command: C) => Partial<Entities> | null;
   /** Logs a failed attempt, if the real product does. Called only after `query` has rejected the command. */
   readonly logRejection?: (tx: Tx, command: C, reason: ReasonCode) => void;
 }

@@ -5,6 +5,7 @@ import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
+import { findPowerCut } from '../run/conduct/power-cuts.ts';
 import { recordUnsafeAct } from '../run/conduct/record-unsafe-acts.ts';
 import { noteIncidentsAtCommand } from '../run/outage-cause.ts';
 import { type Command, getCommandSpec } from './command-specs.ts';
@@ -107,7 +108,8 @@ export function executeCommand(
   if (verdict.ok) {
     tx.emit('command.accepted', command.type, { seq, command: command.type }, 'debug');
     const spec = getCommandSpec(command.type);
-    const violation = spec.unsafe?.(tx.world, command as never) ?? null;
+    const hardware = spec.cutsPower?.(world, command as never) ?? null;
+    const violation = spec.unsafe?.(world, command as never) ?? (hardware && findPowerCut(world, hardware));
     if (violation !== null) recordUnsafeAct(tx, violation);
     noteIncidentsAtCommand(tx);
     spec.execute(tx, command as never);

@@ -1,7 +1,8 @@
 import type { DeviceId, PortId } from '../core/ids.ts';
-import type { World } from '../core/world.ts';
+import type { Entities, World } from '../core/world.ts';
 import { getDerivedWiringState } from './wiring-graph.ts';
 import type { PortLinkState } from './wiring-types.ts';
+import type { Device } from './world.ts';
 
 export {
   checkCableFits,
@@ -45,3 +46,8 @@ export function getPortSegmentId(world: World, port: PortId): string | null {
 export function segmentHasUplink(world: World, segment: string): boolean {
   return getDerivedWiringState(world).uplinks.has(segment);
 }
+
+/** Returns the device table as it would be with this device switched off. */
+export const withDeviceSwitchedOff = ({ entities }: World, device: Device): Pick<Entities, 'device'> => ({
+  device: { ...entities.device, [device.id]: { ...device, switchedOn: false } },
+});

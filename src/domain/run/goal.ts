@@ -3,7 +3,7 @@ import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
 import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
 import type { Incident } from './incident/incident.ts';
-import type { Predicate } from './predicate.ts';
+import type { Lapse, Predicate } from './predicate.ts';
 
 export interface Objective {
   readonly id: string;
@@ -17,9 +17,6 @@ export interface Objective {
   /** Why a standing objective no longer holds. Null if it holds or has not been met. */
   readonly lapse: Lapse | null;
 }
-
-/** `undone` means that the trainee ended a result, and `overtaken` means that a fault or someone else did. */
-export type Lapse = 'undone' | 'overtaken';
 
 /** The objectives, deadline and outcome of a run. */
 export interface Goal {

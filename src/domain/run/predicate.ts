@@ -81,3 +81,6 @@ export type Predicate =
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 
 export type PredicateKind = Predicate['kind'];
+
+/** Why a condition no longer holds: the trainee has `undone` it, or a fault or someone else has `overtaken` it. */
+export type Lapse = 'undone' | 'overtaken';

@@ -49,7 +49,9 @@ export function isClusterRecovering(world: World, evs: EvsId): boolean {
   const regroup = membership !== 'stable' && membership !== 'suspecting';
   const quorumBusy = ['contested', 'mounting'].includes(String(world.charts.quorum?.value));
   const groupBusy = world.charts[groupChartId(group.id)]?.value !== 'idle';
-  if (getNlbPhase(world) === 'converging' || regroup || quorumBusy) return true;
+  // Without a running member, arbitration is only another attempt to form the cluster.
+  if (getNlbPhase(world) === 'converging' || ((regroup || quorumBusy) && canDetectFailure(world)))
+    return true;
   if (!isRunningAsClusterMember(world, group.owner)) return isServiceRestarting(world, group.owner);
   // A group with a failed resource is shown as Failed even while the cluster restarts that resource.
   return (

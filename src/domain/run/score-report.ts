@@ -71,7 +71,12 @@ export interface ScoreReport {
   /** Whether delivered mail was permanently lost, which limits the medal to bronze. */
   readonly dataLoss: boolean;
   readonly causes: readonly DowntimeCauseRow[];
-  readonly objectives: readonly { readonly id: string; readonly metAtMs: number | null }[];
+  /** `isBlocked` is present if an objective could not be met because an earlier one was not. */
+  readonly objectives: readonly {
+    readonly id: string;
+    readonly metAtMs: number | null;
+    readonly isBlocked?: true;
+  }[];
   /** The sum of the pars of both downtime accounts, in user-ms. Null if unknown. */
   readonly floorUserMs: number | null;
   readonly medal: Medal;

@@ -37,6 +37,15 @@ export function getSlaCreditBand(availability: number): SlaCreditBand {
   return availability >= 0.95 ? 2 : 3;
 }
 
+function listObjectiveResults({ goal: { objectives } }: World): ScoreReport['objectives'] {
+  const unmet = objectives.flatMap(({ id, metAt }) => (metAt === null ? id : []));
+  return objectives.map(({ id, metAt, after }) => ({
+    id,
+    metAtMs: metAt,
+    ...(after.some((other) => unmet.includes(other)) ? { isBlocked: true as const } : {}),
+  }));
+}
+
 /** Returns the report fields that only a case has. */
 function getIncidentFields(world: World): Pick<ScoreReport, 'unfixedCauses' | 'diagnosis' | 'realTime'> {
   const { incident } = world.goal;
@@ -112,7 +121,7 @@ export function buildScoreReport(world: World, input: ScoringParameters): ScoreR
     timeAtRiskMs: timeAtRiskMs(world),
     dataLoss: hasLostMail(world),
     causes: listDowntimeRows(world).map(({ evs: _evs, ...row }) => row),
-    objectives: world.goal.objectives.map(({ id, metAt }) => ({ id, metAtMs: metAt })),
+    objectives: listObjectiveResults(world),
     floorUserMs: input.floorUserMs,
     ...(assessment === undefined ? {} : { assessment }),
     ...getIncidentFields(world),

@@ -141,7 +141,12 @@ function endOutage(tx: Tx, evs: EvsId, open: OngoingOutage): void {
 
 function emitUsersRestored(tx: Tx, evs: EvsId, open: OngoingOutage): void {
   const minutes = Math.round((tx.world.now - open.began) / 6_000) / 10;
-  tx.emit('users.restored', evs, { evs: tx.get('evs', evs).name, users: open.users, minutes });
+  // Users can return in stages, so report the most who were affected at once.
+  const { entries } = tx.world.ledger;
+  const users = entries
+    .slice(entries.findLastIndex(({ to }) => to <= open.began) + 1)
+    .reduce((most, entry) => (entry.evs === evs ? Math.max(most, entry.users) : most), open.users);
+  tx.emit('users.restored', evs, { evs: tx.get('evs', evs).name, users, minutes });
 }
 
 /** Closes the ongoing outage of any EVS that has been removed. Its downtime remains in the ledger (E-69). */

@@ -1,8 +1,7 @@
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { isTraineeCause } from './conduct/unsafe-act.ts';
-import type { Lapse } from './goal.ts';
-import type { Predicate, PredicateKind } from './predicate.ts';
+import type { Lapse, Predicate, PredicateKind } from './predicate.ts';
 import { evaluatePredicate } from './predicates.ts';
 
 /** The conditions that describe an event or a placement. They need to be true only once. */

@@ -1,8 +1,11 @@
 import {
   type Command,
   type FaultOccurrence,
+  findComputerByDevice,
+  findDeviceByName,
   getRemedyCommands,
   hasWeakness,
+  isDeviceOn,
   pinFaultsToOccurrences,
   pinFaultTarget,
   type World,
@@ -80,6 +83,16 @@ class WeaknessFixer {
   }
 }
 
+/** Whether the trainee's press of a power button would turn off a node that a fix has already turned on. */
+function wouldShutDown(world: World, command: Command, toFix: readonly ExistingWeakness[]): boolean {
+  if (command.type !== 'pressPowerButton') return false;
+  const device = findDeviceByName(world, command.device);
+  const node = device && isDeviceOn(world, device.id) ? findComputerByDevice(world, device.id) : undefined;
+  return toFix.some(
+    ({ weakness, subject, since }) => weakness === 'nodeOff' && subject === node?.name && since <= world.now,
+  );
+}
+
 /**
  * Replays the log entries after the target's current time up to `until`, while fixing the given weaknesses.
  * Commands that are now rejected are skipped.
@@ -95,7 +108,8 @@ export function replayLogWithFixes(
   for (const { at, command, actor } of log) {
     if (at <= from || at > until) continue;
     fixer.passTo(at);
-    if (target.query(command).ok) target.submit(command, actor);
+    if (target.query(command).ok && !wouldShutDown(target.world(), command, toFix))
+      target.submit(command, actor);
   }
   fixer.passTo(until);
 }

@@ -3,7 +3,6 @@ import { assertDefined, portIdSchema, rejectIf, runChecks } from '../../core/che
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { PortId } from '../../core/ids.ts';
 import { findCableAtPort } from '../../core/tables.ts';
-import { findPowerCut } from '../../windows/power-cuts.ts';
 
 export interface DisconnectCable {
   readonly type: 'disconnectCable';
@@ -20,9 +19,9 @@ export const disconnectCable: CommandSpec<DisconnectCable> = {
       () => rejectIf(world.entities.port[port] === undefined, 'port.unknown', { port }),
       () => rejectIf(findCableAtPort(world, port) === undefined, 'port.empty', { port }),
     ]),
-  unsafe(world, { port }) {
+  cutsPower(world, { port }) {
     const { [assertDefined(findCableAtPort(world, port)).id]: _unplugged, ...cable } = world.entities.cable;
-    return findPowerCut(world, { cable });
+    return { cable };
   },
   execute(tx, { port }) {
     const { id, from, to, cableKind } = assertDefined(findCableAtPort(tx.world, port));

@@ -8,8 +8,7 @@ import {
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { findPowerCutBySwitch } from '../../windows/power-cuts.ts';
-import { hasPowerButton, isDeviceOn } from '../devices.ts';
+import { hasPowerButton, isDeviceOn, withDeviceSwitchedOff } from '../devices.ts';
 
 export interface HoldPowerButton {
   readonly type: 'holdPowerButton';
@@ -29,7 +28,8 @@ export const holdPowerButton: CommandSpec<HoldPowerButton> = {
           device: name,
         }),
     ]),
-  unsafe: (world, { device }) => findPowerCutBySwitch(world, assertDefined(findDeviceByName(world, device))),
+  cutsPower: (world, { device }) =>
+    withDeviceSwitchedOff(world, assertDefined(findDeviceByName(world, device))),
   execute: (tx, { device: name }) =>
     tx.patch('device', assertDefined(findDeviceByName(tx.world, name)).id, { switchedOn: false }),
 };

@@ -1,8 +1,7 @@
 import type { SimTime } from '#kernel';
 import type { FaultKind } from '../../core/faults.ts';
 import type { FaultId } from '../../core/ids.ts';
-import type { Lapse } from '../goal.ts';
-import type { Predicate } from '../predicate.ts';
+import type { Lapse, Predicate } from '../predicate.ts';
 import type { WeaknessId } from '../weaknesses/weakness-id.ts';
 
 /** The root causes that an incident report can name. Every case offers the whole list. */

@@ -10,10 +10,9 @@ import type { CommandSpec } from '../../core/command-spec.ts';
 import { findDeviceByName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { checkHasPowerButton } from '../../hardware/commands/hold-power-button.ts';
-import { hasPower, isDeviceOn } from '../../hardware/devices.ts';
+import { hasPower, isDeviceOn, withDeviceSwitchedOff } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
 import { computerState, findComputerByDevice, isWindowsRunning } from '../computers.ts';
-import { findPowerCutBySwitch } from '../power-cuts.ts';
 
 export interface PressPowerButton {
   readonly type: 'pressPowerButton';
@@ -51,10 +50,10 @@ export const pressPowerButton: CommandSpec<PressPowerButton> = {
     const durationMs = isDeviceOn(world, device.id) ? world.timing.shutdownMs : world.timing.bootMs;
     return { ...verdict, simSeconds: durationMs / 1000 };
   },
-  unsafe(world, { device: name }) {
+  cutsPower(world, { device: name }) {
     const device = assertDefined(findDeviceByName(world, name));
     const shutsDown = device.deviceKind === 'server' || device.deviceKind === 'domainController';
-    return shutsDown ? null : findPowerCutBySwitch(world, device);
+    return shutsDown ? null : withDeviceSwitchedOff(world, device);
   },
   execute(tx, { device: name }) {
     const device = assertDefined(findDeviceByName(tx.world, name));

@@ -1,10 +1,10 @@
-import { rows } from '../core/tables.ts';
-import type { Entities, World } from '../core/world.ts';
-import { isDeviceOn } from '../hardware/devices.ts';
-import type { Device } from '../hardware/world.ts';
-import type { RuleViolation } from '../run/conduct/unsafe-act.ts';
-import { computerState, findComputerByDevice } from './computers.ts';
-import { listNodesWithDiskMounted } from './storage.ts';
+import { rows } from '../../core/tables.ts';
+import type { Entities, World } from '../../core/world.ts';
+import { isDeviceOn } from '../../hardware/devices.ts';
+import type { Device } from '../../hardware/world.ts';
+import { computerState, findComputerByDevice } from '../../windows/computers.ts';
+import { listNodesWithDiskMounted } from '../../windows/storage.ts';
+import type { RuleViolation } from './unsafe-act.ts';
 
 /** Whether the device is a responsive server, or a storage array with a mounted disk. */
 function isInUse(world: World, { id, deviceKind }: Device): boolean {
@@ -26,9 +26,3 @@ export function findPowerCut(world: World, change: Partial<Entities>): RuleViola
   );
   return device === undefined ? null : { rule: 'powerCut', subject: device.name };
 }
-
-/** Returns a violation if switching the device off would cut the power to a device that is in use. */
-export const findPowerCutBySwitch = (world: World, device: Device): RuleViolation | null =>
-  findPowerCut(world, {
-    device: { ...world.entities.device, [device.id]: { ...device, switchedOn: false } },
-  });
