@@ -25,14 +25,14 @@ blunders:
     leaveOut: [force]
     expect: { outcome: lost, unmet: [site] }
 
-  # Quorum is forced after a one-minute delay.
+  # Quorum is forced after a 15-minute delay.
   - id: reads-first
     leaveOut: [force]
     insert:
       - after: line
         steps:
           - { untilObjective: whole, patience: 8h, do: { type: startClusterService, node: NODE3 } }
-          - { wait: 1m, patience: 1m, do: { type: startClusterService, node: NODE3, switches: /forcequorum NODE3 } }
+          - { wait: 15m, patience: 1m, do: { type: startClusterService, node: NODE3, switches: /forcequorum NODE3 } }
     expect: { outcome: won, medal: silver }
 
   # Quorum is forced only after 30 minutes of failed automatic restarts.

@@ -63,14 +63,14 @@ blunders:
           - { wait: 10s, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, medal: bronze }
 
-  # Takes 15 minutes to reach the rack room.
+  # Takes 20 minutes to reach the rack room.
   - id: walks-slowly
     leaveOut: [restore]
     insert:
       - after: tidy
         steps:
           - { untilObjective: service, patience: 4h, do: { type: connectCable, cableKind: power, from: NODE1/psu1, to: PDU-A/out1 } }
-          - { wait: 15m, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
+          - { wait: 20m, do: { type: connectCable, cableKind: power, from: NODE1/psu2, to: UPS-A/out3 } }
           - { wait: 10s, patience: 1m, do: { type: pressPowerButton, device: NODE1 } }
     expect: { outcome: won, medal: silver }
 

@@ -3,7 +3,7 @@ import { ms } from '#kernel';
 import { createSession, runScript } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
-import { exportRun, importText, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 it('gives everyone the same daily challenge and includes its link in a shared result', async () => {
@@ -28,7 +28,7 @@ it('gives everyone the same daily challenge and includes its link in a shared re
   const session = createSession({ level: getBuiltInLevel('26-another-colleague'), seed: 7 });
   runScript(session, session.level.reference, session.level.setup.deadlineMs);
   const third = await openGamePage(browser, inject('baseUrl'), '#/course');
-  await importText(third, JSON.stringify(session.save()));
+  await importRun(third, session);
   const findings = third.getByRole('region', { name: /^Root cause/ }).getByRole('listitem');
   await findings.first().waitFor();
   expect(await findings.count()).toBe(session.level.drawn?.length);

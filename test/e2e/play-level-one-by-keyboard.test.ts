@@ -20,7 +20,7 @@ it('level 01 can be completed by keyboard, and its save replays identically in N
   expect(replayed.commands).toBeGreaterThan(40);
   expect(replayed.report).toMatchObject({ outcome: 'won', medal: 'gold' });
   const lost = new Intl.NumberFormat('en', ONE_DIGIT).format(replayed.report.lostUserMs / 60_000);
-  const shown = page.getByRole('region', { name: 'Result' }).getByText(lost, { exact: true });
-  expect(await shown.count()).toBe(1);
+  const shown = page.getByRole('region', { name: 'Result' }).getByRole('definition').first();
+  expect(await shown.textContent()).toBe(lost);
   expect(pageProblems(page)).toEqual([]);
 });

@@ -7,25 +7,20 @@ import { ms } from '#kernel';
 import type { Session } from '#session';
 import { activateSession } from '../game/active-game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
-import { formatSimulatedClock } from '../play/clock-text.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
-import { downloadJson } from '../shell/download.ts';
-import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { analyzeCase } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import { DebriefHeader } from './debrief-header.tsx';
 import { DebriefSection, type DebriefSectionId, debriefSectionIds } from './debrief-section.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter } from './event-formatter.ts';
-import { DebriefEventList } from './event-log.tsx';
 import { LazyReadingList } from './lazy-reading-list.tsx';
 import { RecoveryCard } from './recovery-card.tsx';
+import { ReplayCards } from './replay-cards.tsx';
 import { ObjectivesCard, RunFigures } from './run-figures.tsx';
 import { ActionCards, LessonCards } from './run-review.tsx';
 import { ShareResultCard } from './share-result.tsx';
-import { WorldSnapshotView } from './snapshot-views.tsx';
-import { DebriefTimeline } from './timeline.tsx';
 import { useBackgroundReplays } from './use-replays.ts';
 import { Verdict } from './verdict.tsx';
 import './debrief.css';
@@ -83,9 +78,6 @@ export function DebriefView(props: DebriefViewProps) {
   const unfixedCauses = (findings ?? [])
     .filter(({ cause }) => report.unfixedCauses?.includes(cause.id))
     .map((finding) => ({ name: formatCauseName(finding), wasFixed: finding.cause.fixedAt !== null }));
-  // A run that was migrated to newer rules can be inspected only from that point.
-  const { base } = session;
-  const canInspect = at >= (base?.world.now ?? 0);
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
@@ -114,53 +106,17 @@ export function DebriefView(props: DebriefViewProps) {
             <ActionCards {...review} />
           </DebriefSection>
           <DebriefSection {...section('timeline')}>
-            {base !== null && (
-              <p className="app-notice">
-                {t('earlier.body', { time: formatSimulatedClock(base.world, base.world.now) })}
-              </p>
-            )}
-            <section className="app-card debrief-card" aria-labelledby="timeline-title">
-              <DebriefTimeline
-                world={world}
-                at={at}
-                onSeek={setAt}
-                formatEvent={formatEvent}
-                reference={replays.reference}
-                formatReferenceEvent={createEventFormatter(
-                  replays.reference?.log ?? [],
-                  replays.reference?.events ?? [],
-                  titleOf,
-                )}
-              />
-            </section>
-            <div className="app-row">
-              {canInspect && (
-                <button type="button" className="app-button" onClick={() => void resumeFrom(at)}>
-                  {t(classRun === undefined ? 'actions.fork' : 'actions.forkUngraded')}
-                </button>
-              )}
-              <button
-                type="button"
-                className="app-button"
-                onClick={() => downloadJson(`${session.level.id}-${session.seed}.json`, session.save())}
-              >
-                {t('actions.export')}
-              </button>
-            </div>
-            {canInspect && (
-              <ErrorBoundary name={t('moment.title')}>
-                <WorldSnapshotView
-                  hasClusterView={classRun?.hasClusterView ?? true}
-                  session={session}
-                  at={at}
-                  onSeek={setAt}
-                />
-              </ErrorBoundary>
-            )}
-            <section className="app-card debrief-card" aria-labelledby="log-title">
-              <h2 id="log-title">{t('log.title')}</h2>
-              <DebriefEventList world={world} at={at} onSeek={setAt} formatEvent={formatEvent} />
-            </section>
+            <ReplayCards
+              session={session}
+              world={world}
+              reference={replays.reference}
+              titleOf={titleOf}
+              formatEvent={formatEvent}
+              at={at}
+              onSeek={setAt}
+              onResume={resumeFrom}
+              classRun={classRun}
+            />
           </DebriefSection>
           <DebriefSection {...section('figures')}>
             <RunFigures report={report} />

@@ -22,7 +22,16 @@ steps:
           store: "Mailbox Store (EVS2)",
         },
     }
-  - { do: { type: mountStore, node: NODE2, server: EVS2, storageGroup: First Storage Group, store: Public Folder Store (EVS2) } }
+  - {
+      do:
+        {
+          type: mountStore,
+          node: NODE2,
+          server: EVS2,
+          storageGroup: First Storage Group,
+          store: Public Folder Store (EVS2),
+        },
+    }
   - { wait: 1m, do: { type: backUpStores, node: NODE2, server: EVS2, backupType: normal } }
   - {
       wait: 45m,
