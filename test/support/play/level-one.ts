@@ -1,4 +1,3 @@
-import { expandDebrief } from '../screens/game-page.ts';
 import {
   addSecondNode,
   buildCluster,
@@ -94,5 +93,6 @@ async function recoverFromFailure(driver: UiDriver): Promise<void> {
 async function openDebrief(driver: UiDriver): Promise<void> {
   await driver.press(driver.page.getByRole('link', { name: 'View debrief' }));
   await driver.page.getByRole('heading', { level: 1, name: 'Level complete' }).waitFor();
-  await expandDebrief(driver.page);
+  for (const section of ['All figures', 'Timeline and replay'])
+    await driver.press(driver.page.locator('summary', { hasText: section }));
 }
