@@ -43,6 +43,10 @@ class WeaknessTracker {
     this.outages = outages.toSorted((a, b) => a - b);
   }
 
+  hasSeenAllOutages(): boolean {
+    return this.outages.length === 0;
+  }
+
   look(world: World): void {
     for (let next = this.outages[0]; next !== undefined && next <= world.now; next = this.outages[0]) {
       for (const one of this.present) {
@@ -70,23 +74,31 @@ export function findWeaknessesBeforeOutages(
   );
   if (outages.length === 0) return [];
   const tracker = new WeaknessTracker(outages.map((event) => rootCauseTime(event, session)));
+  for (const world of replayStepByStep(session)) {
+    tracker.look(world);
+    if (tracker.hasSeenAllOutages()) break;
+  }
+  return costliest([...tracker.found.values()], end).toSorted((a, b) => a.since - b.since);
+}
+
+/** Yields the starting world, and then the world after each command and each simulated event. */
+function* replayStepByStep(session: Session): Generator<World> {
   const writableTables = new CopyOnWriteTables();
   let world = getWorldAtLogStart(session);
-  const advanceTo = (at: SimTime): void => {
+  function* advanceTo(at: SimTime): Generator<World> {
     for (let next = nextEventAt(world); next !== null && next <= at; next = nextEventAt(world)) {
       world = advanceWorldTo(world, next, writableTables);
-      tracker.look(world);
+      yield world;
     }
     world = advanceWorldTo(world, at, writableTables);
-  };
-  tracker.look(world);
-  for (const envelope of session.log()) {
-    advanceTo(envelope.at);
-    world = executeCommand(world, envelope, writableTables).world;
-    tracker.look(world);
   }
-  advanceTo(end.now);
-  return costliest([...tracker.found.values()], end).toSorted((a, b) => a.since - b.since);
+  yield world;
+  for (const envelope of session.log()) {
+    yield* advanceTo(envelope.at);
+    world = executeCommand(world, envelope, writableTables).world;
+    yield world;
+  }
+  yield* advanceTo(session.frame().world.now);
 }
 
 /**

@@ -49,6 +49,7 @@ import {
 const nodeOf = (chartId: string): NodeId => chartId.slice('clussvc:'.length) as NodeId;
 const nameOf = (world: World, node: NodeId): string => world.entities.node[node]?.name ?? node;
 
+/** The costly facts are getters, because most events evaluate none of the guards that read them. */
 function facts(world: World, chartId: string): ClusterServiceFacts {
   const id = nodeOf(chartId);
   const node = world.entities.node[id];
@@ -56,27 +57,37 @@ function facts(world: World, chartId: string): ClusterServiceFacts {
     computerRunning: isWindowsRunning(world, id),
     hasConfiguration: hasConfiguration(world, node),
     automatic: node?.serviceAutomatic ?? false,
-    sponsorFound:
-      !isWaitingForQuorumCheck(world) &&
-      listAgreedMemberIds(world).some(
-        (other) =>
-          other !== id && isRunningAsClusterMember(world, other) && canExchangeHeartbeats(world, id, other),
-      ),
+    get sponsorFound() {
+      return (
+        !isWaitingForQuorumCheck(world) &&
+        listAgreedMemberIds(world).some(
+          (other) =>
+            other !== id && isRunningAsClusterMember(world, other) && canExchangeHeartbeats(world, id, other),
+        )
+      );
+    },
     pausedBefore: node?.paused ?? false,
     staleConfiguration: node?.staleConfiguration ?? false,
-    logsOn:
-      node !== undefined &&
-      !isServicePasswordRejected(world, node) &&
-      findServiceAccountBlock(world) === null &&
-      missingStartupRights(world, node).length === 0 &&
-      canReachDomainController(world, id),
+    get logsOn() {
+      return (
+        node !== undefined &&
+        !isServicePasswordRejected(world, node) &&
+        findServiceAccountBlock(world) === null &&
+        missingStartupRights(world, node).length === 0 &&
+        canReachDomainController(world, id)
+      );
+    },
     joinBarred: isJoinBarred(world, id),
     leavesQuorum: node?.startMode === 'fixQuorum' && !hasOtherActiveNode(world, id),
     secondCluster:
       hasOtherActiveNode(world, id) && (node?.startMode === 'fixQuorum' || isFixQuorumMode(world)),
     quorumUnusable: node !== undefined && findQuorumProblem(world, node.startMode) !== null,
-    coreUnusable: listCoreProblems(world, id).length > 0,
-    groupsGone: !rows(world, 'group').some((group) => group.owner === id && hasActiveResources(world, group)),
+    get coreUnusable() {
+      return listCoreProblems(world, id).length > 0;
+    },
+    get groupsGone() {
+      return !rows(world, 'group').some((group) => group.owner === id && hasActiveResources(world, group));
+    },
   };
 }
 

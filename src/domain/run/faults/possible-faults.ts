@@ -38,10 +38,10 @@ export function listAllFaultTargetPairs(world: World): readonly FaultOnTarget[] 
   return Object.entries(faultTargetSets).flatMap(([set, listTargets]) => {
     const faults = faultKinds.filter((kind) => faultSpecs[kind].targets === set);
     return listTargets(world).flatMap((target) =>
-      faults.map((fault) => ({
-        fault,
-        target: { ...target, ...faultSpecs[fault].targetFields?.(world, target) },
-      })),
+      faults.map((fault) => {
+        const fields = faultSpecs[fault].targetFields?.(world, target);
+        return { fault, target: fields === undefined ? target : { ...target, ...fields } };
+      }),
     );
   });
 }

@@ -11,11 +11,13 @@ const computers: TargetSet = (world) => {
   return [...nodes.map(({ name }) => ({ kind: 'node', node: name }) as const), { kind: 'ownerOfEvs' }];
 };
 
-const connectedPorts: TargetSet = (world) =>
-  rows(world, 'port')
+const connectedPorts: TargetSet = (world) => {
+  const cableEnds = new Set(rows(world, 'cable').flatMap(({ from, to }) => [from, to]));
+  return rows(world, 'port')
     .filter(({ portKind }) => portKind === 'rj45' || portKind === 'fc' || portKind === 'inlet')
-    .filter(({ id }) => rows(world, 'cable').some(({ from, to }) => from === id || to === id))
+    .filter(({ id }) => cableEnds.has(id))
     .map(({ id }) => ({ kind: 'port', port: id }));
+};
 
 const toNetworkTarget = ({ name }: { readonly name: string }): FaultTarget => ({
   kind: 'network',
