@@ -102,12 +102,20 @@ class IndexedDbStore implements KeyValueStore {
     return this.enqueue(async () => {
       this.pendingWrites.delete(key);
       if (this.unreadableKeys.has(key)) await this.bufferWrite(key, () => value);
-      else await this.change(key, () => value);
+      else
+        await this.change(
+          key,
+          () => value,
+          (database) => replaceValue(database, key, value),
+        );
     });
   }
 
   update(key: string, updater: Updater): Promise<unknown> {
-    return this.enqueue(() => this.change(key, updater));
+    return this.enqueue(() => {
+      const steps = [...(this.pendingWrites.get(key)?.steps ?? []), updater];
+      return this.change(key, updater, (database) => applyUpdates(database, key, steps));
+    });
   }
 
   async remove(key: string): Promise<void> {
@@ -134,10 +142,14 @@ class IndexedDbStore implements KeyValueStore {
     return result;
   }
 
-  private async change(key: string, updater: Updater): Promise<unknown> {
-    const steps = [...(this.pendingWrites.get(key)?.steps ?? []), updater];
+  /** Runs a transaction. If it fails, `updater` is applied in memory and retried later. */
+  private async change(
+    key: string,
+    updater: Updater,
+    transaction: (database: IDBPDatabase<Schema>) => Promise<unknown>,
+  ): Promise<unknown> {
     try {
-      const value = await this.withDatabase((database) => applyUpdates(database, key, steps));
+      const value = await this.withDatabase(transaction);
       this.pendingWrites.delete(key);
       await this.retryPendingWrites();
       return value;
@@ -178,6 +190,11 @@ class IndexedDbStore implements KeyValueStore {
       return work(this.database);
     }
   }
+}
+
+/** Does not read the stored value, which for a saved run costs as much as writing the new one. */
+async function replaceValue(database: IDBPDatabase<Schema>, key: string, value: unknown): Promise<void> {
+  await (value === undefined ? database.delete('kept', key) : database.put('kept', value, key));
 }
 
 async function applyUpdates(
