@@ -5,6 +5,7 @@ export {
   initI18n,
   loadTranslations,
   onLanguageChange,
+  prefetchTranslations,
   setLanguage,
   t,
 } from './instance.ts';

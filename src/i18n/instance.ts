@@ -2,6 +2,7 @@ import i18next, { type i18n as I18n, type TFunction } from 'i18next';
 import { getLanguageById, type Language, type LanguageId } from './languages.ts';
 import { loadTranslationChunk } from './load-language.ts';
 import type { Namespace, Resources } from './resources.ts';
+import { withTextCache } from './text-cache.ts';
 import { requiredChunks, type TranslationChunkName } from './text-parts.ts';
 
 declare module 'i18next' {
@@ -20,6 +21,7 @@ const loadedParts = new Set<TranslationChunkName>();
 const addedChunks = new Set<string>();
 let current: LanguageId = 'en';
 let latestRequest = 0;
+let bundleCount = 0;
 
 /**
  * Initializes i18next and loads the title screen's translations. Await this once before rendering, or raw
@@ -34,6 +36,9 @@ export async function initI18n(language: LanguageId): Promise<void> {
     ns: [],
     resources: {},
     returnNull: false,
+    // These are the defaults. Stating them stops i18next from checking whether each key is a sentence.
+    nsSeparator: ':',
+    keySeparator: '.',
     interpolation: { escapeValue: false },
   });
   addedChunks.clear();
@@ -48,6 +53,11 @@ export async function initI18n(language: LanguageId): Promise<void> {
 export async function loadTranslations(...parts: readonly TranslationChunkName[]): Promise<void> {
   for (const part of parts.flatMap((one) => [...(requiredChunks[one] ?? []), one])) loadedParts.add(part);
   await fetchParts(current);
+}
+
+/** Starts downloading a chunk before the language is set. `loadTranslations` reports any error. */
+export function prefetchTranslations(language: LanguageId, part: TranslationChunkName): void {
+  loadTranslationChunk(language, part).catch(() => {});
 }
 
 /** Loads a language's translations and switches to it. If calls overlap, the last one wins. */
@@ -83,7 +93,10 @@ export function onLanguageChange(listener: () => void): () => void {
  * Translates a key outside React, for example in canvas code: `t('ui:button.ok')`. Components should use
  * `useTranslation`, which re-renders them when the language changes.
  */
-export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]> = i18next.t as never;
+export const t: TFunction<readonly ['common', ...Exclude<Namespace, 'common'>[]]> = withTextCache(
+  i18next.t as never,
+  () => `${i18next.language}/${bundleCount}`,
+) as never;
 
 async function fetchParts(language: LanguageId): Promise<void> {
   const { tag } = getLanguageById(language);
@@ -93,6 +106,9 @@ async function fetchParts(language: LanguageId): Promise<void> {
     const key = `${language}:${parts[index]}`;
     if (addedChunks.has(key)) return;
     addedChunks.add(key);
-    for (const [namespace, tree] of Object.entries(bundle)) i18next.addResourceBundle(tag, namespace, tree);
+    for (const [namespace, tree] of Object.entries(bundle)) {
+      bundleCount += 1;
+      i18next.addResourceBundle(tag, namespace, tree);
+    }
   });
 }

@@ -110,12 +110,22 @@ function stroke(
 ): void {
   context.strokeStyle = style;
   context.lineWidth = width;
-  context.beginPath();
-  route.points.forEach((point, index) => {
-    if (index === 0) context.moveTo(point.x + dx, point.y + dy);
-    else context.lineTo(point.x + dx, point.y + dy);
-  });
-  context.stroke();
+  context.save();
+  context.translate(dx, dy);
+  context.stroke(getPath(route));
+  context.restore();
+}
+
+const paths = new WeakMap<CableRoute, Path2D>();
+
+/** Traces a route only once, because it has about a hundred points and each repaint strokes it five times. */
+function getPath(route: CableRoute): Path2D {
+  const cached = paths.get(route);
+  if (cached !== undefined) return cached;
+  const path = new Path2D();
+  for (const { x, y } of route.points) path.lineTo(x, y);
+  paths.set(route, path);
+  return path;
 }
 
 function roundRect(

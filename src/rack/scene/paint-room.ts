@@ -1,8 +1,10 @@
 import {
+  type CableRoute,
   type DeviceId,
   type DeviceView,
   type RackHighlight,
   type RectMm,
+  type RoomLayout,
   routeCables,
   type Size,
   type Viewport,
@@ -61,9 +63,24 @@ function paintFocus(context: Context, box: RectMm): void {
   context.globalAlpha = 1;
 }
 
+const lastRoutes = new WeakMap<
+  RoomLayout,
+  { readonly cabling: string; readonly routes: readonly CableRoute[] }
+>();
+
+/** Reuses the routes until the cabling changes. Most repaints are for a node's state or groups. */
+function getRoutes({ viewModel, layout }: RoomPaintInput): readonly CableRoute[] {
+  const cabling = JSON.stringify(viewModel.cables);
+  const last = lastRoutes.get(layout);
+  if (last?.cabling === cabling) return last.routes;
+  const routes = routeCables(viewModel, layout);
+  lastRoutes.set(layout, { cabling, routes });
+  return routes;
+}
+
 function paintCables(context: Context, input: RoomPaintInput): void {
   const { layout, viewModel } = input;
-  const routes = routeCables(viewModel, layout);
+  const routes = getRoutes(input);
   const highlighted = routes.filter(({ cable }) => input.highlight.cables.includes(cable));
   for (const route of routes) if (!highlighted.includes(route)) paintCable(context, route);
   for (const route of highlighted) paintCableGlow(context, route);
