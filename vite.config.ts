@@ -7,10 +7,12 @@ import { lazyImportsPlugin } from './scripts/vite/lazy-imports.ts';
 import { licenseNotices } from './scripts/vite/license-notices.ts';
 import { offlinePlugin } from './scripts/vite/offline-plugin.ts';
 import { phaserSlimPlugin } from './scripts/vite/phaser-slim.ts';
+import { preloadRoomPlugin } from './scripts/vite/preload-room-plugin.ts';
 import { strictCspPlugin } from './scripts/vite/strict-csp-plugin.ts';
 import { translationsPlugin } from './scripts/vite/translations-plugin.ts';
 
 const root = fileURLToPath(new URL('.', import.meta.url));
+const PLAY_SCREEN = 'src/app/play/play-screen.tsx';
 
 /** A chunk that contains a module and everything that it imports, unless an earlier group has taken it. */
 const withDependencies = (name: string, module: string) => ({
@@ -34,6 +36,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
       contentPlugin(compile),
       translationsPlugin(),
       licenses.emit,
+      preloadRoomPlugin([root + PLAY_SCREEN, `${root}src/rack/scene/create-rack-scene.ts`]),
       offlinePlugin(),
     ],
     resolve: {
@@ -67,7 +70,7 @@ export function createGameConfig(compile = createContentCompiler()): UserConfig 
             groups: [
               // `main.tsx` stays separate, because a SCORM package must run `join-lms` before it.
               withDependencies('shell', 'src/app/start-app.tsx'),
-              withDependencies('room', 'src/app/play/play-screen.tsx'),
+              withDependencies('room', PLAY_SCREEN),
               withDependencies('panels', 'src/app/play/room-panels.tsx'),
             ],
           },

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Page } from 'playwright-core';
+import type { Page, Route } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import { formatResultsTable, meetsLimit } from '../perf/measure.ts';
 import { measureBundleSize, watchScripts } from '../perf/sections/bundle-size.ts';
@@ -13,6 +13,19 @@ const LEVEL = '06-somebody-elses-cluster';
 it('the course map and the room stay within their size budgets', async () => {
   const sizes = await measureBundleSize(await workerBrowser(), { url: inject('baseUrl'), folder: 'dist' });
   expect(sizes.map(meetsLimit), formatResultsTable(sizes)).toEqual([true, true]);
+});
+
+it('a level link downloads the room without waiting for the application’s own code', async () => {
+  const page = await newPage(await workerBrowser());
+  const scripts = watchScripts(page, { url: inject('baseUrl'), folder: 'dist' });
+  const hasChunk = (name: string) => [...scripts].some((path) => path.includes(`/${name}-`));
+  const heldBack = new Promise<Route>((resolve) => void page.route(/\/shell-.*\.js$/, resolve));
+  await page.goto(`${inject('baseUrl')}#/play/${LEVEL}?seed=7`, { waitUntil: 'commit' });
+  const shell = await heldBack;
+  await expect.poll(() => hasChunk('room') && hasChunk('scene'), { timeout: 60_000 }).toBe(true);
+  await shell.continue();
+  await page.locator('.cluster-display canvas').waitFor();
+  await page.context().close();
 });
 
 /**

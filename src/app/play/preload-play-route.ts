@@ -1,7 +1,8 @@
 import { loadLevel } from 'virtual:levels';
+import { prefetchTranslations } from '#i18n';
 import { loadSceneModule } from '../rack-room/scene-module.ts';
 import { currentRoute } from '../routes/use-route.ts';
-import type { AppServices } from '../services/services.ts';
+import { type AppServices, getEffectiveLanguage } from '../services/services.ts';
 import { isCustomLevelId } from '../store/custom-level-index.ts';
 
 /** The maximum delay before the first render, so that a slow connection does not leave the page blank. */
@@ -21,6 +22,7 @@ export function preloadPlayRoute(): FinishPreload {
   const game = import('../game/active-game.ts');
   for (const pending of [game, prepareRoom(levelId)]) pending.catch(() => {});
   return async (services, preloadScreen) => {
+    prefetchTranslations(getEffectiveLanguage(services.settings.get()), 'game');
     const entered = game.then(({ openGame }) => openGame(services, levelId, seed));
     const timeout = new Promise<void>((resolve) => setTimeout(resolve, TIMEOUT_MS));
     await Promise.race([timeout, Promise.allSettled([entered, preloadScreen()])]);
