@@ -33,14 +33,17 @@ afterAll(async () => {
 });
 
 it('a released profile opens its finished and unfinished runs, and loads an archive only for the latter', async () => {
-  const archives: string[] = [];
-  page.on('request', (request) => archives.push(...(/\w+(?=-8a3d0fce)|rules-9/.exec(request.url()) ?? [])));
+  // Outside startup, a lazy import requests its file twice, the second time from the cache.
+  const archives = new Set<string>();
+  page.on('request', (request) => {
+    for (const name of /\w+(?=-8a3d0fce)|rules-9/.exec(request.url()) ?? []) archives.add(name);
+  });
   await go('#/debrief/28-the-red-light');
   await page.getByText('Gold').first().waitFor();
-  expect(archives).toEqual([]);
+  expect([...archives]).toEqual([]);
   await go('#/play/04-first-virtual-server');
   await page.getByRole('radio', { name: 'Pause' }).waitFor();
-  expect(archives).toEqual(['engine']);
+  expect([...archives]).toEqual(['engine']);
 });
 
 it('a finished exam is reviewed with its original answer keys', async () => {
