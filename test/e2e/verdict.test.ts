@@ -63,6 +63,8 @@ it('asks before it closes a run with users down, and does not complete the level
   const page = await sharedGamePage('#/course');
   await importRun(page, session);
   await page.getByText('(no longer holds)').first().waitFor({ state: 'attached' });
+  await page.getByText('Your work is not finished yet.').waitFor();
+  expect(await page.getByText('You have met all objectives.').count()).toBe(0);
   await button(page, 'Close incident…').press('Enter');
   await button(page, 'Close without a diagnosis').press('Enter');
   const dialog = page.getByRole('dialog', { name: 'End the run now?' });

@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { createPagerCard } from '#content';
-import { isWrappingUp } from '#domain/selectors';
+import type { World } from '#domain';
+import { hasOpenWork, isWrappingUp } from '#domain/selectors';
 import { t, translate } from '#i18n';
 import type { Game } from '../game/game.ts';
 import { clearNotices, showNotice } from '../rack-room/notices.ts';
@@ -31,10 +32,10 @@ export function useWrapUpNotice({ session }: Game): void {
     () =>
       session.subscribe(({ world, events, jump }) => {
         if (jump || !events.some(({ type }) => type === 'incident.resolved')) return;
-        const next = t(
-          world.goal.incident === undefined ? 'incident:wrapUp.unfinished' : 'incident:wrapUp.next',
-        );
-        showNotice('done', `${t('incident:wrapUp.title')} ${next}`, isWrappingUp);
+        const isUnfinished = hasOpenWork(world);
+        const holds = (later: World) => isWrappingUp(later) && hasOpenWork(later) === isUnfinished;
+        if (isUnfinished) showNotice('warning', t('incident:wrapUp.unfinished'), holds);
+        else showNotice('done', `${t('incident:wrapUp.title')} ${t('incident:wrapUp.next')}`, holds);
       }),
     [session],
   );

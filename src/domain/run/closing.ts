@@ -32,7 +32,8 @@ export function countUsersDown(world: World): number {
   }, 0);
 }
 
-const hasOpenWork = (world: World): boolean =>
+/** Whether users are down or an objective that was met no longer holds. */
+export const hasOpenWork = (world: World): boolean =>
   countUsersDown(world) > 0 || listUndoneObjectiveIds(world).length > 0;
 
 function endRun(tx: Tx, outcome: 'won' | 'lost'): void {

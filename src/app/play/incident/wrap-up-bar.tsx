@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { CommandOf, Diagnosis, World } from '#domain';
-import { countUsersDown } from '#domain/selectors';
+import { countUsersDown, hasOpenWork } from '#domain/selectors';
 import type { Game } from '../../game/game.ts';
 import { submitWithFeedback } from '../../rack-room/hardware-commands.ts';
 import { CloseRunDialog } from './close-run-dialog.tsx';
@@ -17,6 +17,7 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
   /** The closing that awaits the trainee's confirmation. */
   const [pending, setPending] = useState<CommandOf<'closeIncident'> | null>(null);
   const isCase = world.goal.incident !== undefined;
+  const isUnfinished = hasOpenWork(world);
   const submit = (command: CommandOf<'closeIncident'>) => {
     setPending(null);
     submitWithFeedback(game.session, command);
@@ -29,7 +30,10 @@ export function WrapUpBar({ game, world }: { readonly game: Game; readonly world
   return (
     <div className="wrap-up">
       <p>
-        <strong>{t('wrapUp.title')}</strong> {isCase && t('wrapUp.next')}
+        <strong data-unfinished={isUnfinished}>
+          {t(isUnfinished ? 'wrapUp.unfinished' : 'wrapUp.title')}
+        </strong>{' '}
+        {isCase && t('wrapUp.next')}
       </p>
       <ClosingWarning world={world} />
       {game.isOwn && (

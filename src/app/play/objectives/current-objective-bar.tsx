@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { isWrappingUp } from '#domain/selectors';
+import { hasOpenWork, isWrappingUp } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
 import type { ObjectiveView } from '#session';
@@ -14,7 +14,7 @@ import './goal.css';
 
 /** An always-visible bar that shows the current objective and its next step. */
 export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
-  const { t, i18n } = useTranslation('room');
+  const { t, i18n } = useTranslation(['room', 'incident']);
   const { director, session } = game;
   const world = useThrottledWorld(session);
   const text = getLocalizedLevelText(session.level, i18n.language, world);
@@ -25,7 +25,9 @@ export function CurrentObjectiveBar({ game }: { readonly game: Game }) {
       {isWrappingUp(world) ? (
         <WrapUpBar game={game} world={world} />
       ) : view === null ? (
-        <p className="goal-title">{t('progress.allMet')}</p>
+        <p className="goal-title">
+          {t(hasOpenWork(world) ? 'incident:wrapUp.unfinished' : 'progress.allMet')}
+        </p>
       ) : (
         <CurrentObjective view={view} text={text?.objectives[view.id]} lang={text?.lang} />
       )}
