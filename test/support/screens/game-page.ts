@@ -72,15 +72,22 @@ export async function seedBrowserStore(page: Page, key: string, value: unknown):
   })`);
 }
 
-/** Waits for the storage writes that the page has started. A reload would abort them. */
+/**
+ * Waits until the browser store stops changing, because a reload would abort its writes. A read waits only for
+ * the write in progress, and the page can have more in its queue.
+ */
 export async function waitForPendingWrites(page: Page): Promise<void> {
-  await page.evaluate(`new Promise((done) => {
-    const open = indexedDB.open('cluster-room');
-    open.onsuccess = () => {
-      open.result.transaction('kept').objectStore('kept').count().onsuccess = () => done();
-      open.result.close();
-    };
-  })`);
+  const read = () =>
+    page.evaluate(`new Promise((done) => {
+      const open = indexedDB.open('cluster-room');
+      open.onsuccess = () => {
+        const all = open.result.transaction('kept').objectStore('kept').getAll();
+        all.onsuccess = () => done(JSON.stringify(all.result));
+        open.result.close();
+      };
+    })`);
+  let [before, after] = [await read(), await read()];
+  while (before !== after) [before, after] = [after, await read()];
 }
 
 /** Waits until the stored run contains a command. Leaving the page sooner could lose the last write. */
