@@ -142,6 +142,9 @@ cases:
       - systemManager: { do: dismountStore, server: EVS2 }
       - run: { line: 'copy /y E:\Exchsrvr\MDBDATA\priv1.* F:\Exchsrvr\MDBDATA', on: A }
       - refused: { step: { systemManager: { do: mountStore, server: EVS2 } }, code: database.foreignFile }
+      - colleague: { step: { systemManager: { do: mountStore, server: EVS2 } }, in: 1s }
+      - wait: 1s
+      - expect: { event: 9519, source: msexchangeis, on: a, count: 1 }
       - systemManager: { do: setStoreProperties, server: EVS2, canBeOverwritten: true }
       - restore: { evs: EVS2 }
       - wait: 20m

@@ -32,14 +32,11 @@ const loggedReasons: readonly ReasonCode[] = [
   'store.damaged',
   'store.pathLost',
   'storageGroup.nodeFull',
-  'database.inUse',
-  'database.needsHardRecovery',
-  'database.streamMissing',
-  'database.streamLeftBehind',
-  'database.logMissing',
-  'database.driveFull',
-  'database.guidMismatch',
 ];
+
+/** Every problem with a store's files is logged as well. */
+const isLogged = (reason: ReasonCode): boolean =>
+  reason.startsWith('database.') || loggedReasons.includes(reason);
 
 const locate = (world: World, { server, storageGroup, store }: MountStore) => ({
   evs: getEvsByName(world, server),
@@ -95,6 +92,6 @@ export const mountStore: CommandSpec<MountStore> = {
     tx.emit('store.mounted', evs.id, { server: evs.name, storageGroup, store });
   },
   logRejection(tx, command, reason) {
-    if (loggedReasons.includes(reason)) logMountFailure(tx, locate(tx.world, command), reason);
+    if (isLogged(reason)) logMountFailure(tx, locate(tx.world, command), reason);
   },
 };
