@@ -252,16 +252,19 @@ const handlers = {
 export const hasExchangeTools = ({ world, at }: ProgramCall): boolean =>
   findNodeByName(world, at.node)?.exchange != null;
 
+/** The real `/cc` also accepts the name of a storage group after `/t`, and then replays that group's logs. */
+function rejectArgument({ words }: ProgramCall, word: string): ProgramResponse {
+  return /^[/-]cc/i.test(words[0] ?? '') && /^[/-]t./i.test(word)
+    ? notSimulatedResponse('eseutil', `/cc ${word}`)
+    : jetFailure('InvalidParameter', databaseLine('tool.badArgument', { word, program: 'eseutil' }));
+}
+
 /** Simulates `eseutil`, which examines, recovers and repairs database files (D-74 to D-79). */
 export const eseutil: Program = (call) => {
   if (!hasExchangeTools(call)) return notRecognizedResponse('eseutil');
   if (call.words.length === 0 || asksForHelp(call)) return outputResponse([databaseLine('help.eseutil')]);
   const args = parseEseutilArguments(call.words);
-  if (typeof args === 'string')
-    return jetFailure(
-      'InvalidParameter',
-      databaseLine('tool.badArgument', { word: args, program: 'eseutil' }),
-    );
+  if (typeof args === 'string') return rejectArgument(call, args);
   if (args.target === '' && !args.mode.startsWith('c'))
     return jetFailure('InvalidParameter', databaseLine('eseutil.noTarget'));
   const response: ProgramResponse = handlers[args.mode](call, args);

@@ -33,6 +33,9 @@ export function backUpStores(
   const switches = parseSwitches(words, [], ['f', 'm', 'p', 't']);
   if (typeof switches === 'string')
     return invalid(databaseLine('tool.badArgument', { word: switches, program: 'ntbackup' }));
+  const [repeated] = [...switches].find(([, values]) => values.length > 1) ?? [];
+  if (repeated !== undefined)
+    return invalid(databaseLine('ntbackup.repeatedSwitch', { word: `/${repeated}` }));
   const typedType = switches.get('m')?.[0] ?? 'normal';
   if (sameName(typedType, 'daily')) return notSimulatedResponse('ntbackup', '/m daily');
   const backupType = storeBackupTypes.find((type) => sameName(type, typedType));

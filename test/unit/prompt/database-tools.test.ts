@@ -124,6 +124,7 @@ describe('eseutil', () => {
     expect(prompt.type('eseutil /cc S:\\Restore').text).toContain(
       `${gap.toString(16).toUpperCase()}.log through`,
     );
+    expect(prompt.type('eseutil /cc S:\\Restore /t"First Storage Group"').exitCode).toBe(50);
     expect(prompt.type('eseutil /cc S:\\Restore /t').exitCode).toBe(0);
   });
 });
@@ -163,6 +164,7 @@ describe('ntbackup', () => {
   it.each([
     `"${selection}"`,
     `"${selection}" /m daily /p LTO`,
+    `"${selection}" /m copy /m normal /p LTO`,
     `"${selection}" /f C:\\mail.bkf`,
     `"${selection}\\Missing" /p LTO`,
     '"JET NODE1\\Microsoft Information Store" /p LTO',
