@@ -98,6 +98,9 @@ export function readScenarios(path: string): Result<readonly TestScenario[], rea
   return parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
 }
 
+/** A program reports an error at the end of its output. */
+const MAX_OUTPUT_LINES = 5;
+
 function report(
   results: readonly ScenarioResult[],
   { json, trace = false }: ScenarioOptions,
@@ -117,7 +120,7 @@ function printResult(result: ScenarioResult, withTrace: boolean, output: Output)
   const { id, failure } = result;
   output.line(failure === null ? `ok ${id}` : `FAILED ${id}`);
   if (withTrace) for (const line of traceLines(result)) output.line(`  ${line}`.trimEnd());
-  if (failure !== null) for (const line of failureLines(failure)) output.line(`  ${line}`);
+  if (failure !== null) for (const line of failureLines(failure, result)) output.line(`  ${line}`);
 }
 
 /** Merges the events and the command lines by time. A command line precedes the events of the same moment. */
@@ -134,12 +137,16 @@ function traceLines({ trace, commandLines }: ScenarioResult): readonly string[] 
     .flatMap(({ lines }) => lines);
 }
 
-function failureLines({ step, wanted, was, because, atMs, events }: StepFailure): readonly string[] {
+function failureLines(failure: StepFailure, { commandLines }: ScenarioResult): readonly string[] {
+  const { step, wanted, was, because, atMs, events } = failure;
+  const isRunStep = step > 0 && typeof wanted === 'object' && wanted !== null && 'run' in wanted;
+  const printed = isRunStep ? (commandLines.at(-1)?.output.filter((text) => text.trim() !== '') ?? []) : [];
   const where = step === 0 ? 'given' : `step ${step}`;
   return [
     `${where} at ${formatTimeSpan(atMs)}: ${JSON.stringify(wanted)}`,
     `actual: ${was}`,
     ...(because === undefined ? [] : [`reason: ${describeReason(because, translateEnglish)}`]),
+    ...printed.slice(-MAX_OUTPUT_LINES).map((text) => `output: ${text}`),
     ...(events.length === 0 ? [] : ['recent events:', ...events.map((event) => `  ${eventText(event)}`)]),
   ];
 }

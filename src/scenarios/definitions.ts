@@ -58,6 +58,8 @@ export interface ExpectationBehavior<V, P> {
     expected: P,
     baseline: ExpectationBaseline,
   ) => ExpectationCheckResult;
+  /** Reports a name that matches nothing in the world, so that a misspelling cannot satisfy a negative check. */
+  readonly findUnknownName?: (world: World, selected: V, expected: P) => ExpectationCheckResult;
   /** Validates the expectation. The validator is positioned at the selector. */
   readonly validate?: (selected: V, validator: Validator) => void;
 }

@@ -64,6 +64,13 @@ const listSelectors = (expected: Expectation): readonly Selector[] =>
     .filter(isSelector)
     .filter((key) => expected[key] !== undefined && (key !== 'group' || expected.exists === undefined));
 
+/** Describes the first name in an expectation that matches nothing in the world, or returns null. */
+export function findUnknownName(world: World, expected: Expectation): ExpectationCheckResult {
+  const find = <K extends Selector>(key: K, selected: SelectorValues[K] | undefined) =>
+    selected === undefined ? null : behaviors[key].findUnknownName?.(world, selected, expected);
+  return listSelectors(expected).flatMap((key) => find(key, expected[key]) ?? [])[0] ?? null;
+}
+
 /** Returns a description of the first mismatch, or null if the expectation is met. */
 export function findMismatch(
   world: World,
@@ -72,6 +79,8 @@ export function findMismatch(
 ): ExpectationCheckResult {
   const check = <K extends Selector>(key: K, selected: SelectorValues[K] | undefined) =>
     selected === undefined ? null : behaviors[key].check(world, selected, expected, baseline);
+  const unknown = findUnknownName(world, expected);
+  if (unknown !== null) return unknown;
   for (const key of listSelectors(expected)) {
     const mismatch = check(key, expected[key]);
     if (mismatch !== null) return mismatch;

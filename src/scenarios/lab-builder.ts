@@ -14,6 +14,7 @@ import {
   resourceState,
   rows,
   runningJobs,
+  sameName,
   type Verdict,
   type World,
   type WorldSetup,
@@ -195,9 +196,11 @@ export class LabBuilder {
   }
 
   moveTo(group: string, owner: string | undefined): void {
-    if (owner === undefined || this.ownerOf(group) === owner) return;
+    if (owner === undefined) return;
+    const hasArrived = () => sameName(this.ownerOf(group) ?? '', owner);
+    if (hasArrived()) return;
     this.submitWhenAllowed({ type: 'moveGroup', group, to: owner });
-    this.waitUntil(`group ${group} is on ${owner}`, () => this.ownerOf(group) === owner);
+    this.waitUntil(`group ${group} is on ${owner}`, hasArrived);
     if (group === 'Cluster Group') this.awaitOnline(group);
   }
 

@@ -6,7 +6,7 @@ import { simulateUntil, worldToScriptTarget } from '#session';
 import { buildEvs, configureLogs } from './build-evs.ts';
 import { buildInitialLab } from './build-initial-state.ts';
 import type { ExpectationBaseline, ExpectationCheckResult } from './definitions.ts';
-import { type Expectation, findMismatch } from './expectations.ts';
+import { type Expectation, findMismatch, findUnknownName } from './expectations.ts';
 import { timeSpanToMs } from './fields.ts';
 import type { GivenEvs } from './given-schema.ts';
 import { HelpDesk } from './help-desk.ts';
@@ -228,8 +228,10 @@ class StepRunner {
 
   #never({ for: span, expect }: NonNullable<ScenarioStep['never']>): ExpectationCheckResult {
     const sinceEvent = this.#world.events.length;
+    const wasKnown = findUnknownName(this.#world, expect) === null;
     const wasMet = this.#advanceUntil(span, () => this.#checkStates(expect, sinceEvent).includes(null));
-    return wasMet ? 'the condition became true' : null;
+    if (wasMet) return 'the condition became true';
+    return wasKnown ? null : findUnknownName(this.#world, expect);
   }
 
   /** Checks the current state and every state since event index `sinceEvent`. */

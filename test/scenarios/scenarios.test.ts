@@ -1,5 +1,7 @@
-import { readFileSync } from 'node:fs';
-import { describe, expect, it } from 'vitest';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
 import { runScenario, type ScenarioStep, scenarioJsonSchema } from '#scenarios';
 import { runSimCli } from '../../src/cli/run.ts';
 import { createEnglishFormatter } from '../../src/courseware/prompt-formatter.ts';
@@ -152,6 +154,16 @@ describe('scenario runner', () => {
     expect(failureOf(steps)).toMatchObject({ was });
   });
 
+  it.each([
+    ['never: { for: 1s, expect: { store: { evs: EVS1, store: Mail }, mounted: true } }', /^no store matches/],
+    ['expect: { backup: { evs: EVS1 }, without: [Mail] }', /^no store matches/],
+    ['expect: { event: 9519, on: EVS1, count: 0 }', /^computer EVS1 does not exist/],
+  ])('does not let a misspelled name satisfy "%s"', (step, was) => {
+    expect(failureOf(`      - ${step}\n`, 'nodes: [A, B], evs: [{ name: EVS1, owner: a }]')?.was).toMatch(
+      was,
+    );
+  });
+
   it('rolls back the entire step if any part of it is rejected', () => {
     const given = 'nodes: [A, B], groups: [{ name: G, owner: A, resources: [{ name: R1 }, { name: R2 }] }]';
     // The threshold change is valid, but an online resource cannot gain a dependency (R-25, R-30a).
@@ -265,6 +277,13 @@ describe('scenario command', () => {
     expect(JSON.parse(text)).toEqual([
       { id: 'G-9-an-empty-group-reads-offline', cites: ['G-2', 'G-9'], failure: null, ok: true },
     ]);
+  });
+
+  it('shows what a failed command printed', async () => {
+    const folder = mkdtempSync(join(tmpdir(), 'scenario-'));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, 'run.yaml'), oneCase('      - run: cd Nowhere\n'));
+    expect((await runCommand(folder)).text).toContain('output: The system cannot find the path specified.');
   });
 
   it('exits with code 2 if a file or scenario is missing', async () => {

@@ -18,7 +18,7 @@ import {
 import { clockSchema, countSchema, nameSchema, namesSchema } from '../fields.ts';
 import { omitUndefined } from '../properties.ts';
 import { compareState, stateFields } from '../states.ts';
-import { findWorkingNode, resolveStoreNames, storeSelectorSchema } from './databases.ts';
+import { findUnknownStore, findWorkingNode, resolveStoreNames, storeSelectorSchema } from './databases.ts';
 
 const nodeBackupSchema = z.strictObject({
   node: nameSchema,
@@ -153,6 +153,17 @@ function checkStoreBackup(
     : `the backup contains ${saved.join(', ') || 'no store'}`;
 }
 
+/** A backup can list a store that has since been deleted. */
+function findUnknownBackedUpStore(
+  world: World,
+  evs: string,
+  names: readonly string[],
+): ExpectationCheckResult {
+  const listed = findEvsByName(world, evs)?.backups?.flatMap(({ stores }) => stores) ?? [];
+  const unlisted = names.filter((name) => !listed.some(({ store }) => sameName(store, name)));
+  return unlisted.flatMap((store) => findUnknownStore(world, { evs, store }) ?? [])[0] ?? null;
+}
+
 export const backupExpectations = {
   backup: defineExpectation({
     schema: z.union([
@@ -160,6 +171,8 @@ export const backupExpectations = {
       z.strictObject({ evs: nameSchema, number: countSchema.optional() }),
     ]),
     properties: backupFields,
+    findUnknownName: (world, backup, { holds = [], without = [] }) =>
+      'evs' in backup ? findUnknownBackedUpStore(world, backup.evs, [...holds, ...without]) : null,
     check: (world, backup, expected) =>
       'evs' in backup
         ? checkStoreBackup(world, backup.evs, backup.number, expected)

@@ -9,6 +9,7 @@ import {
   nicId,
   portId,
   rows,
+  sameName,
   type WindowsEvent,
 } from '#domain';
 import { defineExpectation, defineNodeStep, defineStep, type StepContext } from '../definitions.ts';
@@ -137,14 +138,16 @@ export const computerExpectations = {
       count: countSchema,
       since: z.enum(['start', 'lastFault']),
     },
+    findUnknownName: (world, _id, { on }) =>
+      on === undefined || findNodeByName(world, on) !== undefined ? null : `computer ${on} does not exist`,
     check(world, id, { source, on, log, about, count, since = 'lastFault' }, baseline) {
       const logs = rows(world, 'node')
-        .filter(({ name }) => on === undefined || name === on)
+        .filter(({ name }) => on === undefined || sameName(name, on))
         .flatMap(({ name }) => listWindowsEvents(world, name));
       const matches = (entry: WindowsEvent): boolean =>
         entry.eventId === id &&
         entry.at >= baseline[since] &&
-        (source === undefined || entry.source === source) &&
+        (source === undefined || sameName(entry.source, source)) &&
         (log === undefined || entry.log === log) &&
         (about === undefined || Object.values(entry.params).includes(about));
       const found = logs.filter(matches).length;

@@ -43,6 +43,14 @@ function findSelectedStore(
   );
 }
 
+/** Lists the stores of an existing server if none of them matches the selector. Otherwise, returns null. */
+export function findUnknownStore(world: World, selector: StoreSelector): string | null {
+  const evs = findEvsByName(world, selector.evs);
+  if (evs === undefined || findSelectedStore(world, selector) !== undefined) return null;
+  const stores = listAllStores(evs).map(({ group, store }) => `${group.name}\\${store.name}`);
+  return `no store matches; ${evs.name} has ${stores.join(', ')}`;
+}
+
 /** Returns the names for a command. Unknown names are passed on, so that the engine rejects them. */
 export function resolveStoreNames(world: World, selector: StoreSelector) {
   const found = findSelectedStore(world, selector);
@@ -113,14 +121,11 @@ export const databaseExpectations = {
       shutdown: z.enum(['clean', 'dirty']),
       mail: z.enum(['all', 'partLost', 'none']),
     },
+    findUnknownName: findUnknownStore,
     check(world, where, expected) {
       const evs = findEvsByName(world, where.evs);
       const placed = findSelectedStore(world, where);
-      if (evs === undefined) return `EVS ${where.evs} does not exist`;
-      if (placed === undefined) {
-        const stores = listAllStores(evs).map(({ group, store }) => `${group.name}\\${store.name}`);
-        return `no store matches; ${evs.name} has ${stores.join(', ')}`;
-      }
+      if (evs === undefined || placed === undefined) return `EVS ${where.evs} does not exist`;
       const { name, mailboxes, file } = placed.store;
       const problem = getDismountReason(world, evs, placed);
       const shutdown = file === null ? 'missing' : getShutdownState(file);
