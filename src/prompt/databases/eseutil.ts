@@ -112,6 +112,8 @@ const runTool =
       return jetRejection({ reason: 'database.streamMissing', params: { store: image.store, path: stream } });
     const typedTemp = switches.get('t');
     const temp = typedTemp ? { tempPath: resolveWindowsPath(call.at, typedTemp) } : {};
+    if (temp.tempPath !== undefined && findExchangeFile(call, temp.tempPath) !== undefined)
+      return jetFailure('FileAccessDenied', databaseLine('eseutil.temporaryExists', { path: temp.tempPath }));
     const copy = { server: evs.name, storageGroup, store: image.store, path };
     const command: ToolCommand = {
       ...(placed === undefined
@@ -175,12 +177,12 @@ function findLogOwner(call: ProgramCall, typedFolder: string, prefix: string) {
     .flatMap((evs) => listAllStorageGroups(evs).map((group) => ({ evs, group })))
     .filter(({ evs, group }) => sameName(getLogPrefix(evs, group), prefix));
   const own = groups.find(({ group }) => sameName(group.logPath, folder));
-  const owner = own ?? (typedFolder === '' && call.at.isUnattended === true ? groups[0] : undefined);
-  if (owner !== undefined) return { ...owner, folder: owner.group.logPath };
-  const [log] = listExchangeFiles(call, typedFolder, ({ name }) => sameName(name.slice(0, 3), prefix)).filter(
+  const [log] = listExchangeFiles(call, folder, ({ name }) => sameName(name.slice(0, 3), prefix)).filter(
     isOfKind('log'),
   );
-  return log && { evs: log.origin.evs, group: log.origin.group, folder };
+  if (own === undefined && log !== undefined) return { evs: log.origin.evs, group: log.origin.group, folder };
+  const owner = own ?? (typedFolder === '' && call.at.isUnattended === true ? groups[0] : undefined);
+  return owner && { ...owner, folder: owner.group.logPath };
 }
 
 /** `/r` replays the logs in the folder after `/l` into the databases in the folder after `/d` (D-76). */

@@ -35,6 +35,21 @@ describe('eseutil', () => {
     expect(prompt.type('eseutil /mh s:priv1.edb').text).toContain('Clean Shutdown');
   });
 
+  test('in a script, /r uses the logs in the current directory before any others', () => {
+    const prompt = createDatabasePrompt('logMissing');
+    prompt.type('md S:\\Safe && copy *.* S:\\Safe && copy C:\\Quarantine\\E00.log S:\\Safe');
+    const script = { ...initialShellState('NODE1'), cwd: 'S:\\Safe', isUnattended: true };
+    expect(typeLine(prompt.run, 'eseutil /r E00 /d', script).exitCode).toBe(0);
+    expect(prompt.type('eseutil /mh S:\\Safe\\priv1.edb').text).toContain('Clean Shutdown');
+    expect(prompt.type('eseutil /mh priv1.edb').text).toContain('Dirty Shutdown');
+  });
+
+  test('/t cannot name an Exchange file', () => {
+    const prompt = createDatabasePrompt();
+    prompt.dismount();
+    expect(prompt.type('eseutil /d priv1.edb /tpub1.edb')).toMatchObject({ exitCode: -1032, commands: [] });
+  });
+
   test('/mk shows the checkpoint while the stores are mounted (D-4)', () => {
     const prompt = createDatabasePrompt();
     expect(getCheckpointLog(prompt.run.world, prompt.placed().group)).toBe(10);
