@@ -144,7 +144,7 @@ cases:
       - refused: { step: { systemManager: { do: mountStore, server: EVS2 } }, code: database.foreignFile }
       - colleague: { step: { systemManager: { do: mountStore, server: EVS2 } }, in: 1s }
       - wait: 1s
-      - expect: { event: 9519, source: msexchangeis, on: a, count: 1 }
+      - expect: { event: 9519, source: msexchangeis, on: a, about: evs2, count: 1 }
       - systemManager: { do: setStoreProperties, server: EVS2, canBeOverwritten: true }
       - restore: { evs: EVS2 }
       - wait: 20m

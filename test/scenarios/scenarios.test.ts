@@ -157,6 +157,7 @@ describe('scenario runner', () => {
   it.each([
     ['never: { for: 1s, expect: { store: { evs: EVS1, store: Mail }, mounted: true } }', /^no store matches/],
     ['expect: { backup: { evs: EVS1 }, without: [Mail] }', /^no store matches/],
+    ['expect: { complaint: noMailbox, about: EVS9, is: false }', /^EVS EVS9 does not exist/],
     ['expect: { event: 9519, on: EVS1, count: 0 }', /^computer EVS1 does not exist/],
   ])('does not let a misspelled name satisfy "%s"', (step, was) => {
     expect(failureOf(`      - ${step}\n`, 'nodes: [A, B], evs: [{ name: EVS1, owner: a }]')?.was).toMatch(

@@ -99,6 +99,8 @@ export const availabilityExpectations = {
   complaint: defineExpectation({
     schema: z.enum(complaints),
     properties: { about: nameSchema, is: isSchema },
+    findUnknownName: (world, _complaint, { about }) =>
+      about === undefined || findEvsByName(world, about) !== undefined ? null : `EVS ${about} does not exist`,
     check(world, complaint, { about, is = true }, { helpDesk }) {
       const isReported = helpDesk.hasReport(world, complaint, about);
       return isReported === is ? null : `users are ${isReported ? '' : 'not '}reporting "${complaint}"`;

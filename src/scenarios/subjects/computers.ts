@@ -149,7 +149,8 @@ export const computerExpectations = {
         entry.at >= baseline[since] &&
         (source === undefined || sameName(entry.source, source)) &&
         (log === undefined || entry.log === log) &&
-        (about === undefined || Object.values(entry.params).includes(about));
+        (about === undefined ||
+          Object.values(entry.params).some((value) => typeof value === 'string' && sameName(value, about)));
       const found = logs.filter(matches).length;
       if (count !== undefined) return found === count ? null : `event ${id} was logged ${found} times`;
       return found > 0 ? null : `event ${id} was not logged`;
