@@ -118,7 +118,14 @@ export * from './records/store-memory.ts';
 export * from './records/system-load.ts';
 export { missingRightsStatus } from './records/windows-event-catalog.ts';
 export * from './records/windows-events.ts';
-export { areObjectivesMet, CLOSING_MS, countUsersDown, hasOpenWork, isWrappingUp, WRAP_UP_MS } from './run/closing.ts';
+export {
+  areObjectivesMet,
+  CLOSING_MS,
+  countUsersDown,
+  hasOpenWork,
+  isWrappingUp,
+  WRAP_UP_MS,
+} from './run/closing.ts';
 export { listComplaints } from './run/complaints.ts';
 export * from './run/failure-detection.ts';
 export * from './run/fault-outcome.ts';
