@@ -17,6 +17,15 @@ blunders:
           - { untilFault: failure, wait: 1m, do: { type: onlineGroup, group: EVS1 } }
     expect: { outcome: won }
 
+  # Calls the technician too late to prevent Tom's move. Par does not cover that outage.
+  - id: calls-too-late
+    for: public-frames
+    insert:
+      - after: start
+        steps:
+          - { wait: 40m, do: { type: onlineGroup, group: EVS1 } }
+    expect: { outcome: won, medal: silver }
+
   # Closes the ticket because the fault was not present during the check.
   - id: closes-the-ticket
     leaveOut: [call]

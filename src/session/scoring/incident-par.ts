@@ -1,4 +1,5 @@
 import {
+  type DomainEvent,
   type EvsDowntimeRow,
   eventsSinceRunStart,
   faultIdStartedBy,
@@ -12,7 +13,7 @@ import { replayWithFixes } from '../counterfactual/replay-with-fixes.ts';
 import type { Session } from '../session-types.ts';
 import { DIAGNOSIS_MS, sumOf } from './allowances.ts';
 import { findRepeatedFailovers, getFaultCircumstances, sumAutomaticLossByFault } from './fault-losses.ts';
-import type { ReferenceRun } from './reference-run.ts';
+import { listOpenRootCauseIds, type ReferenceRun } from './reference-run.ts';
 
 /** Fixing one of these would put the groups on different nodes and change what a fault affects. */
 const placementWeaknesses: readonly WeaknessId[] = ['failbackAtOnce', 'noAntiAffinity'];
@@ -29,12 +30,18 @@ function listInstructorRows({ events }: World, rows: readonly EvsDowntimeRow[]):
   );
 }
 
+/** Whether a colleague acted while a root cause was still open, which the reference solution fixes in time. */
+function isResultOfDelay(world: World, { type, data, at }: DomainEvent, reference: ReferenceRun): boolean {
+  const isAvoidable = type === 'colleague.acted' && !reference.circumstances.has(data.fault);
+  return isAvoidable && listOpenRootCauseIds(world, at).length > 0;
+}
+
 /** Lists the level's faults and colleague actions that occurred in other circumstances than in the reference. */
 function listChangedFaults(world: World, reference: ReferenceRun, until: number): readonly string[] {
   const circumstances = getFaultCircumstances(world);
   const repeated = findRepeatedFailovers(world);
   const faults = eventsSinceRunStart(world.events).flatMap((event) =>
-    event.at < until ? (faultIdStartedBy(event) ?? []) : [],
+    event.at < until && !isResultOfDelay(world, event, reference) ? (faultIdStartedBy(event) ?? []) : [],
   );
   return [...new Set(faults)].filter(
     (fault) =>
