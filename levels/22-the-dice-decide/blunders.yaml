@@ -32,12 +32,14 @@ blunders:
           - { do: { type: setResourceProperties, resource: PAYROLL Service, possibleOwners: [NODE1, NODE2] } }
     expect: { outcome: lost, unmet: [anywhere] }
 
-  # Tests EVS1 twice on each new node during business hours.
+  # Tests EVS1 three times on each new node during business hours.
   - id: tries-the-new-nodes
     insert:
       - after: fences
         steps:
           - { wait: 2m, do: { type: moveGroup, group: EVS1, to: NODE3 } }
+          - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE4 } }
+          - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE3 } }
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE4 } }
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE3 } }
           - { wait: 5m, patience: 10m, do: { type: moveGroup, group: EVS1, to: NODE4 } }

@@ -38,5 +38,5 @@ blunders:
     insert:
       - after: start
         steps:
-          - { wait: 15m, do: { type: offlineGroup, group: EVS1 } }
+          - { wait: 20m, patience: 10m, do: { type: offlineGroup, group: EVS1 } }
     expect: { outcome: won, medal: silver }
