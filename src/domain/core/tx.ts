@@ -21,6 +21,7 @@ import type { Cause, DomainEvent, Severity } from './domain-event.ts';
 import type { DomainEventDataByType, DomainEventType } from './event-types.ts';
 import type { NetworkEnvironment } from './network-environment.ts';
 import type { Row } from './tables.ts';
+import { updateWorld } from './update-world.ts';
 import type { Entities, EntityKind, World } from './world.ts';
 
 type Key<K extends EntityKind> = keyof Entities[K] & string;
@@ -102,6 +103,7 @@ export class Tx {
   /** Whether this transaction changed any table other than these. */
   changedBeside(...kinds: readonly EntityKind[]): boolean {
     const { entities } = this.world;
+    if (entities === this.worldBefore.entities) return false;
     return (Object.keys(entities) as EntityKind[]).some(
       (kind) => !kinds.includes(kind) && entities[kind] !== this.worldBefore.entities[kind],
     );
@@ -164,7 +166,7 @@ export class Tx {
   /** Adds or replaces a row. */
   put<K extends EntityKind>(kind: K, id: Key<K>, row: Row<K>): void {
     const table = { ...this.world.entities[kind], [id]: row };
-    this.world = { ...this.world, entities: { ...this.world.entities, [kind]: table } };
+    this.update({ entities: { ...this.world.entities, [kind]: table } });
     this.touched = true;
   }
 
@@ -176,37 +178,36 @@ export class Tx {
   /** Deletes a row. */
   remove<K extends EntityKind>(kind: K, id: Key<K>): void {
     const { [id]: _gone, ...rest } = this.world.entities[kind] as Record<string, unknown>;
-    this.world = { ...this.world, entities: { ...this.world.entities, [kind]: rest as Entities[K] } };
+    this.update({ entities: { ...this.world.entities, [kind]: rest as Entities[K] } });
     this.touched = true;
   }
 
   /** Replaces the cluster configuration. Null removes the cluster. */
   setCluster(cluster: Cluster | null): void {
-    this.world = { ...this.world, cluster };
+    this.update({ cluster });
     this.touched = true;
   }
 
   /** Replaces the NLB cluster. Undefined removes it. */
   setNlb(nlb: NlbCluster | undefined): void {
-    const { nlb: _before, ...rest } = this.world;
-    this.world = nlb === undefined ? rest : { ...rest, nlb };
+    this.update({ nlb });
     this.touched = true;
   }
 
   /** Replaces the parts that are left on the shelf. */
   setShelf(shelf: Shelf): void {
-    this.world = { ...this.world, shelf };
+    this.update({ shelf });
   }
 
   /** Replaces the list of GOexchange licenses issued to servers. */
   setIssuedLicences(issuedLicences: readonly IssuedLicense[]): void {
-    this.world = { ...this.world, issuedLicences };
+    this.update({ issuedLicences });
     this.touched = true;
   }
 
   /** Replaces the Active Directory state. */
   setDirectory(directory: Directory): void {
-    this.world = { ...this.world, directory };
+    this.update({ directory });
     this.touched = true;
   }
 
@@ -217,7 +218,7 @@ export class Tx {
 
   /** Updates fields in the network environment. */
   setSurroundings(fields: Partial<NetworkEnvironment>): void {
-    this.world = { ...this.world, surroundings: { ...this.world.surroundings, ...fields } };
+    this.update({ surroundings: { ...this.world.surroundings, ...fields } });
     this.touched = true;
   }
 
@@ -229,12 +230,12 @@ export class Tx {
 
   /** Replaces the outage ledger. */
   setLedger(ledger: Ledger): void {
-    this.world = { ...this.world, ledger };
+    this.update({ ledger });
   }
 
   /** Replaces the state of the objectives. */
   setGoal(goal: Goal): void {
-    this.world = { ...this.world, goal };
+    this.update({ goal });
   }
 
   /** Replaces a statechart's state. Null removes the statechart and its queued events. */
@@ -245,11 +246,11 @@ export class Tx {
     const charts = this.own.chartsOf(this.world);
     if (state !== null) {
       charts[id] = state;
-      this.world = { ...this.world, charts };
+      this.update({ charts });
       return;
     }
     delete charts[id];
-    this.world = { ...this.world, charts, queue: this.world.queue.filter((item) => item.to !== id) };
+    this.update({ charts, queue: this.world.queue.filter((item) => item.to !== id) });
   }
 
   private recordChartChange(machine: string, chart: string): void {
@@ -261,7 +262,7 @@ export class Tx {
   /** Allocates a unique sequence number for a new ID or queue item. */
   nextNumber(): number {
     const { seq } = this.world;
-    this.world = { ...this.world, seq: seq + 1 };
+    this.update({ seq: seq + 1 });
     return seq;
   }
 
@@ -283,7 +284,7 @@ export class Tx {
       severity,
     };
     events.push(event as DomainEvent);
-    this.world = { ...this.world, events };
+    this.update({ events });
   }
 
   /**
@@ -308,7 +309,7 @@ export class Tx {
 
   /** Cancels a scheduled event. */
   cancel(to: string, timerId: string): void {
-    this.world = { ...this.world, queue: cancelTimer(this.world.queue, to, timerId) };
+    this.update({ queue: cancelTimer(this.world.queue, to, timerId) });
   }
 
   /** Returns a random integer in the range, from the named seeded stream. */
@@ -316,8 +317,12 @@ export class Tx {
     const rng = this.own.rngOf(this.world);
     const next = drawRandomBetween(rng[stream], this.world.seed, stream, low, high);
     rng[stream] = next.state;
-    this.world = { ...this.world, rng };
+    this.update({ rng });
     return next.value;
+  }
+
+  private update(fields: Partial<World>): void {
+    this.world = updateWorld(this.world, fields);
   }
 
   private push(
@@ -338,6 +343,6 @@ export class Tx {
       cause,
       ...(timerId === undefined ? {} : { timerId }),
     };
-    this.world = { ...this.world, queue: enqueue(this.world.queue, item) };
+    this.update({ queue: enqueue(this.world.queue, item) });
   }
 }

@@ -64,7 +64,7 @@ export interface World {
   readonly timing: TimingProfile;
   readonly entities: Entities;
   /** The parts that the trainee can install. Absent if the level offers none. */
-  readonly shelf?: Shelf;
+  readonly shelf?: Shelf | undefined;
   /**
    * Statechart states by ID: `computer:…`, `clussvc:…`, `resource:…`, `group:…`, `quorum`, `membership`,
    * `interface:…`.
@@ -81,24 +81,24 @@ export interface World {
   /** Predefined mailboxes, by EVS name. */
   readonly mailboxes: Readonly<Record<string, InitialMailboxLayout>>;
   /** The share of users for each client type. Absent if the level does not specify it. */
-  readonly clients?: ClientShares;
+  readonly clients?: ClientShares | undefined;
   /**
    * The load-balanced front-end servers for Outlook Web Access (B-29). If absent, browsers connect directly
    * to the EVS.
    */
-  readonly frontEnds?: readonly string[];
+  readonly frontEnds?: readonly string[] | undefined;
   /** The NLB cluster. Absent until it is created. */
-  readonly nlb?: NlbCluster;
+  readonly nlb?: NlbCluster | undefined;
   /** The available Windows installation CDs, if any. */
-  readonly windowsCds?: readonly WindowsEdition[];
+  readonly windowsCds?: readonly WindowsEdition[] | undefined;
   /** The available Windows service pack CDs, if any. */
-  readonly servicePacks?: readonly ServicePack[];
+  readonly servicePacks?: readonly ServicePack[] | undefined;
   /** The application services that are installed on every server, if any. */
-  readonly applicationServices?: readonly string[];
+  readonly applicationServices?: readonly string[] | undefined;
   /** The GOexchange licenses that the company owns. Absent means unlimited. */
-  readonly boughtLicences?: PurchasedLicenses;
+  readonly boughtLicences?: PurchasedLicenses | undefined;
   /** The licenses issued to servers. Absent until GOexchange is first installed. */
-  readonly issuedLicences?: readonly IssuedLicense[];
+  readonly issuedLicences?: readonly IssuedLicense[] | undefined;
   readonly goal: Goal;
   readonly ledger: Ledger;
   readonly events: readonly DomainEvent[];

@@ -4,6 +4,7 @@ import type { TransitionObserver } from '../core/chart-transition.ts';
 import type { Cause } from '../core/domain-event.ts';
 import type { Verdict } from '../core/reasons.ts';
 import { CopyOnWriteTables, Tx } from '../core/tx.ts';
+import { updateWorld } from '../core/update-world.ts';
 import type { World } from '../core/world.ts';
 import { findPowerCut } from '../run/conduct/power-cuts.ts';
 import { recordUnsafeAct } from '../run/conduct/record-unsafe-acts.ts';
@@ -40,7 +41,7 @@ function deliver(
   observer?: TransitionObserver,
 ): World {
   const tx = new Tx(
-    { ...world, now: item.at, queue: world.queue.slice(1) },
+    updateWorld(world, { now: item.at, queue: world.queue.slice(1) }),
     item.cause as Cause,
     own,
     observer,
@@ -84,7 +85,7 @@ export function advanceWorldTo(
     next = deliver(next, item, own, observer);
   }
   if (next.goal.outcome !== 'running' || next.now >= until) return next;
-  return { ...next, now: until };
+  return updateWorld(next, { now: until });
 }
 
 /**
