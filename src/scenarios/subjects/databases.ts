@@ -43,10 +43,11 @@ function findSelectedStore(
   );
 }
 
-/** Lists the stores of an existing server if none of them matches the selector. Otherwise, returns null. */
+/** Describes why a selector matches no store, or returns null if it matches one. */
 export function findUnknownStore(world: World, selector: StoreSelector): string | null {
   const evs = findEvsByName(world, selector.evs);
-  if (evs === undefined || findSelectedStore(world, selector) !== undefined) return null;
+  if (evs === undefined) return `EVS ${selector.evs} does not exist`;
+  if (findSelectedStore(world, selector) !== undefined) return null;
   const stores = listAllStores(evs).map(({ group, store }) => `${group.name}\\${store.name}`);
   return `no store matches; ${evs.name} has ${stores.join(', ')}`;
 }
@@ -125,7 +126,7 @@ export const databaseExpectations = {
     check(world, where, expected) {
       const evs = findEvsByName(world, where.evs);
       const placed = findSelectedStore(world, where);
-      if (evs === undefined || placed === undefined) return `EVS ${where.evs} does not exist`;
+      if (evs === undefined || placed === undefined) return findUnknownStore(world, where);
       const { name, mailboxes, file } = placed.store;
       const problem = getDismountReason(world, evs, placed);
       const shutdown = file === null ? 'missing' : getShutdownState(file);
