@@ -74,6 +74,20 @@ cases:
       - systemManager: { do: mountStore, server: EVS1 }
       - expect: { store: { evs: EVS1 }, mounted: true, mail: partLost }
 
+  - id: D-51-a-copy-cannot-be-added-to-the-recovery-group-during-its-repair
+    cites: [D-51]
+    given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }] }
+    steps:
+      - systemManager: { do: dismountStore, server: EVS1 }
+      - run: { line: 'md E:\RSG && copy E:\Exchsrvr\MDBDATA\priv1.* E:\RSG >nul', on: A }
+      - run: { line: 'eseutil /p E:\RSG\priv1.edb', on: A }
+      - systemManager: { do: createRecoveryStorageGroup, server: EVS1, logPath: 'E:\RSG', systemPath: 'E:\RSG' }
+      - refused: { step: { systemManager: { do: addToRecovery, server: EVS1 } }, code: file.inUse }
+      - within: { time: 2h, expect: { running: eseutil, on: A, is: false } }
+      - systemManager: { do: addToRecovery, server: EVS1 }
+      - systemManager: { do: mountStore, server: EVS1, storageGroup: Recovery Storage Group }
+      - expect: { store: { evs: EVS1, storageGroup: Recovery Storage Group }, mounted: true }
+
   - id: D-121-every-mount-before-hard-recovery-is-logged
     cites: [D-121]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }] }

@@ -14,7 +14,7 @@ import {
 import { addStore } from '../../new-stores.ts';
 import { updateGroup } from '../../store-updates.ts';
 import { findStoreByName, RECOVERY_GROUP_NAME } from '../../stores.ts';
-import { changeDataFiles } from '../data-files.ts';
+import { changeDataFiles, isDataFileLocked } from '../data-files.ts';
 import { isAtLocation, isDatabaseOf } from '../loose-files.ts';
 import type { LooseFile } from '../world.ts';
 
@@ -38,13 +38,20 @@ function findFileAtPath(world: World, command: AddToRecovery): LooseFile | undef
   return getEvsByName(world, command.server).looseFiles?.find((file) => isAtLocation(file, { path }));
 }
 
-/** A database that is already at the path is used, provided that it belongs to the store. */
+/** A database that is already at the path is used, provided that it belongs to the store and is not open. */
 function checkExistingFile(world: World, command: AddToRecovery): CheckResult {
   const file = findFileAtPath(world, command);
-  const isUsable =
-    file === undefined ||
-    isDatabaseOf(file, getStoreByName(world, command.server, command.storageGroup, command.store));
-  return rejectIf(!isUsable, 'database.otherStore', { path: file?.path ?? '', store: command.store });
+  if (file === undefined) return null;
+  const original = getStoreByName(world, command.server, command.storageGroup, command.store);
+  return (
+    rejectIf(!isDatabaseOf(file, original), 'database.otherStore', {
+      path: file.path,
+      store: command.store,
+    }) ??
+    rejectIf(isDataFileLocked(world, getEvsByName(world, command.server), file), 'file.inUse', {
+      path: file.path,
+    })
+  );
 }
 
 /** The group takes mailbox stores from one storage group at a time (D-51). */
