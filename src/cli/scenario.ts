@@ -98,9 +98,6 @@ export function readScenarios(path: string): Result<readonly TestScenario[], rea
   return parseScenarios(file.value, ([, ...steps]) => file.locate(steps));
 }
 
-/** A program reports an error at the end of its output. */
-const MAX_OUTPUT_LINES = 5;
-
 function report(
   results: readonly ScenarioResult[],
   { json, trace = false }: ScenarioOptions,
@@ -146,7 +143,7 @@ function failureLines(failure: StepFailure, { commandLines }: ScenarioResult): r
     `${where} at ${formatTimeSpan(atMs)}: ${JSON.stringify(wanted)}`,
     `actual: ${was}`,
     ...(because === undefined ? [] : [`reason: ${describeReason(because, translateEnglish)}`]),
-    ...printed.slice(-MAX_OUTPUT_LINES).map((text) => `output: ${text}`),
+    ...printed.map((text) => `output: ${text}`),
     ...(events.length === 0 ? [] : ['recent events:', ...events.map((event) => `  ${eventText(event)}`)]),
   ];
 }

@@ -16,6 +16,8 @@ export interface StepBehavior<V> {
   /** Returns the commands to submit. They are submitted in order, without advancing time. */
   readonly toCommands: (value: V, context: StepContext) => readonly Command[];
   readonly validate?: (value: V, validator: Validator) => void;
+  /** Explains a rejection that a misspelled name caused, if the engine's reason would not identify the name. */
+  readonly findUnknownName?: (value: V, world: World) => string | null;
   /** Whether a rejection only means that there is nothing to do, as when a cable is already unplugged. */
   readonly isAlreadyDone?: (reason: ReasonCode) => boolean;
 }

@@ -15,7 +15,7 @@ import type { ScenarioStep, TestScenario } from './scenario-schema.ts';
 import { type FormatterFactory, ScenarioShell, type TracedCommandLine } from './scenario-shell.ts';
 import { expandNameShorthand } from './shorthand.ts';
 import { StepScheduler } from './step-scheduler.ts';
-import { isAlreadyDone, stepToCommands } from './steps.ts';
+import { findUnknownStepName, isAlreadyDone, stepToCommands } from './steps.ts';
 import { getDowntimeByEvs } from './subjects/availability.ts';
 import { checkResourceStateHistory } from './subjects/groups.ts';
 
@@ -261,7 +261,8 @@ class StepRunner {
     for (const command of stepToCommands(step, this.#world, plan)) {
       if (isAlreadyDone(step, stage.query(command))) continue;
       const verdict = stage.submit(command);
-      if (!verdict.ok) return this.#reject(formatRejection(verdict), verdict);
+      if (!verdict.ok)
+        return findUnknownStepName(step, this.#world) ?? this.#reject(formatRejection(verdict), verdict);
     }
     return null;
   }

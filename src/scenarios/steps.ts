@@ -68,6 +68,11 @@ export function isAlreadyDone(step: CommandStep, verdict: Verdict): boolean {
   return withBehavior(step, (behavior) => behavior.isAlreadyDone?.(verdict.reason)) ?? false;
 }
 
+/** Describes a name in a rejected step that matches nothing in the world, or returns null. */
+export function findUnknownStepName(step: CommandStep, world: World): string | null {
+  return withBehavior(step, ({ findUnknownName }, value) => findUnknownName?.(value, world)) ?? null;
+}
+
 export function validateCommandStep(step: CommandStep, validator: Validator): void {
   withBehavior(step, ({ validate }, value, key) => validate?.(value, validator.at(key)));
 }

@@ -157,6 +157,8 @@ describe('scenario runner', () => {
   it.each([
     ['never: { for: 1s, expect: { store: { evs: EVS1, store: Mail }, mounted: true } }', /^no store matches/],
     ['never: { for: 1s, expect: { store: { evs: EVS9 }, mounted: true } }', /^EVS EVS9 does not exist/],
+    ['files: { evs: EVS1, store: Mail, do: move, which: database }', /^no store matches/],
+    ['fault: { kind: storeDamaged, evs: EVS1, store: Mail }', /^no store matches/],
     ['expect: { backup: { evs: EVS1 }, without: [Mail] }', /^no store matches/],
     ['expect: { complaint: noMailbox, about: EVS9, is: false }', /^EVS EVS9 does not exist/],
     ['expect: { event: 9519, on: EVS1, count: 0 }', /^computer EVS1 does not exist/],

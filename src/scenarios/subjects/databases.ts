@@ -103,6 +103,7 @@ function filesCommand(step: z.output<typeof filesStepSchema>, world: World): Com
 export const databaseSteps = {
   files: defineStep(filesStepSchema, (step, { world }) => [filesCommand(step, world)], {
     validate: fieldsReferTo('evs'),
+    findUnknownName: (step, world) => findUnknownStore(world, step),
   }),
   stopTool: defineNodeStep((node) => [{ type: 'stopDatabaseTool', node }]),
 };

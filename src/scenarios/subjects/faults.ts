@@ -35,6 +35,7 @@ import {
 import { omitUndefined } from '../properties.ts';
 import type { Validator } from '../validator.ts';
 import { isNlbNetwork } from './balancing.ts';
+import { findUnknownStore } from './databases.ts';
 
 /** Scenario-only fault kinds, which are shorthand for a device failure or for disconnected cables. */
 const labFaults = ['array', 'domainController', 'hba', 'path'] as const;
@@ -253,6 +254,10 @@ export const faultSteps = {
     (fault, context) => expandFault(fault, context).flatMap((one) => injectOne(one, context)),
     {
       validate: (fault, validator) => validateFault(fault, requiredFaultFields(fault.kind), validator),
+      findUnknownName: ({ evs, storageGroup, store }, world) =>
+        evs === undefined || (storageGroup ?? store) === undefined
+          ? null
+          : findUnknownStore(world, { evs, storageGroup, store }),
       isAlreadyDone: (reason) => reason === 'port.empty',
     },
   ),
