@@ -11,6 +11,7 @@ import {
 import { simVersion } from '#domain';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
 import { hashToken, newId } from './secrets.ts';
+import { batchCalls } from './store/batch-calls.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { LogChunk } from './store/log-chunks.ts';
 import type { ReportedDeskState } from './store/tables.ts';
@@ -41,6 +42,7 @@ interface Client {
 export class DeskSocketServer {
   private readonly store: ClassStore;
   private readonly clients = new Map<string, Client>();
+  private readonly findDesks = batchCalls((tokens: readonly string[]) => this.store.desksByToken(tokens));
   private waiting: { readonly line: Client; readonly piece: LogChunk }[] = [];
   private writing: Promise<void> | null = null;
   private readonly heartbeatTimer: ReturnType<typeof setInterval>;
@@ -125,12 +127,13 @@ export class DeskSocketServer {
     client: Client,
     hello: { readonly token: string; readonly have: number; readonly simVersion: number },
   ) {
-    const seat = await this.store.seatBy('token', hashToken(hello.token));
+    const token = hashToken(hello.token);
+    const { seat = null, state } = (await this.findDesks(token)).get(token) ?? {};
     if (!isLabSeat(seat)) return send(client, { t: 'over', why: 'unknown' });
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
     client.sent = hello.have;
-    const { attempt = 1, seq = 0, finished } = (await this.store.state(seat.id)) ?? {};
+    const { attempt = 1, seq = 0, finished } = state ?? {};
     client.kept = { attempt, seq };
     client.finished = finished;
     if (client.socket.readyState !== client.socket.OPEN) return;

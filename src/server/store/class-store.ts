@@ -169,6 +169,21 @@ export class ClassStore {
     return row === undefined ? null : fromSeatRow(row);
   }
 
+  /** Returns the seats that have these token hashes, each with the state that its desk last reported. */
+  async desksByToken(tokens: readonly string[]) {
+    const rows = await this.selectSeats()
+      .leftJoin('states', 'states.seat', 'seats.id')
+      .select(['seats.token', 'states.body'])
+      .where('seats.token', 'in', tokens)
+      .execute();
+    return new Map(
+      rows.map(({ token, body, ...row }) => [
+        token,
+        { seat: fromSeatRow(row), state: body === null ? null : fromJson(body) },
+      ]),
+    );
+  }
+
   async seatsOf(classId: string): Promise<readonly SeatIn[]> {
     const rows = await this.selectSeats()
       .where('class', '=', classId)
@@ -182,7 +197,7 @@ export class ClassStore {
     return this.db
       .selectFrom('seats')
       .innerJoin('classes', 'classes.id', 'seats.class')
-      .select(['seats.id', 'class as classId', 'name', 'seed', 'pin', 'created', 'locked', 'settings']);
+      .select(['seats.id', 'seats.class as classId', 'name', 'seed', 'pin', 'created', 'locked', 'settings']);
   }
 
   /**

@@ -1,5 +1,6 @@
 import { Kysely, PostgresDialect, type PostgresPoolClient } from 'kysely';
 import pg from 'pg';
+import { batchCalls } from './batch-calls.ts';
 import type { Database, SqlRow, SqlValue } from './database.ts';
 import { CHANNEL, listen } from './postgres-listener.ts';
 import { DatabaseUnavailableError } from './storage-error.ts';
@@ -45,9 +46,11 @@ export async function openPostgres(address: string): Promise<Database> {
         String(row['tablename']),
       ),
     snapshot: (tables) => snapshot(pool, tables),
-    async publish(message) {
-      await all('select pg_notify($1, $2)', CHANNEL, message);
-    },
+    publish: batchCalls(async (messages) => {
+      await pool
+        .query('select pg_notify($1, message) from unnest($2::text[]) as message', [CHANNEL, messages])
+        .catch(rethrow);
+    }),
     subscribe(listener) {
       listeners.add(listener);
     },
