@@ -81,7 +81,8 @@ cases:
       - systemManager: { do: dismountStore, server: EVS1 }
       - run: { line: 'md E:\RSG && copy E:\Exchsrvr\MDBDATA\priv1.* E:\RSG >nul', on: A }
       - run: { line: 'eseutil /p E:\RSG\priv1.edb', on: A }
-      - systemManager: { do: createRecoveryStorageGroup, server: EVS1, logPath: 'E:\RSG', systemPath: 'E:\RSG' }
+      - systemManager:
+          { do: createRecoveryStorageGroup, server: EVS1, logPath: 'E:\RSG', systemPath: 'E:\RSG' }
       - refused: { step: { systemManager: { do: addToRecovery, server: EVS1 } }, code: file.inUse }
       - within: { time: 2h, expect: { running: eseutil, on: A, is: false } }
       - systemManager: { do: addToRecovery, server: EVS1 }
