@@ -262,7 +262,7 @@ class StepRunner {
       if (isAlreadyDone(step, stage.query(command))) continue;
       const verdict = stage.submit(command);
       if (!verdict.ok)
-        return findUnknownStepName(step, this.#world) ?? this.#reject(formatRejection(verdict), verdict);
+        return this.#reject(findUnknownStepName(step, this.#world) ?? formatRejection(verdict), verdict);
     }
     return null;
   }

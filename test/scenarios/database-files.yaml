@@ -74,8 +74,8 @@ cases:
       - systemManager: { do: mountStore, server: EVS1 }
       - expect: { store: { evs: EVS1 }, mounted: true, mail: partLost }
 
-  - id: D-51-a-copy-cannot-be-added-to-the-recovery-group-during-its-repair
-    cites: [D-51]
+  - id: D-77-a-copy-cannot-be-added-to-the-recovery-group-during-its-repair
+    cites: [D-77]
     given: { nodes: [A, B], evs: [{ name: EVS1, owner: A, storeSize: 2GB }] }
     steps:
       - systemManager: { do: dismountStore, server: EVS1 }

@@ -157,8 +157,6 @@ describe('scenario runner', () => {
   it.each([
     ['never: { for: 1s, expect: { store: { evs: EVS1, store: Mail }, mounted: true } }', /^no store matches/],
     ['never: { for: 1s, expect: { store: { evs: EVS9 }, mounted: true } }', /^EVS EVS9 does not exist/],
-    ['files: { evs: EVS1, store: Mail, do: move, which: database }', /^no store matches/],
-    ['fault: { kind: storeDamaged, evs: EVS1, store: Mail }', /^no store matches/],
     ['expect: { backup: { evs: EVS1 }, without: [Mail] }', /^no store matches/],
     ['expect: { complaint: noMailbox, about: EVS9, is: false }', /^EVS EVS9 does not exist/],
     ['expect: { event: 9519, on: EVS1, count: 0 }', /^computer EVS1 does not exist/],
@@ -166,6 +164,16 @@ describe('scenario runner', () => {
     expect(failureOf(`      - ${step}\n`, 'nodes: [A, B], evs: [{ name: EVS1, owner: a }]')?.was).toMatch(
       was,
     );
+  });
+
+  it.each([
+    'files: { evs: EVS1, store: Mail, do: move, which: database }',
+    'fault: { kind: storeDamaged, evs: EVS1, store: Mail }',
+  ])('lists the stores and keeps the reason code if "%s" is rejected', (step) => {
+    expect(failureOf(`      - ${step}\n`, 'nodes: [A, B], evs: [{ name: EVS1, owner: A }]')).toMatchObject({
+      was: expect.stringMatching(/^the step was rejected: no store matches; EVS1 has First Storage Group/),
+      because: { reason: expect.any(String) },
+    });
   });
 
   it('rolls back the entire step if any part of it is rejected', () => {
@@ -283,11 +291,13 @@ describe('scenario command', () => {
     ]);
   });
 
-  it('shows what a failed command printed', async () => {
+  it('shows everything that a failed command line printed', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'scenario-'));
     onTestFinished(() => rmSync(folder, { recursive: true }));
-    writeFileSync(join(folder, 'run.yaml'), oneCase('      - run: cd Nowhere\n'));
-    expect((await runCommand(folder)).text).toContain('output: The system cannot find the path specified.');
+    writeFileSync(join(folder, 'run.yaml'), oneCase('      - run: ipconfig /all & cd Nowhere\n'));
+    const { text } = await runCommand(folder);
+    expect(text).toContain('output: Windows IP Configuration');
+    expect(text).toContain('output: The system cannot find the path specified.');
   });
 
   it('exits with code 2 if a file or scenario is missing', async () => {

@@ -30,24 +30,29 @@ export const storeSelectorSchema = z.strictObject({
 
 type StoreSelector = z.output<typeof storeSelectorSchema>;
 
-/** Finds the store that a step means. Without a name, it is the first mailbox store that matches. */
-function findSelectedStore(
+function listMatchingStores(
   world: World,
   { evs, storageGroup, store }: StoreSelector,
-): StoreWithStorageGroup | undefined {
+): readonly StoreWithStorageGroup[] {
   const server = findEvsByName(world, evs);
-  return (server === undefined ? [] : listAllStores(server)).find(
+  return (server === undefined ? [] : listAllStores(server)).filter(
     (one) =>
       sameName(one.group.name, storageGroup ?? one.group.name) &&
-      (store === undefined ? one.store.storeKind === 'mailbox' : sameName(one.store.name, store)),
+      sameName(one.store.name, store ?? one.store.name),
   );
 }
+
+/** Finds the store that a step means. Without a name, it is the first mailbox store that matches. */
+const findSelectedStore = (world: World, selector: StoreSelector): StoreWithStorageGroup | undefined =>
+  listMatchingStores(world, selector).find(
+    ({ store }) => selector.store !== undefined || store.storeKind === 'mailbox',
+  );
 
 /** Describes why a selector matches no store, or returns null if it matches one. */
 export function findUnknownStore(world: World, selector: StoreSelector): string | null {
   const evs = findEvsByName(world, selector.evs);
   if (evs === undefined) return `EVS ${selector.evs} does not exist`;
-  if (findSelectedStore(world, selector) !== undefined) return null;
+  if (listMatchingStores(world, selector).length > 0) return null;
   const stores = listAllStores(evs).map(({ group, store }) => `${group.name}\\${store.name}`);
   return `no store matches; ${evs.name} has ${stores.join(', ')}`;
 }
@@ -84,7 +89,7 @@ function filesCommand(step: z.output<typeof filesStepSchema>, world: World): Com
   const evs = findEvsByName(world, server);
   const destination = `${getArchiveShare(world)}\\${server}-${(evs?.looseFiles?.length ?? 0) + 1}`;
   if (step.which === 'database') {
-    const path = findSelectedStore(world, step)?.store.database ?? '';
+    const path = findSelectedStore(world, step)?.store.database ?? step.store ?? '';
     if (step.do === 'delete') return { type: 'deleteDataFile', ...fields, path };
     return {
       type: 'moveDataFile',
@@ -127,7 +132,7 @@ export const databaseExpectations = {
     check(world, where, expected) {
       const evs = findEvsByName(world, where.evs);
       const placed = findSelectedStore(world, where);
-      if (evs === undefined || placed === undefined) return findUnknownStore(world, where);
+      if (evs === undefined || placed === undefined) return 'no mailbox store matches';
       const { name, mailboxes, file } = placed.store;
       const problem = getDismountReason(world, evs, placed);
       const shutdown = file === null ? 'missing' : getShutdownState(file);

@@ -1,7 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
-
-/** Databases limit the number of parameters in a statement. */
-const MAX_BATCH_SIZE = 500;
+import { MAX_BATCH_SIZE } from './database.ts';
 
 /**
  * Combines the calls made in one turn of the event loop into one call of `run`, whose result they all receive.

@@ -34,10 +34,11 @@ export interface Database {
 /** Removes the table types, for a query whose table or columns are known only at run time. */
 export const untyped = (db: Queries) => db as unknown as Kysely<Record<string, SqlRow>>;
 
-const MAX_ROWS_PER_INSERT = 500;
+/** Databases limit the number of parameters in a statement. */
+export const MAX_BATCH_SIZE = 500;
 
-/** Splits rows into batches, because databases limit the number of parameters in a statement. */
+/** Splits rows into batches that each fit in one statement. */
 export function* inBatches<Row>(rows: readonly Row[]): Generator<readonly Row[]> {
-  for (let first = 0; first < rows.length; first += MAX_ROWS_PER_INSERT)
-    yield rows.slice(first, first + MAX_ROWS_PER_INSERT);
+  for (let first = 0; first < rows.length; first += MAX_BATCH_SIZE)
+    yield rows.slice(first, first + MAX_BATCH_SIZE);
 }
