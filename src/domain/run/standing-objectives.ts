@@ -4,22 +4,29 @@ import { isTraineeCause } from './conduct/unsafe-act.ts';
 import type { Lapse, Predicate, PredicateKind } from './predicate.ts';
 import { evaluatePredicate } from './predicates.ts';
 
-/** The conditions that describe an event or a placement. They need to be true only once. */
+/** The conditions that describe an event. They need to be true only once. */
 const milestoneKinds: readonly PredicateKind[] = [
   'faultSurvived',
   'faultMended',
   'shiftOver',
-  'groupOnline',
-  'groupsOnline',
   'restoreMounted',
   'storesMaintained',
 ];
 
 /** Whether an objective must still hold at closing, unless its level says otherwise. */
-export const isStandingByDefault = (predicate: Predicate): boolean =>
-  predicate.kind === 'storesBackedUp'
-    ? predicate.fresh !== true && predicate.beforePack === undefined
-    : !milestoneKinds.includes(predicate.kind);
+export function isStandingByDefault(predicate: Predicate): boolean {
+  switch (predicate.kind) {
+    case 'storesBackedUp':
+      return predicate.fresh !== true && predicate.beforePack === undefined;
+    // A placement is a milestone, because a later test or failover changes it.
+    case 'groupOnline':
+      return predicate.on === undefined && predicate.moved !== true;
+    case 'groupsOnline':
+      return predicate.atMost === undefined;
+    default:
+      return !milestoneKinds.includes(predicate.kind);
+  }
+}
 
 /** Returns the state of a result that was once achieved. Whoever ended it stays responsible until it holds again. */
 export function getLapse({ cause }: Tx, holds: boolean, before: Lapse | null): Lapse | null {
