@@ -1,11 +1,15 @@
 import {
   type DowntimeCauseRow,
   listDowntimeRows,
+  listOwnOutages,
   lostUserMs,
+  type OwnOutage,
   type ScoreReport,
   type UnsafeAct,
 } from '#domain';
+import { sumLoss } from '../scoring/allowances.ts';
 import { assessConduct } from '../scoring/assess-run.ts';
+import { isTest } from '../scoring/covered-tests.ts';
 import { isAutomatic } from '../scoring/fault-losses.ts';
 import type { Session } from '../session-types.ts';
 import type { CounterfactualProgress } from './compute-counterfactuals.ts';
@@ -43,6 +47,7 @@ class MistakeSearch {
   private readonly session: Session;
   private readonly suspects: readonly LogEntry[];
   private readonly unsafeActs: readonly UnsafeAct[];
+  private readonly coveredTests: readonly OwnOutage[];
   private readonly rows: readonly DowntimeCauseRow[];
   private readonly lost: number;
   private readonly variation: number;
@@ -55,9 +60,12 @@ class MistakeSearch {
     const conduct = assessConduct(session);
     this.unsafeActs = conduct.unsafeActs;
     this.suspects = listSuspectActions(session, conduct);
+    this.coveredTests = listOwnOutages(world).filter(
+      (outage) => isTest(outage) && !this.suspects.some(({ seq }) => seq === outage.seq),
+    );
     this.rows = listDowntimeRows(world);
     this.lost = lostUserMs(world);
-    const automatic = this.rows.filter(isAutomatic).reduce((sum, { userMs }) => sum + userMs, 0);
+    const automatic = sumLoss(this.rows.filter(isAutomatic));
     this.variation = Math.max(USER_MINUTE, automatic * RECOVERY_VARIATION);
   }
 
@@ -147,9 +155,17 @@ class MistakeSearch {
   private replay(actions: readonly LogEntry[]): OmissionReplay {
     const omitted = actions.toSorted((a, b) => a.seq - b.seq);
     const key = omitted.map(({ seq }) => seq).join();
-    const replay = this.replays.get(key) ?? replayWithout(this.session, omitted);
+    const replay = this.replays.get(key) ?? this.withSkippedTests(replayWithout(this.session, omitted));
     this.replays.set(key, replay);
     return replay;
+  }
+
+  /** A covered move is rejected in a replay if the group is already there. Its downtime is not a saving. */
+  private withSkippedTests(replay: OmissionReplay): OmissionReplay {
+    const { events } = replay.world;
+    const isSkipped = ({ seq, at }: OwnOutage) =>
+      events.some((event) => event.type === 'command.refused' && event.at === at && event.data.seq === seq);
+    return { ...replay, lostUserMs: replay.lostUserMs + sumLoss(this.coveredTests.filter(isSkipped)) };
   }
 
   private startedOutage(entry: LogEntry): boolean {

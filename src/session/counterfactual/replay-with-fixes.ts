@@ -1,13 +1,16 @@
 import {
   type Command,
   type FaultOccurrence,
+  findCableAtPort,
   findComputerByDevice,
   findDeviceByName,
   getRemedyCommands,
   hasWeakness,
   isDeviceOn,
+  type PortId,
   pinFaultsToOccurrences,
   pinFaultTarget,
+  rows,
   type World,
 } from '#domain';
 import { type Actor, type CommandLogEntry, ms, serializeCanonical } from '#kernel';
@@ -93,6 +96,23 @@ function wouldShutDown(world: World, command: Command, toFix: readonly ExistingW
   );
 }
 
+/** Returns a free outlet of the same power source if this one is taken. Any other port is returned unchanged. */
+function toFreeOutlet(world: World, id: PortId): PortId {
+  const port = world.entities.port[id];
+  const isFree = (one: PortId) => findCableAtPort(world, one) === undefined;
+  if (port?.portKind !== 'outlet' || isFree(id)) return id;
+  const outlets = rows(world, 'port').filter(
+    (one) => one.device === port.device && one.portKind === 'outlet',
+  );
+  return outlets.find((one) => isFree(one.id))?.id ?? id;
+}
+
+/** Keeps the trainee's power cable in the replay if a fix has taken its outlet. */
+const withFreeOutlet = (world: World, command: Command): Command =>
+  command.type === 'connectCable'
+    ? { ...command, from: toFreeOutlet(world, command.from), to: toFreeOutlet(world, command.to) }
+    : command;
+
 /**
  * Replays the log entries after the target's current time up to `until`, while fixing the given weaknesses.
  * Commands that are now rejected are skipped.
@@ -105,9 +125,10 @@ export function replayLogWithFixes(
 ): void {
   const from = target.world().now;
   const fixer = new WeaknessFixer(target, toFix);
-  for (const { at, command, actor } of log) {
+  for (const { at, actor, ...entry } of log) {
     if (at <= from || at > until) continue;
     fixer.passTo(at);
+    const command = withFreeOutlet(target.world(), entry.command);
     if (target.query(command).ok && !wouldShutDown(target.world(), command, toFix))
       target.submit(command, actor);
   }

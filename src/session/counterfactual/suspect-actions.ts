@@ -8,8 +8,10 @@ import {
   type World,
 } from '#domain';
 import { serializeCanonical } from '#kernel';
+import { sumLoss } from '../scoring/allowances.ts';
 import type { Conduct } from '../scoring/assess-run.ts';
 import { getReferenceRun } from '../scoring/reference-run.ts';
+import { subtract } from '../scoring/subtract.ts';
 import type { Session } from '../session-types.ts';
 import { listRequiredDismounts } from './database-actions.ts';
 import { type LogEntry, listAcceptedEntries } from './replay-without.ts';
@@ -19,9 +21,9 @@ const MAX_ANALYZED_ACTIONS = 16;
 
 /** Returns the downtime, in user-milliseconds, that the ledger attributes to a command. */
 export function directLoss(rows: readonly DowntimeCauseRow[], { seq, at }: LogEntry): number {
-  return rows
-    .filter(({ cause, fromMs }) => cause.kind === 'command' && cause.seq === seq && fromMs >= at)
-    .reduce((sum, { userMs }) => sum + userMs, 0);
+  return sumLoss(
+    rows.filter(({ cause, fromMs }) => cause.kind === 'command' && cause.seq === seq && fromMs >= at),
+  );
 }
 
 /** Returns the accepted commands of the trainee or a script. Faults and report entries are excluded. */
@@ -36,12 +38,8 @@ export function listOwnActions(session: Session): readonly LogEntry[] {
 
 /** Removes the actions that the reference solution also performs. */
 function withoutReferenceSteps(session: Session, actions: readonly LogEntry[]): readonly LogEntry[] {
-  const steps = getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)) ?? [];
-  return actions.filter(({ command }) => {
-    const index = steps.indexOf(serializeCanonical(command));
-    if (index >= 0) steps.splice(index, 1);
-    return index < 0;
-  });
+  const steps = getReferenceRun(session)?.commands.map((command) => ({ command })) ?? [];
+  return subtract(actions, steps, ({ command }) => serializeCanonical(command));
 }
 
 /** Lists the commands that turned a device or the Cluster service on, which restores redundancy. */

@@ -11,3 +11,7 @@ export const PLANNED_VARIATION = 0.1;
 export const NORMAL_FAILOVER_MS = 180_000;
 
 export const sumOf = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0);
+
+/** Totals the downtime of outages or ledger rows, in user-milliseconds. */
+export const sumLoss = (losses: readonly { readonly userMs: number }[]): number =>
+  sumOf(losses.map(({ userMs }) => userMs));

@@ -10,23 +10,11 @@ import {
 } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '../session-types.ts';
-import { sumOf } from './allowances.ts';
+import { sumLoss } from './allowances.ts';
 import { getParAdjustment } from './incident-par.ts';
 import { type OwnAccount, settleOwnAccount } from './own-account.ts';
 import { getReferenceRun, type ReferenceRun } from './reference-run.ts';
-
-/** Removes the acts that the level asks for, which are those that its reference solution also performs. */
-function withoutRequiredActs(
-  acts: readonly UnsafeAct[],
-  reference: ReferenceRun | null,
-): readonly UnsafeAct[] {
-  const required = [...(reference?.unsafeActs ?? [])];
-  return acts.filter(({ rule, subject }) => {
-    const index = required.findIndex((one) => one.rule === rule && one.subject === subject);
-    if (index >= 0) required.splice(index, 1);
-    return index < 0;
-  });
-}
+import { subtract } from './subtract.ts';
 
 const isBeyondMargin = ({ userMs }: { readonly userMs: number }): boolean =>
   userMs > medalMargins.graceUserMs.gold;
@@ -47,7 +35,7 @@ function findForbiddenOutage(
 
 /** Settles the self-inflicted account against whichever valid solution leaves the least of it uncovered. */
 function settleMostGenerously(session: Session, reference: ReferenceRun | null): OwnAccount {
-  const getExcess = ({ avoidable }: OwnAccount) => sumOf(avoidable.map(({ userMs }) => userMs));
+  const getExcess = ({ avoidable }: OwnAccount) => sumLoss(avoidable);
   let best = settleOwnAccount(session, reference);
   for (const alternative of session.level.alternatives ?? []) {
     if (getExcess(best) === 0) break;
@@ -68,13 +56,18 @@ export function assessConduct(session: Session): Conduct {
   const reference = getReferenceRun(session);
   const own = settleMostGenerously(session, reference);
   if (world.goal.usesEarlierScoring === true) return { own, unsafeActs: [] };
-  const acts = withoutRequiredActs(listUnsafeActs(world), reference);
+  // The level asks for any act that its reference solution also performs.
+  const acts = subtract(
+    listUnsafeActs(world),
+    reference?.unsafeActs ?? [],
+    (act) => `${act.rule} ${act.subject}`,
+  );
   const forbidden = reference === null ? [] : findForbiddenOutage(session, own, acts);
   return { own, unsafeActs: [...acts, ...forbidden].toSorted((a, b) => a.seq - b.seq) };
 }
 
 function getIncidentPar(session: Session, reference: ReferenceRun, damagedAt: number): number {
-  const planned = sumOf(reference.ownOutages.map(({ userMs }) => userMs));
+  const planned = sumLoss(reference.ownOutages);
   return (
     reference.lostUserMs -
     planned +
@@ -126,7 +119,7 @@ export function getParUnderEarlierRules(session: Session): number | null {
     ).length;
     return failovers.filter((one) => one.evs === evs).slice(planned, planned + 2);
   });
-  const tests = sumOf(covered.map(({ userMs }) => userMs));
+  const tests = sumLoss(covered);
   const adjustment = getParAdjustment(session, reference, Number.POSITIVE_INFINITY);
   return Math.max(original ?? 0, reference.lostUserMs) + tests + adjustment;
 }

@@ -9,7 +9,7 @@ import {
 } from '#domain';
 import { listRequiredDismounts } from '../counterfactual/database-actions.ts';
 import type { Session } from '../session-types.ts';
-import { HANDLING_MS, PLANNED_VARIATION, sumOf } from './allowances.ts';
+import { HANDLING_MS, PLANNED_VARIATION, sumLoss, sumOf } from './allowances.ts';
 import { getCoveredUserMs, isTest, selectVerifications } from './covered-tests.ts';
 import { listOpenRootCauseIds, type PlannedOutage, type ReferenceRun } from './reference-run.ts';
 
@@ -20,9 +20,6 @@ export interface OwnAccount extends DowntimeAccount {
 }
 
 type Plan = Pick<ReferenceRun, 'ownOutages' | 'outageSteps'>;
-
-const sumLoss = (outages: readonly { readonly userMs: number }[]): number =>
-  sumOf(outages.map(({ userMs }) => userMs));
 
 /**
  * Divides the budget for planned outages into the time that the system needs and the time that a person may

@@ -162,4 +162,14 @@ describe('counterfactual analysis', () => {
       expect(first?.without).toBeLessThan(userMinutes(session));
     },
   );
+
+  it('keeps the trainee’s cables when a fix takes one of their outlets', () => {
+    const session = createSession({ level: getBuiltInLevel('02-two-of-everything'), seed: 1 });
+    session.advanceTo(ms(60_000));
+    session.submit({ type: 'disconnectCable', port: 'ARRAY1/psu1' });
+    session.advanceTo(ms(80_000));
+    session.submit({ type: 'connectCable', cableKind: 'power', from: 'ARRAY1/psu1', to: 'PDU-A/out3' });
+    runScript(session, session.level.reference, 3 * HOUR);
+    expect(computeCounterfactuals(session)[0]).toMatchObject({ subject: 'ARRAY1', without: 0 });
+  });
 });

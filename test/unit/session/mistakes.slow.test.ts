@@ -48,6 +48,17 @@ function playFaultyRun(levelId: string, id: string): Session {
 }
 
 describe('mistakes', () => {
+  it('do not include the downtime of a covered test that the replay rejects', () => {
+    const session = play(
+      [0, { type: 'restartComputer', node: 'NODE1' }],
+      [20, { type: 'moveGroup', group: 'EVS1', to: 'NODE1' }],
+    );
+    const testMinutes =
+      (session.report().causes.find(({ fromMs }) => fromMs >= minutes(20))?.userMs ?? 0) / 60_000;
+    expect(testMinutes).toBeGreaterThan(0);
+    expect(findMistakes(session)).toMatchObject([{ at: 0, without: testMinutes }]);
+  });
+
   it('name a needless restart, with figures for the whole run', () => {
     const session = playNeedlessRestart();
     const { lostUserMs, causes } = session.report();
