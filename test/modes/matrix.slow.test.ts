@@ -3,12 +3,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { Command } from '#domain';
-import { isPerformanceTask } from '#exam';
+import { CLOSING_MS, type Command, type ScoreReport, WRAP_UP_MS } from '#domain';
+import { gradeRun, isPerformanceTask } from '#exam';
 import { initI18n } from '#i18n';
 import { openAnySave } from '#released';
 import { type Database, openDataFolderDatabase } from '#server';
-import { createSession, type Session } from '#session';
+import { createSession, filterByVariants, instantiateLevel, runScript, type Session } from '#session';
 import { addRunToProgress, parseProgress } from '../../src/app/progress/progress.ts';
 import { openServices } from '../../src/app/services/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
@@ -20,7 +20,7 @@ import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { labRunOf, play, solutionOf, splitSolution } from '../support/class/solution.ts';
+import { labRunOf, play, type Solution, solutionOf, splitSolution } from '../support/class/solution.ts';
 import {
   questionBank,
   startSeededExam,
@@ -81,22 +81,46 @@ async function resume(storage: KeyValueStore, id: string): Promise<Session> {
   return opened.ok ? opened.value : expect.fail(JSON.stringify(opened.error));
 }
 
-/**
- * Plays the reference solution as a trainee and returns the medal after the server has verified the result.
- */
-async function solveAsTrainee(token: string, extras: readonly Command[]) {
+/** Plays a solution as a trainee and returns the report after the server has verified the result. */
+async function playAsTrainee(token: string, solution: Solution): Promise<ScoreReport> {
   // The server picks seeds at random. A fixed one keeps the test reproducible.
   await database.all('update seats set seed = $1', SEED);
   const client = await DeskClient.open(server.url, token);
-  const { session } = client.desk;
-  client.play(solutionOf(session.level, session.seed, extras));
-  const { medal, lostUserMs } = session.report();
+  client.play(solution);
+  const report = client.desk.session.report();
+  const { medal, outcome, lostUserMs } = report;
   await expect
     .poll(async () => (await instructor.desks(client.seat.classId))[0]?.attempts, POLL)
-    .toMatchObject([{ doubt: null, score: { medal }, row: { outcome: 'won', lostUserMs } }]);
+    .toMatchObject([{ doubt: null, score: { medal }, row: { outcome, lostUserMs } }]);
   client.close();
-  return medal;
+  return report;
 }
+
+/** Plays the level's first faulty run for the seed as a script. */
+function playFaultyRun(id: string, seed: number): Session {
+  const level = getBuiltInLevel(id);
+  const { drawn = [] } = instantiateLevel(level, seed);
+  const [run = expect.fail(`${id} has no faulty run`)] = filterByVariants(drawn, level.blunders);
+  const session = createSession({ level, seed });
+  runScript(
+    session,
+    filterByVariants(drawn, run.script),
+    level.setup.deadlineMs + WRAP_UP_MS + CLOSING_MS + 1,
+  );
+  return session;
+}
+
+const toSolution = (session: Session): Solution => ({
+  entries: session.log(),
+  endMs: session.frame().world.now,
+});
+
+const describeVerdict = ({ outcome, medal, assessment, causes }: ScoreReport) => ({
+  outcome,
+  medal,
+  assessment,
+  categories: causes.map(({ kind, userMs }) => ({ kind, userMs })),
+});
 
 const evs1 = { node: 'NODE1', server: 'EVS1' } as const;
 const copy = '\\\\DC1\\Archive\\priv1.edb';
@@ -154,7 +178,15 @@ describe.each([
     const { pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
     expect(settings.levelHash).toBe(uploaded.settings.levelHash);
     const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
-    expect(await solveAsTrainee(token, extras)).toBe('gold');
+    expect((await playAsTrainee(token, toSolution(finished))).medal).toBe('gold');
+  });
+
+  it('a faulty run in a class gets the same verdict as from a script', async () => {
+    const script = playFaultyRun(id, SEED);
+    const { pin } = await instructor.createClass({ levelId: id, level: undefined });
+    const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
+    const report = await playAsTrainee(token, toSolution(script));
+    expect(describeVerdict(report)).toEqual(describeVerdict(script.report()));
   });
 
   it('LTI', async () => {
@@ -165,7 +197,7 @@ describe.each([
       },
     };
     const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
-    expect(await solveAsTrainee(token, extras)).toBe('gold');
+    expect((await playAsTrainee(token, toSolution(finished))).medal).toBe('gold');
   });
 
   it.each(['1.2', '2004'] as const)('SCORM %s', async (version) => {
@@ -218,7 +250,9 @@ describe('exam lab', () => {
   });
   afterAll(() => examServer.close());
 
-  it.each(bank.rooms.map(({ level }) => level).filter((id) => !isPerformanceTask(id)))('%s', async (id) => {
+  const labIds = bank.rooms.map(({ level }) => level).filter((id) => !isPerformanceTask(id));
+
+  it.each(labIds)('%s', async (id) => {
     const { pin } = await examServer.trainer.createExamSession({ examId: id });
     const candidate = await startSeededExam(examServer, pin, 'Anna');
     const level = candidate.seat?.paper?.levels[0] ?? expect.fail();
@@ -228,5 +262,19 @@ describe('exam lab', () => {
     );
     await candidate.act(0, { act: 'finish' });
     expect((await candidate.result()).evidence.result).toMatchObject({ points: 1000, rooms: { [id]: 100 } });
+  });
+
+  it.each(labIds)('a faulty run of %s gets the same grade as from a script', async (id) => {
+    const { pin } = await examServer.trainer.createExamSession({ examId: id });
+    const candidate = await startSeededExam(examServer, pin, 'Anna');
+    const level = candidate.seat?.paper?.levels[0] ?? expect.fail();
+    let grade = Number.NaN;
+    await candidate.submitLabs((_, seed) => {
+      const script = playFaultyRun(id, seed);
+      grade = gradeRun(script.report());
+      return labRunOf(play(createSession({ level, seed }), toSolution(script)));
+    });
+    await candidate.act(0, { act: 'finish' });
+    expect((await candidate.result()).evidence.result).toMatchObject({ rooms: { [id]: grade } });
   });
 });
