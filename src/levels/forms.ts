@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { type FaultKind, faultSpecs } from '#domain';
 import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
+import { constraintSchema } from './constraint-schema.ts';
 import { faultTargetSchema } from './fault-schema.ts';
 
 /** A form field in the level editor. */
@@ -59,6 +60,8 @@ function typeOf({ type, enum: choices, items }: JsonSchema): FormField['type'] |
 export const getObjectiveFormFields = (): FormFieldsByKind => formsOf(objectiveConditionSchema);
 /** Returns the form fields for each checklist step condition. */
 export const getChecklistStepFormFields = (): FormFieldsByKind => formsOf(stepConditionSchema);
+/** Returns the form fields for each constraint. */
+export const getConstraintFormFields = (): FormFieldsByKind => formsOf(constraintSchema);
 /** Returns the form fields for each fault target. */
 export const getFaultTargetFormFields = (): FormFieldsByKind => formsOf(faultTargetSchema);
 

@@ -20,6 +20,7 @@ export {
   type FormFieldsByKind,
   faultKinds,
   getChecklistStepFormFields,
+  getConstraintFormFields,
   getFaultTargetFormFields,
   getFaultTargetKinds,
   getObjectiveFormFields,

@@ -79,6 +79,10 @@ test('a new level is created, validated, exported and completed in another brows
   await write(page, 'Display text', 'Both nodes are in the cluster');
   for (const hint of ['Hint 1: Clue', 'Hint 2: Approach', 'Hint 3: Step by step'])
     await write(page, hint, 'Press the power button of NODE2.');
+  await page.getByRole('combobox', { name: 'Checked again at closing' }).selectOption('standing');
+  await press(page, 'Add constraint');
+  await page.getByRole('combobox', { name: 'Rule' }).selectOption('Keep a server running');
+  await page.getByRole('textbox', { name: 'Diagnosis time per incident' }).fill('5m');
   await press(page, 'Record run');
   await win(page);
   await backToEditor(page);
@@ -110,6 +114,7 @@ test('a new level is created, validated, exported and completed in another brows
   await other.getByLabel('Import ZIP file').last().setInputFiles(file);
   const card = other.getByRole('article', { name: 'The sleeping node' });
   await card.getByRole('link', { name: 'The sleeping node' }).click();
+  await other.getByText('Do not unplug, turn off or restart NODE1.').waitFor();
   await press(other, 'Enter the rack room');
   await win(other);
   await other.goto(`${baseUrl}#/course`);

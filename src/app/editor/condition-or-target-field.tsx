@@ -5,7 +5,7 @@ import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, DebouncedTextField, parseWholeNumber, SelectField } from './fields.tsx';
 import { useDraft } from './use-draft.ts';
 
-/** A condition or fault target from `level.yaml`: a `kind` and the fields for that kind. */
+/** A condition, constraint or fault target from `level.yaml`: a `kind` and the fields for that kind. */
 export type ConditionOrFaultTarget = Readonly<Record<string, unknown>> & { readonly kind: string };
 
 /** Default values, by field name. */
@@ -19,6 +19,7 @@ const defaults: Readonly<Record<string, unknown>> = {
   group: 'EVS1',
   groups: ['EVS1', 'Cluster Group'],
   resource: 'EVS1',
+  address: '10.1.0.41',
   count: 1,
   nodes: 2,
   pack: 2,
@@ -44,7 +45,7 @@ export function ConditionOrFaultTargetField(props: {
   readonly path: readonly (string | number)[];
   readonly value: ConditionOrFaultTarget;
   readonly forms: FormFieldsByKind;
-  readonly labelKeyPrefix: 'need' | 'target';
+  readonly labelKeyPrefix: 'need' | 'target' | 'constraint';
   readonly kinds?: readonly string[];
 }) {
   const { t } = useTranslation('editor');

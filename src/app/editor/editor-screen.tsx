@@ -16,6 +16,7 @@ import { HardwareSection } from './hardware-section.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
 import { LevelTextsSection } from './level-texts-section.tsx';
 import { ObjectivesSection } from './objectives-section.tsx';
+import { ScoringSection } from './scoring-section.tsx';
 import { SolutionSection } from './solution-section.tsx';
 import { StartingStateSection } from './starting-state-section.tsx';
 import { DraftProvider, useDraft } from './use-draft.ts';
@@ -63,6 +64,7 @@ function Editor({ levelId }: { readonly levelId: string }) {
         <StartingStateSection />
         <ObjectivesSection />
         <FaultsSection />
+        <ScoringSection />
         <SolutionSection />
         <ValidationSection />
       </main>

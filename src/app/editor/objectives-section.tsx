@@ -7,7 +7,7 @@ import {
 } from './condition-or-target-field.tsx';
 import { createAppendEdits, type DraftState, type FileEdit, textFileOf } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
-import { CheckboxGroupField } from './fields.tsx';
+import { CheckboxGroupField, SelectField } from './fields.tsx';
 import { LevelTextField } from './level-text-field.tsx';
 import { EditorItem, EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
@@ -23,6 +23,9 @@ export function nextUnusedId(prefix: string, taken: readonly string[]): string {
 
 const forObjectives = getObjectiveFormFields();
 const forSteps = getChecklistStepFormFields();
+/** The values of an objective's `standing` key. */
+const persistence = { automatic: undefined, standing: true, milestone: false } as const;
+const persistenceIds = Object.keys(persistence) as readonly (keyof typeof persistence)[];
 
 /** Edits the level's objectives, with their conditions, titles, hints and steps. */
 export function ObjectivesSection() {
@@ -101,6 +104,15 @@ function ObjectiveCard({ objective, index }: { readonly objective: Objective; re
         value={need as unknown as ConditionOrFaultTarget}
         forms={forObjectives}
         labelKeyPrefix="need"
+      />
+      <SelectField
+        label={t('objectives.persistence.label')}
+        valueKeys={[toLevelKey([...path, 'standing'])]}
+        value={persistenceIds.find((one) => persistence[one] === objective.standing) ?? 'automatic'}
+        options={persistenceIds.map((one) => ({ id: one, text: t(`objectives.persistence.${one}`) }))}
+        onChange={(one) =>
+          draft.edit([{ file: 'level.yaml', path: [...path, 'standing'], value: persistence[one] }])
+        }
       />
       {before.length > 0 && (
         <CheckboxGroupField

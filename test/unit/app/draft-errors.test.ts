@@ -3,6 +3,7 @@ import { initI18n, loadTranslations, translate } from '#i18n';
 import {
   faultKinds,
   getChecklistStepFormFields,
+  getConstraintFormFields,
   getFaultTargetFormFields,
   type LevelError,
   type LevelFileInput,
@@ -63,11 +64,15 @@ describe.each([
     expect(describeDraftError(error('faults[0].target', 'key.missing', { key: 'between' }))).toBe(tooFew);
   });
 
-  it('has a label for every condition, target field and fault kind', () => {
+  it('has a label for every condition, constraint, target field and fault kind', () => {
     const conditions = getChecklistStepFormFields();
-    const fields = [conditions, getFaultTargetFormFields()].flatMap((forms) => Object.values(forms).flat());
+    const constraints = getConstraintFormFields();
+    const fields = [conditions, constraints, getFaultTargetFormFields()].flatMap((forms) =>
+      Object.values(forms).flat(),
+    );
     const keys = [
       ...Object.keys(conditions).map((kind) => `editor:need.${kind}`),
+      ...Object.keys(constraints).map((kind) => `editor:constraint.${kind}`),
       ...fields.map(({ name }) => `editor:field.${name}`),
       ...faultKinds.map((kind) => `values:faultKind.${kind}`),
     ];
