@@ -62,7 +62,7 @@ export function formatNeedlessChangeLines(changes: readonly TimedCommand[]): rea
   const lines = changes.map(
     ({ at, command }) => `  ${formatElapsedTime(at)}  ${describeCommand(command, translateEnglish)}`,
   );
-  return lines.length === 0 ? [] : ['Changes that fixed nothing', ...lines];
+  return lines.length === 0 ? [] : ['Changes that did not affect the result', ...lines];
 }
 
 /** Formats the causes of a case that occurred and were not fixed. */

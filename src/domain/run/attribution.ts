@@ -34,7 +34,7 @@ function getIncidentKind(world: World, evs: EvsId, cause: Cause): DowntimeKind {
   const recovery = isClusterRecovering(world, evs) ? 'failover' : isUndetected(world) ? 'detection' : null;
   if (recovery !== null && !survivesFailover(world, cause)) return recovery;
   if (isWaitingForCaches(world, evs)) return 'failover';
-  return isRepairRunning(world) ? 'repair' : 'diagnosis';
+  return isRepairRunning(world, evs) ? 'repair' : 'diagnosis';
 }
 
 function attributeTo(world: World, evs: EvsId, cause: Cause, incidentUsers?: number): Attribution {

@@ -1,7 +1,7 @@
 import { getNlbPhase } from '../balancing/hosts.ts';
 import { isNodeOperational } from '../cluster/connectivity.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
-import { isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
+import { groupState, isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
 import { chartStatePath, clusterServiceChartId, groupChartId } from '../core/charts.ts';
 import type { DomainEvent } from '../core/domain-event.ts';
 import type { EvsId, NodeId } from '../core/ids.ts';
@@ -86,11 +86,20 @@ const isAnyNodeInTransition = (world: World): boolean =>
       transientServiceStates.includes(chartStatePath(world, clusterServiceChartId(id))),
   );
 
+/** Whether a server is starting that the EVS may need. A group that is online needs no other cluster node. */
+function isNeededServerStarting(world: World, evs: EvsId): boolean {
+  const group = findEvsGroup(world, evs);
+  const isOnline = group !== undefined && groupState(world, group) === 'Online';
+  return rows(world, 'node').some(
+    ({ id, clusterMember }) => computerState(world, id) === 'starting' && !(isOnline && clusterMember),
+  );
+}
+
 /** Whether a technician is at work, a server is starting, or a job other than a backup is running. */
-export const isRepairRunning = (world: World): boolean =>
+export const isRepairRunning = (world: World, evs: EvsId): boolean =>
   isTechnicianBusy(world) ||
   listDomainControllers(world).some(({ device }) => isControllerRestarting(world, device)) ||
-  rows(world, 'node').some(({ id }) => computerState(world, id) === 'starting') ||
+  isNeededServerStarting(world, evs) ||
   rows(world, 'job').some(({ state, jobKind }) => state === 'running' && !jobKind.startsWith('backUp'));
 
 /** Whether the availability of a mailbox may still change without anyone's help. */

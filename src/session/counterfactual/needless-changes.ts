@@ -1,4 +1,5 @@
 import {
+  type Command,
   listCurrentRiskReasons,
   listOwnOutages,
   listUnfixedCauses,
@@ -16,16 +17,22 @@ import { listOwnActions } from './suspect-actions.ts';
 /** The maximum number of changes to analyze, because each needs a replay. */
 const MAX_ANALYZED_CHANGES = 8;
 
-const describeProblems = (world: World): string =>
+const describeResult = (world: World): string =>
   serializeCanonical([
+    lostUserMs(world),
+    world.goal.objectives.flatMap(({ metAt }) => metAt ?? []),
     listUnfixedCauses(world).map(({ id }) => id),
     listUnrepairedFaults(world).map(({ id }) => id),
     listCurrentRiskReasons(world),
   ]);
 
+/** Copies and backups are good practice, even if they turn out not to be needed. */
+const isPrecaution = (command: Command): boolean =>
+  command.type.startsWith('backUp') || ('copy' in command && command.copy === true);
+
 /**
  * Lists the changes in a finished case that fixed nothing and harmed nothing: without all of them, a replay has
- * the same downtime and ends with the same problems.
+ * the same downtime, meets the objectives at the same times and ends with the same problems.
  */
 export function findNeedlessChanges(session: Session, mistakes: readonly Mistake[]): readonly TimedCommand[] {
   const { world } = session.frame();
@@ -33,16 +40,17 @@ export function findNeedlessChanges(session: Session, mistakes: readonly Mistake
   const solution = new Set(getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)));
   const reported = mistakes.flatMap((one) => [one, ...(one.together ?? [])]).map(({ command }) => command);
   const outages = listOwnOutages(world).map(({ seq }) => seq);
-  const candidates = listOwnActions(session).filter(
-    ({ seq, command }) =>
-      !solution.has(serializeCanonical(command)) && !reported.includes(command) && !outages.includes(seq),
-  );
+  const candidates = listOwnActions(session)
+    .filter(({ command }) => !isPrecaution(command))
+    .filter(
+      ({ seq, command }) =>
+        !solution.has(serializeCanonical(command)) && !reported.includes(command) && !outages.includes(seq),
+    );
   let needless: readonly LogEntry[] = [];
   for (const entry of candidates.slice(0, MAX_ANALYZED_CHANGES)) {
     const replay = replayWithout(session, [...needless, entry]);
-    const isSame =
-      replay.lostUserMs === lostUserMs(world) && describeProblems(replay.world) === describeProblems(world);
-    if (replay.isComplete && isSame) needless = [...needless, entry];
+    if (replay.isComplete && describeResult(replay.world) === describeResult(world))
+      needless = [...needless, entry];
   }
   return needless.map(({ command, at }) => ({ command, at }));
 }

@@ -39,16 +39,20 @@ function getBudget(planned: readonly OwnOutage[], { outageSteps }: Plan) {
   return { systemUserMs, personUserMs: sumOf(handling) + Math.floor(systemUserMs * PLANNED_VARIATION) };
 }
 
-/** Matches the longest outages with the planned ones. Any other outage must fit in the system time they left. */
+/**
+ * Matches the longest outages with the planned ones, preferring those that affect no more users than planned.
+ * Any other outage must fit in the system time that they left.
+ */
 function chargeAgainstPlan(
   outages: readonly OwnOutage[],
   planned: readonly OwnOutage[],
   plan: Plan,
 ): readonly AvoidableOutage[] {
   const { systemUserMs, personUserMs } = getBudget(planned, plan);
+  const isWider = ({ users }: OwnOutage) => Number(planned.every((one) => one.users < users));
   let spent = 0;
   return outages
-    .toSorted((a, b) => b.userMs - a.userMs)
+    .toSorted((a, b) => isWider(a) - isWider(b) || b.userMs - a.userMs)
     .flatMap(({ seq, userMs }, index) => {
       const isPlanned = index < planned.length;
       const left = Math.max(0, systemUserMs + (isPlanned ? personUserMs : 0) - spent);
