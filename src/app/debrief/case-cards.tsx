@@ -110,6 +110,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
   const { t } = useTranslation('debrief');
   const withClues = findings.filter(({ clues }) => clues.length > 0);
   const hasEvidence = (world.goal.incident?.evidence.length ?? 0) > 0;
+  const hasLogEntry = withClues.some(({ clues }) => clues.some(({ clue }) => 'at' in clue));
   const formatTime = (at: number) => formatEntryTime(world, at);
   if (withClues.length === 0 && !hasEvidence) return null;
   return (
@@ -132,6 +133,7 @@ export function CluesCard({ findings, world, session }: CaseProps & { readonly s
           </ul>
         </div>
       ))}
+      {hasLogEntry && <p className="debrief-when">{t('clues.localTime')}</p>}
       {hasEvidence && (
         <div>
           <h3>{t('clues.evidence')}</h3>

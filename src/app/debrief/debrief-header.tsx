@@ -14,8 +14,8 @@ import { useNextLevel } from '../shell/next-level-card.tsx';
 interface Props {
   readonly session: Session;
   readonly report: ScoreReport;
-  /** The name of a case's root cause, if it has occurred. */
-  readonly rootCause: string | undefined;
+  /** The names of a case's root causes that have occurred. */
+  readonly rootCauses: readonly string[];
   /** A link to the previous page, when showing another person's run. */
   readonly back: ReactNode;
   /** The controls that replace the retry buttons in a class. */
@@ -23,7 +23,7 @@ interface Props {
 }
 
 /** Shows the outcome, the medal, a case's root cause and diagnosis, and what the trainee can do next. */
-export function DebriefHeader({ session, report, rootCause, back, classControls }: Props) {
+export function DebriefHeader({ session, report, rootCauses, back, classControls }: Props) {
   const { t } = useTranslation('debrief');
   const { title, lang } = useLevelTitleLookup()(session.level.id);
   const { outcome, medal, diagnosis } = report;
@@ -39,9 +39,9 @@ export function DebriefHeader({ session, report, rootCause, back, classControls 
             <h1>{t(`outcome.${outcome}`)}</h1>
             {outcome === 'won' && <MedalBadge medal={medal} size="large" />}
           </div>
-          {rootCause !== undefined && (
+          {rootCauses[0] !== undefined && (
             <p>
-              {t('verdict.rootCause', { cause: rootCause })}{' '}
+              {t('verdict.rootCause', { cause: rootCauses[0], count: rootCauses.length })}{' '}
               {diagnosis !== undefined && t(`verdict.diagnosis.${diagnosis.grade}`)}
             </p>
           )}

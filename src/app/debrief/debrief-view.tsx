@@ -74,7 +74,7 @@ export function DebriefView(props: DebriefViewProps) {
   const formatEvent = createEventFormatter(session.log(), session.frame().world.events, titleOf);
   const replays = useBackgroundReplays(session);
   const review = { ...replays, session, world, report, text, findings, formatEvent, onSeek: showOnTimeline };
-  const root = findings?.find(({ cause }) => cause.role === 'root');
+  const rootCauses = (findings ?? []).filter(({ cause }) => cause.role === 'root').map(formatCauseName);
   const unfixedCauses = (findings ?? [])
     .filter(({ cause }) => report.unfixedCauses?.includes(cause.id))
     .map((finding) => ({ name: formatCauseName(finding), wasFixed: finding.cause.fixedAt !== null }));
@@ -84,7 +84,7 @@ export function DebriefView(props: DebriefViewProps) {
         <DebriefHeader
           session={session}
           report={report}
-          rootCause={root && formatCauseName(root)}
+          rootCauses={rootCauses}
           back={back}
           classControls={classRun && <>{classRun.retry}</>}
         />

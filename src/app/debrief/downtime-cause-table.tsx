@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { describeCommand, describeDomainEvent, downtimeKindMessageKey } from '#content';
 import type { Cause, DowntimeCauseRow, ScoreReport, World } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
-import { formatNumber, translate } from '#i18n';
+import { formatDuration, formatNumber, translate } from '#i18n';
 import { findManualRecoveries, findVersionMismatch, type Session } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
@@ -51,9 +51,7 @@ export function DowntimeCauseTable(props: {
                 <span>
                   {formatSimulatedClock(world, line.fromMs)} – {formatSimulatedClock(world, line.toMs)}
                 </span>{' '}
-                <span>
-                  {t('ledger.lasted', { seconds: formatNumber((line.toMs - line.fromMs) / 1000, 1) })}
-                </span>
+                <span>{formatDuration(line.toMs - line.fromMs)}</span>
               </td>
               <td className="ledger-number">{formatNumber(line.userMs / USER_MS_PER_MINUTE, 1)}</td>
               <td className="ledger-number ledger-seconds">

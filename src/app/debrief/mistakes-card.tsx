@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand, describeSafePractice, describeUnsafeAct } from '#content';
-import type { DowntimeKind, ScoreReport, World } from '#domain';
+import type { ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import {
   explainsExcessDowntime,
@@ -17,6 +17,7 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { listProcessNotes } from './process-notes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
+import { describeWaiting } from './verdict-text.ts';
 import './avoidable-downtime.css';
 import './case-cards.css';
 
@@ -100,8 +101,8 @@ export function MistakesCard(props: Props) {
   );
 }
 
-const minutesOf = ({ causes }: ScoreReport, ...kinds: readonly DowntimeKind[]): number =>
-  causes.reduce((sum, { kind, userMs }) => sum + (kinds.includes(kind) ? userMs : 0), 0) / USER_MS_PER_MINUTE;
+const sumOwnMinutes = ({ causes }: ScoreReport): number =>
+  causes.reduce((sum, { kind, userMs }) => sum + (kind === 'ownAction' ? userMs : 0), 0) / USER_MS_PER_MINUTE;
 
 const isOverPar = ({ lostUserMs, floorUserMs }: ScoreReport): boolean =>
   lostUserMs > (floorUserMs ?? 0) + USER_MS_PER_MINUTE;
@@ -113,7 +114,7 @@ function NoMistakes({
   requiredMinutes,
 }: Pick<Props, 'world' | 'report'> & { readonly requiredMinutes: number }) {
   const { t } = useTranslation('debrief');
-  const own = minutesOf(report, 'ownAction') - requiredMinutes;
+  const own = sumOwnMinutes(report) - requiredMinutes;
   if (report.dataLoss && report.outcome !== 'running') return null;
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
   // The process notes explain these lapses, and an all-clear would contradict them.
@@ -132,13 +133,11 @@ function ProcessNotes({
   world,
   costliest,
 }: Pick<Props, 'report' | 'world'> & { readonly costliest: Mistake | undefined }) {
-  const { t } = useTranslation('debrief');
-  const waiting =
-    isOverPar(report) && !explainsExcessDowntime(costliest, report)
-      ? minutesOf(report, 'diagnosis', 'repair')
-      : 0;
-  const slow = waiting > 0 ? [t('mistakes.waiting', { minutes: formatMinutes(waiting) })] : [];
-  return [...listProcessNotes(world), ...slow].map((note) => <p key={note}>{note}</p>);
+  const isUnexplained = isOverPar(report) && !explainsExcessDowntime(costliest, report);
+  const slow = isUnexplained ? describeWaiting({ report, world }) : null;
+  return listProcessNotes(world)
+    .concat(slow ?? [])
+    .map((note) => <p key={note}>{note}</p>);
 }
 
 function MistakeItem({ mistake, ...props }: Props & { readonly mistake: Mistake }) {

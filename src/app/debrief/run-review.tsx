@@ -8,6 +8,7 @@ import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, formatCauseName, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
 import { MistakesCard } from './mistakes-card.tsx';
+import { UnmetObjectivesCard } from './unmet-objectives.tsx';
 import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
 import type { ReplayResults } from './use-replays.ts';
 import { VariantSummaryCard } from './variant-summary.tsx';
@@ -37,6 +38,7 @@ export function LessonCards(props: Props) {
   const isOpenCase = findings === null && world.goal.incident !== undefined;
   return (
     <>
+      <UnmetObjectivesCard report={report} text={text} />
       {findings !== null && (
         <>
           <div className="debrief-pair">

@@ -48,10 +48,17 @@ function DowntimeComparison({
   const { t } = useTranslation('debrief');
   const { right, tempting } = answers;
   const own = { lostUserMs: report.lostUserMs, isWon: report.outcome === 'won' };
+  const testsUserMs = report.assessment?.downtime?.testsUserMs ?? 0;
+  const minutes = formatNumber(testsUserMs / USER_MS_PER_MINUTE, 0);
   const maxMs = Math.max(1, ...[own, right, ...tempting].map(({ lostUserMs }) => lostUserMs));
   return (
     <ul className="case-costs" aria-label={t('case.costs')}>
-      <DowntimeBar kind="own" cost={own} maxMs={maxMs} />
+      <DowntimeBar
+        kind="own"
+        cost={own}
+        maxMs={maxMs}
+        why={testsUserMs > 0 ? t('case.includingTests', { minutes }) : undefined}
+      />
       <DowntimeBar kind="right" cost={right} maxMs={maxMs} />
       {tempting.map((one) => (
         <DowntimeBar

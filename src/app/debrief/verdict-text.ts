@@ -167,6 +167,18 @@ interface ReplayFindings {
   readonly list: CounterfactualList;
 }
 
+/** Says how long users waited for the trainee, if that accounts for most of the downtime above par. */
+export function describeWaiting({ report, world }: Pick<JudgedRun, 'report' | 'world'>): string | null {
+  const waiting = report.causes.reduce(
+    (sum, { kind, userMs }) => sum + (kind === 'diagnosis' ? userMs : 0),
+    0,
+  );
+  const excess = report.lostUserMs - (report.floorUserMs ?? 0);
+  if (waiting <= excess / 2) return null;
+  const key = world.goal.incident === undefined ? 'slow' : 'waiting';
+  return t(`debrief:verdict.advice.${key}`, { minutes: formatUserMinutes(waiting) });
+}
+
 function adviseOnIncident(run: JudgedRun, findings: ReplayFindings): Advice {
   const { session, report } = run;
   const [mistake] = findings.mistakes;
@@ -185,14 +197,7 @@ function adviseOnIncident(run: JudgedRun, findings: ReplayFindings): Advice {
       at: Math.max(0, weakness.outage - 1),
     };
   }
-  const waiting = report.causes.reduce(
-    (sum, { kind, userMs }) => sum + (kind === 'diagnosis' ? userMs : 0),
-    0,
-  );
-  const excess = report.lostUserMs - (report.floorUserMs ?? 0);
-  return waiting > excess / 2
-    ? { text: t('debrief:verdict.advice.waiting', { minutes: formatUserMinutes(waiting) }) }
-    : { text: t('debrief:verdict.advice.compare') };
+  return { text: describeWaiting(run) ?? t('debrief:verdict.advice.compare') };
 }
 
 /**
