@@ -16,6 +16,18 @@ cases:
       - run: { line: "w32tm /resync", on: B }
       - within: { time: 30m, expect: { node: B, state: Up } }
 
+  - id: F-31-a-node-whose-clock-is-correct-logs-no-skew
+    cites: [F-31]
+    given: { nodes: [A, B], startsAt: "09:00" }
+    steps:
+      - stopService: B
+      - within: { time: 1m, expect: { node: B, service: Stopped } }
+      - run: { line: "time 10:00", on: A }
+      - startService: B
+      - wait: 2m
+      - expect: { node: B, state: Down }
+      - expect: { event: 36, source: W32Time, on: B, since: start, count: 0 }
+
   - id: F-31-five-minutes-are-no-difference
     cites: [F-31]
     given: { nodes: [A, B], startsAt: "09:00" }

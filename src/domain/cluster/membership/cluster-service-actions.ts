@@ -4,7 +4,7 @@ import type { MachineSpec } from '../../core/machine-spec.ts';
 import { rows } from '../../core/tables.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { clockSkewErrorParams } from '../../windows/clock.ts';
+import { clockOffset, clockSkewErrorParams } from '../../windows/clock.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
 import { canReachDomainController, isWindowsResponsive } from '../../windows/network.ts';
 import type { ComputerNode, StartMode } from '../../windows/world.ts';
@@ -191,7 +191,8 @@ function couldNotStart(tx: Tx, chartId: string): void {
   const others = listOperationalMemberIds(tx.world).length > 0;
   const data = { node: nameOf(tx.world, node) };
   const row = tx.get('node', node);
-  if (others && clockSkewPreventsJoin(tx.world, node))
+  // If the sponsor's clock is the wrong one, this node has no skew to report.
+  if (clockSkewPreventsJoin(tx.world, node) && clockOffset(row) !== 0)
     tx.emit('clock.skewed', node, { ...clockSkewErrorParams(row) }, 'warning'); // F-31
   const hasSponsor = others && facts(tx.world, chartId).sponsorFound;
   if (hasSponsor && isClusterAuthenticationBroken(tx.world)) tx.emit('node.joinDenied', node, data, 'error');

@@ -1,4 +1,9 @@
-import { canReachOverNetwork, interfaceState, isNodeOperational } from '../../cluster/connectivity.ts';
+import {
+  canReachOverNetwork,
+  findNicOnNetwork,
+  interfaceState,
+  isNodeOperational,
+} from '../../cluster/connectivity.ts';
 import { listClusterNodes } from '../../cluster/members.ts';
 import { findOnlineBlocker } from '../../cluster/resources/health.ts';
 import { listGroupResources } from '../../cluster/resources/resources.ts';
@@ -7,6 +12,7 @@ import { findGroupByName, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { exchangeResourceDll } from '../../exchange/resource-dll.ts';
 import { isWindowsRunning } from '../../windows/computers.ts';
+import { isNicReachableByUsers } from '../../windows/network.ts';
 import { faultSpecs } from '../faults/fault-specs.ts';
 import { evaluatePredicate } from '../predicates.ts';
 import { hasWeakness } from '../weaknesses/weaknesses.ts';
@@ -18,7 +24,12 @@ function isNodeReady(world: World, name: string): boolean {
     return false;
   return rows(world, 'network')
     .filter(({ role }) => role === 'client' || role === 'all')
-    .some(({ id }) => interfaceState(world, node.id, id) === 'Up');
+    .some((network) => {
+      const state = interfaceState(world, node.id, network.id);
+      // A partition between the nodes makes the interface unreachable without cutting it off from users.
+      const nic = state === 'Unreachable' ? findNicOnNetwork(world, node.id, network) : undefined;
+      return state === 'Up' || (nic !== undefined && isNicReachableByUsers(world, nic));
+    });
 }
 
 function canHost(world: World, groupName: string, nodeName: string): boolean {
