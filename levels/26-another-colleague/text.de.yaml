@@ -175,7 +175,7 @@ tickets:
 tempting:
   tests-before-looking: >-
     Wenn Sie NODE1 für einen Failovertest ausschalten, können unentdeckte Fehler einen Ausfall verursachen.
-    Prüfen Sie vor einem solchen Test die Verkabelung und die Konfiguration.
+    Prüfen Sie zuerst Verkabelung und Konfiguration, und testen Sie dann durch Verschieben der Gruppe.
 lessons:
   - >-
     Prüfen Sie einen übernommenen Cluster anhand einer festen Checkliste. Fehlende Redundanz bleibt sonst

@@ -156,7 +156,7 @@ tickets:
 tempting:
   tests-before-looking: >-
     Turning off NODE1 to test failover can cause an outage if the cluster still has errors. Inspect the
-    cluster before you test it.
+    cluster first, and then test it by moving the group.
 lessons:
   - >-
     When you inherit a cluster, audit it against a standard checklist. Missing redundancy often goes unnoticed

@@ -235,7 +235,7 @@ tempting:
     gestartet, und die Prüfung beginnt von vorn.
   resets-node: >-
     NODE1 hing nicht, sondern prüfte das Volume. Nach dem Zurücksetzen muss NODE2 die gesamte Prüfung
-    wiederholen.
+    wiederholen. Dieses Failover zählt außerdem nicht als der geforderte Test.
   tests-without-checking: >-
     Solange der USB-Datenträger den Buchstaben S belegt, startet der Informationsspeicher auf NODE2 nicht. Der
     fehlgeschlagene Test verursacht einen zweiten Ausfall und muss wiederholt werden.

@@ -206,7 +206,7 @@ tempting:
     from the beginning.
   resets-node: >-
     NODE1 was checking the volume and had not stopped responding. After a reset, NODE2 has to run the whole
-    check again.
+    check again, and that failover does not count as the required test.
   tests-without-checking: >-
     While the USB disk has drive letter S, the Information Store cannot start on NODE2. The failed test causes
     a second outage, and you have to repeat it.

@@ -24,7 +24,7 @@ it('does not declare mail lost during dial tone', async () => {
     'Mailbox dataincomplete',
   );
   await page.getByRole('heading', { name: 'Missing mail' }).waitFor();
-  await page.getByText('found no unnecessary action').waitFor();
+  await page.getByText('None of your actions began an avoidable outage.').waitFor();
   expect(await page.getByText('Mail was lost in this run').count()).toBe(0);
 });
 

@@ -1,8 +1,15 @@
 import { expect, it } from 'vitest';
-import type { Command } from '#domain';
+import { type Command, listUnfixedCauses } from '#domain';
 import { minutes } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
-import { createSession, findMistakes, findNeedlessChanges, runScript, type Session } from '#session';
+import {
+  createSession,
+  findMistakes,
+  findNeedlessChanges,
+  findUndoingAction,
+  runScript,
+  type Session,
+} from '#session';
 import { getBuiltInLevel } from './support.ts';
 
 type Script = readonly CompiledScriptStep[];
@@ -57,7 +64,32 @@ it('does not call a change needless if it met an objective', () => {
 
 it('withholds gold if a resource of a group that must be online is taken offline again', () => {
   const offline = { type: 'offlineResource', resource: 'SMTP Virtual Server Instance - (EVS1)' } as const;
-  const report = play('47-failover-test', 101, (reference) => [...reference, step(offline, 5)]).report();
-  expect(report.assessment?.undoneObjectives).toContain('resources');
-  expect(report.medal).not.toBe('gold');
+  const describe = { type: 'setGroupProperties', group: 'EVS1', description: 'Checked' } as const;
+  const session = play('47-failover-test', 101, (reference) => [
+    ...reference,
+    step(offline, 5),
+    step(describe),
+  ]);
+  expect(session.report().assessment?.undoneObjectives).toContain('resources');
+  expect(session.report().medal).not.toBe('gold');
+  expect(findUndoingAction(session, 'resources')?.command).toEqual(offline);
+});
+
+it('reports a recovered Cluster service as fixed although the public network is partitioned', () => {
+  const session = play('33-all-lamps-green', 1, () => [
+    step({ type: 'setNetworkProperties', network: 'Private', role: 'internal' }),
+  ]);
+  expect(listUnfixedCauses(session.frame().world).map(({ id }) => id)).toEqual(['partition']);
+});
+
+it('reports two pulled power cords as one mistake', () => {
+  const session = play('26-another-colleague', 4, (reference) => [
+    ...reference.filter((one) => one.untilObjective === null && one.untilFault === undefined),
+    step({ type: 'disconnectCable', port: 'NODE1/psu1' }, 3),
+    step({ type: 'disconnectCable', port: 'NODE1/psu2' }),
+    step({ type: 'connectCable', cableKind: 'power', from: 'NODE1/psu1', to: 'PDU-A/out1' }, 4),
+    step({ type: 'connectCable', cableKind: 'power', from: 'NODE1/psu2', to: 'UPS-A/out3' }),
+    step({ type: 'pressPowerButton', device: 'NODE1' }),
+  ]);
+  expect(findMistakes(session)).toMatchObject([{ rule: 'powerCut' }]);
 });

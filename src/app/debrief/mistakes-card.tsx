@@ -175,20 +175,23 @@ interface ActionItemProps extends Pick<Props, 'world' | 'onSeek'> {
   readonly children: ReactNode;
 }
 
-function ActionItem({ actions, children, world, onSeek }: ActionItemProps) {
+function ActionItem({ actions: [first, ...related], children, world, onSeek }: ActionItemProps) {
   const { t } = useTranslation('debrief');
   const time = (at: number) => t('mistakes.at', { time: formatSimulatedClock(world, at) });
   return (
     <li className="spared-line">
-      {actions.map(({ command, at }) => (
-        <p key={`${at} ${JSON.stringify(command)}`}>
-          <strong>{describeCommand(command, translate)}</strong>{' '}
-          <span className="debrief-when">{time(at)}</span>
+      <p>
+        <strong>{describeCommand(first.command, translate)}</strong>{' '}
+        <span className="debrief-when">{time(first.at)}</span>
+      </p>
+      {related.map(({ command, at }) => (
+        <p key={`${at} ${JSON.stringify(command)}`} className="debrief-when">
+          {t('mistakes.alsoOmitted', { action: describeCommand(command, translate), time: time(at) })}
         </p>
       ))}
       {children}
       <div className="app-row">
-        <button type="button" className="app-button" data-size="small" onClick={() => onSeek(actions[0].at)}>
+        <button type="button" className="app-button" data-size="small" onClick={() => onSeek(first.at)}>
           {t('mistakes.show')}
         </button>
       </div>

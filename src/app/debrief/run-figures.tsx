@@ -10,6 +10,7 @@ export function RunFigures({ report }: { readonly report: ScoreReport }) {
   const isClosedCase = report.outcome === 'won' && report.unfixedCauses !== undefined;
   const { floorUserMs, assessment } = report;
   const testsUserMs = assessment?.downtime?.testsUserMs ?? 0;
+  const parNote = (assessment?.downtime?.avoidable.length ?? 0) > 0 ? 'parAfterAvoidable' : 'par';
   return (
     <section className="app-card debrief-card" aria-labelledby="result-title">
       <h2 id="result-title">{t('debrief:result')}</h2>
@@ -19,7 +20,7 @@ export function RunFigures({ report }: { readonly report: ScoreReport }) {
           <Statistic
             label={t('debrief:figure.par')}
             value={formatMinutes(floorUserMs)}
-            {...(assessment === undefined ? {} : { note: t('debrief:note.par') })}
+            {...(assessment === undefined ? {} : { note: t(`debrief:note.${parNote}`) })}
           />
         )}
         {testsUserMs > 0 && (

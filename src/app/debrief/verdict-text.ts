@@ -21,6 +21,8 @@ export interface JudgedRun {
   readonly report: ScoreReport;
   readonly titleOf: (objective: string) => string;
   readonly unfixedCauses: readonly { readonly name: string; readonly wasFixed: boolean }[];
+  /** The number of the command that undid the first undone objective, if it is known. */
+  readonly undoingSeq?: number | undefined;
 }
 
 /** The answer to one of the verdict's four questions. */
@@ -213,6 +215,8 @@ export function findAdvice(run: JudgedRun, findings: ReplayFindings | null): Adv
   if (isClosedWithUsersDown) return { text: t('debrief:verdict.advice.restoreService') };
   const conduct = adviseOnConduct(run);
   if (conduct !== null) return conduct;
+  if (omission?.kind === 'undone' && run.undoingSeq !== undefined)
+    return aboutCommand(run, run.undoingSeq, t('debrief:verdict.advice.undoneBy'));
   if (omission !== null) return { text: t(`debrief:verdict.advice.${omission.kind}`, omission) };
   if (outage !== undefined) {
     const key = outage.isOverrun ? 'overrun' : 'needlessOutage';

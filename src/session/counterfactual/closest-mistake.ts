@@ -1,4 +1,4 @@
-import type { Command } from '#domain';
+import type { Command, Medal } from '#domain';
 import type { CompiledScriptStep } from '#levels';
 import { createSession } from '../create-session.ts';
 import { canStartLevel } from '../initial-world.ts';
@@ -9,6 +9,7 @@ import { listOwnActions } from './suspect-actions.ts';
 interface RunOutline {
   readonly actions: readonly string[];
   readonly unmet: string;
+  readonly medal: Medal;
 }
 
 /** Identifies an action by its type and destination, ignoring settings in which equivalent runs can differ. */
@@ -26,6 +27,7 @@ function outlineOf(session: Session): RunOutline {
   return {
     actions: listOwnActions(session).map(({ command }) => actionKey(command)),
     unmet: objectives.flatMap(({ id, metAt }) => (metAt === null ? id : [])).join(),
+    medal: session.report().medal,
   };
 }
 
@@ -44,9 +46,9 @@ function editDistance(from: readonly string[], to: readonly string[]): number {
 }
 
 /**
- * Returns the ID of the common mistake that a finished run most resembles. The run must miss the same
- * objectives and include each action that sets the mistake apart from the reference solution. Returns null for
- * a gold run, or if the reference solution or a second mistake is just as close.
+ * Returns the ID of the common mistake that a finished run most resembles. The run must have the same medal,
+ * miss the same objectives and include each action that sets the mistake apart from the reference solution.
+ * Returns null for a gold run, or if the reference solution or a second mistake is just as close.
  */
 export function findClosestMistake(session: Session): string | null {
   const { level, seed } = session;
@@ -63,7 +65,7 @@ export function findClosestMistake(session: Session): string | null {
   const isShared = (action: string) => reference.actions.includes(action) || own.actions.includes(action);
   const [best, next] = [
     { id: null, ...reference },
-    ...level.tempting.map(({ id, script }) => ({ id, ...play(script) })),
+    ...level.tempting.map(({ id, script }) => ({ id, ...play(script) })).filter((one) => one.medal === medal),
   ]
     .filter(({ unmet, actions }) => unmet === own.unmet && actions.every(isShared))
     .map(({ id, actions }) => ({ id, distance: editDistance(own.actions, actions) }))

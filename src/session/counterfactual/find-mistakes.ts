@@ -83,7 +83,11 @@ class MistakeSearch {
     // Each unsafe act is a mistake of its own, whatever it cost.
     const unsafe = this.unsafeActs.map((act) => this.toUnsafeMistake(act, singles, costly));
     const isUnsafe = ({ seq }: LogEntry) => this.unsafeActs.some((act) => act.seq === seq);
-    const others = costly.filter(({ omitted }) => !omitted.some(isUnsafe)).map((one) => this.toMistake(one));
+    // Either of two power cords can be omitted to the same effect, but pulling them is one mistake.
+    const explained = new Set(costly.flatMap(({ omitted }) => (omitted.some(isUnsafe) ? omitted : [])));
+    const others = costly
+      .filter(({ omitted }) => !omitted.some((entry) => explained.has(entry)))
+      .map((one) => this.toMistake(one));
     return [...unsafe, ...others].toSorted((a, b) => a.without - b.without || a.at - b.at);
   }
 
