@@ -27,6 +27,7 @@ import {
 } from './blind-strategies.ts';
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
 import { findClueProblems } from './validate-clues.ts';
+import { findUnknownConstraintName } from './validate-constraints.ts';
 import type {
   LevelValidationOptions,
   LevelValidationResult,
@@ -103,11 +104,8 @@ export function* validateLevelIncrementally(
       yield { done: ++done, of: total };
     }
   for (const { id, for: variant } of level.alternatives ?? [])
-    for (const seed of findSeedsForVariant(level, variant, deepSeeds)) {
-      const script = instantiateLevel(level, seed).alternatives?.find((one) => one.id === id)?.script ?? [];
-      const { medal } = playOnce(level, seed, script, null).session.report();
-      if (medal !== 'gold') createReporter(state.faults, seed)('alternativeNotGold', { id, medal });
-    }
+    for (const seed of findSeedsForVariant(level, variant, deepSeeds))
+      validateAlternative(level, id, seed, state);
   state.faults.push(...findClueProblems(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant.
@@ -194,10 +192,24 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   for (const { id, components } of world.goal.incident?.causes ?? [])
     for (const component of components.filter((name) => !known.includes(name)))
       addFinding('causeComponent', { cause: id, component });
+  for (const constraint of deep ? world.goal.constraints : []) {
+    const name = findUnknownConstraintName(world, constraint);
+    if (name !== null) addFinding('constraintName', { kind: constraint.kind, name });
+  }
   const { length } = session.level.reference;
   if (run.given < length) addFinding('stepSpare', { given: run.given, length });
   for (const text of listInvariantViolations(world)) addFinding('invariant', { text });
   explainMissingTargets(session, seed, null, state);
+}
+
+function validateAlternative(level: CompiledLevel, id: string, seed: number, state: ValidationState): void {
+  const addFinding = createReporter(state.faults, seed);
+  const script = instantiateLevel(level, seed).alternatives?.find((one) => one.id === id)?.script ?? [];
+  const { session, run } = playOnce(level, seed, script, null);
+  const { medal } = session.report();
+  if (medal !== 'gold') addFinding('alternativeNotGold', { id, medal });
+  for (const { step, command, verdict } of run.refused)
+    addFinding('alternativeRefused', { id, step, command: command.type }, verdict);
 }
 
 /**

@@ -11,6 +11,8 @@ export const validationCodes = [
   'notWon',
   'notGold',
   'alternativeNotGold',
+  'alternativeRefused',
+  'constraintName',
   'stepRefused',
   'stepSpare',
   'stepDone',

@@ -9,6 +9,7 @@ import {
 import {
   type DowntimeAccount,
   eventsSinceRunStart,
+  getMedalLimits,
   listUnfixedCauses,
   type ScoreReport,
   type UnsafeAct,
@@ -37,6 +38,15 @@ function formatDiagnosisLines({ diagnosis }: ScoreReport): readonly string[] {
   return [`Diagnosis       ${diagnosis.grade}: ${cause} (${diagnosis.component})`];
 }
 
+/** Names the answers that kept a completed run from gold. */
+function formatLimitLines(report: ScoreReport): readonly string[] {
+  if (report.outcome !== 'won' || report.assessment === undefined) return [];
+  const limits = Object.entries(getMedalLimits(report))
+    .filter(([, medal]) => medal !== 'gold')
+    .map(([question, medal]) => `${question} (at most ${medal})`);
+  return limits.length === 0 ? [] : [`Limited by      ${limits.join(', ')}`];
+}
+
 function formatAssessmentLines({ assessment }: ScoreReport): readonly string[] {
   if (assessment === undefined) return [];
   const { usersDown, downtime, unsafeActs, undoneObjectives } = assessment;
@@ -52,7 +62,7 @@ function formatAssessmentLines({ assessment }: ScoreReport): readonly string[] {
           `Self-inflicted  ${formatAccount(downtime.own)}`,
         ]),
     ...(usersDown === 0 ? [] : [`Users down      ${usersDown} at the end`]),
-    ...unsafeActs.map((act) => `Unsafe act      ${formatElapsedTime(act.at)}  ${formatAct(act)}`),
+    ...unsafeActs.map((act) => `Unsafe action   ${formatElapsedTime(act.at)}  ${formatAct(act)}`),
     ...undoneObjectives.map((id) => `Undone          The objective "${id}" no longer held at closing.`),
   ];
 }
@@ -86,6 +96,7 @@ export function formatReportLines(report: ScoreReport): readonly string[] {
     `Time at risk    ${formatElapsedTime(report.timeAtRiskMs)}`,
     ...(report.takenBack === undefined ? [] : [`Actions undone  ${report.takenBack}`]),
     ...(report.realTime === undefined ? [] : ['Mode            real time']),
+    ...formatLimitLines(report),
     ...formatDiagnosisLines(report),
     ...formatAssessmentLines(report),
     'Objectives',

@@ -75,5 +75,9 @@ function checkLawsAndReport(level: CompiledLevel, output: Output): boolean {
   const violations = checks.filter(({ isObeyed }) => !isObeyed);
   for (const { law, seed, variation, report } of violations)
     output.error(`  seed ${seed}: The variation "${variation}" breaks law ${law} (medal: ${report.medal}).`);
+  if (violations.length > 0)
+    output.error(
+      '  The level breaks the laws of scoring, which docs/levels.md lists. Check its solutions for needless outages and long waits.',
+    );
   return violations.length === 0;
 }

@@ -47,6 +47,12 @@ function playFaultyRun(levelId: string, id: string): Session {
   return session;
 }
 
+it('names the answer that limited the medal', () => {
+  expect(formatReportLines(playNeedlessRestart().report())).toContain(
+    'Limited by      downtime (at most bronze)',
+  );
+});
+
 describe('mistakes', () => {
   it('do not include the downtime of a covered test that the replay rejects', () => {
     const session = play(

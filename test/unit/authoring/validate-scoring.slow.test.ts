@@ -1,0 +1,29 @@
+import { expect, it } from 'vitest';
+import { validateLevel } from '#authoring';
+import type { Constraint } from '#domain';
+import type { LevelWithFaultyRuns } from '#levels';
+import { getBuiltInLevel } from '../../levels/support.ts';
+
+const base = getBuiltInLevel('02-two-of-everything');
+const validate = (changes: Partial<LevelWithFaultyRuns>) =>
+  validateLevel({ ...base, ...changes }, { seeds: 1, deepSeeds: 1 }).faults;
+
+it('rejects constraints that name an unknown group, resource or address', () => {
+  const constraints: readonly Constraint[] = [
+    { kind: 'noFailback', group: 'EVS1' },
+    { kind: 'noFailback', group: 'EVS9' },
+    { kind: 'keepAddress', resource: 'EVS1 IP Adress', address: '10.1.0.31' },
+    { kind: 'keepAddress', resource: 'EVS1 IP Address', address: '10.1.0.99' },
+  ];
+  expect(validate({ setup: { ...base.setup, constraints } })).toMatchObject(
+    ['EVS9', 'EVS1 IP Adress', '10.1.0.99'].map((name) => ({ code: 'constraintName', params: { name } })),
+  );
+});
+
+it('rejects an alternative solution with a rejected step', () => {
+  const command = { type: 'offlineGroup', group: 'EVS9' } as const;
+  const script = [{ name: '', waitMs: 0, patienceMs: 0, untilObjective: null, command }, ...base.reference];
+  expect(validate({ alternatives: [{ id: 'offline', script }] })).toMatchObject([
+    { code: 'alternativeRefused', params: { id: 'offline', step: 1 } },
+  ]);
+});
