@@ -52,4 +52,4 @@ lessons:
     Datenträger nicht läuft.
   - >-
     Ein zweites Stromkabel oder einen zweiten Speicherpfad können Sie ohne Ausfallzeit ergänzen. Wenn Sie
-    dagegen das einzige Strom- oder Speicherkabel eines Geräts abziehen, kommt es zu einem Ausfall.
+    dagegen das einzige Strom- oder Speicherkabel eines Geräts abziehen, droht ein Ausfall.

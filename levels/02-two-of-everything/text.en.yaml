@@ -47,4 +47,4 @@ lessons:
   - The storage array also needs redundant power, because Exchange cannot run without its shared disks.
   - >-
     You can add a second power cable or storage path without downtime. Unplugging a device's only power or
-    storage cable causes an outage.
+    storage cable can cause an outage.

@@ -55,7 +55,7 @@ causes:
       Knoten installiert sein, der den virtuellen Server übernehmen soll.
     question: Ist auf jedem Knoten alles vorhanden, was EVS1 benötigt?
   paused:
-    summary: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+    summary: NODE2 war angehalten und konnte daher keinen EVS übernehmen.
     fix:
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf NODE2 und wählen Sie „Knoten

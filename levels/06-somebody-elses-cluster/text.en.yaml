@@ -50,11 +50,11 @@ causes:
       can host the virtual server.
     question: Does each node have everything that it needs to run EVS1?
   paused:
-    summary: NODE2 was paused, so no groups could fail over to it.
+    summary: NODE2 was paused, so no EVS could fail over to it.
     fix:
       - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
   disk-owners:

@@ -54,7 +54,7 @@ twists:
   name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.
   public-role: >-
     Das Netzwerk Public war nur für den Clientzugriff konfiguriert und übertrug daher keine Taktsignale.
-  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  paused: NODE2 war angehalten und konnte daher keinen EVS übernehmen.
   stopped: Der Clusterdienst auf NODE2 war beendet worden.
   power: "{hit:failure|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
   hang: Auf {hit:failure|dem aktiven Knoten} reagierte Windows nicht mehr.

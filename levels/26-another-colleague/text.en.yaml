@@ -48,7 +48,7 @@ twists:
   name-owners: NODE1 was the only possible owner of the EVS1 Network Name resource.
   public-role: >-
     The Public network was configured for client access only, so it did not carry heartbeats.
-  paused: NODE2 was paused, so no groups could fail over to it.
+  paused: NODE2 was paused, so no EVS could fail over to it.
   stopped: The Cluster service was stopped on NODE2.
   power: "{hit:failure|The active node} lost power because both power cables were unplugged."
   hang: Windows stopped responding on {hit:failure|the active node}.
@@ -130,7 +130,7 @@ causes:
     fix:
       - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
   stopped:

@@ -48,7 +48,7 @@ twists:
   node2-path: HBA2 von NODE2 war nicht mit Anschluss B1 von ARRAY1 verbunden.
   node2-feed: >-
     NODE2 wurde nur über einen Stromkreis versorgt, weil PSU1 nicht an PDU-A angeschlossen war.
-  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  paused: NODE2 war angehalten und konnte daher keinen EVS übernehmen.
   log-corrupt: Das Quorumprotokoll wurde beim Stromausfall beschädigt.
   log-missing: Nach dem Stromausfall fehlte das Quorumprotokoll.
   disk-full: >-

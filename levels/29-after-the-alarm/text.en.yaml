@@ -42,7 +42,7 @@ twists:
   array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
   node2-path: HBA2 on NODE2 was not connected to port B1 on ARRAY1.
   node2-feed: NODE2 had only one power feed because PSU1 was not connected to PDU-A.
-  paused: NODE2 was paused, so no groups could fail over to it.
+  paused: NODE2 was paused, so no EVS could fail over to it.
   log-corrupt: The power outage corrupted the quorum log.
   log-missing: The quorum log was missing after the power outage.
   disk-full: >-
@@ -124,7 +124,7 @@ causes:
     fix:
       - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
 tempting:

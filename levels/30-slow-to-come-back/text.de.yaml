@@ -47,8 +47,8 @@ objectives:
       - Wenn EVS1 offline bleibt, prüfen Sie, welche Ressource auf welchem Knoten ausgefallen ist.
 twists:
   store-hangs: >-
-    Der Informationsspeicher reagierte nicht mehr. Nach drei Minuten stufte der Cluster die Ressource als
-    ausgefallen ein und startete sie neu.
+    Der Informationsspeicher reagierte nicht mehr. In diesem Fall wartet der Cluster drei Minuten, bevor er
+    die Ressource als ausgefallen einstuft und neu startet.
   store-ends: Der Informationsspeicher stürzte ab und wurde sofort neu gestartet.
   store-replays: >-
     Der Informationsspeicher stürzte ab und musste beim Neustart zwölf Minuten lang Transaktionsprotokolle
@@ -60,7 +60,7 @@ twists:
     Der Ressourcenmonitor auf {hit:first|dem aktiven Knoten} stürzte ab. Dadurch fielen alle von ihm
     überwachten Ressourcen aus.
   service-hangs: Der Clusterdienst auf {hit:silence|dem aktiven Knoten} reagierte nicht mehr.
-  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  paused: NODE2 war angehalten und konnte daher keinen EVS übernehmen.
   stopped: Der Clusterdienst auf NODE2 war beendet worden.
   disk-owners: NODE1 war der einzige mögliche Besitzer von Disk S.
   name-owners: NODE1 war der einzige mögliche Besitzer der Ressource EVS1 Network Name.

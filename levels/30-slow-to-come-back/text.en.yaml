@@ -45,8 +45,8 @@ objectives:
       - If EVS1 does not come back online, check which resource has failed and which node owns it.
 twists:
   store-hangs: >-
-    The Information Store stopped responding. After three minutes, the cluster marked it as failed and
-    restarted it.
+    The Information Store stopped responding. In this case, the cluster waits three minutes before it marks
+    the resource as failed and restarts it.
   store-ends: The Information Store crashed and was restarted immediately.
   store-replays: >-
     The Information Store crashed and then spent 12 minutes replaying transaction logs before it came online.
@@ -56,7 +56,7 @@ twists:
     The Resource Monitor on {hit:first|the active node} crashed, which caused all the resources that it
     monitored to fail.
   service-hangs: The Cluster service on {hit:silence|the active node} stopped responding.
-  paused: NODE2 was paused, so no groups could fail over to it.
+  paused: NODE2 was paused, so no EVS could fail over to it.
   stopped: The Cluster service was stopped on NODE2.
   disk-owners: NODE1 was the only possible owner of Disk S.
   name-owners: NODE1 was the only possible owner of the EVS1 Network Name resource.
@@ -115,7 +115,7 @@ causes:
     fix:
       - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
   stopped:

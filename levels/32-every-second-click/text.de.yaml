@@ -37,7 +37,7 @@ objectives:
         Hosts wieder den Status „Zusammengeführt“ haben.
       - - "{fixes:contributing}"
 twists:
-  paused: NODE2 war angehalten und konnte daher keine Gruppen übernehmen.
+  paused: NODE2 war angehalten und konnte daher keinen EVS übernehmen.
   heartbeat-cable: >-
     Das Crossover-Kabel zwischen den NIC2-Anschlüssen der beiden Knoten war nicht angeschlossen.
   array-feed: >-

@@ -35,7 +35,7 @@ objectives:
         hosts have converged.
       - - "{fixes:contributing}"
 twists:
-  paused: NODE2 was paused, so no groups could fail over to it.
+  paused: NODE2 was paused, so no EVS could fail over to it.
   heartbeat-cable: The heartbeat cable between the NIC2 ports on the two nodes was unplugged.
   array-feed: ARRAY1 had only one power feed because PSU2 was not connected to UPS-A.
   node2-path: HBA2 on NODE2 was not connected to port B1 on ARRAY1.
@@ -108,7 +108,7 @@ causes:
     fix:
       - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
   heartbeat-cable:

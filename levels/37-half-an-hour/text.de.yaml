@@ -64,7 +64,7 @@ twists:
   second-logs: Das Laufwerk mit den Transaktionsprotokollen von EVS1 war voll.
   second-cable: An NODE1 wurde das Kabel zum öffentlichen Netzwerk abgezogen.
   second-port: Der Switchport, an den NODE1 angeschlossen war, fiel aus.
-  pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
+  pauses: Tom hielt NODE1 an, sodass der Knoten keinen EVS mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE1.
   pins: Tom entfernte NODE1 aus der Liste der möglichen Besitzer von Disk S.
   third-power: "{hit:third|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."

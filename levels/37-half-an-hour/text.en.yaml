@@ -59,7 +59,7 @@ twists:
   second-logs: The transaction log drive for EVS1 was full.
   second-cable: The public network cable was unplugged from NODE1.
   second-port: The switch port for NODE1 failed.
-  pauses: Tom paused NODE1, so no groups could fail over to it.
+  pauses: Tom paused NODE1, so no EVS could fail over to it.
   stops: Tom stopped the Cluster service on NODE1.
   pins: Tom removed NODE1 from the possible owners of Disk S.
   third-power: "{hit:third|The active node} lost power because both power cables were unplugged."
@@ -109,7 +109,7 @@ causes:
     fix:
       - In Cluster Administrator, right-click NODE1 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
   stops:

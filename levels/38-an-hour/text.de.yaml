@@ -66,7 +66,7 @@ twists:
   noise-router: Der Router war 15 Sekunden lang nicht erreichbar. Ein Eingriff war nicht erforderlich.
   second-power: "{hit:second|Der aktive Knoten} fiel aus, weil beide Stromkabel abgezogen wurden."
   second-hang: Auf {hit:second|dem aktiven Knoten} reagierte Windows nicht mehr.
-  pauses: Tom hielt NODE1 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
+  pauses: Tom hielt NODE1 an, sodass der Knoten keinen EVS mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE1.
   pins: Tom entfernte NODE1 aus der Liste der möglichen Besitzer von Disk S.
   third-logs: Das Laufwerk mit den Transaktionsprotokollen von EVS1 war voll.

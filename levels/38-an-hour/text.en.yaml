@@ -62,7 +62,7 @@ twists:
   noise-router: The router was unavailable for 15 seconds. No action was required.
   second-power: "{hit:second|The active node} lost power because both power cables were unplugged."
   second-hang: Windows stopped responding on {hit:second|the active node}.
-  pauses: Tom paused NODE1, so no groups could fail over to it.
+  pauses: Tom paused NODE1, so no EVS could fail over to it.
   stops: Tom stopped the Cluster service on NODE1.
   pins: Tom removed NODE1 from the possible owners of Disk S.
   third-logs: The transaction log drive for EVS1 was full.
@@ -114,7 +114,7 @@ causes:
     fix:
       - In Cluster Administrator, right-click NODE1 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
   stops:

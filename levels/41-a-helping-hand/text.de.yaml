@@ -43,7 +43,7 @@ objectives:
 twists:
   controller-cable: Das Netzwerkkabel des einzigen Domänencontrollers war abgezogen.
   controller-power: Die Stromversorgung des einzigen Domänencontrollers fiel aus.
-  pauses: Tom hielt NODE2 an, sodass der Knoten keine Gruppen mehr übernehmen konnte.
+  pauses: Tom hielt NODE2 an, sodass der Knoten keinen EVS mehr übernehmen konnte.
   stops: Tom beendete den Clusterdienst auf NODE2.
   pins: Tom entfernte NODE2 aus der Liste der möglichen Besitzer von Disk S.
   shuts-down: Tom fuhr NODE2 versehentlich herunter, statt sich abzumelden.

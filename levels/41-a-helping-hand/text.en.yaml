@@ -40,7 +40,7 @@ objectives:
 twists:
   controller-cable: The network cable was unplugged from the only domain controller.
   controller-power: The only domain controller lost power.
-  pauses: Tom paused NODE2, so no groups could fail over to it.
+  pauses: Tom paused NODE2, so no EVS could fail over to it.
   stops: Tom stopped the Cluster service on NODE2.
   pins: Tom removed NODE2 from the possible owners of Disk S.
   shuts-down: Tom accidentally shut down NODE2 instead of logging off.
@@ -64,7 +64,7 @@ causes:
     fix:
       - In Cluster Administrator, right-click NODE2 and select “Resume Node”.
     takeaway: >-
-      A paused node remains a cluster member but cannot take over any groups, even after a restart. Resume the
+      A paused node remains a cluster member but cannot take over an EVS, even after a restart. Resume the
       node as soon as maintenance is complete.
     question: If the active node failed now, would the other node be able and allowed to take over?
   stops:

@@ -56,6 +56,16 @@ it.each([
   expect(pageProblems(page)).toEqual([]);
 });
 
+it('explains how to meet the objective that failed a level', async () => {
+  const session = createSession({ level: getBuiltInLevel('02-two-of-everything'), seed: 1 });
+  runScript(session, [], session.level.setup.deadlineMs + 1);
+  const page = await sharedGamePage('#/course');
+  await importRun(page, session);
+  const card = page.getByRole('region', { name: 'Unmet objective' });
+  expect(await card.textContent()).toMatch(/Eliminate the single points of failure.*different feeds.*HBA2/s);
+  expect(await findScreenProblems(page, 'debrief of a failed level')).toEqual([]);
+});
+
 it('asks before it closes a run with users down, and does not complete the level', async () => {
   const session = wrappingUpSession(CASE, 101);
   session.submit({ type: 'offlineGroup', group: 'EVS1' });

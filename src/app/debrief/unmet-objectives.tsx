@@ -3,9 +3,6 @@ import type { ScoreReport } from '#domain';
 import type { LevelText } from '#levels';
 import './case-cards.css';
 
-/** The position of the hint that describes the approach. */
-const APPROACH_HINT = 1;
-
 /** Explains how to meet the objectives that the trainee was working on when the level failed. */
 export function UnmetObjectivesCard(props: {
   readonly report: ScoreReport;
@@ -16,14 +13,23 @@ export function UnmetObjectivesCard(props: {
   const unmet = report.objectives
     .filter(({ metAtMs, isBlocked }) => metAtMs === null && isBlocked !== true)
     .flatMap(({ id }) => text?.objectives[id] ?? []);
+  // A case lists its steps with its causes.
+  const isCase = report.unfixedCauses !== undefined;
   if (report.outcome !== 'lost' || unmet.length === 0) return null;
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="unmet-objectives">
       <h2 id="unmet-objectives">{t('objectives.unmet', { count: unmet.length })}</h2>
-      {unmet.map(({ title, hints }) => (
+      {unmet.map(({ title, hints: [, approach, steps] }) => (
         <div key={title} lang={text?.lang}>
           <h3>{title}</h3>
-          <p>{[hints[APPROACH_HINT]].flat().join(' ')}</p>
+          <p>{[approach].flat().join(' ')}</p>
+          {!isCase && (
+            <ul className="case-steps">
+              {[steps].flat().map((step) => (
+                <li key={step}>{step}</li>
+              ))}
+            </ul>
+          )}
         </div>
       ))}
     </section>

@@ -47,7 +47,7 @@ function editDistance(from: readonly string[], to: readonly string[]): number {
 
 /**
  * Returns the ID of the common mistake that a finished run most resembles. The run must have the same medal,
- * miss the same objectives and include each action that sets the mistake apart from the reference solution.
+ * miss the same objectives and include each of the mistake's actions.
  * Returns null for a gold run, or if the reference solution or a second mistake is just as close.
  */
 export function findClosestMistake(session: Session): string | null {
@@ -61,13 +61,11 @@ export function findClosestMistake(session: Session): string | null {
     return outlineOf(run);
   };
   const own = outlineOf(session);
-  const reference = play(level.reference);
-  const isShared = (action: string) => reference.actions.includes(action) || own.actions.includes(action);
-  const [best, next] = [
-    { id: null, ...reference },
-    ...level.tempting.map(({ id, script }) => ({ id, ...play(script) })).filter((one) => one.medal === medal),
-  ]
-    .filter(({ unmet, actions }) => unmet === own.unmet && actions.every(isShared))
+  const mistakes = level.tempting
+    .map(({ id, script }) => ({ id, ...play(script) }))
+    .filter((one) => one.medal === medal && one.actions.every((action) => own.actions.includes(action)));
+  const [best, next] = [{ id: null, ...play(level.reference) }, ...mistakes]
+    .filter(({ unmet }) => unmet === own.unmet)
     .map(({ id, actions }) => ({ id, distance: editDistance(own.actions, actions) }))
     .toSorted((a, b) => a.distance - b.distance);
   return best === undefined || best.distance === next?.distance ? null : best.id;

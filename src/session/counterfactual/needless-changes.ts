@@ -1,5 +1,6 @@
 import {
   type Command,
+  eventsSinceRunStart,
   listCurrentRiskReasons,
   listOwnOutages,
   listUnfixedCauses,
@@ -39,13 +40,13 @@ export function findNeedlessChanges(session: Session, mistakes: readonly Mistake
   if (world.goal.incident === undefined || world.goal.outcome === 'running') return [];
   const solution = new Set(getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)));
   const reported = mistakes.flatMap((one) => [one, ...(one.together ?? [])]).map(({ command }) => command);
-  const outages = listOwnOutages(world).map(({ seq }) => seq);
+  const repairs = eventsSinceRunStart(world.events).flatMap(({ type, cause }) =>
+    type === 'fault.healed' && cause.kind === 'command' ? cause.seq : [],
+  );
+  const effective = [...listOwnOutages(world).map(({ seq }) => seq), ...repairs];
   const candidates = listOwnActions(session)
-    .filter(({ command }) => !isPrecaution(command))
-    .filter(
-      ({ seq, command }) =>
-        !solution.has(serializeCanonical(command)) && !reported.includes(command) && !outages.includes(seq),
-    );
+    .filter(({ seq, command }) => !effective.includes(seq) && !isPrecaution(command))
+    .filter(({ command }) => !solution.has(serializeCanonical(command)) && !reported.includes(command));
   let needless: readonly LogEntry[] = [];
   for (const entry of candidates.slice(0, MAX_ANALYZED_CHANGES)) {
     const replay = replayWithout(session, [...needless, entry]);
