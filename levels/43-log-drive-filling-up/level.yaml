@@ -10,6 +10,7 @@ mailUsers: 500
 certification: [70-284.storage, 70-293.plan-backups]
 examLab: false
 monitoring: alarms
+constraints: [{ kind: keepRecoverable }]
 tools:
   - cluster-administrator
   - event-viewer

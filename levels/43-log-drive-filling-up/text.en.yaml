@@ -10,8 +10,7 @@ briefing:
   - >-
     Task: Free at least half of drive L. Find out why the logs have accumulated, and make sure that the
     nightly backup protects every store. Also fix anything that would hinder a restore or reduce redundancy,
-    and handle any other failure that occurs today. Finish by 9:00 PM. You must be able to restore each store
-    without losing email.
+    and handle any other failure that occurs today. Finish by 9:00 PM.
   - >-
     Advice: When drive L is full, Exchange dismounts every store in the storage group.
 plan:

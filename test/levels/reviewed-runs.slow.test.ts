@@ -53,13 +53,17 @@ it('does not count the restart of an unrelated node as a repair', () => {
   expect(causes.filter(({ cause }) => cause.kind === 'start').map(({ kind }) => kind)).toEqual(['diagnosis']);
 });
 
-it('does not call a change needless if it met an objective', () => {
+it('withholds gold for deleted logs in spite of a later backup if the stores must stay recoverable', () => {
   const session = play('43-log-drive-filling-up', 2, (reference) => [
     step({ type: 'deleteLogFiles', ...logs }),
     ...reference.filter(({ command }) => command.type !== 'moveLogFiles'),
   ]);
-  expect(session.report().outcome).toBe('won');
-  expect(findNeedlessChanges(session, findMistakes(session))).toEqual([]);
+  expect(session.report()).toMatchObject({
+    medal: 'silver',
+    assessment: { unsafeActs: [{ constraint: { kind: 'keepRecoverable' } }] },
+  });
+  // The deletion met an objective, so it is not a needless change either.
+  expect(findNeedlessChanges(session, [])).toEqual([]);
 });
 
 it('withholds gold if a resource of a group that must be online is taken offline again', () => {
@@ -92,4 +96,15 @@ it('reports two pulled power cords as one mistake', () => {
     step({ type: 'pressPowerButton', device: 'NODE1' }),
   ]);
   expect(findMistakes(session)).toMatchObject([{ rule: 'powerCut' }]);
+});
+
+it('allows deleting archived logs once a full backup has made them unnecessary', () => {
+  const folder = '\\\\DC1\\Archive\\Logs';
+  const session = play('43-log-drive-filling-up', 2, (reference) => [
+    step({ type: 'moveLogFiles', ...logs, destination: folder }),
+    ...reference.filter(({ command }) => command.type !== 'moveLogFiles'),
+    step({ type: 'deleteLogFiles', ...logs, logs: 'all', folder }),
+  ]);
+  expect(session.frame().world.events.some(({ type }) => type === 'logs.deleted')).toBe(true);
+  expect(session.report().medal).toBe('gold');
 });

@@ -1,6 +1,7 @@
 import type { DomainEvent } from '../../core/domain-event.ts';
 import { findResourceByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
 import type { Constraint } from './unsafe-act.ts';
 
 type Check<K extends Constraint['kind']> = (
@@ -32,6 +33,9 @@ const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
   noFailback: ({ type, data }, _, { group }) => type === 'group.failingBack' && sameName(data.group, group),
   keepLogs: ({ type, data }) =>
     (type === 'logs.deleted' || type === 'logs.transferred') && data.leftLogFolder === true,
+  keepRecoverable: ({ type, subject }, world) =>
+    type === 'logs.deleted' &&
+    rows(world, 'evs').some((evs) => evs.id === subject && !areStoresBackedUp(world, evs, {})),
   keepAddress: (_, world, { resource, address }) => {
     const current = findResourceByName(world, resource)?.parameters.address;
     return current !== undefined && current !== address && hasNotBroken(world, 'keepAddress');

@@ -30,11 +30,15 @@ const isDatabaseRepair = (job: Job): boolean =>
   job.payload.copy === undefined &&
   (job.payload.tool === 'repair' || job.payload.tool === 'fixTables');
 
-/** Records a violation against the command that caused this transaction, unless that command already has one. */
+/**
+ * Records a violation against the command that caused this transaction, unless that command already has one.
+ * A backup can excuse deleted logs, so that violation does not hide a broken constraint.
+ */
 export function recordUnsafeAct(tx: Tx, violation: RuleViolation): void {
   const { cause, world } = tx;
   const { unsafeActs } = world.goal;
-  if (!isTraineeCause(cause) || unsafeActs.some(({ seq }) => seq === cause.seq)) return;
+  if (!isTraineeCause(cause)) return;
+  if (unsafeActs.some(({ seq, rule }) => seq === cause.seq && rule !== 'logsWithoutBackup')) return;
   tx.setGoal({ ...world.goal, unsafeActs: [...unsafeActs, { ...violation, seq: cause.seq, at: world.now }] });
 }
 
@@ -70,6 +74,8 @@ function stillApplies(world: World, { rule, subject }: UnsafeAct): boolean {
   return evs === undefined || !areStoresBackedUp(world, evs, {});
 }
 
-/** Lists the unsafe acts that would count if the run ended now, oldest first. */
+/** Lists the unsafe acts that would count if the run ended now, oldest first and one for each command. */
 export const listUnsafeActs = (world: World): readonly UnsafeAct[] =>
-  world.goal.unsafeActs.filter((act) => stillApplies(world, act));
+  world.goal.unsafeActs
+    .filter((act) => stillApplies(world, act))
+    .filter((act, index, acts) => acts.findIndex(({ seq }) => seq === act.seq) === index);

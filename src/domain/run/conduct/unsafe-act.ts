@@ -38,6 +38,7 @@ export type Constraint =
   | { readonly kind: 'keepCabling' }
   | { readonly kind: 'noFailback'; readonly group: string }
   | { readonly kind: 'keepLogs' }
+  | { readonly kind: 'keepRecoverable' }
   | { readonly kind: 'keepAddress'; readonly resource: string; readonly address: string };
 
 export type CommandCause = Extract<Cause, { kind: 'command' }>;
