@@ -72,7 +72,7 @@ objectives:
           und „Datenbank nach der Wiederherstellung bereitstellen“ und wählen Sie „OK“.
         - Wählen Sie „Nächstes Ereignis“, bis die Wiederherstellung abgeschlossen ist.
   mail:
-    title: Datenbanken tauschen und neue E-Mails zusammenführen
+    title: Alte und neue E-Mails zusammenführen
     hints:
       - >-
         Die wiederhergestellte Datenbank enthält die alten E-Mails, die Dial-Tone-Datenbank die neuen. Welche

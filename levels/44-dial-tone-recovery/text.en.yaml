@@ -61,7 +61,7 @@ objectives:
           Restore”, and then select “OK”.
         - Select “Next event” until the restore is complete.
   mail:
-    title: Swap the databases and merge the new email
+    title: Give users both their old and their new email
     hints:
       - >-
         The restored database contains the old email, and the dial-tone database contains the new email. Which

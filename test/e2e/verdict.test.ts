@@ -63,6 +63,10 @@ it('explains how to meet the objective that failed a level', async () => {
   await importRun(page, session);
   const card = page.getByRole('region', { name: 'Unmet objective' });
   expect(await card.textContent()).toMatch(/Eliminate the single points of failure.*different feeds.*HBA2/s);
+  await page
+    .getByRole('region', { name: 'Unresolved problems' })
+    .getByText('NODE1 had only one power feed')
+    .waitFor();
   expect(await findScreenProblems(page, 'debrief of a failed level')).toEqual([]);
 });
 

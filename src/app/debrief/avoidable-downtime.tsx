@@ -16,7 +16,7 @@ import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
 
 /** The view in which the trainee could have noticed each weakness. */
-const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'services'>> = {
+const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'services' | 'prompt'>> = {
   nodePaused: 'cluster',
   nodeOff: 'room',
   serviceStopped: 'cluster',
@@ -30,7 +30,7 @@ const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'servi
   restartOff: 'cluster',
   groupUnaffected: 'cluster',
   failoverOff: 'cluster',
-  noAntiAffinity: 'cluster',
+  noAntiAffinity: 'prompt',
   failbackAtOnce: 'cluster',
 };
 

@@ -1,4 +1,4 @@
-import type { ScoreReport, World } from '#domain';
+import { listWeaknesses, type ScoreReport, type World } from '#domain';
 import { listCurrentRiskReasons } from '#domain/selectors';
 import { t } from '#i18n';
 import type { LevelText } from '#levels';
@@ -38,7 +38,11 @@ export function LessonCards(props: Props) {
   const isOpenCase = findings === null && world.goal.incident !== undefined;
   return (
     <>
-      <UnmetObjectivesCard report={report} text={text} />
+      <UnmetObjectivesCard
+        report={report}
+        text={text}
+        fixSteps={(findings ?? []).flatMap(({ fix }) => fix)}
+      />
       {findings !== null && (
         <>
           <div className="debrief-pair">
@@ -76,7 +80,10 @@ export function ActionCards(props: Props) {
   );
 }
 
-/** Describes the unfixed causes, the unrepaired faults that no cause accounts for, and a case's remaining risk. */
+/**
+ * Describes the unfixed causes, the unrepaired faults that no cause accounts for, and the remaining weaknesses
+ * of a failed run or the remaining risk of a completed case.
+ */
 function listUnresolved(
   { world, report, formatEvent }: Props,
   findings: readonly CauseFinding[],
@@ -85,6 +92,7 @@ function listUnresolved(
   const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
   const isClosedCase = findings.length > 0 && report.outcome === 'won';
   const risks = isClosedCase ? listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`)) : [];
+  const weaknesses = report.outcome === 'lost' ? listWeaknesses(world) : [];
   return [
     ...unfixed.map((finding) =>
       finding.summary === null
@@ -92,6 +100,9 @@ function listUnresolved(
         : { line: finding.summary, lang: finding.lang },
     ),
     ...listUnrepairedFaultEvents(world, listed).map((event) => ({ line: formatEvent(event) })),
+    ...weaknesses.map(({ weakness, subject }) => ({
+      line: t(`debrief:spared.weakness.${weakness}`, { subject }),
+    })),
     ...(risks.length === 0 ? [] : [{ line: t('debrief:broken.atRisk', { risks: risks.join(', ') }) }]),
   ];
 }

@@ -3,6 +3,7 @@ import type { CompiledScriptStep } from '#levels';
 import { createSession } from '../create-session.ts';
 import { canStartLevel } from '../initial-world.ts';
 import { runScript } from '../play-script.ts';
+import { subtract } from '../scoring/subtract.ts';
 import type { Session } from '../session-types.ts';
 import { listOwnActions } from './suspect-actions.ts';
 
@@ -63,7 +64,7 @@ export function findClosestMistake(session: Session): string | null {
   const own = outlineOf(session);
   const mistakes = level.tempting
     .map(({ id, script }) => ({ id, ...play(script) }))
-    .filter((one) => one.medal === medal && one.actions.every((action) => own.actions.includes(action)));
+    .filter((one) => one.medal === medal && subtract(one.actions, own.actions, String).length === 0);
   const [best, next] = [{ id: null, ...play(level.reference) }, ...mistakes]
     .filter(({ unmet }) => unmet === own.unmet)
     .map(({ id, actions }) => ({ id, distance: editDistance(own.actions, actions) }))

@@ -5,11 +5,13 @@ import {
   listOwnOutages,
   listUnfixedCauses,
   listUnrepairedFaults,
+  listWeaknesses,
   lostUserMs,
   type World,
 } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { getReferenceRun } from '../scoring/reference-run.ts';
+import { getOutcome } from '../scoring/score-run.ts';
 import type { Session } from '../session-types.ts';
 import type { Mistake, TimedCommand } from './counterfactual-types.ts';
 import { type LogEntry, replayWithout } from './replay-without.ts';
@@ -25,6 +27,7 @@ const describeResult = (world: World): string =>
     listUnfixedCauses(world).map(({ id }) => id),
     listUnrepairedFaults(world).map(({ id }) => id),
     listCurrentRiskReasons(world),
+    listWeaknesses(world),
   ]);
 
 /** Copies and backups are good practice, even if they turn out not to be needed. */
@@ -32,12 +35,12 @@ const isPrecaution = (command: Command): boolean =>
   command.type.startsWith('backUp') || ('copy' in command && command.copy === true);
 
 /**
- * Lists the changes in a finished case that fixed nothing and harmed nothing: without all of them, a replay has
+ * Lists the changes in a completed case that fixed nothing and harmed nothing: without all of them, a replay has
  * the same downtime, meets the objectives at the same times and ends with the same problems.
  */
 export function findNeedlessChanges(session: Session, mistakes: readonly Mistake[]): readonly TimedCommand[] {
   const { world } = session.frame();
-  if (world.goal.incident === undefined || world.goal.outcome === 'running') return [];
+  if (world.goal.incident === undefined || getOutcome(session) !== 'won') return [];
   const solution = new Set(getReferenceRun(session)?.commands.map((command) => serializeCanonical(command)));
   const reported = mistakes.flatMap((one) => [one, ...(one.together ?? [])]).map(({ command }) => command);
   const repairs = eventsSinceRunStart(world.events).flatMap(({ type, cause }) =>
