@@ -10,7 +10,11 @@ export {
   computeCounterfactualsStepwise,
 } from './counterfactual/compute-counterfactuals.ts';
 export type * from './counterfactual/counterfactual-types.ts';
-export { listMailLossCauses, listRequiredDismounts } from './counterfactual/database-actions.ts';
+export {
+  findClosedLogGap,
+  listMailLossCauses,
+  listRequiredDismounts,
+} from './counterfactual/database-actions.ts';
 export {
   explainsExcessDowntime,
   findMistakes,

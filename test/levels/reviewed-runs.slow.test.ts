@@ -4,6 +4,7 @@ import { minutes } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import {
   createSession,
+  findClosedLogGap,
   findMistakes,
   findNeedlessChanges,
   findUndoingAction,
@@ -62,6 +63,7 @@ it('withholds gold for deleted logs in spite of a later backup if the stores mus
     medal: 'silver',
     assessment: { unsafeActs: [{ constraint: { kind: 'keepRecoverable' } }] },
   });
+  expect(findClosedLogGap(session)).toMatchObject({ seq: 1, subject: 'EVS1' });
   // The deletion met an objective, so it is not a needless change either.
   expect(findNeedlessChanges(session, [])).toEqual([]);
 });
@@ -107,4 +109,5 @@ it('allows deleting archived logs once a full backup has made them unnecessary',
   ]);
   expect(session.frame().world.events.some(({ type }) => type === 'logs.deleted')).toBe(true);
   expect(session.report().medal).toBe('gold');
+  expect(findClosedLogGap(session)).toBeUndefined();
 });

@@ -5,6 +5,7 @@ import type { ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import {
   explainsExcessDowntime,
+  findClosedLogGap,
   findFutileMove,
   findVersionMismatch,
   listMailLossCauses,
@@ -129,14 +130,19 @@ function NoMistakes({
 
 /** Reports slow diagnosis and other lapses that are not a single costly action. */
 function ProcessNotes({
+  session,
   report,
   world,
   costliest,
-}: Pick<Props, 'report' | 'world'> & { readonly costliest: Mistake | undefined }) {
+}: Pick<Props, 'session' | 'report' | 'world'> & { readonly costliest: Mistake | undefined }) {
+  const { t } = useTranslation('debrief');
+  const gap = useMemo(() => findClosedLogGap(session), [session]);
+  const unprotected =
+    gap && t('mistakes.unprotected', { subject: gap.subject, time: formatSimulatedClock(world, gap.at) });
   const isUnexplained = isOverPar(report) && !explainsExcessDowntime(costliest, report);
   const slow = isUnexplained ? describeWaiting({ report, world }) : null;
   return listProcessNotes(world)
-    .concat(slow ?? [])
+    .concat(unprotected ?? [], slow ?? [])
     .map((note) => <p key={note}>{note}</p>);
 }
 

@@ -1,4 +1,4 @@
-import { listUnsafeActs, type World } from '#domain';
+import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { t } from '#i18n';
 import { findFutileMove, findVersionMismatch } from '#session';
@@ -13,10 +13,6 @@ export function listProcessNotes(world: World): readonly string[] {
   const count = eventsSinceRunStart(world.events).filter(
     ({ type }) => type === 'technician.foundNothing',
   ).length;
-  const counted = listUnsafeActs(world);
-  const madeGood = world.goal.unsafeActs.find(
-    (act) => act.rule === 'logsWithoutBackup' && !counted.includes(act),
-  );
   const failures = [
     ['debrief:mistakes.versionMismatch', findVersionMismatch(world)],
     ['debrief:mistakes.futileMove', findFutileMove(world)],
@@ -25,14 +21,6 @@ export function listProcessNotes(world: World): readonly string[] {
     ...failures.flatMap(([key, failure]) =>
       failure === undefined ? [] : t(key, { ...failure, time: formatSimulatedClock(world, failure.at) }),
     ),
-    ...(madeGood === undefined
-      ? []
-      : [
-          t('debrief:mistakes.unprotected', {
-            subject: madeGood.subject,
-            time: formatSimulatedClock(world, madeGood.at),
-          }),
-        ]),
     ...(premature === undefined ? [] : [t('debrief:mistakes.prematureUpdate', premature)]),
     ...(count === 0 ? [] : [t('debrief:mistakes.needlessVisits', { count })]),
   ];

@@ -1,4 +1,4 @@
-import type { Command, MailLoss, World } from '#domain';
+import { type Command, listUnsafeActs, type MailLoss, type UnsafeAct, type World } from '#domain';
 import {
   canRollForward,
   findEvsByName,
@@ -175,4 +175,16 @@ export function listMailLossCauses(session: Session): readonly MailLossCause[] {
     .flatMap((entry) => findCauses(session, losses, entry))
     .toSorted((a, b) => a.at - b.at)
     .filter((cause, index, all) => all.findIndex(({ kind }) => kind === cause.kind) === index);
+}
+
+/** Finds a deletion of logs that left a store unrecoverable until a later backup excused it. */
+export function findClosedLogGap(session: Session): UnsafeAct | undefined {
+  const { world } = session.frame();
+  const counted = listUnsafeActs(world);
+  return world.goal.unsafeActs.find((act) => {
+    if (act.rule !== 'logsWithoutBackup' || counted.includes(act)) return false;
+    const then = session.worldAt(act.at);
+    const evs = findEvsByName(then, act.subject);
+    return evs !== undefined && storesOf(evs).some((placed) => !canRollForward(then, evs, placed));
+  });
 }

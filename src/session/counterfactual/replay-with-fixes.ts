@@ -31,10 +31,20 @@ export interface ReplayTarget extends Omit<ScriptTarget, 'submit'> {
   submit(command: Command, actor: Actor): unknown;
 }
 
+/** Finds a free outlet on the device that has this outlet. */
+function findFreeOutlet(world: World, id: PortId): PortId | undefined {
+  const port = world.entities.port[id];
+  if (port?.portKind !== 'outlet') return undefined;
+  return rows(world, 'port')
+    .filter(({ device, portKind }) => device === port.device && portKind === 'outlet')
+    .find((one) => findCableAtPort(world, one.id) === undefined)?.id;
+}
+
 /** Fixes weaknesses as soon as they arise, using ordinary administrator commands. */
 class WeaknessFixer {
   private pending: readonly ExistingWeakness[];
   private readonly submitted = new Set<string>();
+  private readonly takenPorts = new Set<PortId>();
   private readonly target: ReplayTarget;
 
   constructor(target: ReplayTarget, toFix: readonly ExistingWeakness[]) {
@@ -51,6 +61,14 @@ class WeaknessFixer {
     }
     this.target.advanceTo(ms(at));
     this.applyFixes();
+  }
+
+  /** Moves the trainee's power cable to a free outlet of the same power source if a fix has taken its outlet. */
+  withFreeOutlet(command: Command): Command {
+    if (command.type !== 'connectCable') return command;
+    const world = this.target.world();
+    const redirect = (id: PortId) => (this.takenPorts.has(id) ? findFreeOutlet(world, id) : undefined) ?? id;
+    return { ...command, from: redirect(command.from), to: redirect(command.to) };
   }
 
   /** Returns the next time at which to attempt a fix. */
@@ -81,6 +99,7 @@ class WeaknessFixer {
       const key = serializeCanonical(command);
       if (this.submitted.has(key) || !this.target.query(command).ok) continue;
       this.submitted.add(key);
+      if (command.type === 'connectCable') this.takenPorts.add(command.to);
       this.target.submit(command, 'script');
     }
   }
@@ -95,23 +114,6 @@ function wouldShutDown(world: World, command: Command, toFix: readonly ExistingW
     ({ weakness, subject, since }) => weakness === 'nodeOff' && subject === node?.name && since <= world.now,
   );
 }
-
-/** Returns a free outlet of the same power source if this one is taken. Any other port is returned unchanged. */
-function toFreeOutlet(world: World, id: PortId): PortId {
-  const port = world.entities.port[id];
-  const isFree = (one: PortId) => findCableAtPort(world, one) === undefined;
-  if (port?.portKind !== 'outlet' || isFree(id)) return id;
-  const outlets = rows(world, 'port').filter(
-    (one) => one.device === port.device && one.portKind === 'outlet',
-  );
-  return outlets.find((one) => isFree(one.id))?.id ?? id;
-}
-
-/** Keeps the trainee's power cable in the replay if a fix has taken its outlet. */
-const withFreeOutlet = (world: World, command: Command): Command =>
-  command.type === 'connectCable'
-    ? { ...command, from: toFreeOutlet(world, command.from), to: toFreeOutlet(world, command.to) }
-    : command;
 
 /**
  * Replays the log entries after the target's current time up to `until`, while fixing the given weaknesses.
@@ -128,7 +130,7 @@ export function replayLogWithFixes(
   for (const { at, actor, ...entry } of log) {
     if (at <= from || at > until) continue;
     fixer.passTo(at);
-    const command = withFreeOutlet(target.world(), entry.command);
+    const command = fixer.withFreeOutlet(entry.command);
     if (target.query(command).ok && !wouldShutDown(target.world(), command, toFix))
       target.submit(command, actor);
   }
