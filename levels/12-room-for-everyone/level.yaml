@@ -82,7 +82,7 @@ objectives:
   - id: room
     need: { kind: separateStorageGroup, evs: EVS2 }
   - id: moved
-    need: { kind: mailboxesOn, evs: EVS2, atLeast: 180 }
+    need: { kind: mailboxesOn, evs: EVS2, atLeast: 120, separateLogs: true }
     after: [room]
   - id: watched
     need: { kind: serverAvailable, evs: EVS2 }

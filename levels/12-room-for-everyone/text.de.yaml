@@ -45,7 +45,7 @@ objectives:
           Namen Sales ein. Legen Sie auf der Registerkarte „Datenbank“ einen Pfad auf Laufwerk T fest.
         - Bestätigen Sie die Bereitstellung des Postfachspeichers mit „Ja“.
   moved:
-    title: 120 Postfächer auf EVS2 verschieben (danach insgesamt 180)
+    title: 120 Postfächer in den neuen Postfachspeicher auf EVS2 verschieben
     hints:
       - Sie können Postfächer verschieben, ohne die Bereitstellung der Postfachspeicher aufzuheben.
       - >-

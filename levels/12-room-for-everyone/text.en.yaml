@@ -36,7 +36,7 @@ objectives:
           “Database” tab, enter a path on drive T.
         - When you are prompted to mount the store, select “Yes”.
   moved:
-    title: Move 120 mailboxes to EVS2, for a total of 180
+    title: Move 120 mailboxes to the new store on EVS2
     hints:
       - You can move mailboxes while both stores remain mounted.
       - Under the EVS1 mailbox store, right-click “Mailboxes” and select “Exchange Tasks”.

@@ -101,6 +101,8 @@ past:
   lasts: 72h
 
 objectives:
+  - id: ring
+    need: { kind: failoverRing, groups: [EVS1, STOCK, ORDERS, PAYROLL] }
   - id: stock
     need: { kind: faultSurvived, fault: node-of-stock }
   - id: stock-next

@@ -23,8 +23,8 @@ plan:
   - { label: PAYROLL (Lohn), value: "Reihenfolge: NODE4, NODE1, NODE2, NODE3" }
   - { label: Stromanschlüsse, value: "PSU1 an PDU-A, PSU2 an UPS-A (Ausgangsnummer entspricht Knotennummer)" }
 objectives:
-  stock:
-    title: Knotenausfall überstehen ({hit:node-of-stock|Besitzer von STOCK})
+  ring:
+    title: Failoverring für alle vier Gruppen konfigurieren
     hints:
       - Prüfen Sie, ob für jede Gruppe eine Failoverreihenfolge festgelegt ist.
       - >-
@@ -34,7 +34,13 @@ objectives:
           Öffnen Sie in der Clusterverwaltung die Eigenschaften jeder Gruppe und wählen Sie „Allgemein“ >
           „Ändern“. Tragen Sie die bevorzugten Besitzer ein. Die Reihenfolge finden Sie unter „Namen und
           Adressen“.
-        - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
+        - Achten Sie darauf, dass alle vier Knoten mögliche Besitzer aller Ressourcen bleiben.
+  stock:
+    title: Knotenausfall überstehen ({hit:node-of-stock|Besitzer von STOCK})
+    hints:
+      - Der erste Ausfall stellt den Ring auf die Probe. Bis dahin ist keine Aktion erforderlich.
+      - Beobachten Sie, welcher Knoten die Gruppe STOCK übernimmt.
+      - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
   stock-next:
     title: STOCK auf NODE3 betreiben
     hints:

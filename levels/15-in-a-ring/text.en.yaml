@@ -21,8 +21,8 @@ plan:
   - { label: PAYROLL, value: "Node order: NODE4, NODE1, NODE2, NODE3" }
   - { label: Power connections, value: "PSU1 to PDU-A, PSU2 to UPS-A (outlet numbers match node numbers)" }
 objectives:
-  stock:
-    title: Survive the failure of {hit:node-of-stock|the node that hosts STOCK}
+  ring:
+    title: Configure all four groups to fail over in a ring
     hints:
       - Check whether a failover order is configured for each group.
       - >-
@@ -31,7 +31,13 @@ objectives:
       - - >-
           In Cluster Administrator, open each group's properties. On the “General” tab, select “Modify” and
           add the preferred owners in the order shown under “Names and addresses”.
-        - To skip ahead to the failure, select “Next event”.
+        - Make sure that all four nodes remain possible owners of every resource.
+  stock:
+    title: Survive the failure of {hit:node-of-stock|the node that hosts STOCK}
+    hints:
+      - The first failure tests the ring. No action is required until it occurs.
+      - Note which node takes over STOCK.
+      - To skip ahead to the failure, select “Next event”.
   stock-next:
     title: Make sure that STOCK runs on NODE3
     hints:

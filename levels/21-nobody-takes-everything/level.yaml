@@ -110,6 +110,10 @@ past:
   lasts: 72h
 
 objectives:
+  # A milestone, because the lists may be rewritten without NODE1 once it has failed.
+  - id: targets
+    need: { kind: failoverSpread, groups: [EVS1, STOCK, ORDERS], node: NODE1 }
+    standing: false
   - id: first
     need: { kind: faultSurvived, fault: the-big-one }
   # Each surviving node already hosts one group, so a limit of two forces the three groups from NODE1 onto

@@ -27,8 +27,8 @@ plan:
       Zwei Gruppen nach einem Ausfall, drei Gruppen nach zwei Ausfällen und nur ein virtueller
       Exchange-Server
 objectives:
-  first:
-    title: Dauerhaften Ausfall von NODE1 überstehen
+  targets:
+    title: Jeder Gruppe auf NODE1 ein anderes Failoverziel zuweisen
     hints:
       - >-
         Wenn NODE1 ausfällt, erfolgt für drei Gruppen gleichzeitig ein Failover. Welche Einstellung bestimmt
@@ -41,8 +41,14 @@ objectives:
           Registerkarte „Allgemein“ auf „Ändern“ und fügen Sie NODE1, NODE3, NODE4 und NODE2 in dieser
           Reihenfolge hinzu.
         - >-
-          Legen Sie auch für STOCK und ORDERS bevorzugte Besitzer fest und klicken Sie dann auf „Nächstes
-          Ereignis“.
+          Beginnen Sie die Liste für STOCK mit NODE1 und NODE4 und die Liste für ORDERS mit NODE1 und
+          NODE2.
+  first:
+    title: Dauerhaften Ausfall von NODE1 überstehen
+    hints:
+      - Planen Sie auch den zweiten Ausfall, bevor NODE1 ausfällt.
+      - Prüfen Sie, wohin jede Gruppe wechselt, wenn danach der neue Besitzer von EVS1 ausfällt.
+      - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
   three-ways:
     title: Alle sechs Gruppen betreiben (höchstens zwei pro Knoten)
     hints:

@@ -25,8 +25,8 @@ plan:
     value: >-
       Two groups after one failure, three groups after two failures, and only one Exchange Virtual Server
 objectives:
-  first:
-    title: Survive the permanent failure of NODE1
+  targets:
+    title: Give each group on NODE1 a different failover target
     hints:
       - >-
         When NODE1 fails, three groups fail over at the same time. Which setting determines the destination
@@ -36,7 +36,13 @@ objectives:
       - - >-
           In Cluster Administrator, open the properties of the EVS1 group. On the “General” tab, select
           “Modify” and add NODE1, NODE3, NODE4, and NODE2, in that order.
-        - Set the preferred owners for STOCK and ORDERS as well, and then select “Next event”.
+        - For STOCK, start the list with NODE1 and NODE4. For ORDERS, start it with NODE1 and NODE2.
+  first:
+    title: Survive the permanent failure of NODE1
+    hints:
+      - Before NODE1 fails, plan for the second failure as well.
+      - Check where each group would go if the node that takes over EVS1 failed next.
+      - To skip ahead to the failure, select “Next event”.
   three-ways:
     title: Run all six groups with at most two per node
     hints:

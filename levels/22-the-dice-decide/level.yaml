@@ -117,6 +117,8 @@ past:
   lasts: 72h
 
 objectives:
+  - id: policy
+    need: { kind: randomFailover, groups: [EVS1, STOCK, ORDERS, PAYROLL, TILLS, ROTA] }
   - id: first
     need: { kind: faultSurvived, fault: all-on-one }
   # Random failover rarely puts all six groups on the same node (T-7). Identical owner lists always do.

@@ -24,8 +24,8 @@ plan:
   - label: Failoverrichtlinie
     value: Keine Gruppe hat bevorzugte Besitzer, und jede Gruppe darf auf jedem Knoten laufen
 objectives:
-  first:
-    title: Ausfall von NODE1 überstehen
+  policy:
+    title: Zufälliges Failover auf alle Knoten für jede Gruppe zulassen
     hints:
       - >-
         Vergleichen Sie die Eigenschaften der sechs Gruppen. Auf welchen Knoten würde die jeweilige Gruppe bei
@@ -39,7 +39,15 @@ objectives:
         - >-
           Alternativ können Sie an der Eingabeaufforderung cluster group STOCK /setowners:"" ausführen.
           Wiederholen Sie den Befehl für die übrigen Gruppen.
-        - Prüfen Sie die möglichen Besitzer aller Ressourcen und klicken Sie dann auf „Nächstes Ereignis“.
+        - >-
+          Tragen Sie bei jeder Ressource alle vier Knoten als mögliche Besitzer ein. Bei zwei Ressourcen sind
+          nur NODE1 und NODE2 aufgeführt.
+  first:
+    title: Ausfall von NODE1 überstehen
+    hints:
+      - Der erste Ausfall stellt Ihre Konfiguration auf die Probe. Bis dahin ist keine Aktion erforderlich.
+      - Beobachten Sie, welcher Knoten welche Gruppe übernimmt.
+      - Wählen Sie „Nächstes Ereignis“, um bis zum Ausfall vorzuspulen.
   scattered:
     title: Die sechs Gruppen auf mindestens zwei Knoten verteilt betreiben
     hints:

@@ -20,8 +20,8 @@ plan:
   - label: Failover policy
     value: No group has preferred owners, and every group can run on any node
 objectives:
-  first:
-    title: Survive the failure of NODE1
+  policy:
+    title: Let every group fail over to any node at random
     hints:
       - Compare the properties of the six groups. Which node would each group fail over to?
       - >-
@@ -33,7 +33,13 @@ objectives:
         - >-
           Alternatively, at a command prompt, run cluster group STOCK /setowners:"". Repeat the command for
           each of the other groups.
-        - Check the possible owners of each resource. When you are finished, select “Next event”.
+        - Make all four nodes possible owners of every resource. Two resources list only NODE1 and NODE2.
+  first:
+    title: Survive the failure of NODE1
+    hints:
+      - The first failure tests your configuration. No action is required until it occurs.
+      - Note which node takes over each group.
+      - To skip ahead to the failure, select “Next event”.
   scattered:
     title: Run the six groups across at least two nodes
     hints:

@@ -84,7 +84,12 @@ twists:
       - id: administrator # L-47
         past: [{ wait: 480h, do: { type: removeFromGroup, group: Administrators, account: svc-cluster, node: NODE2 } }, { do: { type: restartComputer, node: NODE2 } }]
       - id: clock # F-31
-        past: [{ wait: 480h, do: { type: setClock, node: NODE2, aheadSeconds: 3600 } }, { do: { type: restartComputer, node: NODE2 } }]
+        # The service retries every minute. It is stopped overnight, because a day of retries is slow to simulate.
+        past:
+          - { wait: 480h, do: { type: setClock, node: NODE2, aheadSeconds: 3600 } }
+          - { do: { type: restartComputer, node: NODE2 } }
+          - { wait: 20m, patience: 5m, do: { type: stopClusterService, node: NODE2 } }
+          - { wait: 23h, do: { type: startClusterService, node: NODE2 } }
       - id: resolver # L-46
         past:
           - wait: 480h

@@ -1,4 +1,10 @@
-import { checkLaws, defaultValidationOptions, listSeedsCoveringVariants, validateLevel } from '#authoring';
+import {
+  checkLaws,
+  defaultValidationOptions,
+  type LawCheck,
+  listSeedsCoveringVariants,
+  validateLevel,
+} from '#authoring';
 import { describeLevelValidationFinding } from '#content';
 import { listBuiltInLevelIds, loadLevel } from '#courseware';
 import { translateEnglish } from '#i18n/english';
@@ -25,11 +31,9 @@ export function runLevelsCommand(
   for (const name of names) {
     const level = loadLevel(name);
     const result = level.ok
-      ? validateAndReport(name, level.value, seeds, output)
+      ? validateAndReport(name, level.value, { seeds, laws }, output)
       : reportLoadError(output, level.error);
-    const obeysLaws =
-      !laws || !level.ok || result !== exitCodes.ok || checkLawsAndReport(level.value, output);
-    code = Math.max(code, obeysLaws ? result : exitCodes.notWon);
+    code = Math.max(code, result);
   }
   return code;
 }
@@ -43,13 +47,22 @@ function describeVariantCount(level: CompiledLevel, seeds: number): string {
   return `variant combinations: ${new Set(drawn).size}, `;
 }
 
-function validateAndReport(name: string, level: LevelWithFaultyRuns, seeds: number, output: Output): number {
+function validateAndReport(
+  name: string,
+  level: LevelWithFaultyRuns,
+  { seeds, laws }: Required<LevelsOptions>,
+  output: Output,
+): number {
   const { faults, remarks, blindGolds } = validateLevel(level, {
     seeds,
     deepSeeds: Math.min(seeds, defaultValidationOptions.deepSeeds),
   });
   const { blunders, objectives } = level;
-  const isValid = faults.length === 0;
+  const checks =
+    laws && faults.length === 0
+      ? listSeedsCoveringVariants(level).flatMap((seed) => [...checkLaws(level, seed)])
+      : null;
+  const isValid = faults.length === 0 && (checks ?? []).every(({ isObeyed }) => isObeyed);
   if (isValid) {
     output.line(
       `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces the expected result.`,
@@ -62,12 +75,11 @@ function validateAndReport(name: string, level: LevelWithFaultyRuns, seeds: numb
   for (const error of faults) output.error(`  ${describeLevelValidationFinding(error, translateEnglish)}`);
   for (const remark of remarks)
     output.line(`  Note: ${describeLevelValidationFinding(remark, translateEnglish)}`);
+  if (checks !== null) reportLawChecks(checks, output);
   return isValid ? exitCodes.ok : exitCodes.notWon;
 }
 
-/** Checks the laws of scoring on every variant. Returns whether the level obeys them all. */
-function checkLawsAndReport(level: CompiledLevel, output: Output): boolean {
-  const checks = listSeedsCoveringVariants(level).flatMap((seed) => [...checkLaws(level, seed)]);
+function reportLawChecks(checks: readonly LawCheck[], output: Output): void {
   const counts = [1, 2, 3, 4, 5, 6, 7, 8].map(
     (law) => `law ${law}: ${checks.filter((one) => one.law === law).length}`,
   );
@@ -79,5 +91,4 @@ function checkLawsAndReport(level: CompiledLevel, output: Output): boolean {
     output.error(
       '  The level breaks the laws of scoring, which docs/levels.md lists. Check its solutions for needless outages and long waits.',
     );
-  return violations.length === 0;
 }

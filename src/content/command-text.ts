@@ -33,6 +33,10 @@ const formatFaultSubject: SubjectFormatter<Omit<CommandOf<'injectFault'>, 'type'
 ) =>
   joinWithArrow(localizeEnumValue('faultKind', fault, translate), faultTargetName(target, portLabel) ?? '');
 
+/** A store in the recovery storage group has the same name as the original, so the group is named too. */
+const formatStore = ({ server, storageGroup, store }: Omit<CommandOf<'dismountStore'>, 'type'>): string =>
+  `${server}, ${storageGroup}, ${store}`;
+
 /** Formats the subject of each command. User-defined names and nlb.exe verbs appear unchanged. */
 const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<CommandOf<T>> } = {
   connectCable: ({ from, to }, portLabel) => `${portLabel(from)} – ${portLabel(to)}`,
@@ -205,7 +209,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   scheduleBackup: ({ server, name, time }) => `${server}, ${name}, ${time}`,
   deleteBackupSchedule: ({ server, name }) => `${server}, ${name}`,
   restoreStore: ({ server, store }) => `${server}, ${store}`,
-  setStoreProperties: ({ server, store }) => `${server}, ${store}`,
+  setStoreProperties: formatStore,
   setStorageGroupProperties: ({ server, storageGroup }) => `${server}, ${storageGroup}`,
   createRecoveryStorageGroup: ({ server }) => server,
   addToRecovery: ({ server, store }) => `${server}, ${store}`,
@@ -214,18 +218,18 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   deleteLogFiles: ({ storageGroup, folder }) => folder ?? storageGroup,
   moveDataFile: ({ path, destination }) => joinWithArrow(path, destination),
   deleteDataFile: ({ path }) => path,
-  runDatabaseTool: ({ tool, store }, _, translate) =>
-    `${localizeEnumValue('databaseTool', tool, translate)}, ${store}`,
+  runDatabaseTool: ({ tool, storageGroup, store }, _, translate) =>
+    `${localizeEnumValue('databaseTool', tool, translate)}, ${storageGroup}, ${store}`,
   replayLogs: ({ server, storageGroup }) => `${server}, ${storageGroup}`,
   stopDatabaseTool: ({ node }) => node,
-  mountStore: ({ server, store }) => `${server}, ${store}`,
-  dismountStore: ({ server, store }) => `${server}, ${store}`,
+  mountStore: formatStore,
+  dismountStore: formatStore,
   setStorageGroupPaths: ({ server, storageGroup, logPath }) =>
     joinWithArrow(`${server}, ${storageGroup}`, logPath),
   setStorePath: ({ server, store, database }) => joinWithArrow(`${server}, ${store}`, database),
   moveMailboxes: ({ server, store, toServer, toStore }) =>
     joinWithArrow(`${server}, ${store}`, `${toServer}, ${toStore}`),
-  deleteStore: ({ server, store }) => `${server}, ${store}`,
+  deleteStore: formatStore,
   deleteStorageGroup: ({ server, storageGroup }) => `${server}, ${storageGroup}`,
   createPublicStore: ({ server, store }) => `${server}, ${store}`,
   moveReplicas: ({ server, toServer }) => joinWithArrow(server, toServer),

@@ -142,13 +142,14 @@ export {
   listUnfixedCauses,
   listUnfixedRequiredCauseIds,
 } from './run/incident/incident-state.ts';
+export { listLatentDefects } from './run/latent-defects.ts';
 export * from './run/monitoring.ts';
 export { getGroupOwnerName } from './run/object-conditions.ts';
 export * from './run/progress.ts';
 export { isSettling } from './run/recovery-phase.ts';
 export * from './run/risk.ts';
 export * from './run/run-events.ts';
-export { listUndoneObjectiveIds } from './run/standing-objectives.ts';
+export { isUndone, listUndoneObjectiveIds } from './run/standing-objectives.ts';
 export * from './windows/accounts.ts';
 export { findAddressOwner } from './windows/address-conflicts.ts';
 export * from './windows/backups.ts';

@@ -246,9 +246,7 @@ function checkCondition(
   if (need.kind === 'groupOnline')
     for (const [index, node] of (need.on ?? []).entries())
       checkKnownName(node, computerNames(level), 'computer', [...path, 'on', index], errors);
-  const computers = level.computers.map((computer) => computer.name);
-  if (need.kind === 'exchangeRemoved' || need.kind === 'nodeEvicted')
-    checkKnownName(need.node, computers, 'computer', [...path, 'node'], errors);
+  if ('node' in need) checkKnownName(need.node, computerNames(level), 'computer', [...path, 'node'], errors);
   if (!('fault' in need)) return;
   const faults = listLevelFaults(level).map(({ fault }) => fault.id);
   checkKnownName(need.fault, faults, 'fault', [...path, 'fault'], errors);

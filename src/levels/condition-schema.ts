@@ -11,6 +11,7 @@ const resourceTypes = [
 ] as const;
 
 const count = z.int().min(1).max(8);
+const groups = z.array(groupNameSchema).min(1).max(20).describe('The groups that the policy applies to.');
 const pack = z.int().min(1).max(2).describe('The Exchange service pack number.');
 
 /** A condition that completes an objective or triggers a fault. */
@@ -44,6 +45,9 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
       .optional()
       .describe('The maximum number of these groups per node. By default, there is no limit.'),
   }),
+  z.strictObject({ kind: z.literal('failoverRing'), groups }),
+  z.strictObject({ kind: z.literal('failoverSpread'), groups, node: machineNameSchema }),
+  z.strictObject({ kind: z.literal('randomFailover'), groups }),
   z.strictObject({ kind: z.literal('evsRemoved'), evs: z.string().min(1).max(15) }),
   z.strictObject({ kind: z.literal('exchangeRemoved'), node: machineNameSchema }),
   z.strictObject({ kind: z.literal('nodeEvicted'), node: machineNameSchema }),
@@ -52,7 +56,15 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('faultMended'), fault: slugSchema }),
   z.strictObject({ kind: z.literal('redundancyRestored') }),
   z.strictObject({ kind: z.literal('failbackAllowed'), group: z.string().min(1).max(100) }),
-  z.strictObject({ kind: z.literal('mailboxesOn'), evs: evsNameSchema, atLeast: z.int().min(1) }),
+  z.strictObject({
+    kind: z.literal('mailboxesOn'),
+    evs: evsNameSchema,
+    atLeast: z.int().min(1),
+    separateLogs: z
+      .boolean()
+      .optional()
+      .describe('Counts only storage groups whose logs and databases are on separate disks.'),
+  }),
   z.strictObject({ kind: z.literal('separateStorageGroup'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('serverAvailable'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('storesMaintained'), evs: evsNameSchema }),

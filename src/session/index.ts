@@ -27,7 +27,6 @@ export {
   findManualRecoveries,
   findVersionMismatch,
 } from './counterfactual/recovery-attempts.ts';
-export { findUndoingAction } from './counterfactual/undoing-action.ts';
 export { continueSession, createSession, restoreSessionFromLog } from './create-session.ts';
 export * from './deprecated.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';

@@ -1,4 +1,10 @@
-import { type ConditionProgress, getConditionProgress, type StepCondition, type World } from '#domain';
+import {
+  type ConditionProgress,
+  getConditionProgress,
+  isUndone,
+  type StepCondition,
+  type World,
+} from '#domain';
 import { ms, type SimTime } from '#kernel';
 import type { ObjectiveDisplayData } from '#levels';
 import { getWorldAtLogStart } from './initial-world.ts';
@@ -105,7 +111,7 @@ function objectiveViews(
       id,
       state: metAt !== null ? 'met' : isOpen ? 'open' : 'later',
       metAtMs: metAt,
-      isUndone: lapse === 'undone',
+      isUndone: isUndone({ lapse }),
       hintsShown: Math.min(revealed.get(id) ?? 0, hints),
       hints,
       need: predicate,

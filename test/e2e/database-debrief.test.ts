@@ -25,7 +25,7 @@ it('does not declare mail lost during dial tone', async () => {
   );
   await page.getByRole('heading', { name: 'Missing mail' }).waitFor();
   await page.getByText('None of your actions began an avoidable outage.').waitFor();
-  expect(await page.getByText('Mail was lost in this run').count()).toBe(0);
+  expect(await page.getByText('at the end counts as lost').count()).toBe(0);
 });
 
 it('blames lost mail on the repair, and not on the dismount before it', async () => {
@@ -35,7 +35,7 @@ it('blames lost mail on the repair, and not on the dismount before it', async ()
   const card = page.getByRole('region', { name: 'Your costliest mistake' });
   await card.getByRole('progressbar').waitFor({ state: 'detached' });
   expect(await card.getByRole('listitem').allTextContents()).toEqual([expect.stringContaining('eseutil /p')]);
-  expect(await card.textContent()).toMatch(/Mail was lost in this run.*dismount was not a mistake/);
+  expect(await card.textContent()).toMatch(/at the end counts as lost.*dismount was not a mistake/);
   expect(await page.getByRole('region', { name: 'Result', exact: true }).textContent()).toContain(
     'Mailbox datalost',
   );

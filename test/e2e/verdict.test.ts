@@ -65,7 +65,7 @@ it('explains how to meet the objective that failed a level', async () => {
   expect(await card.textContent()).toMatch(/Eliminate the single points of failure.*different feeds.*HBA2/s);
   await page
     .getByRole('region', { name: 'Unresolved problems' })
-    .getByText('NODE1 had only one power feed')
+    .getByText('NODE1 did not have two working power feeds')
     .waitFor();
   expect(await findScreenProblems(page, 'debrief of a failed level')).toEqual([]);
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { type Command, listUnfixedCauses } from '#domain';
+import { type Command, findEvsByName, listLatentDefects, listUnfixedCauses } from '#domain';
 import { minutes } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import {
@@ -7,7 +7,6 @@ import {
   findClosedLogGap,
   findMistakes,
   findNeedlessChanges,
-  findUndoingAction,
   runScript,
   type Session,
 } from '#session';
@@ -78,7 +77,9 @@ it('withholds gold if a resource of a group that must be online is taken offline
   ]);
   expect(session.report().assessment?.undoneObjectives).toContain('resources');
   expect(session.report().medal).not.toBe('gold');
-  expect(findUndoingAction(session, 'resources')?.command).toEqual(offline);
+  const { seq } = session.log().find(({ command }) => command.type === offline.type) ?? {};
+  const objective = session.frame().world.goal.objectives.find(({ id }) => id === 'resources');
+  expect(objective?.lapse).toMatchObject({ kind: 'command', seq });
 });
 
 it('reports a recovered Cluster service as fixed although the public network is partitioned', () => {
@@ -110,4 +111,72 @@ it('allows deleting archived logs once a full backup has made them unnecessary',
   expect(session.frame().world.events.some(({ type }) => type === 'logs.deleted')).toBe(true);
   expect(session.report().medal).toBe('gold');
   expect(findClosedLogGap(session)).toBeUndefined();
+});
+
+it.each([
+  ['15-in-a-ring', 'ORDERS', 'ring'],
+  ['22-the-dice-decide', 'ROTA', 'policy'],
+])('does not complete %s while %s is not configured', (levelId, group, objective) => {
+  const { outcome, objectives } = play(levelId, 1, (reference) =>
+    reference.filter(({ command }) => !('group' in command) || command.group !== group),
+  ).report();
+  expect(outcome).toBe('lost');
+  expect(objectives.filter(({ metAtMs }) => metAtMs === null).map(({ id }) => id)).toEqual([objective]);
+});
+
+it('accepts one list of preferred owners for every group of a ring (P-14)', () => {
+  const preferredOwners = ['NODE1', 'NODE2', 'NODE3', 'NODE4'];
+  const session = play('15-in-a-ring', 1, (reference) =>
+    reference.map((one) =>
+      one.command.type === 'setGroupProperties' ? step({ ...one.command, preferredOwners }, 0) : one,
+    ),
+  );
+  expect(session.report().medal).toBe('gold');
+});
+
+it('does not accept manual moves in place of distinct failover targets', () => {
+  const { objectives } = play('21-nobody-takes-everything', 1, () => [
+    step({ type: 'moveGroup', group: 'STOCK', to: 'NODE4' }),
+    step({ type: 'moveGroup', group: 'ORDERS', to: 'NODE2' }),
+    step({ type: 'moveGroup', group: 'EVS1', to: 'NODE3' }),
+  ]).report();
+  expect(objectives).toContainEqual({ id: 'targets', metAtMs: null });
+});
+
+it('does not count mailboxes that were moved to a store without a separate log disk', () => {
+  const old = { toStorageGroup: 'First Storage Group', toStore: 'Mailbox Store (EVS2)' };
+  const session = play('12-room-for-everyone', 1, (reference) =>
+    reference.map((one) => (one.command.type === 'moveMailboxes' ? step({ ...one.command, ...old }) : one)),
+  );
+  expect(findEvsByName(session.frame().world, 'EVS2')?.users).toBe(180);
+  expect(session.report().objectives).toContainEqual({ id: 'moved', metAtMs: null });
+});
+
+it('withholds gold for formatting a shared disk while both servers can access it', () => {
+  const report = play('10-first-installation', 1, (reference) =>
+    reference.flatMap((one) => {
+      if (one.name === 'alone') return step({ type: 'restartComputer', node: 'NODE2' }, 0);
+      return one.name === 'second' ? [] : one;
+    }),
+  ).report();
+  expect(report.assessment?.unsafeActs[0]).toMatchObject({ constraint: { kind: 'exclusiveDisks' } });
+  expect(report.medal).not.toBe('gold');
+});
+
+it('names the node that keeps the old password', () => {
+  const session = play('28-the-red-light', 103, (reference) =>
+    reference.filter(({ command }) => command.type !== 'setServicePassword' || command.node !== 'NODE1'),
+  );
+  expect(listLatentDefects(session.frame().world)).toEqual([{ defect: 'oldPassword', subject: 'NODE1' }]);
+});
+
+it('separates the users whom an incident had affected from those whom the trainee interrupted', () => {
+  const { causes, assessment } = play('31-half-the-house', 12, () => [
+    step({ type: 'offlineGroup', group: 'EVS1' }),
+  ]).report();
+  const own = causes.filter(({ kind }) => kind === 'ownAction');
+  expect(own.every(({ incidentUserMs = 0 }) => incidentUserMs > 0)).toBe(true);
+  expect(own.reduce((sum, { userMs, incidentUserMs = 0 }) => sum + userMs - incidentUserMs, 0)).toBe(
+    assessment?.downtime?.own.userMs,
+  );
 });

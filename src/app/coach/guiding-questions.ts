@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { countAllAffectedUsers, isWrappingUp } from '#domain/selectors';
+import { countAllAffectedUsers, isUndone, isWrappingUp } from '#domain/selectors';
 import { t } from '#i18n';
 import { getCauseText, type LevelText } from '#levels';
 
@@ -9,7 +9,7 @@ export function listGuidingQuestions(world: World, text: LevelText | null): read
   // A cause that needs no repair is of interest only while users are affected.
   const open = (world.goal.incident?.causes ?? []).filter(
     ({ occurredAt, fixed, fixedAt, lapse }) =>
-      occurredAt !== null && (fixedAt === null || lapse === 'undone') && (fixed.length > 0 || hasOutage),
+      occurredAt !== null && (fixedAt === null || isUndone({ lapse })) && (fixed.length > 0 || hasOutage),
   );
   const specific = new Set(open.flatMap(({ id }) => (text && getCauseText(text, id).question) ?? []));
   if (isWrappingUp(world))

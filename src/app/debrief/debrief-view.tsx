@@ -4,7 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
-import { findUndoingAction, type Session } from '#session';
+import type { Session } from '#session';
 import { activateSession } from '../game/active-game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -78,10 +78,6 @@ export function DebriefView(props: DebriefViewProps) {
   const unfixedCauses = (findings ?? [])
     .filter(({ cause }) => report.unfixedCauses?.includes(cause.id))
     .map((finding) => ({ name: formatCauseName(finding), wasFixed: finding.cause.fixedAt !== null }));
-  const undoingSeq = useMemo(() => {
-    const [objective] = report.assessment?.undoneObjectives ?? [];
-    return objective === undefined ? undefined : findUndoingAction(session, objective)?.seq;
-  }, [session, report]);
   return (
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
@@ -95,7 +91,7 @@ export function DebriefView(props: DebriefViewProps) {
         {classRun?.panel}
         {report.outcome !== 'running' && (
           <Verdict
-            run={{ session, world, report, titleOf, unfixedCauses, undoingSeq }}
+            run={{ session, world, report, titleOf, unfixedCauses }}
             search={replays.search}
             onShow={showOnTimeline}
             onRetry={back === undefined && classRun === undefined ? resumeFrom : undefined}

@@ -8,6 +8,7 @@ import { findManualRecoveries, findVersionMismatch, type Session } from '#sessio
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
+import { sumDowntime } from './verdict-text.ts';
 
 const USER_MS_PER_SECOND = 1000;
 
@@ -21,7 +22,7 @@ export function DowntimeCauseTable(props: {
   const { session, world, report } = props;
   const { categoryOf, detailOf } = useRowLabels(session, world, report);
   if (report.causes.length === 0) return <p>{t('ledger.none')}</p>;
-  const sum = report.causes.reduce((total, line) => total + line.userMs, 0);
+  const sum = sumDowntime(report.causes);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
     <section className="ledger-scroll" tabIndex={0} aria-label={t('ledger.title')}>
@@ -87,6 +88,10 @@ function useRowLabels(session: Session, world: World, report: ScoreReport) {
   const detailOf = (row: DowntimeCauseRow): string | null => {
     const command = manual.get(row)?.command;
     if (command !== undefined) return t('ledger.yourAction', { action: describeCommand(command, translate) });
+    if (row.incidentUserMs !== undefined)
+      return t('ledger.alreadyAffected', {
+        minutes: formatNumber(row.incidentUserMs / USER_MS_PER_MINUTE, 1),
+      });
     if (mismatch === undefined || row.cause.kind !== 'fault') return null;
     const isProlonged = row.cause.fault === mismatch.fault && row.toMs > mismatch.at;
     return isProlonged ? t('ledger.versionMismatch', { node: mismatch.node }) : null;

@@ -1,7 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeCommand, describeSafePractice, describeUnsafeAct } from '#content';
-import type { ScoreReport, World } from '#domain';
+import type { DowntimeCauseRow, ScoreReport, World } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import {
   explainsExcessDowntime,
@@ -18,7 +18,7 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { listProcessNotes } from './process-notes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
-import { describeWaiting } from './verdict-text.ts';
+import { describeWaiting, sumDowntime } from './verdict-text.ts';
 import './avoidable-downtime.css';
 import './case-cards.css';
 
@@ -48,8 +48,8 @@ export function MistakesCard(props: Props) {
     .filter(
       ({ at, command }) => !lossCauses.some((one) => one.at === at && one.command.type === command.type),
     );
-  const requiredMinutes =
-    useRequiredDowntime(session, report).reduce((sum, { userMs }) => sum + userMs, 0) / USER_MS_PER_MINUTE;
+  const required = useRequiredDowntime(session, report);
+  const requiredMinutes = sumDowntime(required) / USER_MS_PER_MINUTE;
   const count = lossCauses.length + mistakes.length;
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="mistakes-title">
@@ -62,7 +62,7 @@ export function MistakesCard(props: Props) {
         </div>
       )}
       {search.kind === 'found' && count === 0 && (
-        <NoMistakes world={props.world} report={report} requiredMinutes={requiredMinutes} />
+        <NoMistakes world={props.world} report={report} required={required} />
       )}
       {count > 0 && (
         <ol className="spared-list">
@@ -102,9 +102,6 @@ export function MistakesCard(props: Props) {
   );
 }
 
-const sumOwnMinutes = ({ causes }: ScoreReport): number =>
-  causes.reduce((sum, { kind, userMs }) => sum + (kind === 'ownAction' ? userMs : 0), 0) / USER_MS_PER_MINUTE;
-
 const isOverPar = ({ lostUserMs, floorUserMs }: ScoreReport): boolean =>
   lostUserMs > (floorUserMs ?? 0) + USER_MS_PER_MINUTE;
 
@@ -112,10 +109,12 @@ const isOverPar = ({ lostUserMs, floorUserMs }: ScoreReport): boolean =>
 function NoMistakes({
   world,
   report,
-  requiredMinutes,
-}: Pick<Props, 'world' | 'report'> & { readonly requiredMinutes: number }) {
+  required,
+}: Pick<Props, 'world' | 'report'> & { readonly required: readonly DowntimeCauseRow[] }) {
   const { t } = useTranslation('debrief');
-  const own = sumOwnMinutes(report) - requiredMinutes;
+  const own = report.causes
+    .filter((row) => row.kind === 'ownAction' && !required.includes(row))
+    .reduce((sum, { userMs, incidentUserMs = 0 }) => sum + userMs - incidentUserMs, 0);
   if (report.dataLoss && report.outcome !== 'running') return null;
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
   // The process notes explain these lapses, and an all-clear would contradict them.
@@ -125,7 +124,7 @@ function NoMistakes({
   const key = (report.assessment === undefined ? isOverPar(report) : hasAvoidable)
     ? 'mistakes.ownOverPar'
     : 'mistakes.ownWithinPar';
-  return <p>{t(key, { minutes: formatMinutes(own) })}</p>;
+  return <p>{t(key, { minutes: formatMinutes(own / USER_MS_PER_MINUTE) })}</p>;
 }
 
 /** Reports slow diagnosis and other lapses that are not a single costly action. */

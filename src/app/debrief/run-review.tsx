@@ -1,5 +1,5 @@
 import { listWeaknesses, type ScoreReport, type World } from '#domain';
-import { listCurrentRiskReasons } from '#domain/selectors';
+import { listCurrentRiskReasons, listLatentDefects } from '#domain/selectors';
 import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { listEncounteredVariants, type Session } from '#session';
@@ -81,8 +81,8 @@ export function ActionCards(props: Props) {
 }
 
 /**
- * Describes the unfixed causes, the unrepaired faults that no cause accounts for, and the remaining weaknesses
- * of a failed run or the remaining risk of a completed case.
+ * Describes the unfixed causes, the unrepaired faults that no cause accounts for, the latent defects, and the
+ * remaining weaknesses of a failed run or the remaining risk of a completed case.
  */
 function listUnresolved(
   { world, report, formatEvent }: Props,
@@ -93,6 +93,7 @@ function listUnresolved(
   const isClosedCase = findings.length > 0 && report.outcome === 'won';
   const risks = isClosedCase ? listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`)) : [];
   const weaknesses = report.outcome === 'lost' ? listWeaknesses(world) : [];
+  const defects = report.outcome === 'running' ? [] : listLatentDefects(world);
   return [
     ...unfixed.map((finding) =>
       finding.summary === null
@@ -100,6 +101,7 @@ function listUnresolved(
         : { line: finding.summary, lang: finding.lang },
     ),
     ...listUnrepairedFaultEvents(world, listed).map((event) => ({ line: formatEvent(event) })),
+    ...defects.map(({ defect, subject }) => ({ line: t(`debrief:broken.defect.${defect}`, { subject }) })),
     ...weaknesses.map(({ weakness, subject }) => ({
       line: t(`debrief:spared.weakness.${weakness}`, { subject }),
     })),

@@ -21,8 +21,6 @@ export interface JudgedRun {
   readonly report: ScoreReport;
   readonly titleOf: (objective: string) => string;
   readonly unfixedCauses: readonly { readonly name: string; readonly wasFixed: boolean }[];
-  /** The number of the command that undid the first undone objective, if it is known. */
-  readonly undoingSeq?: number | undefined;
 }
 
 /** The answer to one of the verdict's four questions. */
@@ -42,15 +40,16 @@ export interface Advice {
 
 export const formatUserMinutes = (userMs: number): string => formatNumber(userMs / USER_MS_PER_MINUTE, 0);
 
+export const sumDowntime = (rows: readonly { readonly userMs: number }[]): number =>
+  rows.reduce((sum, { userMs }) => sum + userMs, 0);
+
 const findUnmetObjective = ({ objectives }: ScoreReport) =>
   objectives.find(({ metAtMs }) => metAtMs === null);
 
 /** Lists the avoidable outages if together they exceed the margin for gold. */
 function listAvoidableOutages({ assessment }: ScoreReport) {
   const avoidable = assessment?.downtime?.avoidable ?? [];
-  return avoidable.reduce((sum, { userMs }) => sum + userMs, 0) > medalMargins.graceUserMs.gold
-    ? avoidable
-    : [];
+  return sumDowntime(avoidable) > medalMargins.graceUserMs.gold ? avoidable : [];
 }
 
 type Text = Pick<Answer, 'title' | 'detail'>;
@@ -65,11 +64,14 @@ function describeService({ report, world }: JudgedRun): Text {
   if (!report.served)
     return { title: t('debrief:verdict.service.none'), detail: t('debrief:verdict.service.notServed') };
   const users = formatNumber(countScoredUsers(world));
-  const isWhole = Object.keys(world.ledger.open).length === 0;
-  return {
-    title: t('debrief:verdict.service.working'),
-    detail: t(isWhole ? 'debrief:verdict.service.allServed' : 'debrief:verdict.service.remainder', { users }),
-  };
+  const outages = Object.values(world.ledger.open);
+  if (outages.length === 0)
+    return {
+      title: t('debrief:verdict.service.working'),
+      detail: t('debrief:verdict.service.allServed', { users }),
+    };
+  const key = outages.some(({ hasEmptyMailboxes }) => hasEmptyMailboxes) ? 'emptyMailboxes' : 'remainder';
+  return { title: t('debrief:verdict.service.impaired'), detail: t(`debrief:verdict.service.${key}`) };
 }
 
 function describeDowntime({ report }: JudgedRun, limit: Medal): Text {
@@ -95,24 +97,25 @@ function describeDowntime({ report }: JudgedRun, limit: Medal): Text {
 
 function describeSafety({ report }: JudgedRun): Text {
   const acts = report.assessment?.unsafeActs ?? [];
+  const first = acts[0] && describeUnsafeAct(acts[0], translate);
   if (report.dataLoss)
-    return { title: t('debrief:verdict.safety.mailLost'), detail: t('debrief:verdict.safety.mailMissing') };
-  if (acts[0] === undefined)
-    return { title: t('debrief:verdict.safety.safe'), detail: t('debrief:verdict.safety.noActs') };
-  return {
-    title: t('debrief:verdict.safety.unsafe', { count: acts.length }),
-    detail: describeUnsafeAct(acts[0], translate),
-  };
+    return {
+      title: t('debrief:verdict.safety.mailLost'),
+      detail: first ?? t('debrief:verdict.safety.mailMissing'),
+    };
+  return first === undefined
+    ? { title: t('debrief:verdict.safety.safe'), detail: t('debrief:verdict.safety.noActs') }
+    : { title: t('debrief:verdict.safety.unsafe', { count: acts.length }), detail: first };
 }
 
 /** Names the first thing that is missing, or returns null if the job is finished. */
-function findOmission({ report, titleOf, unfixedCauses }: JudgedRun) {
+function findOmission({ report, world, titleOf, unfixedCauses }: JudgedRun) {
   const unmet = findUnmetObjective(report);
-  const undone = report.assessment?.undoneObjectives[0];
+  const undone = world.goal.objectives.find(({ id }) => report.assessment?.undoneObjectives.includes(id));
   if (unmet !== undefined) return { kind: 'unmet', name: titleOf(unmet.id) } as const;
   const unfixed = unfixedCauses.find(({ wasFixed }) => !wasFixed);
   if (unfixed !== undefined) return { kind: 'unfixed', name: unfixed.name } as const;
-  if (undone !== undefined) return { kind: 'undone', name: titleOf(undone) } as const;
+  if (undone !== undefined) return { kind: 'undone', name: titleOf(undone.id), by: undone.lapse } as const;
   return unfixedCauses[0] === undefined ? null : ({ kind: 'reverted', name: unfixedCauses[0].name } as const);
 }
 
@@ -171,10 +174,7 @@ interface ReplayFindings {
 
 /** Says how long users waited for the trainee, if that accounts for most of the downtime above par. */
 export function describeWaiting({ report, world }: Pick<JudgedRun, 'report' | 'world'>): string | null {
-  const waiting = report.causes.reduce(
-    (sum, { kind, userMs }) => sum + (kind === 'diagnosis' ? userMs : 0),
-    0,
-  );
+  const waiting = sumDowntime(report.causes.filter(({ kind }) => kind === 'diagnosis'));
   const excess = report.lostUserMs - (report.floorUserMs ?? 0);
   if (waiting <= excess / 2) return null;
   const key = world.goal.incident === undefined ? 'slow' : 'waiting';
@@ -215,8 +215,8 @@ export function findAdvice(run: JudgedRun, findings: ReplayFindings | null): Adv
   if (isClosedWithUsersDown) return { text: t('debrief:verdict.advice.restoreService') };
   const conduct = adviseOnConduct(run);
   if (conduct !== null) return conduct;
-  if (omission?.kind === 'undone' && run.undoingSeq !== undefined)
-    return aboutCommand(run, run.undoingSeq, t('debrief:verdict.advice.undoneBy'));
+  if (omission?.kind === 'undone' && omission.by?.kind === 'command')
+    return aboutCommand(run, omission.by.seq, t('debrief:verdict.advice.undone'));
   if (omission !== null) return { text: t(`debrief:verdict.advice.${omission.kind}`, omission) };
   if (outage !== undefined) {
     const key = outage.isOverrun ? 'overrun' : 'needlessOutage';

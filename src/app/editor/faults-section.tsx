@@ -11,7 +11,7 @@ import { toLevelKey } from './draft-errors.ts';
 import { adaptTarget, getTargetForms } from './fault-targets.ts';
 import { DebouncedTextField, SelectField } from './fields.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
-import { EditorItem, EditorSection, RemoveButton } from './section.tsx';
+import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 type Fault = NonNullable<LevelFileInput['faults']>[number];
@@ -42,18 +42,13 @@ export function FaultsSection() {
       title={t('faults.title')}
       text={t('faults.text')}
     >
-      <ol className="editor-list">
+      <EditorList addLabel={t('faults.add')} onAdd={add}>
         {faults.map((fault, index) => (
           <li key={fault.id}>
             <FaultCard fault={fault} index={index} />
           </li>
         ))}
-      </ol>
-      <div className="app-row">
-        <button type="button" className="app-button" onClick={add}>
-          {t('faults.add')}
-        </button>
-      </div>
+      </EditorList>
     </EditorSection>
   );
 }

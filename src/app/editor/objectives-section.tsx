@@ -9,7 +9,7 @@ import { createAppendEdits, type DraftState, type FileEdit, textFileOf } from '.
 import { toLevelKey } from './draft-errors.ts';
 import { CheckboxGroupField, SelectField } from './fields.tsx';
 import { LevelTextField } from './level-text-field.tsx';
-import { EditorItem, EditorSection, RemoveButton } from './section.tsx';
+import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 type Objective = LevelFileInput['objectives'][number];
@@ -50,18 +50,13 @@ export function ObjectivesSection() {
       title={t('objectives.title')}
       text={t('objectives.text')}
     >
-      <ol className="editor-list">
+      <EditorList addLabel={t('objectives.add')} onAdd={add}>
         {objectives.map((objective, index) => (
           <li key={objective.id}>
             <ObjectiveCard objective={objective} index={index} />
           </li>
         ))}
-      </ol>
-      <div className="app-row">
-        <button type="button" className="app-button" onClick={add}>
-          {t('objectives.add')}
-        </button>
-      </div>
+      </EditorList>
     </EditorSection>
   );
 }

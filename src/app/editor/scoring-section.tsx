@@ -4,7 +4,7 @@ import { ConditionOrFaultTargetField } from './condition-or-target-field.tsx';
 import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { DebouncedTextField } from './fields.tsx';
-import { EditorItem, EditorSection, RemoveButton } from './section.tsx';
+import { EditorItem, EditorList, EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
 const forms = getConstraintFormFields();
@@ -34,7 +34,7 @@ export function ScoringSection() {
           onChange={(value) => set(['diagnosisTime'], value.trim() || undefined)}
         />
       </div>
-      <ol className="editor-list">
+      <EditorList addLabel={t('scoring.add')} onAdd={add}>
         {constraints.map((constraint, index) => {
           const name = t('scoring.item', { number: index + 1 });
           const path = ['constraints', index];
@@ -55,12 +55,7 @@ export function ScoringSection() {
             </li>
           );
         })}
-      </ol>
-      <div className="app-row">
-        <button type="button" className="app-button" onClick={add}>
-          {t('scoring.add')}
-        </button>
-      </div>
+      </EditorList>
     </EditorSection>
   );
 }

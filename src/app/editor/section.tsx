@@ -30,6 +30,24 @@ export function EditorSection(props: {
   );
 }
 
+/** A section's numbered items, followed by the button that adds one. `children` are the list items. */
+export function EditorList(props: {
+  readonly addLabel: string;
+  readonly onAdd: () => void;
+  readonly children: ReactNode;
+}) {
+  return (
+    <>
+      <ol className="editor-list">{props.children}</ol>
+      <div className="app-row">
+        <button type="button" className="app-button" onClick={props.onAdd}>
+          {props.addLabel}
+        </button>
+      </div>
+    </>
+  );
+}
+
 const ItemNames = createContext<readonly string[]>([]);
 
 /** Returns the names of the enclosing items, such as "Objective 2" and "Step 1". */

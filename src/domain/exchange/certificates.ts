@@ -19,14 +19,18 @@ export function nodesWithoutCertificate(
   return rows(world, 'node').filter((node) => owners.includes(node.id) && node.webCertificate !== true);
 }
 
+/** Whether browsers must use SSL, as they also must for forms-based authentication (J-37). */
+export function isSslRequired(evs: ExchangeVirtualServer): boolean {
+  const { requireSsl, formsAuthentication } = protocolSettings(evs, 'http');
+  return requireSsl === true || formsAuthentication === true;
+}
+
 /**
  * Whether the SSL setting allows browser access. If SSL is required, the owner node needs a certificate and
- * there must be no front-end servers, because they forward plain HTTP (E-75). Forms-based authentication
- * also requires SSL (J-37).
+ * there must be no front-end servers, because they forward plain HTTP (E-75).
  */
 export function meetsSslRequirement(world: World, evs: ExchangeVirtualServer): boolean {
-  const { requireSsl, formsAuthentication } = protocolSettings(evs, 'http');
-  if (requireSsl !== true && formsAuthentication !== true) return true;
+  if (!isSslRequired(evs)) return true;
   const owner = world.entities.group[evs.group]?.owner;
   return world.frontEnds === undefined && owner !== undefined && hasCertificate(world, owner);
 }

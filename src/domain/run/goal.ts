@@ -1,9 +1,10 @@
 import type { SimTime } from '#kernel';
+import type { Cause } from '../core/domain-event.ts';
 import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
 import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
 import type { Incident } from './incident/incident.ts';
-import type { Lapse, Predicate } from './predicate.ts';
+import type { Predicate } from './predicate.ts';
 
 export interface Objective {
   readonly id: string;
@@ -14,8 +15,8 @@ export interface Objective {
   readonly metAt: SimTime | null;
   /** Whether the objective must still hold at closing. Otherwise, it is a milestone. */
   readonly isStanding: boolean;
-  /** Why a standing objective no longer holds. Null if it holds or has not been met. */
-  readonly lapse: Lapse | null;
+  /** The command or fault that ended a standing objective. Null if it holds or has not been met. */
+  readonly lapse: Cause | null;
 }
 
 /** The objectives, deadline and outcome of a run. */

@@ -3,10 +3,11 @@ import { listClusterNodes } from '../cluster/members.ts';
 import { groupState, nodeState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
 import type { DomainEvent } from '../core/domain-event.ts';
-import { findGroupByName, rows } from '../core/tables.ts';
+import { findEvsByName, findGroupByName, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { countWeightedAffectedEvsUsers } from '../exchange/availability.ts';
 import { mailServiceState } from '../exchange/mail-state.ts';
+import { logsShareDatabaseDisk, storesOf } from '../exchange/stores.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { findIncidentAtCommand } from './outage-cause.ts';
@@ -69,3 +70,15 @@ export const isMailServiceUp = (world: World, evs: ExchangeVirtualServer): boole
 /** Whether the EVS is currently accumulating no downtime. */
 export const servesEveryone = (world: World, evs: ExchangeVirtualServer): boolean =>
   countWeightedAffectedEvsUsers(world, evs.id) === 0;
+
+/** Counts the mailboxes that a `mailboxesOn` condition accepts. */
+export function countMailboxesOn(
+  world: World,
+  { evs: name, separateLogs }: Extract<Predicate, { kind: 'mailboxesOn' }>,
+): number {
+  const evs = findEvsByName(world, name);
+  if (evs === undefined || separateLogs !== true) return evs?.users ?? 0;
+  return storesOf(evs)
+    .filter(({ group }) => !logsShareDatabaseDisk(group))
+    .reduce((sum, { store }) => sum + store.mailboxes, 0);
+}

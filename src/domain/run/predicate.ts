@@ -24,6 +24,12 @@ export type Predicate =
       readonly groups: readonly string[];
       readonly atMost?: number | undefined;
     }
+  /** Each group fails over from any node to the next one in node order (T-6). */
+  | { readonly kind: 'failoverRing'; readonly groups: readonly string[] }
+  /** If the groups were on this node when it failed, each would fail over to a different node (T-8). */
+  | { readonly kind: 'failoverSpread'; readonly groups: readonly string[]; readonly node: string }
+  /** No group has preferred owners, and every node is a possible owner (T-7). */
+  | { readonly kind: 'randomFailover'; readonly groups: readonly string[] }
   | { readonly kind: 'evsRemoved'; readonly evs: string }
   | { readonly kind: 'exchangeRemoved'; readonly node: string }
   | { readonly kind: 'nodeEvicted'; readonly node: string }
@@ -36,7 +42,13 @@ export type Predicate =
   /** Failback is enabled for the group, and the group is online and not about to move (P-3, A-7). */
   | { readonly kind: 'failbackAllowed'; readonly group: string }
   /** The EVS hosts at least this many mailboxes. */
-  | { readonly kind: 'mailboxesOn'; readonly evs: string; readonly atLeast: number }
+  | {
+      readonly kind: 'mailboxesOn';
+      readonly evs: string;
+      readonly atLeast: number;
+      /** Counts only the storage groups whose logs and databases are on separate disks (A-37). */
+      readonly separateLogs?: boolean | undefined;
+    }
   /**
    * The EVS has a mounted mailbox store in a storage group whose logs and databases are on separate disks
    * (A-37).
@@ -81,6 +93,3 @@ export type Predicate =
   | { readonly kind: 'serverAvailable'; readonly evs: string };
 
 export type PredicateKind = Predicate['kind'];
-
-/** Why a condition no longer holds: the trainee has `undone` it, or a fault or someone else has `overtaken` it. */
-export type Lapse = 'undone' | 'overtaken';

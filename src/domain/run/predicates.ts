@@ -29,8 +29,10 @@ import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import { listComplaints } from './complaints.ts';
+import { isPolicyFollowed } from './failover-policies.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
 import {
+  countMailboxesOn,
   findOnlineGroup,
   hasExchange2003,
   isGroupPlaced,
@@ -104,6 +106,9 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     const hostedCount = (owner: NodeId): number => online.filter((other) => other === owner).length;
     return online.every((owner) => hostedCount(owner) <= (atMost ?? groups.length));
   },
+  failoverRing: isPolicyFollowed,
+  failoverSpread: isPolicyFollowed,
+  randomFailover: isPolicyFollowed,
   evsRemoved: (world, { evs }) => world.cluster !== null && findEvsByName(world, evs) === undefined, // E-69, E-70
   exchangeRemoved: (world, { node }) => findNodeByName(world, node)?.exchange === null, // E-71
   // N-28: An evicted node is no longer a cluster member.
@@ -118,7 +123,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     const row = world.entities.fault[`fault:${fault}`];
     return row?.felt === true && !listUnrepairedFaults(world).includes(row);
   },
-  mailboxesOn: (world, { evs, atLeast }) => (findEvsByName(world, evs)?.users ?? 0) >= atLeast,
+  mailboxesOn: (world, predicate) => countMailboxesOn(world, predicate) >= predicate.atLeast,
   separateStorageGroup: onServer((world, evs) => {
     const isMounted = (placed: StoreWithStorageGroup): boolean =>
       placed.store.storeKind === 'mailbox' && getDismountReason(world, evs, placed) === null;

@@ -1,7 +1,7 @@
 import { listClusterNodes } from '../cluster/members.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import { resourceState } from '../cluster/states.ts';
-import { findEvsByName, findGroupByName } from '../core/tables.ts';
+import { findGroupByName } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { listScoredEvss } from '../exchange/availability.ts';
 import { areAllMailboxesMounted } from '../exchange/stores.ts';
@@ -9,7 +9,9 @@ import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
 import type { ComputerNode } from '../windows/world.ts';
+import { listPolicyCompliance } from './failover-policies.ts';
 import {
+  countMailboxesOn,
   findOnlineGroup,
   hasExchange2003,
   isGroupPlaced,
@@ -118,6 +120,9 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
   groupsOnline: (world, { groups }) => ({
     parts: groups.map((name) => ({ name, isSatisfied: findOnlineGroup(world, name) !== undefined })),
   }),
+  failoverRing: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
+  failoverSpread: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
+  randomFailover: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
   nodesBackedUp: (world, { nodes }) => ({
     parts: memberItems(world, hasCompleteAsrSet),
     wanted: nodes,
@@ -131,10 +136,10 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
     parts: [],
     ...getRedundancyProgress(before(), world),
   }),
-  mailboxesOn: (world, { evs, atLeast }) => ({
+  mailboxesOn: (world, condition) => ({
     parts: [],
-    wanted: atLeast,
-    done: findEvsByName(world, evs)?.users ?? 0,
+    wanted: condition.atLeast,
+    done: countMailboxesOn(world, condition),
   }),
   cabled: (world, condition) => ({
     parts: listCablingProgress(world, condition),

@@ -18,6 +18,8 @@ export interface DowntimeCauseRow {
   readonly cause: Cause;
   /** The downtime in whole user-milliseconds. All rows add up to exactly `lostUserMs`. */
   readonly userMs: number;
+  /** In an `ownAction` row, the part of `userMs` for users whom an incident had already affected. */
+  readonly incidentUserMs?: number;
   readonly fromMs: number;
   readonly toMs: number;
 }

@@ -15,6 +15,7 @@ import { areObjectivesMet } from './closing.ts';
 import { gradeDiagnosis } from './incident/diagnosis.ts';
 import { listUnfixedRequiredCauseIds } from './incident/incident-state.ts';
 import { awardMedal, type MedalMargins } from './medal.ts';
+import { countOwnUsers } from './own-outages.ts';
 import type { Assessment, DowntimeCauseRow, ScoreReport, SlaCreditBand } from './score-report.ts';
 
 /** The scoring parameters that are not stored in the world. */
@@ -67,23 +68,25 @@ export function listDowntimeRows(world: World): readonly EvsDowntimeRow[] {
   const lines: EvsDowntimeRow[] = [];
   for (const loss of [...world.ledger.entries, ...open]) {
     const { evs, kind, cause, from, to } = loss;
-    const line = {
-      evs,
-      kind,
-      cause,
-      userMs: getLossWeightedUserCount(loss) * (to - from),
-      fromMs: from,
-      toMs: to,
-    };
-    if (line.userMs === 0) continue;
+    const userMs = getLossWeightedUserCount(loss) * (to - from);
+    if (userMs === 0) continue;
+    const incidentUserMs = kind === 'ownAction' ? userMs - countOwnUsers(loss) * (to - from) : 0;
+    const line = { evs, kind, cause, ...toAmounts(userMs, incidentUserMs), fromMs: from, toMs: to };
     const before = lines.findLastIndex((other) => other.evs === evs);
     const last = lines[before];
     if (last !== undefined && canMerge(last, line))
-      lines[before] = { ...last, toMs: to, userMs: last.userMs + line.userMs };
+      lines[before] = {
+        ...last,
+        toMs: to,
+        ...toAmounts(last.userMs + userMs, (last.incidentUserMs ?? 0) + incidentUserMs),
+      };
     else lines.push(line);
   }
   return lines;
 }
+
+const toAmounts = (userMs: number, incidentUserMs: number) =>
+  incidentUserMs === 0 ? { userMs } : { userMs, incidentUserMs };
 
 function canMerge(last: DowntimeCauseRow, next: DowntimeCauseRow): boolean {
   const isSameCause = serializeCanonical(last.cause) === serializeCanonical(next.cause);

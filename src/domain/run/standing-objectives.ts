@@ -1,7 +1,8 @@
+import type { Cause } from '../core/domain-event.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { isTraineeCause } from './conduct/unsafe-act.ts';
-import type { Lapse, Predicate, PredicateKind } from './predicate.ts';
+import type { Predicate, PredicateKind } from './predicate.ts';
 import { evaluatePredicate } from './predicates.ts';
 
 /** The conditions that describe an event. They need to be true only once. */
@@ -28,11 +29,13 @@ export function isStandingByDefault(predicate: Predicate): boolean {
   }
 }
 
-/** Returns the state of a result that was once achieved. Whoever ended it stays responsible until it holds again. */
-export function getLapse({ cause }: Tx, holds: boolean, before: Lapse | null): Lapse | null {
-  if (holds) return null;
-  return before ?? (isTraineeCause(cause) ? 'undone' : 'overtaken');
-}
+/** Returns what ended a result that was once achieved. It stays responsible until the result holds again. */
+export const getLapse = ({ cause }: Tx, holds: boolean, before: Cause | null): Cause | null =>
+  holds ? null : (before ?? cause);
+
+/** Whether the trainee has ended an objective or a fix that once held. */
+export const isUndone = ({ lapse }: { readonly lapse: Cause | null }): boolean =>
+  lapse !== null && isTraineeCause(lapse);
 
 /** Checks again each standing objective that has been met. */
 export function settleStandingObjectives(tx: Tx): void {
@@ -48,4 +51,4 @@ export function settleStandingObjectives(tx: Tx): void {
 
 /** Lists the IDs of the standing objectives that the trainee's own actions have undone. */
 export const listUndoneObjectiveIds = ({ goal }: World): readonly string[] =>
-  goal.objectives.flatMap(({ id, lapse }) => (lapse === 'undone' ? id : []));
+  goal.objectives.filter(isUndone).map(({ id }) => id);

@@ -1,5 +1,6 @@
 import { type Command, listUnsafeActs, type MailLoss, type UnsafeAct, type World } from '#domain';
 import {
+  areStoresBackedUp,
   canRollForward,
   findEvsByName,
   getMailCompleteness,
@@ -185,6 +186,6 @@ export function findClosedLogGap(session: Session): UnsafeAct | undefined {
     if (act.rule !== 'logsWithoutBackup' || counted.includes(act)) return false;
     const then = session.worldAt(act.at);
     const evs = findEvsByName(then, act.subject);
-    return evs !== undefined && storesOf(evs).some((placed) => !canRollForward(then, evs, placed));
+    return evs !== undefined && !areStoresBackedUp(then, evs, {});
   });
 }

@@ -32,7 +32,9 @@ const describeResult = (world: World): string =>
 
 /** Copies and backups are good practice, even if they turn out not to be needed. */
 const isPrecaution = (command: Command): boolean =>
-  command.type.startsWith('backUp') || ('copy' in command && command.copy === true);
+  command.type === 'backUpNode' ||
+  command.type === 'backUpStores' ||
+  ('copy' in command && command.copy === true);
 
 /**
  * Lists the changes in a completed case that fixed nothing and harmed nothing: without all of them, a replay has

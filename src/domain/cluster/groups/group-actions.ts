@@ -58,13 +58,12 @@ const nameOf = (world: World, node: NodeId): string => world.entities.node[node]
 
 function onlineResources(tx: Tx, chartId: string): void {
   const group = rowOf(tx.world, chartId);
-  const comesUp = group.keptOffline !== true; // G-11
-  if (comesUp)
+  const resources = group.keptOffline === true ? [] : listGroupResources(tx.world, group); // G-11
+  const wanted = resources.filter((resource) => shouldBeOnline(tx.world, resource));
+  if (wanted.length > 0)
     tx.emit('group.bringingOnline', group.id, { group: group.name, node: nameOf(tx.world, group.owner) });
-  for (const resource of comesUp ? listGroupResources(tx.world, group) : []) {
-    if (shouldBeOnline(tx.world, resource) && resourceState(tx.world, resource.id) !== 'Online')
-      tx.ask(resourceChartId(resource.id), { type: 'ONLINE' });
-  }
+  for (const { id } of wanted)
+    if (resourceState(tx.world, id) !== 'Online') tx.ask(resourceChartId(id), { type: 'ONLINE' });
   tx.ask(chartId, { type: 'RESOURCES' });
 }
 

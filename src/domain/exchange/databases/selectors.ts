@@ -28,7 +28,7 @@ export {
 } from './loose-files.ts';
 export { findFileProblem } from './mounting.ts';
 export * from './ranges.ts';
-export { hasLostMail, listMailLosses, type MailLoss } from './recovery-status.ts';
+export { areStoresBackedUp, hasLostMail, listMailLosses, type MailLoss } from './recovery-status.ts';
 export { findRestoreTarget } from './restores.ts';
 export { getHostName, isStoreRunning } from './store-host.ts';
 export * from './store-state.ts';

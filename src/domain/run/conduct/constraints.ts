@@ -1,7 +1,9 @@
 import type { DomainEvent } from '../../core/domain-event.ts';
+import type { DiskId } from '../../core/ids.ts';
 import { findResourceByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
+import { listUncoordinatedNodes } from '../../windows/commands/disk-support.ts';
 import type { Constraint } from './unsafe-act.ts';
 
 type Check<K extends Constraint['kind']> = (
@@ -15,6 +17,9 @@ const isPortOf = (port: string, node: string): boolean => sameName(port.split('/
 const wasConnectedDuringRun = ({ events }: World, cable: string): boolean =>
   events.some(({ type, subject, at }) => type === 'cable.connected' && subject === cable && at >= 0);
 
+/** Whether several servers could write to the disk, with no cluster to coordinate them (L-41, L-56). */
+const isUnguarded = (world: World, disk: DiskId): boolean => listUncoordinatedNodes(world, disk).length > 1;
+
 const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
   // Whether an interruption was needed depends on the reference solution, so the assessment decides it.
   noInterruption: () => false,
@@ -27,7 +32,8 @@ const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
     sameName(data.device, node) &&
     world.cluster === null &&
     rows(world, 'job').every(({ jobKind, state }) => jobKind !== 'createCluster' || state !== 'running'),
-  exclusiveDisks: ({ type }) => type === 'volume.corrupted',
+  exclusiveDisks: ({ type, subject }, world) =>
+    type === 'volume.corrupted' || (type === 'volume.formatted' && isUnguarded(world, subject as DiskId)),
   keepCabling: ({ type, subject }, world) =>
     type === 'cable.disconnected' && !wasConnectedDuringRun(world, subject),
   noFailback: ({ type, data }, _, { group }) => type === 'group.failingBack' && sameName(data.group, group),

@@ -30,15 +30,12 @@ const isDatabaseRepair = (job: Job): boolean =>
   job.payload.copy === undefined &&
   (job.payload.tool === 'repair' || job.payload.tool === 'fixTables');
 
-/**
- * Records a violation against the command that caused this transaction, unless that command already has one.
- * A backup can excuse deleted logs, so that violation does not hide a broken constraint.
- */
+/** Records a violation against the command that caused this transaction, once for each rule. */
 export function recordUnsafeAct(tx: Tx, violation: RuleViolation): void {
   const { cause, world } = tx;
   const { unsafeActs } = world.goal;
   if (!isTraineeCause(cause)) return;
-  if (unsafeActs.some(({ seq, rule }) => seq === cause.seq && rule !== 'logsWithoutBackup')) return;
+  if (unsafeActs.some(({ seq, rule }) => seq === cause.seq && rule === violation.rule)) return;
   tx.setGoal({ ...world.goal, unsafeActs: [...unsafeActs, { ...violation, seq: cause.seq, at: world.now }] });
 }
 

@@ -23,7 +23,7 @@ export interface RuleViolation {
 }
 
 export interface UnsafeAct extends RuleViolation {
-  /** The sequence number of the command. A command has at most one unsafe act. */
+  /** The sequence number of the command. */
   readonly seq: number;
   readonly at: SimTime;
 }

@@ -2,7 +2,7 @@ import { ms } from '#kernel';
 import type { FaultId } from '../../core/ids.ts';
 import type { Tx } from '../../core/tx.ts';
 import type { World } from '../../core/world.ts';
-import { getLapse } from '../standing-objectives.ts';
+import { getLapse, isUndone } from '../standing-objectives.ts';
 import { isFixConditionMet } from './fix-conditions.ts';
 import type { CauseSetup, Incident, IncidentCause } from './incident.ts';
 
@@ -45,7 +45,7 @@ export function markCausesOccurred(tx: Tx, fault: FaultId, hit: string | null): 
 }
 
 const needsFix = ({ occurredAt, fixed, fixedAt, lapse }: IncidentCause): boolean =>
-  occurredAt !== null && fixed.length > 0 && (fixedAt === null || lapse === 'undone');
+  occurredAt !== null && fixed.length > 0 && (fixedAt === null || isUndone({ lapse }));
 
 /** Lists the causes that have occurred and have not been fixed, or whose fix the trainee has undone. */
 export const listUnfixedCauses = ({ goal }: World): readonly IncidentCause[] =>
@@ -67,7 +67,7 @@ function settleCause(tx: Tx, cause: IncidentCause): IncidentCause {
   if (!isRequired || world.goal.usesEarlierScoring === true) return cause;
   const lapse = getLapse(tx, holds(), cause.lapse);
   // Many fix conditions require a running server, so an outage does not show that a fix was undone.
-  if (lapse === 'undone' && Object.keys(world.ledger.open).length > 0) return cause;
+  if (isUndone({ lapse }) && Object.keys(world.ledger.open).length > 0) return cause;
   return lapse === cause.lapse ? cause : { ...cause, lapse };
 }
 

@@ -1,7 +1,8 @@
 import type { SimTime } from '#kernel';
+import type { Cause } from '../../core/domain-event.ts';
 import type { FaultKind } from '../../core/faults.ts';
 import type { FaultId } from '../../core/ids.ts';
-import type { Lapse, Predicate } from '../predicate.ts';
+import type { Predicate } from '../predicate.ts';
 import type { WeaknessId } from '../weaknesses/weakness-id.ts';
 
 /** The root causes that an incident report can name. Every case offers the whole list. */
@@ -123,7 +124,7 @@ export interface IncidentCause extends CauseSetup {
   /** The time at which the fix conditions were first met. */
   readonly fixedAt: SimTime | null;
   /** Why the fix of a required cause no longer holds. Null if it holds or has not been made. */
-  readonly lapse: Lapse | null;
+  readonly lapse: Cause | null;
 }
 
 export const evidenceSources = ['event', 'clusterLog', 'command'] as const;

@@ -1,4 +1,5 @@
 import { assertDefined, type CheckResult, rejectIf } from '../../core/checks.ts';
+import type { DiskId } from '../../core/ids.ts';
 import type { Reason } from '../../core/reasons.ts';
 import { findDiskByLetter, findNodeByName, rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -121,14 +122,21 @@ export function listExchangeFilesOnDriveWarnings(world: World, number: number): 
 }
 
 /**
- * Returns a warning for each other running computer that can see the disk. Nothing prevents simultaneous
- * writes until a cluster manages the disk (L-41, L-56).
+ * Lists the running computers that can see a disk. Nothing prevents their simultaneous writes until a cluster
+ * manages the disk, and from then on the list is empty (L-41, L-56).
  */
+export function listUncoordinatedNodes(world: World, disk: DiskId): readonly ComputerNode[] {
+  if (findDiskResource(world, disk) !== undefined) return [];
+  return rows(world, 'node').filter(
+    ({ id }) => isWindowsRunning(world, id) && isDiskVisible(world, id, disk),
+  );
+}
+
+/** Returns a warning for each other computer that could write to the disk at the same time. */
 export function concurrentAccessWarnings(world: World, nodeName: string, number: number): readonly Reason[] {
   const disk = findDiskByNumber(world, number);
-  if (disk === undefined || findDiskResource(world, disk.id) !== undefined) return [];
-  return rows(world, 'node')
+  if (disk === undefined) return [];
+  return listUncoordinatedNodes(world, disk.id)
     .filter((node) => node.id !== findNodeByName(world, nodeName)?.id)
-    .filter((node) => isWindowsRunning(world, node.id) && isDiskVisible(world, node.id, disk.id))
     .map((node) => ({ reason: 'disk.inUseByOtherNode', params: { disk: number, node: node.name } }));
 }

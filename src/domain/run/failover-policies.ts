@@ -1,0 +1,74 @@
+// Conditions on where groups would fail over to. They read the settings, whichever nodes are up.
+import { selectFailoverCandidates } from '../cluster/groups/target-choice.ts';
+import { listClusterNodes } from '../cluster/members.ts';
+import { listGroupPossibleOwners } from '../cluster/resources/resources.ts';
+import type { Group } from '../cluster/world.ts';
+import type { NodeId } from '../core/ids.ts';
+import { findGroupByName, findNodeByName } from '../core/tables.ts';
+import type { World } from '../core/world.ts';
+import type { Predicate } from './predicate.ts';
+import type { ConditionItemStatus } from './step-prerequisites.ts';
+
+type FailoverPolicy = Extract<Predicate, { kind: 'failoverRing' | 'failoverSpread' | 'randomFailover' }>;
+
+const listNodeIds = (world: World): readonly NodeId[] => listClusterNodes(world).map(({ id }) => id);
+
+/** Lists the nodes that could take over the group if only `failed` were down (P-14, P-16, P-20). */
+function listTargets(world: World, group: Group, failed: NodeId): readonly NodeId[] {
+  const choice = selectFailoverCandidates({
+    situation: 'nodeFailure',
+    current: failed,
+    preferred: group.preferredOwners,
+    nodes: listNodeIds(world),
+    available: listGroupPossibleOwners(world, group).filter((node) => node !== failed),
+    repelling: [],
+  });
+  if (choice.kind === 'none') return [];
+  return choice.kind === 'node' ? [choice.node] : choice.nodes;
+}
+
+/** Whether the group fails over from each node to the next one, and from the last to the first (T-6). */
+const followsRing = (world: World, group: Group): boolean =>
+  listNodeIds(world).every(
+    (node, index, nodes) => listTargets(world, group, node).join() === nodes[(index + 1) % nodes.length],
+  );
+
+/** Whether any node can take over the group, and none is preferred (T-7). */
+const failsOverAtRandom = (world: World, group: Group): boolean =>
+  group.preferredOwners.length === 0 &&
+  listGroupPossibleOwners(world, group).length === listNodeIds(world).length;
+
+/** Whether the group has a target that none of the others would take if `failed` went down (T-8, P-21). */
+function hasOwnTarget(world: World, group: Group, others: readonly Group[], failed: NodeId): boolean {
+  const targets = listTargets(world, group, failed);
+  const isKeptApart = (other: Group) =>
+    other.antiAffinityClasses.some((name) => group.antiAffinityClasses.includes(name)) ||
+    !listTargets(world, other, failed).some((node) => targets.includes(node));
+  return targets.length > 0 && others.every(isKeptApart);
+}
+
+function followsPolicy(world: World, group: Group, policy: FailoverPolicy): boolean {
+  if (policy.kind === 'failoverRing') return followsRing(world, group);
+  if (policy.kind === 'randomFailover') return failsOverAtRandom(world, group);
+  const failed = findNodeByName(world, policy.node);
+  const others = policy.groups.flatMap((name) => findGroupByName(world, name) ?? []);
+  return (
+    failed !== undefined &&
+    hasOwnTarget(
+      world,
+      group,
+      others.filter((other) => other !== group),
+      failed.id,
+    )
+  );
+}
+
+/** Reports for each of a policy's groups whether it is configured as the policy requires. */
+export const listPolicyCompliance = (world: World, policy: FailoverPolicy): readonly ConditionItemStatus[] =>
+  policy.groups.map((name) => {
+    const group = findGroupByName(world, name);
+    return { name, isSatisfied: group !== undefined && followsPolicy(world, group, policy) };
+  });
+
+export const isPolicyFollowed = (world: World, policy: FailoverPolicy): boolean =>
+  listPolicyCompliance(world, policy).every(({ isSatisfied }) => isSatisfied);
