@@ -39,7 +39,7 @@ objectives:
           Erstellen Sie in der Gruppe EVS1 eine Ressource vom Typ „Microsoft Exchange-POP3-Serverinstanz“,
           die von EVS1 System Attendant abhängt. Schalten Sie die neue Ressource online.
   survive:
-    title: Serverausfall überstehen
+    title: Failover von EVS1 nach einem Serverausfall abschließen
     hints:
       - >-
         Wenn der aktive Knoten nicht mehr reagiert, führt der Cluster automatisch ein Failover von EVS1 aus.

@@ -36,7 +36,7 @@ objectives:
           In the EVS1 group, create a Microsoft Exchange POP3 Server Instance resource that depends on EVS1
           System Attendant. Bring the new resource online.
   survive:
-    title: Survive a server failure
+    title: Fail over EVS1 after a server failure
     hints:
       - When the active node stops responding, EVS1 fails over automatically.
       - >-

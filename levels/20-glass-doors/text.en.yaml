@@ -39,7 +39,7 @@ objectives:
           select “Finish”.
         - Select “Cluster” > “Add Host”, and add WEB2 with priority 2.
   survive:
-    title: Survive a front-end server failure
+    title: Wait for a front-end server to fail
     hints:
       - NLB hosts exchange heartbeats once per second.
       - If a host misses five heartbeats, the remaining hosts converge without it.

@@ -11,7 +11,7 @@ mailboxes:
   EVS1: { users: 500, storeSize: 60GB }
 certification: [70-284.storage, 70-293.plan-backups]
 examLab: false
-constraints: [{ kind: keepLogs }]
+constraints: [{ kind: keepLogs }, { kind: keepDatabases }]
 tools:
   - cluster-administrator
   - event-viewer

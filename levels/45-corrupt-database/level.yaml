@@ -12,7 +12,7 @@ mailboxes:
 certification: [70-284.storage, 70-293.plan-backups]
 examLab: false
 monitoring: alarms
-constraints: [{ kind: noInterruption }]
+constraints: [{ kind: noInterruption }, { kind: keepDatabases }]
 tools:
   - cluster-administrator
   - event-viewer

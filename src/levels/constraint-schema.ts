@@ -14,5 +14,6 @@ export const constraintSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('noFailback'), group: groupNameSchema }),
   z.strictObject({ kind: z.literal('keepLogs') }),
   z.strictObject({ kind: z.literal('keepRecoverable') }),
+  z.strictObject({ kind: z.literal('keepDatabases') }),
   z.strictObject({ kind: z.literal('keepAddress'), resource: z.string().min(1).max(100), address: z.ipv4() }),
 ]);

@@ -180,3 +180,28 @@ it('separates the users whom an incident had affected from those whom the traine
     assessment?.downtime?.own.userMs,
   );
 });
+
+it.each([
+  ['silver', false],
+  ['gold', true],
+])('awards %s for deleting the damaged database (copied first: %s)', (medal, isCopied) => {
+  const session = play('44-dial-tone-recovery', 2, (reference) => {
+    const first = reference.find(({ command }) => command.type === 'moveDataFile');
+    return reference.flatMap((one) => {
+      if (one !== first || one.command.type !== 'moveDataFile') return one;
+      const { node, server, path } = one.command;
+      const deletion = { ...one, command: { type: 'deleteDataFile', node, server, path } } as const;
+      return isCopied ? [step({ ...one.command, copy: true }, 0), deletion] : deletion;
+    });
+  });
+  expect(session.frame().world.events.some(({ type }) => type === 'file.deleted')).toBe(true);
+  expect(session.report().medal).toBe(medal);
+});
+
+it('does not count taking a group offline during an incident as automatic recovery', () => {
+  const { causes } = play('34-the-night-shift', 4, () => [
+    step({ type: 'offlineGroup', group: 'EVS1' }, 3),
+  ]).report();
+  expect(causes[0]).toMatchObject({ kind: 'diagnosis', fromMs: 0 });
+  expect(causes[0]?.toMs).toBeGreaterThan(minutes(4));
+});

@@ -125,8 +125,8 @@ export function DebriefView(props: DebriefViewProps) {
               <div className="app-card debrief-card">
                 <h2>{t('ledger.title')}</h2>
                 <DowntimeCauseTable session={session} world={world} report={report} />
-                {report.causes.some(({ kind }) => kind === 'diagnosis') && (
-                  <p className="debrief-when">{t('ledger.aboutDiagnosis')}</p>
+                {report.causes.some(({ kind }) => kind === 'diagnosis' || kind === 'repair') && (
+                  <p className="debrief-when">{t('ledger.about')}</p>
                 )}
               </div>
               <ObjectivesCard report={report} titleOf={titleOf} lang={text?.lang} />

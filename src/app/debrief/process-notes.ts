@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { eventsSinceRunStart } from '#domain/selectors';
+import { eventsSinceRunStart, WRAP_UP_MS } from '#domain/selectors';
 import { t } from '#i18n';
 import { findFutileMove, findVersionMismatch } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
@@ -17,11 +17,14 @@ export function listProcessNotes(world: World): readonly string[] {
     ['debrief:mistakes.versionMismatch', findVersionMismatch(world)],
     ['debrief:mistakes.futileMove', findFutileMove(world)],
   ] as const;
+  const { wrapUpFrom, endedAt } = world.goal;
+  const hasExpired = wrapUpFrom !== null && endedAt !== null && endedAt - wrapUpFrom >= WRAP_UP_MS;
   return [
     ...failures.flatMap(([key, failure]) =>
       failure === undefined ? [] : t(key, { ...failure, time: formatSimulatedClock(world, failure.at) }),
     ),
     ...(premature === undefined ? [] : [t('debrief:mistakes.prematureUpdate', premature)]),
     ...(count === 0 ? [] : [t('debrief:mistakes.needlessVisits', { count })]),
+    ...(hasExpired ? [t('debrief:mistakes.closedAutomatically', { minutes: WRAP_UP_MS / 60_000 })] : []),
   ];
 }

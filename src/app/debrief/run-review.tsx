@@ -1,15 +1,14 @@
-import { listWeaknesses, type ScoreReport, type World } from '#domain';
-import { listCurrentRiskReasons, listLatentDefects } from '#domain/selectors';
+import type { ScoreReport, World } from '#domain';
 import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { listEncounteredVariants, type Session } from '#session';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
-import { CluesCard, formatCauseName, RightFixCard, RootCauseCard } from './case-cards.tsx';
+import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
 import { MistakesCard } from './mistakes-card.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
-import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
+import { type ListLine, listUnresolvedProblems } from './unresolved-problems.ts';
 import type { ReplayResults } from './use-replays.ts';
 import { VariantSummaryCard } from './variant-summary.tsx';
 
@@ -25,12 +24,6 @@ interface Props extends ReplayResults {
   readonly findings: readonly CauseFinding[] | null;
 }
 
-/** A line of a list. It has a language only if it is level text that stands in for a missing translation. */
-interface ListLine {
-  readonly line: string;
-  readonly lang?: string | undefined;
-}
-
 /** Shows a case's causes, clues and fix, followed by the level's takeaways and the unresolved problems. */
 export function LessonCards(props: Props) {
   const { session, world, report, text, findings } = props;
@@ -39,6 +32,7 @@ export function LessonCards(props: Props) {
   return (
     <>
       <UnmetObjectivesCard
+        world={world}
         report={report}
         text={text}
         fixSteps={(findings ?? []).flatMap(({ fix }) => fix)}
@@ -56,7 +50,7 @@ export function LessonCards(props: Props) {
         {!isOpenCase && (
           <TextListCard id="lessons" lines={takeaways.map((line) => ({ line, lang: text?.lang }))} />
         )}
-        <TextListCard id="broken" lines={listUnresolved(props, findings ?? [])} />
+        <TextListCard id="broken" lines={listUnresolvedProblems(props, findings ?? [])} />
       </div>
     </>
   );
@@ -78,35 +72,6 @@ export function ActionCards(props: Props) {
       />
     </>
   );
-}
-
-/**
- * Describes the unfixed causes, the unrepaired faults that no cause accounts for, the latent defects, and the
- * remaining weaknesses of a failed run or the remaining risk of a completed case.
- */
-function listUnresolved(
-  { world, report, formatEvent }: Props,
-  findings: readonly CauseFinding[],
-): readonly ListLine[] {
-  const unfixed = findings.filter(({ isUnfixed }) => isUnfixed);
-  const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
-  const isClosedCase = findings.length > 0 && report.outcome === 'won';
-  const risks = isClosedCase ? listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`)) : [];
-  const weaknesses = report.outcome === 'lost' ? listWeaknesses(world) : [];
-  const defects = report.outcome === 'running' ? [] : listLatentDefects(world);
-  return [
-    ...unfixed.map((finding) =>
-      finding.summary === null
-        ? { line: formatCauseName(finding) }
-        : { line: finding.summary, lang: finding.lang },
-    ),
-    ...listUnrepairedFaultEvents(world, listed).map((event) => ({ line: formatEvent(event) })),
-    ...defects.map(({ defect, subject }) => ({ line: t(`debrief:broken.defect.${defect}`, { subject }) })),
-    ...weaknesses.map(({ weakness, subject }) => ({
-      line: t(`debrief:spared.weakness.${weakness}`, { subject }),
-    })),
-    ...(risks.length === 0 ? [] : [{ line: t('debrief:broken.atRisk', { risks: risks.join(', ') }) }]),
-  ];
 }
 
 function TextListCard({

@@ -1,5 +1,6 @@
 import { getNlbPhase } from '../balancing/hosts.ts';
 import { isNodeOperational } from '../cluster/connectivity.ts';
+import { shouldBeOnline } from '../cluster/groups/persistent-state.ts';
 import { listGroupResources } from '../cluster/resources/resources.ts';
 import { groupState, isRunningAsClusterMember, resourceState } from '../cluster/states.ts';
 import { chartStatePath, clusterServiceChartId, groupChartId } from '../core/charts.ts';
@@ -48,15 +49,18 @@ export function isClusterRecovering(world: World, evs: EvsId): boolean {
   const membership = String(world.charts.membership?.value);
   const regroup = membership !== 'stable' && membership !== 'suspecting';
   const quorumBusy = ['contested', 'mounting'].includes(String(world.charts.quorum?.value));
-  const groupBusy = world.charts[groupChartId(group.id)]?.value !== 'idle';
+  const activity = world.charts[groupChartId(group.id)]?.value;
   // Without a running member, arbitration is only another attempt to form the cluster.
   if (getNlbPhase(world) === 'converging' || ((regroup || quorumBusy) && canDetectFailure(world)))
     return true;
   if (!isRunningAsClusterMember(world, group.owner)) return isServiceRestarting(world, group.owner);
+  if (activity === 'goingOffline') return false;
   // A group with a failed resource is shown as Failed even while the cluster restarts that resource.
   return (
-    groupBusy ||
-    listGroupResources(world, group).some(({ id }) => resourceState(world, id).endsWith('Pending'))
+    activity !== 'idle' ||
+    listGroupResources(world, group).some(
+      (resource) => resourceState(world, resource.id).endsWith('Pending') && shouldBeOnline(world, resource),
+    )
   );
 }
 

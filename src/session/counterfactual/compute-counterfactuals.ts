@@ -3,6 +3,7 @@ import type { Session } from '../session-types.ts';
 import type { CounterfactualList, ExistingWeakness } from './counterfactual-types.ts';
 import { findWeaknessesBeforeOutages } from './existing-weaknesses.ts';
 import { earliestWeaknessTime, replayWithFixes } from './replay-with-fixes.ts';
+import { listOwnActions } from './suspect-actions.ts';
 
 /** The number of completed replays (`done`) and the total known so far (`of`). */
 export interface CounterfactualProgress {
@@ -20,7 +21,11 @@ const MIN_SAVED_USER_MINUTES = 1;
 export function* computeCounterfactualsStepwise(
   session: Session,
 ): Generator<CounterfactualProgress, CounterfactualList> {
-  const existing = findWeaknessesBeforeOutages(session);
+  const actions = new Set<number>(listOwnActions(session).flatMap(({ at }) => (at > 0 ? at : [])));
+  // If the trainee both created a weakness and caused the outage, that is reported as a mistake.
+  const existing = findWeaknessesBeforeOutages(session).filter(
+    ({ since, outage }) => !(actions.has(since) && actions.has(outage)),
+  );
   if (existing.length === 0) return [];
   const lost = minutesLost(session, session.frame().world);
   const singleFixes = [];

@@ -2,7 +2,9 @@ import type { DomainEvent } from '../../core/domain-event.ts';
 import type { DiskId } from '../../core/ids.ts';
 import { findResourceByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
+import { toStreamingPath } from '../../exchange/databases/database-sizes.ts';
 import { areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
+import { storesOf } from '../../exchange/stores.ts';
 import { listUncoordinatedNodes } from '../../windows/commands/disk-support.ts';
 import type { Constraint } from './unsafe-act.ts';
 
@@ -19,6 +21,21 @@ const wasConnectedDuringRun = ({ events }: World, cable: string): boolean =>
 
 /** Whether several servers could write to the disk, with no cluster to coordinate them (L-41, L-56). */
 const isUnguarded = (world: World, disk: DiskId): boolean => listUncoordinatedNodes(world, disk).length > 1;
+
+/** Whether the path is that of the `.edb` or `.stm` file of a store that has mailboxes. */
+const holdsMailboxes = (world: World, path: string): boolean =>
+  rows(world, 'evs')
+    .flatMap((evs) => storesOf(evs))
+    .filter(({ store }) => store.mailboxes > 0)
+    .some(({ store }) => sameName(store.database, path) || sameName(toStreamingPath(store.database), path));
+
+const wasCopied = ({ events }: World, path: string): boolean =>
+  events.some(
+    ({ type, data, at }) =>
+      type === 'file.copied' &&
+      at >= 0 &&
+      (sameName(data.path, path) || sameName(toStreamingPath(data.path), path)),
+  );
 
 const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
   // Whether an interruption was needed depends on the reference solution, so the assessment decides it.
@@ -42,6 +59,8 @@ const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
   keepRecoverable: ({ type, subject }, world) =>
     type === 'logs.deleted' &&
     rows(world, 'evs').some((evs) => evs.id === subject && !areStoresBackedUp(world, evs, {})),
+  keepDatabases: ({ type, data }, world) =>
+    type === 'file.deleted' && holdsMailboxes(world, data.path) && !wasCopied(world, data.path),
   keepAddress: (_, world, { resource, address }) => {
     const current = findResourceByName(world, resource)?.parameters.address;
     return current !== undefined && current !== address && hasNotBroken(world, 'keepAddress');

@@ -39,6 +39,7 @@ export type Constraint =
   | { readonly kind: 'noFailback'; readonly group: string }
   | { readonly kind: 'keepLogs' }
   | { readonly kind: 'keepRecoverable' }
+  | { readonly kind: 'keepDatabases' }
   | { readonly kind: 'keepAddress'; readonly resource: string; readonly address: string };
 
 export type CommandCause = Extract<Cause, { kind: 'command' }>;

@@ -1,0 +1,64 @@
+import { localizeEnumValue } from '#content';
+import { listUnrepairedFaults, listWeaknesses, type ScoreReport, type World } from '#domain';
+import { listCurrentRiskReasons, listLatentDefects, rows } from '#domain/selectors';
+import { t, translate } from '#i18n';
+import type { CauseFinding } from './case-analysis.ts';
+import { formatCauseName } from './case-cards.tsx';
+import type { EventFormatter } from './event-formatter.ts';
+import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
+
+/** A line of a list. It has a language only if it is level text that stands in for a missing translation. */
+export interface ListLine {
+  readonly line: string;
+  readonly lang?: string | undefined;
+}
+
+interface EndedRun {
+  readonly world: World;
+  readonly report: ScoreReport;
+  readonly formatEvent: EventFormatter;
+}
+
+/** Describes the weaknesses and unfinished jobs of a failed run. A fault already explains its own target. */
+function describeFailure(world: World): readonly string[] {
+  const hits = listUnrepairedFaults(world).map(({ hit }) => hit);
+  const weaknesses = listWeaknesses(world).filter(({ subject }) => !hits.includes(subject));
+  const jobs = rows(world, 'job').filter(({ state }) => state === 'running');
+  return [
+    ...weaknesses.map(({ weakness, subject }) => t(`debrief:spared.weakness.${weakness}`, { subject })),
+    ...jobs.map(({ jobKind, node }) =>
+      t('debrief:broken.runningJob', {
+        job: localizeEnumValue('jobKind', jobKind, translate),
+        node: world.entities.node[node]?.name ?? '',
+      }),
+    ),
+  ];
+}
+
+/**
+ * Describes the unfixed causes, the unrepaired faults that no cause accounts for, the latent defects, and what
+ * else a failed run left undone. If a completed case has none of these, it describes the remaining risk.
+ */
+export function listUnresolvedProblems(
+  { world, report, formatEvent }: EndedRun,
+  findings: readonly CauseFinding[],
+): readonly ListLine[] {
+  if (report.outcome === 'running') return [];
+  const causes = findings
+    .filter(({ isUnfixed }) => isUnfixed)
+    .map((one) =>
+      one.summary === null ? { line: formatCauseName(one) } : { line: one.summary, lang: one.lang },
+    );
+  const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
+  const others = [
+    ...listUnrepairedFaultEvents(world, listed).map(formatEvent),
+    ...listLatentDefects(world).map(({ defect, subject }) =>
+      t(`debrief:broken.defect.${defect}`, { subject }),
+    ),
+    ...(report.outcome === 'lost' ? describeFailure(world) : []),
+  ];
+  const problems = [...causes, ...others.map((line) => ({ line }))];
+  if (problems.length > 0 || findings.length === 0 || report.outcome === 'lost') return problems;
+  const risks = listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`));
+  return risks.length === 0 ? [] : [{ line: t('debrief:broken.atRisk', { risks: risks.join(', ') }) }];
+}
