@@ -11,7 +11,7 @@ briefing:
     Aufgabe: Erstellen Sie vor dem Ausfall für jeden Knoten einen ASR-Sicherungssatz (automatische
     Systemwiederherstellung). Ein Satz besteht aus einem Band und der zugehörigen Diskette. Ersetzen Sie nach
     dem Failover von EVS1 den defekten Datenträger und stellen Sie den Knoten wieder her. Nach Abschluss der
-    Arbeiten muss wieder die ursprüngliche Failbackrichtlinie gelten.
+    Arbeiten muss das Failback wieder zugelassen sein.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - label: Virtueller Exchange-Server

@@ -160,7 +160,7 @@ causes:
     role: root
     kind: logFileMissing
     components: [EVS1, Exchange Information Store Instance - (EVS1), "Disk L:", NODE1, First Storage Group, Mailbox Store (EVS1)]
-    fixed: [{ kind: storesHealthy, evs: EVS1 }]
+    fixed: [{ kind: everyoneServed }]
     required: true
     clues:
       - { kind: store, name: EVS1 }
@@ -179,7 +179,7 @@ causes:
     role: root
     kind: diskFull
     components: ["Disk S:", EVS1, Exchange Information Store Instance - (EVS1), First Storage Group, Mailbox Store (EVS1)]
-    fixed: [{ kind: storesHealthy, evs: EVS1 }]
+    fixed: [{ kind: everyoneServed }]
     required: true
     clues:
       - { kind: store, name: EVS1 }

@@ -7,6 +7,7 @@ import {
   type Medal,
   medalOrder,
   rows,
+  type ScoreReport,
   type World,
 } from '#domain';
 import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns } from '#levels';
@@ -26,8 +27,8 @@ import {
   MAX_BLIND_GOLD_SHARE,
 } from './blind-strategies.ts';
 import { findSetupStepProblems } from './find-located-setup-errors.ts';
+import { findUnknownConstraintName, listUnknownConditionNames } from './unknown-names.ts';
 import { findClueProblems } from './validate-clues.ts';
-import { findUnknownConstraintName } from './validate-constraints.ts';
 import type {
   LevelValidationOptions,
   LevelValidationResult,
@@ -39,6 +40,9 @@ import { reportMisleadingObjectiveSteps } from './watch-objective-steps.ts';
 
 const isBetter = (medal: Medal, other: Medal): boolean =>
   medalOrder.indexOf(medal) > medalOrder.indexOf(other);
+
+const formatUnmetObjectives = ({ objectives }: ScoreReport): string =>
+  objectives.flatMap(({ id, metAtMs }) => (metAtMs === null ? id : [])).join(', ');
 
 /** Results accumulated across the validation runs. */
 interface ValidationState {
@@ -89,6 +93,9 @@ export function* validateLevelIncrementally(
   if (setupFindings.length > 0) return { faults: setupFindings, remarks: [] };
   for (let seed = 1; seed <= seeds; seed++) {
     validateSolution(level, seed, seed <= deepSeeds, state);
+    // Every other run would fail for the same reason.
+    if (state.faults.some(({ code }) => code === 'objectiveName'))
+      return { faults: state.faults, remarks: [] };
     yield { done: ++done, of: total };
   }
   for (let seed = 1; seed <= deepSeeds; seed++) {
@@ -179,15 +186,19 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   );
   const report = session.report();
   state.medals.add(report.medal);
-  if (report.outcome !== 'won') {
-    const open = report.objectives.filter(({ metAtMs }) => metAtMs === null).map(({ id }) => id);
-    addFinding('notWon', { open: open.join(', ') });
-  } else if (report.medal !== 'gold') addFinding('notGold', { medal: report.medal });
+  const { world } = session.frame();
+  const stuck = report.objectives.filter(({ metAtMs, isBlocked }) => metAtMs === null && isBlocked !== true);
+  for (const { id, predicate } of world.goal.objectives.filter((one) =>
+    stuck.some(({ id }) => id === one.id),
+  ))
+    for (const name of listUnknownConditionNames(world, predicate))
+      addFinding('objectiveName', { objective: id, name });
+  if (report.outcome !== 'won') addFinding('notWon', { open: formatUnmetObjectives(report) });
+  else if (report.medal !== 'gold') addFinding('notGold', { medal: report.medal });
   for (const { step, command, verdict } of run.refused)
     addFinding('stepRefused', { step, command: command.type, code: verdict.reason }, verdict);
   for (const { id, fixedAt } of getInitialWorld(level, seed).goal.incident?.causes ?? [])
     if (fixedAt !== null) addFinding('causeFixed', { cause: id });
-  const { world } = session.frame();
   const known = listIncidentComponents(world).map(({ name }) => name);
   for (const { id, components } of world.goal.incident?.causes ?? [])
     for (const component of components.filter((name) => !known.includes(name)))
@@ -250,6 +261,11 @@ function validateFaultyRun(
   const isVerdictOnly = outcome === 'won' && report.objectives.every(({ metAtMs }) => metAtMs !== null);
   if (report.outcome !== outcome)
     (isVerdictOnly ? addWarning : addFinding)('outcome', { is: report.outcome, wanted: outcome });
+  if (outcome === 'won' && !isVerdictOnly) {
+    addFinding('unmet', { open: formatUnmetObjectives(report) });
+    for (const { step, command, verdict } of run.refused.filter((one) => one.verdict.reason !== refused))
+      addFinding('runRefused', { step, command: command.type }, verdict);
+  }
   if (outcome === 'won' && report.medal !== medal) state.missed.add(medal);
   if (medal !== null && report.medal !== medal)
     addWarning(isBetter(report.medal, medal) ? 'betterMedal' : 'medal', { is: report.medal, wanted: medal });

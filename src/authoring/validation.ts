@@ -13,6 +13,9 @@ export const validationCodes = [
   'alternativeNotGold',
   'alternativeRefused',
   'constraintName',
+  'objectiveName',
+  'unmet',
+  'runRefused',
   'stepRefused',
   'stepSpare',
   'stepDone',
@@ -50,7 +53,7 @@ export interface ValidationFinding {
 export interface LevelValidationResult {
   /** Validation errors. Empty if the level is valid. */
   readonly faults: readonly ValidationFinding[];
-  /** Warnings about faulty runs whose medal or downtime category differs from the expected one. */
+  /** Warnings, such as a faulty run whose medal or downtime category differs from the expected one. */
   readonly remarks: readonly ValidationFinding[];
   /** The number of seeds on which each blind strategy earned gold. Present only for a case. */
   readonly blindGolds?: Readonly<Record<BlindStrategyId, number>>;

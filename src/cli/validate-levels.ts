@@ -13,6 +13,17 @@ import { instantiateLevel } from '#session';
 import { exitCodes, type Output } from './output.ts';
 import { reportLoadError } from './play.ts';
 
+const scoringLaws = [
+  'A covered failover test or a harmless change keeps gold and adds no mistake.',
+  'Working at a human pace, within the allowances, keeps gold.',
+  'Leaving users down at closing never completes the level.',
+  'An unsafe action never earns gold, and the debrief names it once.',
+  'A needless outage never earns gold.',
+  'Damage never raises par.',
+  'Omitting a required repair or undoing a standing objective never earns gold.',
+  'The same commands give the same report from a script and from a trainee.',
+];
+
 export interface LevelsOptions {
   readonly seeds?: number;
   readonly laws?: boolean;
@@ -65,7 +76,7 @@ function validateAndReport(
   const isValid = faults.length === 0 && (checks ?? []).every(({ isObeyed }) => isObeyed);
   if (isValid) {
     output.line(
-      `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. Each faulty run produces the expected result.`,
+      `${name}: Validation passed (seeds: ${seeds}, ${describeVariantCount(level, seeds)}faulty runs: ${blunders.length}, objectives: ${objectives.length}). The reference solution completes the level. A run with no actions fails as expected. ${remarks.length === 0 ? 'Each faulty run produces the expected result.' : 'Review the notes below.'}`,
     );
   } else output.error(`${name}: Validation failed.`);
   if (blindGolds !== undefined) {
@@ -80,15 +91,20 @@ function validateAndReport(
 }
 
 function reportLawChecks(checks: readonly LawCheck[], output: Output): void {
-  const counts = [1, 2, 3, 4, 5, 6, 7, 8].map(
-    (law) => `law ${law}: ${checks.filter((one) => one.law === law).length}`,
+  const counts = scoringLaws.map(
+    (_, index) => `law ${index + 1}: ${checks.filter(({ law }) => law === index + 1).length}`,
   );
   output.line(`  Runs that check the laws of scoring: ${counts.join(', ')}`);
   const violations = checks.filter(({ isObeyed }) => !isObeyed);
-  for (const { law, seed, variation, report } of violations)
-    output.error(`  seed ${seed}: The variation "${variation}" breaks law ${law} (medal: ${report.medal}).`);
+  for (const { law, seed, variation, report } of violations) {
+    const par = Math.round((report.floorUserMs ?? 0) / 60_000);
+    const result = `medal: ${report.medal}, par: ${par} user-minutes`;
+    output.error(
+      `  seed ${seed}: The variation "${variation}" breaks law ${law} (${result}): ${scoringLaws[law - 1]}`,
+    );
+  }
   if (violations.length > 0)
     output.error(
-      '  The level breaks the laws of scoring, which docs/levels.md lists. Check its solutions for needless outages and long waits.',
+      '  Check the reference solution and its alternatives for needless outages and long waits. For the variations, see docs/levels.md.',
     );
 }

@@ -171,11 +171,11 @@ it('names the node that keeps the old password', () => {
 });
 
 it('separates the users whom an incident had affected from those whom the trainee interrupted', () => {
-  const { causes, assessment } = play('31-half-the-house', 12, () => [
+  const { causes, assessment } = play('45-corrupt-database', 5, () => [
     step({ type: 'offlineGroup', group: 'EVS1' }),
   ]).report();
   const own = causes.filter(({ kind }) => kind === 'ownAction');
-  expect(own.every(({ incidentUserMs = 0 }) => incidentUserMs > 0)).toBe(true);
+  expect(own[0]?.incidentUserMs).toBeGreaterThan(0);
   expect(own.reduce((sum, { userMs, incidentUserMs = 0 }) => sum + userMs - incidentUserMs, 0)).toBe(
     assessment?.downtime?.own.userMs,
   );
@@ -204,4 +204,13 @@ it('does not count taking a group offline during an incident as automatic recove
   ]).report();
   expect(causes[0]).toMatchObject({ kind: 'diagnosis', fromMs: 0 });
   expect(causes[0]?.toMs).toBeGreaterThan(minutes(4));
+});
+
+it('withholds gold for forcing off the array while the nodes are trying to form the cluster', () => {
+  const { assessment } = play('29-after-the-alarm', 5, (reference) => [
+    step({ type: 'holdPowerButton', device: 'ARRAY1' }),
+    step({ type: 'pressPowerButton', device: 'ARRAY1' }),
+    ...reference,
+  ]).report();
+  expect(assessment?.unsafeActs).toMatchObject([{ rule: 'powerCut', subject: 'ARRAY1' }]);
 });

@@ -16,23 +16,24 @@ import type { CounterfactualSearchState } from './use-replays.ts';
 import './avoidable-downtime.css';
 
 /** The view in which the trainee could have noticed each weakness. */
-const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'services' | 'prompt'>> = {
-  nodePaused: 'cluster',
-  nodeOff: 'room',
-  serviceStopped: 'cluster',
-  exchangeMissing: 'services',
-  exchangeVersion: 'services',
-  ownerExcluded: 'cluster',
-  protocolDisabled: 'services',
-  singleFeed: 'room',
-  singlePath: 'room',
-  heartbeatsOff: 'cluster',
-  restartOff: 'cluster',
-  groupUnaffected: 'cluster',
-  failoverOff: 'cluster',
-  noAntiAffinity: 'prompt',
-  failbackAtOnce: 'cluster',
-};
+const weaknessLocations: Readonly<Record<WeaknessId, 'cluster' | 'room' | 'services' | 'prompt' | 'setup'>> =
+  {
+    nodePaused: 'cluster',
+    nodeOff: 'room',
+    serviceStopped: 'cluster',
+    exchangeMissing: 'services',
+    exchangeVersion: 'setup',
+    ownerExcluded: 'cluster',
+    protocolDisabled: 'services',
+    singleFeed: 'room',
+    singlePath: 'room',
+    heartbeatsOff: 'cluster',
+    restartOff: 'cluster',
+    groupUnaffected: 'cluster',
+    failoverOff: 'cluster',
+    noAntiAffinity: 'prompt',
+    failbackAtOnce: 'cluster',
+  };
 
 interface Props {
   readonly search: CounterfactualSearchState;

@@ -119,8 +119,8 @@ function NoMistakes({
   if (report.lostUserMs === 0) return <p>{t('ledger.none')}</p>;
   // The process notes explain these lapses, and an all-clear would contradict them.
   const hasLapse = (findFutileMove(world) ?? findVersionMismatch(world)) !== undefined;
-  if (own === 0) return hasLapse ? null : <p>{t('mistakes.none')}</p>;
   const hasAvoidable = (report.assessment?.downtime?.avoidable.length ?? 0) > 0;
+  if (own === 0) return hasLapse || hasAvoidable ? null : <p>{t('mistakes.none')}</p>;
   const key = (report.assessment === undefined ? isOverPar(report) : hasAvoidable)
     ? 'mistakes.ownOverPar'
     : 'mistakes.ownWithinPar';

@@ -35,7 +35,7 @@ export function LessonCards(props: Props) {
         world={world}
         report={report}
         text={text}
-        fixSteps={(findings ?? []).flatMap(({ fix }) => fix)}
+        explained={(findings ?? []).flatMap(({ summary, fix }) => [summary ?? [], fix].flat())}
       />
       {findings !== null && (
         <>

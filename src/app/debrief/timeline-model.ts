@@ -85,15 +85,19 @@ function toneOf(event: DomainEvent, lane: TimelineLaneId): MarkTone {
   return toneByLane[lane];
 }
 
-/** Returns the timeline marks in chronological order, omitting duplicates and routine `link.up` events. */
+/** An injected fault has a mark of its own, so the command that injected it needs none. */
+const isRoutine = ({ type, subject }: DomainEvent): boolean =>
+  type === 'link.up' || (type === 'command.accepted' && subject === 'injectFault');
+
+/** Returns the timeline marks in chronological order, omitting duplicates and routine events. */
 export function createTimelineMarks(events: readonly DomainEvent[]): readonly TimelineMark[] {
   const seen = new Set<string>();
   return eventsSinceRunStart(events).flatMap((event) => {
     const lane = laneOf(event);
-    if (lane === undefined || event.type === 'link.up') return [];
+    if (lane === undefined || isRoutine(event)) return [];
     const duplicateKey = getDuplicateKey(event);
-    if (duplicateKey !== null && seen.has(duplicateKey)) return [];
-    if (duplicateKey !== null) seen.add(duplicateKey);
+    if (seen.has(duplicateKey)) return [];
+    seen.add(duplicateKey);
     return [{ event, lane, tone: toneOf(event, lane) }];
   });
 }
@@ -107,10 +111,10 @@ export function createReferenceMarks(events: readonly DomainEvent[]): readonly T
   }));
 }
 
-/** Returns a deduplication key for a network event, which every node logs, or null for other events. */
-function getDuplicateKey(event: DomainEvent): string | null {
+/** Returns a deduplication key. Every node logs a network event, so its key omits the reporting node. */
+function getDuplicateKey(event: DomainEvent): string {
   if (!('on' in event.data) || !('network' in event.data) || event.type.includes('communication'))
-    return null;
+    return JSON.stringify([event.type, event.at, event.subject, event.data]);
   const node = 'node' in event.data ? event.data.node : '';
   return [event.type, event.at, node, event.data.network].join();
 }

@@ -9,8 +9,8 @@ interface Props {
   readonly world: World;
   readonly report: ScoreReport;
   readonly text: LevelText | null;
-  /** The steps that a case already lists with its causes. */
-  readonly fixSteps: readonly string[];
+  /** The summaries and steps that a case already shows with its causes. */
+  readonly explained: readonly string[];
 }
 
 function describeRemainder(world: World, objective: string): string {
@@ -21,7 +21,7 @@ function describeRemainder(world: World, objective: string): string {
 }
 
 /** Explains how to meet the objectives that the trainee was working on when the level failed. */
-export function UnmetObjectivesCard({ world, report, text, fixSteps }: Props) {
+export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
   const { t } = useTranslation('debrief');
   const unmet = report.objectives
     .filter(({ metAtMs, isBlocked }) => metAtMs === null && isBlocked !== true)
@@ -33,7 +33,7 @@ export function UnmetObjectivesCard({ world, report, text, fixSteps }: Props) {
         title: objective.title,
         remaining: describeRemainder(world, id),
         approach: [approach].flat().join(' '),
-        steps: [steps].flat().filter((step) => !fixSteps.includes(step)),
+        steps: [steps].flat().filter((step) => !explained.includes(step)),
       };
     });
   if (report.outcome !== 'lost' || unmet.length === 0) return null;

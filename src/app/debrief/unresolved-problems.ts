@@ -19,8 +19,8 @@ interface EndedRun {
   readonly formatEvent: EventFormatter;
 }
 
-/** Describes the weaknesses and unfinished jobs of a failed run. A fault already explains its own target. */
-function describeFailure(world: World): readonly string[] {
+/** Describes the remaining weaknesses and unfinished jobs. A fault already explains its own target. */
+function describeOpenWork(world: World): readonly string[] {
   const hits = listUnrepairedFaults(world).map(({ hit }) => hit);
   const weaknesses = listWeaknesses(world).filter(({ subject }) => !hits.includes(subject));
   const jobs = rows(world, 'job').filter(({ state }) => state === 'running');
@@ -37,13 +37,14 @@ function describeFailure(world: World): readonly string[] {
 
 /**
  * Describes the unfixed causes, the unrepaired faults that no cause accounts for, the latent defects, and what
- * else a failed run left undone. If a completed case has none of these, it describes the remaining risk.
+ * else an unfinished run left open. If a completed case has none of these, it describes the remaining risk.
  */
 export function listUnresolvedProblems(
   { world, report, formatEvent }: EndedRun,
   findings: readonly CauseFinding[],
 ): readonly ListLine[] {
   if (report.outcome === 'running') return [];
+  const isUnfinished = report.outcome === 'lost' || (report.assessment?.undoneObjectives.length ?? 0) > 0;
   const causes = findings
     .filter(({ isUnfixed }) => isUnfixed)
     .map((one) =>
@@ -55,10 +56,10 @@ export function listUnresolvedProblems(
     ...listLatentDefects(world).map(({ defect, subject }) =>
       t(`debrief:broken.defect.${defect}`, { subject }),
     ),
-    ...(report.outcome === 'lost' ? describeFailure(world) : []),
+    ...(isUnfinished ? describeOpenWork(world) : []),
   ];
   const problems = [...causes, ...others.map((line) => ({ line }))];
-  if (problems.length > 0 || findings.length === 0 || report.outcome === 'lost') return problems;
+  if (problems.length > 0 || findings.length === 0 || isUnfinished) return problems;
   const risks = listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`));
   return risks.length === 0 ? [] : [{ line: t('debrief:broken.atRisk', { risks: risks.join(', ') }) }];
 }

@@ -218,7 +218,9 @@ export function findAdvice(run: JudgedRun, findings: ReplayFindings | null): Adv
   if (omission?.kind === 'undone' && omission.by?.kind === 'command')
     return aboutCommand(run, omission.by.seq, t('debrief:verdict.advice.undone'));
   if (omission !== null) return { text: t(`debrief:verdict.advice.${omission.kind}`, omission) };
-  if (outage !== undefined) {
+  const incident = report.assessment?.downtime?.incident;
+  const incidentExcess = incident === undefined ? 0 : incident.userMs - incident.parUserMs;
+  if (outage !== undefined && outage.userMs >= incidentExcess) {
     const key = outage.isOverrun ? 'overrun' : 'needlessOutage';
     return aboutCommand(
       run,

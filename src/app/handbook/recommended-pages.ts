@@ -1,4 +1,4 @@
-import type { CauseKind, DomainEvent, WeaknessId, World } from '#domain';
+import type { CauseKind, DomainEvent, IncidentCause, WeaknessId, World } from '#domain';
 import { findFaultSpec, listUnsafeActs } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { handbookPages, type PageId } from './pages.ts';
@@ -69,6 +69,10 @@ const pageByCause: Readonly<Record<CauseKind, PageId>> = {
   nlbStopped: 'balancing',
   sslWithoutCertificate: 'evs-settings',
 };
+
+/** The page about full disks covers Exchange's drives, and not the quorum disk. */
+const getPageForCause = ({ kind, components }: IncidentCause): PageId =>
+  kind === 'diskFull' && components.includes('Cluster Group') ? 'quorum' : pageByCause[kind];
 
 const pageByWeakness: Readonly<Record<WeaknessId, PageId>> = {
   nodePaused: 'node-states',
@@ -152,7 +156,7 @@ export function recommendPagesForRun(world: World, weaknesses: readonly Weakness
   return [
     ...new Set<PageId>([
       ...(listUnsafeActs(world).length > 0 ? (['unsafe-actions'] as const) : []),
-      ...causes.flatMap(({ kind, occurredAt }) => (occurredAt === null ? [] : pageByCause[kind])),
+      ...causes.flatMap((cause) => (cause.occurredAt === null ? [] : getPageForCause(cause))),
       ...weaknesses.map((weakness) => pageByWeakness[weakness]),
       ...events.flatMap((event) =>
         event.type === 'fault.struck' ? (findPageForFault(event.data.faultKind) ?? []) : [],

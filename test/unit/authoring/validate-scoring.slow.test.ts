@@ -27,3 +27,22 @@ it('rejects an alternative solution with a rejected step', () => {
     { code: 'alternativeRefused', params: { id: 'offline', step: 1 } },
   ]);
 });
+
+it('names a misspelled group in an objective, and skips the runs that would fail because of it', () => {
+  const typo = { id: 'policy', predicate: { kind: 'failbackAllowed', group: 'EVS01' }, after: [] } as const;
+  expect(validate({ setup: { ...base.setup, objectives: [...base.setup.objectives, typo] } })).toMatchObject([
+    { code: 'objectiveName', params: { objective: 'policy', name: 'EVS01' } },
+    { code: 'notWon' },
+  ]);
+});
+
+it('names the unmet objectives and rejected steps of a faulty run that should complete the level', () => {
+  const command = { type: 'offlineGroup', group: 'EVS9' } as const;
+  const script = [{ name: '', waitMs: 0, patienceMs: 0, untilObjective: null, command }];
+  const result = { outcome: 'won', medal: null, loss: null, refused: null, unmet: [] } as const;
+  expect(validate({ blunders: [{ id: 'idle', script, expect: result }] })).toMatchObject([
+    { code: 'outcome' },
+    { code: 'unmet', params: { open: expect.stringContaining(base.setup.objectives[0]?.id ?? '?') } },
+    { code: 'runRefused', params: { step: 1 }, because: { reason: 'group.unknown' } },
+  ]);
+});

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { text as readAll } from 'node:stream/consumers';
@@ -145,6 +145,19 @@ describe('play', { timeout: 180_000 }, () => {
 });
 
 describe('levels', { timeout: 180_000 }, () => {
+  it('fails with --laws if an alternative solution excuses a needless outage', async () => {
+    const level = join(mkdtempSync(join(folder, 'level-')), '02-two-of-everything');
+    cpSync(new URL('../../../levels/02-two-of-everything', import.meta.url), level, { recursive: true });
+    const steps =
+      '[{ do: { type: offlineGroup, group: EVS1 } }, { wait: 10m, do: { type: onlineGroup, group: EVS1 } }]';
+    const alternative = `alternatives: [{ id: outage, insert: [{ after: start, steps: ${steps} }] }]`;
+    appendFileSync(join(level, 'solution.yaml'), `\n${alternative}\n`);
+    const { code, out, errors } = await sim('levels', level, '--seeds', '1', '--laws');
+    expect(code).toBe(1);
+    expect(out).not.toContain('Validation passed');
+    expect(errors).toMatch(/Validation failed.*breaks law 5 .*A needless outage never earns gold/s);
+  });
+
   it('reports the position of an unknown key and suggests a correction', async () => {
     const level = brokenLevel('level.yaml', (text) => text.replace('mailUsers', 'mailUser'));
     const { code, errors } = await sim('levels', level);

@@ -1,20 +1,27 @@
+import { listClusterNodes } from '../../cluster/members.ts';
+import type { DiskId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Entities, World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
 import type { Device } from '../../hardware/world.ts';
 import { computerState, findComputerByDevice } from '../../windows/computers.ts';
-import { listNodesWithDiskMounted } from '../../windows/storage.ts';
+import { isDiskVisible, listNodesWithDiskMounted } from '../../windows/storage.ts';
 import type { RuleViolation } from './unsafe-act.ts';
 
-/** Whether the device is a responsive server, or a storage array with a mounted disk. */
+/** Whether a disk is mounted, or a running cluster node could bring it online at any moment. */
+const isDiskInUse = (world: World, disk: DiskId): boolean =>
+  listNodesWithDiskMounted(world, disk).length > 0 ||
+  listClusterNodes(world).some(
+    ({ id }) => computerState(world, id) === 'running' && isDiskVisible(world, id, disk),
+  );
+
+/** Whether the device is a responsive server, or a storage array with a disk in use. */
 function isInUse(world: World, { id, deviceKind }: Device): boolean {
   const computer = findComputerByDevice(world, id);
   if (computer !== undefined) return computerState(world, computer.id) === 'running';
   return (
     deviceKind === 'domainController' ||
-    rows(world, 'disk').some(
-      (disk) => disk.array === id && listNodesWithDiskMounted(world, disk.id).length > 0,
-    )
+    rows(world, 'disk').some((disk) => disk.array === id && isDiskInUse(world, disk.id))
   );
 }
 
