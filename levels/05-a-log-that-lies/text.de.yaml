@@ -43,6 +43,7 @@ causes:
       - >-
         Führen Sie auf NODE1 an der Eingabeaufforderung net start clussvc /resetquorumlog aus. Verwenden Sie
         diesen Parameter nicht auf NODE2.
+      - Schalten Sie NODE2 ein, sobald der Cluster läuft.
     question: Wie weit kommt der Clusterdienst beim Start, bevor er beendet wird?
 lessons:
   - >-

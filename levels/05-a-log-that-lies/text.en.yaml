@@ -42,6 +42,7 @@ causes:
       - >-
         At a command prompt on NODE1, run net start clussvc /resetquorumlog. Do not use this parameter on
         NODE2.
+      - When the cluster is running, turn on NODE2.
     question: How far does the Cluster service get before it stops?
 lessons:
   - >-

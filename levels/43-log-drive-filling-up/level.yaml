@@ -178,6 +178,7 @@ causes:
       - { kind: logSpaceFree, evs: EVS1 }
       - { kind: storesBackedUp, evs: EVS1 }
       - { kind: backupsScheduled, evs: EVS1 }
+      - { kind: storesHealthy, evs: EVS1 }
     required: true
     clues: [{ kind: event, id: 9539 }, { kind: event, id: 8012 }, { kind: event, id: 225 }]
   - id: store-omitted

@@ -35,7 +35,7 @@ it('the debrief lists the paused node first and replays the failure with that we
   const page = await sharedDesktopPage();
   await importRun(page, session);
   const first = page.getByRole('region', { name: 'Avoidable downtime' }).getByRole('listitem');
-  await first.getByText('would have caused 856 user-minutes of downtime instead of 103,247.').waitFor();
+  await first.getByText('your run has 856 user-minutes of downtime instead of 103,247.').waitFor();
   expect(await first.first().textContent()).toContain('NODE2 was paused (from the start).');
   await first.getByRole('button', { name: 'Try it' }).click();
   await page.getByRole('button', { name: 'Next event' }).waitFor();

@@ -214,3 +214,16 @@ it('withholds gold for forcing off the array while the nodes are trying to form 
   ]).report();
   expect(assessment?.unsafeActs).toMatchObject([{ rule: 'powerCut', subject: 'ARRAY1' }]);
 });
+
+it('reopens the cause if the store that blocked log truncation is dismounted again', () => {
+  const { logs: _logs, ...group } = logs;
+  const dismount = step({ type: 'dismountStore', ...group, store: 'Public Folder Store (EVS1)' }, 50);
+  const session = play('43-log-drive-filling-up', 7, (reference) => [...reference, dismount]);
+  expect(session.report()).toMatchObject({ medal: 'silver', unfixedCauses: ['store-dismounted'] });
+});
+
+it('counts the first start of the Cluster service as part of the repair', () => {
+  const { causes } = play('25-the-one-that-stays', 1, (reference) => reference).report();
+  const kinds = causes.map(({ kind }) => kind);
+  expect(kinds.slice(kinds.lastIndexOf('repair'))).not.toContain('diagnosis');
+});

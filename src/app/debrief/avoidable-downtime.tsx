@@ -64,6 +64,7 @@ export function AvoidableDowntimeCard(props: Props) {
         ))}
         {all.parts.length > 1 && <SavingItem {...props} saving={all} parts={all.parts} />}
       </ol>
+      <p className="debrief-when">{t('spared.about')}</p>
     </section>
   );
 }

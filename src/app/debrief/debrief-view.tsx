@@ -128,6 +128,7 @@ export function DebriefView(props: DebriefViewProps) {
                 {report.causes.some(({ kind }) => kind === 'diagnosis' || kind === 'repair') && (
                   <p className="debrief-when">{t('ledger.about')}</p>
                 )}
+                {hasWeightedDowntime(world) && <p className="debrief-when">{t('ledger.weights')}</p>}
               </div>
               <ObjectivesCard report={report} titleOf={titleOf} lang={text?.lang} />
             </div>
@@ -138,6 +139,9 @@ export function DebriefView(props: DebriefViewProps) {
     </div>
   );
 }
+
+const hasWeightedDowntime = ({ ledger }: World): boolean =>
+  [...ledger.entries, ...Object.values(ledger.open)].some(({ counted }) => counted !== undefined);
 
 /** Returns the time of the first fault, or the end of the run if there was none. */
 const firstFaultAt = ({ events, now }: World): number =>

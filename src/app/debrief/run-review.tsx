@@ -8,7 +8,7 @@ import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
 import { MistakesCard } from './mistakes-card.tsx';
 import { UnmetObjectivesCard } from './unmet-objectives.tsx';
-import { type ListLine, listUnresolvedProblems } from './unresolved-problems.ts';
+import { listUnresolvedProblems } from './unresolved-problems.ts';
 import type { ReplayResults } from './use-replays.ts';
 import { VariantSummaryCard } from './variant-summary.tsx';
 
@@ -22,6 +22,12 @@ interface Props extends ReplayResults {
   readonly onSeek: (at: number) => void;
   /** The causes of a finished case. Null for any other run. */
   readonly findings: readonly CauseFinding[] | null;
+}
+
+/** A line of a list. It has a language only if it is level text that stands in for a missing translation. */
+interface ListLine {
+  readonly line: string;
+  readonly lang?: string | undefined;
 }
 
 /** Shows a case's causes, clues and fix, followed by the level's takeaways and the unresolved problems. */
@@ -50,7 +56,10 @@ export function LessonCards(props: Props) {
         {!isOpenCase && (
           <TextListCard id="lessons" lines={takeaways.map((line) => ({ line, lang: text?.lang }))} />
         )}
-        <TextListCard id="broken" lines={listUnresolvedProblems(props, findings ?? [])} />
+        <TextListCard
+          id="broken"
+          lines={listUnresolvedProblems(props, findings ?? []).map((line) => ({ line }))}
+        />
       </div>
     </>
   );

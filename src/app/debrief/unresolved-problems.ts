@@ -7,12 +7,6 @@ import { formatCauseName } from './case-cards.tsx';
 import type { EventFormatter } from './event-formatter.ts';
 import { listUnrepairedFaultEvents } from './unrepaired-faults.ts';
 
-/** A line of a list. It has a language only if it is level text that stands in for a missing translation. */
-export interface ListLine {
-  readonly line: string;
-  readonly lang?: string | undefined;
-}
-
 interface EndedRun {
   readonly world: World;
   readonly report: ScoreReport;
@@ -42,24 +36,21 @@ function describeOpenWork(world: World): readonly string[] {
 export function listUnresolvedProblems(
   { world, report, formatEvent }: EndedRun,
   findings: readonly CauseFinding[],
-): readonly ListLine[] {
+): readonly string[] {
   if (report.outcome === 'running') return [];
   const isUnfinished = report.outcome === 'lost' || (report.assessment?.undoneObjectives.length ?? 0) > 0;
-  const causes = findings
-    .filter(({ isUnfixed }) => isUnfixed)
-    .map((one) =>
-      one.summary === null ? { line: formatCauseName(one) } : { line: one.summary, lang: one.lang },
-    );
   const listed = findings.flatMap(({ cause }) => (cause.fixed.length > 0 ? (cause.fault ?? []) : []));
-  const others = [
+  const problems = [
+    ...findings
+      .filter(({ isUnfixed }) => isUnfixed)
+      .map((finding) => t('debrief:broken.cause', { name: formatCauseName(finding) })),
     ...listUnrepairedFaultEvents(world, listed).map(formatEvent),
     ...listLatentDefects(world).map(({ defect, subject }) =>
       t(`debrief:broken.defect.${defect}`, { subject }),
     ),
     ...(isUnfinished ? describeOpenWork(world) : []),
   ];
-  const problems = [...causes, ...others.map((line) => ({ line }))];
   if (problems.length > 0 || findings.length === 0 || isUnfinished) return problems;
   const risks = listCurrentRiskReasons(world).map((one) => t(`room:play.risk.${one}`));
-  return risks.length === 0 ? [] : [{ line: t('debrief:broken.atRisk', { risks: risks.join(', ') }) }];
+  return risks.length === 0 ? [] : [t('debrief:broken.atRisk', { risks: risks.join(', ') })];
 }

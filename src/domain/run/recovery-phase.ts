@@ -15,20 +15,23 @@ import { isControllerRestarting, listDomainControllers } from '../windows/direct
 import { isTechnicianBusy } from './commands/call-technician.ts';
 import { findEvsGroup } from './outage-cause.ts';
 
-const transientServiceStates = ['starting', 'joining', 'arbitrating', 'forming', 'stopping'];
+const startingServiceStates = ['starting', 'joining', 'arbitrating', 'forming'];
+const transientServiceStates = [...startingServiceStates, 'stopping'];
 const serviceEnds: readonly DomainEvent['type'][] = ['service.stopped', 'service.hung'];
 const serviceFailures = [...serviceEnds, 'node.couldNotJoinOrForm', 'service.logonFailed'];
 /** A period that contains at least two attempts of a Cluster service that keeps failing. */
 const RETRY_WINDOW_MS = 180_000;
 
+const listRecentServiceFailures = ({ events, now }: World, node: NodeId): readonly DomainEvent[] =>
+  events
+    .slice(events.findLastIndex(({ at }) => at < now - RETRY_WINDOW_MS) + 1)
+    .filter(({ type, subject }) => subject === node && serviceFailures.includes(type));
+
 /** Whether Windows is restarting a Cluster service that failed (N-23). Retries after a failed start do not count. */
 function isServiceRestarting(world: World, node: NodeId): boolean {
   const state = chartStatePath(world, clusterServiceChartId(node));
   if (state !== 'waitingForRestart' && !transientServiceStates.includes(state)) return false;
-  const { events, now } = world;
-  const failures = events
-    .slice(events.findLastIndex(({ at }) => at < now - RETRY_WINDOW_MS) + 1)
-    .filter(({ type, subject }) => subject === node && serviceFailures.includes(type));
+  const failures = listRecentServiceFailures(world, node);
   return (
     failures.length > 0 &&
     failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type))
@@ -90,12 +93,18 @@ const isAnyNodeInTransition = (world: World): boolean =>
       transientServiceStates.includes(chartStatePath(world, clusterServiceChartId(id))),
   );
 
+/** Whether Windows is starting, or the Cluster service is making its first attempt to start. */
+const isServerStarting = (world: World, node: NodeId): boolean =>
+  computerState(world, node) === 'starting' ||
+  (startingServiceStates.includes(chartStatePath(world, clusterServiceChartId(node))) &&
+    listRecentServiceFailures(world, node).every(({ type }) => serviceEnds.includes(type)));
+
 /** Whether a server is starting that the EVS may need. A group that is online needs no other cluster node. */
 function isNeededServerStarting(world: World, evs: EvsId): boolean {
   const group = findEvsGroup(world, evs);
   const isOnline = group !== undefined && groupState(world, group) === 'Online';
   return rows(world, 'node').some(
-    ({ id, clusterMember }) => computerState(world, id) === 'starting' && !(isOnline && clusterMember),
+    ({ id, clusterMember }) => !(isOnline && clusterMember) && isServerStarting(world, id),
   );
 }
 
