@@ -227,3 +227,9 @@ it('counts the first start of the Cluster service as part of the repair', () => 
   const kinds = causes.map(({ kind }) => kind);
   expect(kinds.slice(kinds.lastIndexOf('repair'))).not.toContain('diagnosis');
 });
+
+it('does not count the retries of a Cluster service that keeps failing as repair', () => {
+  const { causes } = play('05-a-log-that-lies', 1, (reference) => reference.slice(0, 1)).report();
+  expect(causes.at(-1)?.kind).toBe('diagnosis');
+  expect(causes.at(-1)?.fromMs).toBeLessThan(minutes(5));
+});

@@ -40,11 +40,12 @@ export function UnmetObjectivesCard({ world, report, text, explained }: Props) {
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="unmet-objectives">
       <h2 id="unmet-objectives">{t('objectives.unmet', { count: unmet.length })}</h2>
-      <p className="app-text">{t('objectives.wholeProcedure')}</p>
+      <p className="app-text">{t('objectives.aboutHints')}</p>
       {unmet.map(({ title, remaining, approach, steps }) => (
         <div key={title}>
-          <h3 lang={text?.lang}>{title}</h3>
-          {remaining !== '' && <p className="debrief-when">{remaining}</p>}
+          <h3>
+            <span lang={text?.lang}>{title}</span> {remaining !== '' && `(${remaining})`}
+          </h3>
           <p lang={text?.lang}>{approach}</p>
           {steps.length > 0 && (
             <ul className="case-steps" lang={text?.lang}>

@@ -18,7 +18,17 @@ import { findEvsGroup } from './outage-cause.ts';
 const startingServiceStates = ['starting', 'joining', 'arbitrating', 'forming'];
 const transientServiceStates = [...startingServiceStates, 'stopping'];
 const serviceEnds: readonly DomainEvent['type'][] = ['service.stopped', 'service.hung'];
-const serviceFailures = [...serviceEnds, 'node.couldNotJoinOrForm', 'service.logonFailed'];
+const serviceFailures: readonly DomainEvent['type'][] = [
+  ...serviceEnds,
+  'node.couldNotJoinOrForm',
+  'node.joinDenied',
+  'node.joinFailed',
+  'quorum.fullAtStart',
+  'quorum.logUnusable',
+  'service.accountBlocked',
+  'service.logonFailed',
+  'service.rightsMissing',
+];
 /** A period that contains at least two attempts of a Cluster service that keeps failing. */
 const RETRY_WINDOW_MS = 180_000;
 
@@ -27,15 +37,16 @@ const listRecentServiceFailures = ({ events, now }: World, node: NodeId): readon
     .slice(events.findLastIndex(({ at }) => at < now - RETRY_WINDOW_MS) + 1)
     .filter(({ type, subject }) => subject === node && serviceFailures.includes(type));
 
+/** Whether the service has ended at most once recently. A service that keeps failing ends again and again. */
+const isFirstAttempt = (failures: readonly DomainEvent[]): boolean =>
+  failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type));
+
 /** Whether Windows is restarting a Cluster service that failed (N-23). Retries after a failed start do not count. */
 function isServiceRestarting(world: World, node: NodeId): boolean {
   const state = chartStatePath(world, clusterServiceChartId(node));
   if (state !== 'waitingForRestart' && !transientServiceStates.includes(state)) return false;
   const failures = listRecentServiceFailures(world, node);
-  return (
-    failures.length > 0 &&
-    failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type))
-  );
+  return failures.length > 0 && isFirstAttempt(failures);
 }
 
 /** Whether all of the server's affected users will be served again when their DNS caches expire (I-23). */
@@ -97,7 +108,7 @@ const isAnyNodeInTransition = (world: World): boolean =>
 const isServerStarting = (world: World, node: NodeId): boolean =>
   computerState(world, node) === 'starting' ||
   (startingServiceStates.includes(chartStatePath(world, clusterServiceChartId(node))) &&
-    listRecentServiceFailures(world, node).every(({ type }) => serviceEnds.includes(type)));
+    isFirstAttempt(listRecentServiceFailures(world, node)));
 
 /** Whether a server is starting that the EVS may need. A group that is online needs no other cluster node. */
 function isNeededServerStarting(world: World, evs: EvsId): boolean {
