@@ -155,8 +155,8 @@ tempting:
     Wenn Sie beide Knoten neu starten, ohne die nächtlichen Änderungen zu prüfen, verlieren Sie Zeit. Ein Neustart behebt weder Konfigurations- noch Verkabelungsfehler.
 lessons:
   - >-
-    Zu Beginn des Ausfalls lief der Cluster fehlerfrei. Eine kurze Prüfung anderer Dienste hätte gezeigt, dass
-    der Router die Ursache war.
+    Zu Beginn des nächtlichen Ausfalls lief der Cluster fehlerfrei. Eine kurze Prüfung anderer Dienste hätte
+    damals gezeigt, dass der Router die Ursache war.
   - >-
     Nehmen Sie jeweils nur eine Änderung vor und prüfen Sie das Ergebnis. Bleibt die Änderung wirkungslos,
     machen Sie sie rückgängig. Vergessene Änderungen können den nächsten Ausfall verursachen.

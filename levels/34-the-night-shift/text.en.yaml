@@ -134,8 +134,8 @@ tempting:
     cluster settings or reconnect cables.
 lessons:
   - >-
-    The cluster was healthy when the outage began. Checking other services first would have pointed to the
-    router as the cause.
+    The cluster was healthy when the night shift's outage began. Checking other services at that time would
+    have pointed to the router as the cause.
   - >-
     Make one change at a time and check the result. If a change does not help, undo it. Changes that you
     forget to undo can cause another outage.

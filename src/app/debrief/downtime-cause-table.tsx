@@ -104,7 +104,10 @@ function describeCause(cause: Cause, session: Session, world: World): string {
   if (cause.kind === 'start') return translate('debrief:ledger.fromStart', {});
   if (cause.kind === 'fault') {
     const faultEvent = world.events.find((event) => faultIdStartedBy(event) === cause.fault);
-    return faultEvent === undefined ? cause.fault : describeDomainEvent(faultEvent, translate);
+    if (faultEvent === undefined) return cause.fault;
+    return faultEvent.at < 0
+      ? translate('debrief:ledger.fromStart', {})
+      : describeDomainEvent(faultEvent, translate);
   }
   const entry = session.log().find((envelope) => envelope.seq === cause.seq);
   return entry === undefined ? String(cause.seq) : describeCommand(entry.command, translate);

@@ -166,6 +166,14 @@ function adviseOnConduct(run: JudgedRun): Advice | null {
   return report.dataLoss ? { text: t('debrief:verdict.advice.recoverMail') } : null;
 }
 
+/** Addresses the reason that the level failed. An action is the reason only if it lost mail that had to be recovered. */
+function adviseOnFailure(run: JudgedRun): Advice {
+  const unmet = run.world.goal.objectives.find(({ metAt }) => metAt === null);
+  if (unmet === undefined) return { text: t('debrief:verdict.advice.restoreService') };
+  const loss = unmet.predicate.kind === 'mailRecovered' && run.report.dataLoss ? adviseOnConduct(run) : null;
+  return loss ?? { text: t('debrief:verdict.advice.unmet') };
+}
+
 /** The results of the replays, which arrive after the rest of the debrief. */
 interface ReplayFindings {
   readonly mistakes: readonly Mistake[];
@@ -211,8 +219,7 @@ export function findAdvice(run: JudgedRun, findings: ReplayFindings | null): Adv
   if (report.medal === 'gold') return null;
   const omission = findOmission(run);
   const [outage] = listAvoidableOutages(report);
-  const isClosedWithUsersDown = report.outcome === 'lost' && omission?.kind !== 'unmet';
-  if (isClosedWithUsersDown) return { text: t('debrief:verdict.advice.restoreService') };
+  if (report.outcome === 'lost') return adviseOnFailure(run);
   const conduct = adviseOnConduct(run);
   if (conduct !== null) return conduct;
   if (omission?.kind === 'undone' && omission.by?.kind === 'command')

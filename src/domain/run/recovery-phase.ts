@@ -37,16 +37,15 @@ const listRecentServiceFailures = ({ events, now }: World, node: NodeId): readon
     .slice(events.findLastIndex(({ at }) => at < now - RETRY_WINDOW_MS) + 1)
     .filter(({ type, subject }) => subject === node && serviceFailures.includes(type));
 
-/** Whether the service has ended at most once recently. A service that keeps failing ends again and again. */
-const isFirstAttempt = (failures: readonly DomainEvent[]): boolean =>
-  failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type));
-
 /** Whether Windows is restarting a Cluster service that failed (N-23). Retries after a failed start do not count. */
 function isServiceRestarting(world: World, node: NodeId): boolean {
   const state = chartStatePath(world, clusterServiceChartId(node));
   if (state !== 'waitingForRestart' && !transientServiceStates.includes(state)) return false;
   const failures = listRecentServiceFailures(world, node);
-  return failures.length > 0 && isFirstAttempt(failures);
+  return (
+    failures.length > 0 &&
+    failures.every(({ at, type }) => at === failures[0]?.at && serviceEnds.includes(type))
+  );
 }
 
 /** Whether all of the server's affected users will be served again when their DNS caches expire (I-23). */
@@ -108,7 +107,7 @@ const isAnyNodeInTransition = (world: World): boolean =>
 const isServerStarting = (world: World, node: NodeId): boolean =>
   computerState(world, node) === 'starting' ||
   (startingServiceStates.includes(chartStatePath(world, clusterServiceChartId(node))) &&
-    isFirstAttempt(listRecentServiceFailures(world, node)));
+    listRecentServiceFailures(world, node).length === 0);
 
 /** Whether a server is starting that the EVS may need. A group that is online needs no other cluster node. */
 function isNeededServerStarting(world: World, evs: EvsId): boolean {
