@@ -17,7 +17,8 @@ async function openRun(session: Session): Promise<Page> {
 }
 
 it('does not declare mail lost during dial tone', async () => {
-  const { session } = playDialToneLevel('dismount');
+  const { session } = playDialToneLevel('swap');
+  session.advanceTo(ms(session.frame().world.now + 60_000));
   const page = await openRun(session);
   await page.goto(`${inject('baseUrl')}#/debrief/${session.level.id}`);
   expect(await page.getByRole('region', { name: 'Result', exact: true }).textContent()).toContain(
@@ -25,21 +26,26 @@ it('does not declare mail lost during dial tone', async () => {
   );
   await page.getByRole('heading', { name: 'Missing mail' }).waitFor();
   await page.getByText('None of your actions began an avoidable outage.').waitFor();
+  await page.getByText('the dismount was not a mistake').waitFor();
+  await page.getByRole('rowheader', { name: 'Required for recovery' }).first().waitFor();
   expect(await page.getByText('at the end counts as lost').count()).toBe(0);
 });
 
-it('blames lost mail on the repair, and not on the dismount before it', async () => {
+it('blames lost mail on the repair of a bad page, and the outage on the dismount before it', async () => {
   const { session } = repairBadPage();
   session.advanceTo(ms(session.level.setup.deadlineMs));
   const page = await openRun(session);
   const card = page.getByRole('region', { name: 'Your costliest mistake' });
   await card.getByRole('progressbar').waitFor({ state: 'detached' });
-  expect(await card.getByRole('listitem').allTextContents()).toEqual([expect.stringContaining('eseutil /p')]);
-  expect(await card.textContent()).toMatch(/at the end counts as lost.*dismount was not a mistake/);
+  expect(await card.getByRole('listitem').allTextContents()).toEqual([
+    expect.stringContaining('eseutil /p'),
+    expect.stringContaining('Dismount a store'),
+  ]);
+  expect(await card.textContent()).toContain('at the end counts as lost');
   expect(await page.getByRole('region', { name: 'Result', exact: true }).textContent()).toContain(
     'Mailbox datalost',
   );
-  await page.getByRole('rowheader', { name: 'Required for recovery' }).first().waitFor();
+  await page.getByRole('rowheader', { name: 'Your own actions' }).first().waitFor();
   await card.scrollIntoViewIfNeeded();
   expect(await findScreenProblems(page, 'debrief-repair')).toEqual([]);
 });

@@ -120,6 +120,9 @@ function NoMistakes({
   // The process notes explain these lapses, and an all-clear would contradict them.
   const hasLapse = (findFutileMove(world) ?? findVersionMismatch(world)) !== undefined;
   const hasAvoidable = (report.assessment?.downtime?.avoidable.length ?? 0) > 0;
+  // An outage that began as the run ended has cost nothing yet.
+  const isOwnOutageOpen = Object.values(world.ledger.open).some(({ kind }) => kind === 'ownAction');
+  if (own === 0 && isOwnOutageOpen && required.length === 0) return <p>{t('mistakes.ownAtEnd')}</p>;
   if (own === 0) return hasLapse || hasAvoidable ? null : <p>{t('mistakes.none')}</p>;
   const key = (report.assessment === undefined ? isOverPar(report) : hasAvoidable)
     ? 'mistakes.ownOverPar'

@@ -13,7 +13,9 @@ export interface LatentDefect {
 }
 
 function listServerDefects(world: World, evs: ExchangeVirtualServer): readonly LatentDefect[] {
-  const nodes = isSslRequired(evs) ? nodesWithoutCertificate(world, evs) : [];
+  // Front-end servers connect without SSL, so a certificate would not help them (E-75).
+  const nodes =
+    isSslRequired(evs) && world.frontEnds === undefined ? nodesWithoutCertificate(world, evs) : [];
   return [
     ...nodes.map(({ name }) => ({ defect: 'noCertificate', subject: name }) as const),
     ...storesOf(evs).flatMap(({ store: { name, file } }) =>

@@ -43,10 +43,11 @@ function getWorldBefore(session: Session, { at }: LogEntry): World {
   return at > start.now ? session.worldAt(ms(at - 1)) : start;
 }
 
+/** A bad page alone needs no dismount, because the mailboxes can be moved while the store is mounted. */
 function needsRecovery(world: World, name: StoreName): boolean {
   const store = locateStore(world, name)?.store;
   if (store === undefined) return false;
-  const fault = store.file?.damaged ?? store.file?.badPage ?? store.file?.logicalErrors;
+  const fault = store.file?.damaged ?? store.file?.logicalErrors;
   return fault !== undefined || getMailCompleteness(store, world.now) !== 'all';
 }
 

@@ -23,9 +23,9 @@ describe('a dismount', () => {
     expect(listMistakes(run.session)).toEqual([]);
   });
 
-  it('is not blamed for the repair that followed it', () => {
+  it('is a mistake for a bad page, but only the repair is blamed for the lost mail', () => {
     const { session } = repairBadPage();
-    expect(listMistakes(session)).toEqual(['runDatabaseTool']);
+    expect(listMistakes(session)).toEqual(['dismountStore', 'runDatabaseTool']);
     expect(listCauses(session)).toEqual(['repair']);
   });
 
