@@ -51,6 +51,7 @@ export {
 export { type ReplayFailure, replaySegment } from './replay-segment.ts';
 export { fillRunPlaceholders } from './run-placeholders.ts';
 export { type RunSnapshot, upgradeVersion1Save } from './save-file.ts';
+export { sumLoss } from './scoring/allowances.ts';
 export { slowToHumanPace } from './scoring/reference-run.ts';
 export { getOutcome } from './scoring/score-run.ts';
 export { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';

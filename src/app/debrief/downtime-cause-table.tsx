@@ -4,11 +4,10 @@ import { describeCommand, describeDomainEvent, downtimeKindMessageKey } from '#c
 import type { Cause, DowntimeCauseRow, ScoreReport, World } from '#domain';
 import { faultIdStartedBy } from '#domain/selectors';
 import { formatDuration, formatNumber, translate } from '#i18n';
-import { findManualRecoveries, findVersionMismatch, type Session } from '#session';
+import { findManualRecoveries, findVersionMismatch, type Session, sumLoss } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
-import { sumDowntime } from './verdict-text.ts';
 
 const USER_MS_PER_SECOND = 1000;
 
@@ -22,7 +21,7 @@ export function DowntimeCauseTable(props: {
   const { session, world, report } = props;
   const { categoryOf, detailOf } = useRowLabels(session, world, report);
   if (report.causes.length === 0) return <p>{t('ledger.none')}</p>;
-  const sum = sumDowntime(report.causes);
+  const sum = sumLoss(report.causes);
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable
     <section className="ledger-scroll" tabIndex={0} aria-label={t('ledger.title')}>

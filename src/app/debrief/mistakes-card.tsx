@@ -11,6 +11,7 @@ import {
   listMailLossCauses,
   type Mistake,
   type Session,
+  sumLoss,
   type TimedCommand,
 } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
@@ -18,7 +19,7 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { listProcessNotes } from './process-notes.ts';
 import { useRequiredDowntime } from './required-downtime.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
-import { describeWaiting, sumDowntime } from './verdict-text.ts';
+import { describeWaiting } from './verdict-text.ts';
 import './avoidable-downtime.css';
 import './case-cards.css';
 
@@ -49,7 +50,7 @@ export function MistakesCard(props: Props) {
       ({ at, command }) => !lossCauses.some((one) => one.at === at && one.command.type === command.type),
     );
   const required = useRequiredDowntime(session, report);
-  const requiredMinutes = sumDowntime(required) / USER_MS_PER_MINUTE;
+  const requiredMinutes = sumLoss(required) / USER_MS_PER_MINUTE;
   const count = lossCauses.length + mistakes.length;
   return (
     <section className="app-card debrief-card case-card" aria-labelledby="mistakes-title">

@@ -10,7 +10,7 @@ import {
 import { countScoredUsers } from '#domain/selectors';
 import { formatNumber, t, translate } from '#i18n';
 import type { CounterfactualList, Mistake, Session } from '#session';
-import { explainsExcessDowntime, listMailLossCauses } from '#session';
+import { explainsExcessDowntime, listMailLossCauses, sumLoss } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 
@@ -40,16 +40,13 @@ export interface Advice {
 
 export const formatUserMinutes = (userMs: number): string => formatNumber(userMs / USER_MS_PER_MINUTE, 0);
 
-export const sumDowntime = (rows: readonly { readonly userMs: number }[]): number =>
-  rows.reduce((sum, { userMs }) => sum + userMs, 0);
-
 const findUnmetObjective = ({ objectives }: ScoreReport) =>
   objectives.find(({ metAtMs }) => metAtMs === null);
 
 /** Lists the avoidable outages if together they exceed the margin for gold. */
 function listAvoidableOutages({ assessment }: ScoreReport) {
   const avoidable = assessment?.downtime?.avoidable ?? [];
-  return sumDowntime(avoidable) > medalMargins.graceUserMs.gold ? avoidable : [];
+  return sumLoss(avoidable) > medalMargins.graceUserMs.gold ? avoidable : [];
 }
 
 type Text = Pick<Answer, 'title' | 'detail'>;
@@ -182,7 +179,7 @@ interface ReplayFindings {
 
 /** Says how long users waited for the trainee, if that accounts for most of the downtime above par. */
 export function describeWaiting({ report, world }: Pick<JudgedRun, 'report' | 'world'>): string | null {
-  const waiting = sumDowntime(report.causes.filter(({ kind }) => kind === 'diagnosis'));
+  const waiting = sumLoss(report.causes.filter(({ kind }) => kind === 'diagnosis'));
   const excess = report.lostUserMs - (report.floorUserMs ?? 0);
   if (waiting <= excess / 2) return null;
   const key = world.goal.incident === undefined ? 'slow' : 'waiting';
