@@ -203,6 +203,7 @@ export const APP_LAYERS = [
   'hosted-exam',
   'performance-tasks',
   'practice',
+  'learn',
   'class',
   'instructor',
   'editor',

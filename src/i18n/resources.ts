@@ -29,6 +29,7 @@ import type handbook from './locales/en/handbook.json';
 import type handout from './locales/en/handout.json';
 import type incident from './locales/en/incident.json';
 import type inspector from './locales/en/inspector.json';
+import type learn from './locales/en/learn.json';
 import type lesson from './locales/en/lesson.json';
 import type levelsSchema from './locales/en/levels-schema.json';
 import type lms from './locales/en/lms.json';
@@ -60,6 +61,7 @@ export interface Resources {
   room: typeof room;
   sandbox: typeof sandbox;
   study: typeof study;
+  learn: typeof learn;
   rack: typeof rack;
   'cluster-view': typeof clusterView;
   incident: typeof incident;

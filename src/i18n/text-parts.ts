@@ -44,6 +44,7 @@ export const chunkByNamespace = {
   practice: 'practice',
   exam: 'practice',
   study: 'practice',
+  learn: 'practice',
   handbook: 'handbook',
   inspector: 'inspector',
   sandbox: 'sandbox',
