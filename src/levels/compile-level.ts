@@ -81,6 +81,7 @@ export function compileLevel(
     })),
     certification: level.certification,
     ...(level.coach === undefined ? {} : { coach: level.coach }),
+    ...(level.gradualPanels === undefined ? {} : { hasGradualPanels: level.gradualPanels }),
     ...(level.test === undefined ? {} : { isTest: level.test }),
     ...(level.monitoring === undefined ? {} : { monitoring: level.monitoring }),
     ...(testsDiagnosis(level) ? {} : { showsInternals: true }),

@@ -34,6 +34,8 @@ export interface CompiledLevel {
    * menu.
    */
   readonly coach?: 'on' | 'offered';
+  /** Starts with only the racks and a diagram, and introduces each panel when it is first needed. */
+  readonly hasGradualPanels?: true;
   /** How much the "At risk" indicator reports. Defaults to full monitoring. */
   readonly monitoring?: RiskReportingMode;
   /** Allows the cluster view to show facts that no console shows. Absent in troubleshooting levels. */

@@ -186,6 +186,10 @@ export const levelSchema = z.strictObject({
     .enum(['on', 'offered'])
     .optional()
     .describe('Use "on" to start the coach automatically, or "offered" to ask the trainee first.'),
+  gradualPanels: z
+    .literal(true)
+    .optional()
+    .describe('Starts with only the racks and a diagram, and introduces each panel when it is first needed.'),
   test: z
     .literal(true)
     .optional()
