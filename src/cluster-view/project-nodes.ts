@@ -15,7 +15,7 @@ import {
   sameName,
 } from '#domain/selectors';
 import { type Disclosure, showsServers } from './disclosure.ts';
-import type { NetworkView, NodeCondition, NodeView } from './view-model.ts';
+import type { NetworkView, NodeCondition, NodeView, SiteView } from './view-model.ts';
 
 const serviceConditions: Readonly<Record<string, NodeCondition>> = {
   stopped: 'serviceStopped',
@@ -37,12 +37,14 @@ export function projectNodes(
   sides: readonly (readonly NodeId[])[],
 ): readonly NodeView[] {
   const candidates = disclosure.internals ? rows(world, 'node').filter(isCandidate(world)) : [];
+  const sites = listSites(world);
   return [...listClusterNodes(world), ...candidates].map((node) => {
     const state = node.clusterMember ? nodeState(world, node.id) : 'NotMember';
     const networks = disclosure.resources && node.clusterMember ? rows(world, 'network') : [];
     const reported = {
       id: node.id,
       name: node.name,
+      site: sites.find(({ rack }) => rack === world.entities.device[node.device]?.rack) ?? null,
       state,
       interfaces: Object.fromEntries(networks.map(({ id }) => [id, interfaceState(world, node.id, id)])),
     } as const;
@@ -58,6 +60,15 @@ export function projectNodes(
       hasStorage: rows(world, 'disk').some(({ id }) => isDiskVisible(world, node.id, id)),
     };
   });
+}
+
+/** Treats each rack whose switch has a client uplink as a site. Returns none if there is only one. */
+function listSites(world: World): readonly SiteView[] {
+  const switches = rows(world, 'device').filter(
+    ({ deviceKind, uplink }) => deviceKind === 'lanSwitch' && uplink,
+  );
+  const racks = [...new Set(switches.map(({ rack }) => rack))].toSorted();
+  return racks.length < 2 ? [] : racks.map((rack, index) => ({ number: index + 1, rack }));
 }
 
 /** Matches the servers that are neither cluster nodes nor front-end servers. */

@@ -79,6 +79,8 @@ export type NodeCondition =
 export interface NodeView {
   readonly id: NodeId;
   readonly name: string;
+  /** Null unless the servers are spread over several sites. */
+  readonly site: SiteView | null;
   /** The state that the cluster reports. */
   readonly state: NodeState | 'NotMember';
   readonly condition: NodeCondition | null;
@@ -91,12 +93,21 @@ export interface NodeView {
   readonly hasStorage: boolean | null;
 }
 
+/** A location with its own connection to the users. */
+export interface SiteView {
+  /** Counted from 1, in rack order. */
+  readonly number: number;
+  readonly rack: string;
+}
+
 export interface GroupView {
   readonly id: GroupId;
   readonly name: string;
   readonly owner: NodeId;
   readonly state: GroupState;
   readonly isExchange: boolean;
+  /** Whether the group has no resources. False if the level hides resources. */
+  readonly isEmpty: boolean;
   /** The node that the group last moved from, until the group has finished starting. */
   readonly cameFrom: { readonly node: NodeId; readonly at: number } | null;
   readonly resources: readonly ResourceView[];

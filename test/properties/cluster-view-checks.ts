@@ -130,7 +130,11 @@ export function expectReadableLayout(snapshot: ClusterSnapshot, width: number, h
   const input = { selection: null, size: { width, height }, textScale: 1, now: 0, formatTime: String };
   const { drawing, hotspots } = layoutWall({ ...input, snapshot });
   const { nodes, groups, networks, disks, nlb } = snapshot.model;
-  const selectable = hotspots.map(({ selection }) => selection.id);
+  // Selecting a node's first empty group lists its other empty groups.
+  const revealed = hotspots
+    .filter(({ selection }) => groups.some(({ id, isEmpty }) => isEmpty && id === selection.id))
+    .flatMap(({ selection }) => layoutWall({ ...input, snapshot, selection }).hotspots);
+  const selectable = [...hotspots, ...revealed].map(({ selection }) => selection.id);
   const objects = [...nodes, ...groups, ...networks, ...disks, ...(nlb?.hosts ?? [])];
   expect(objects.filter(({ id }) => !selectable.includes(id))).toEqual([]);
   const areas = hotspots.map(({ bounds, headerHeight }) => ({

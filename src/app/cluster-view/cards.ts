@@ -8,6 +8,7 @@ import type {
   QuorumView,
   ResourceView,
   SharedDiskView,
+  SiteView,
   UsersView,
   VotingSide,
 } from '#cluster-view';
@@ -82,6 +83,8 @@ export function describeNetwork(model: ClusterViewModel, network: NetworkView): 
   return { title: network.name, status, tone: stateTones[network.state], detail: '', description };
 }
 
+export const describeSite = ({ number, rack }: SiteView): string => t('cluster-view:site', { number, rack });
+
 export function describeNode(model: ClusterViewModel, node: NodeView): Card {
   const { name, state, condition, side, isSilent } = node;
   const status = state === 'NotMember' ? '' : stateText(state);
@@ -103,6 +106,7 @@ export function describeNode(model: ClusterViewModel, node: NodeView): Card {
     state === 'NotMember' ? name : t('cluster-view:node.name', { name, state: status }),
     ...details,
     ...interfaces,
+    node.site !== null && describeSite(node.site),
     hasDisks && node.hasStorage === false && t('cluster-view:node.noStorage'),
     model.arrays.length > 1 &&
       arrays.length > 0 &&
@@ -127,6 +131,12 @@ export function describeGroup(model: ClusterViewModel, group: GroupView): Card {
       t('cluster-view:group.cameFrom', { node: nodeName(model, group.cameFrom.node) }),
   );
   return { title: group.name, status, tone: getGroupTone(group, owner), detail, description };
+}
+
+/** Summarizes the groups on one node that have no resources. */
+export function describeEmptyGroups(groups: readonly GroupView[]): Pick<Card, 'title' | 'description'> {
+  const title = t('cluster-view:group.empty', { count: groups.length });
+  return { title, description: sentences(`${title}: ${groups.map(({ name }) => name).join(', ')}`) };
 }
 
 /** Short names for resources whose full names would not fit in a dependency tree. */

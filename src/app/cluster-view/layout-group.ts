@@ -1,6 +1,6 @@
 import type { GroupView } from '#cluster-view';
 import type { WallBox, WallRect, WallText, WallWire } from '#rack/model';
-import { describeGroup, describeResource } from './cards.ts';
+import { describeEmptyGroups, describeGroup, describeResource } from './cards.ts';
 import { layoutTree } from './layout-tree.ts';
 import { detailLine, gridCells, PADDING, type Sketch, titleLine } from './sketch.ts';
 
@@ -47,6 +47,18 @@ export function drawCollapsedGroup(sketch: Sketch, group: GroupView, area: Area,
   });
   sketch.hotspots.push({ selection: { kind: 'group', id: group.id }, bounds, description: card.description });
   return bounds;
+}
+
+/** Draws one line of text in place of groups that have no resources. Returns its height. */
+export function drawEmptyGroups(sketch: Sketch, groups: readonly GroupView[], area: Area): number {
+  const [first] = groups;
+  if (first === undefined) return 0;
+  const { title, description } = describeEmptyGroups(groups);
+  const bounds = { ...area, height: HEADER_HEIGHT };
+  const texts = [{ ...detailLine(title, bounds), y: area.y + HEADER_HEIGHT / 2 - 2 }];
+  sketch.figures.push({ key: `empty:${first.owner}`, bounds, boxes: [], wires: [], texts });
+  sketch.hotspots.push({ selection: { kind: 'group', id: first.id }, bounds, description });
+  return bounds.height;
 }
 
 /** Shows each resource as a small square that is filled while it is online. Returns none if they do not fit. */

@@ -2,7 +2,7 @@ import type { GroupView, NodeView } from '#cluster-view';
 import { t } from '#i18n';
 import type { WallRect } from '#rack/model';
 import { describeNode } from './cards.ts';
-import { drawCollapsedGroup, drawExpandedGroup, drawGroupRow } from './layout-group.ts';
+import { drawCollapsedGroup, drawEmptyGroups, drawExpandedGroup, drawGroupRow } from './layout-group.ts';
 import { CARD_HEIGHT, detailLine, GAP, type Sketch, titleLine, wireFigure } from './sketch.ts';
 
 const MIN_NODE_WIDTH = 124;
@@ -112,7 +112,11 @@ function drawGroups(
 ): number {
   let y = top;
   const area = () => ({ x: x + INSET, y, width: width - 2 * INSET });
-  const hosted = sketch.model.groups.filter(({ owner }) => owner === node.id);
+  const owned = sketch.model.groups.filter(({ owner }) => owner === node.id);
+  const empty = owned.filter(({ isEmpty }) => isEmpty);
+  // Selecting the line that summarizes the empty groups selects the first one, which lists them all.
+  const summarized = empty.some(({ id }) => id === sketch.selection?.id) ? [] : empty;
+  const hosted = [...owned.filter(({ isEmpty }) => !isEmpty), ...(summarized.length === 0 ? empty : [])];
   const sharesRow = sketch.isTight && expanded?.owner === node.id && hosted.length > 2;
   if (sharesRow)
     y +=
@@ -128,6 +132,7 @@ function drawGroups(
         : drawCollapsedGroup(sketch, group, area());
     y += bounds.height + INSET;
   }
+  y += drawEmptyGroups(sketch, summarized, area());
   for (const { id, name, cameFrom, isExchange } of sketch.model.groups) {
     if (cameFrom?.node !== node.id || !isExchange) continue;
     const bounds = { ...area(), height: CARD_HEIGHT };

@@ -15,6 +15,7 @@ import { drawExpandedGroup } from './layout-group.ts';
 import { drawNetworks, getLanesHeight, LANE_PITCH, type PlacedRow, TRUNK_PITCH } from './layout-networks.ts';
 import { drawNlb } from './layout-nlb.ts';
 import { arrangeNodes, drawMoveArrows, drawNodeRow } from './layout-nodes.ts';
+import { drawSiteHeadings } from './layout-sites.ts';
 import { drawDisklessQuorum, drawDiskPanels, hasSharedDisks } from './layout-storage.ts';
 import { drawStoragePaths, getBusesHeight, getBusesWidth } from './layout-storage-paths.ts';
 import { GAP, type Hotspot, type Sketch, wireFigure } from './sketch.ts';
@@ -100,6 +101,7 @@ function drawWall(input: WallLayoutInput, variant: Variant, hasOverview: boolean
   const sketch: Sketch = {
     model,
     logDisks,
+    selection,
     now,
     formatTime,
     left: MARGIN,
@@ -255,7 +257,8 @@ function drawCluster(sketch: Sketch, top: number, expanded: GroupView | undefine
   let y = top;
   const rows = (arrangement?.rows ?? []).map((columns, index): PlacedRow => {
     const rowTop = y + getLanesHeight(sketch, index);
-    const bottom = drawNodeRow(nodes, columns, rowTop, inline);
+    const nodesTop = rowTop + drawSiteHeadings(nodes, columns, rowTop);
+    const bottom = drawNodeRow(nodes, columns, nodesTop, inline);
     y = bottom + (hasDisks ? getBusesHeight(model) : 0) + (model.networks.length === 0 ? GAP : 0);
     return { columns, top: rowTop, bottom };
   });

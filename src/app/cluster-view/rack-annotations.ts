@@ -15,7 +15,7 @@ export function getRackAnnotations(
       const device = world.entities.node[node.id]?.device;
       if (device === undefined || node.state === 'NotMember') return [];
       const hosted = groups
-        .filter(({ owner }) => owner === node.id && node.state !== 'Down')
+        .filter(({ owner, isEmpty }) => owner === node.id && !isEmpty && node.state !== 'Down')
         .toSorted((a, b) => Number(b.isExchange) - Number(a.isExchange))
         .map((group) => ({ name: group.name, tone: getGroupTone(group, node) }));
       return [[device, { status: statuses[node.state], groups: hosted }] as const];

@@ -16,6 +16,7 @@ export interface Hotspot {
 export interface Sketch {
   readonly model: ClusterViewModel;
   readonly logDisks: readonly LogDiskView[];
+  readonly selection: Selection | null;
   readonly now: number;
   readonly formatTime: (at: number) => string;
   /** The left edge and width of the area inside the margins. */

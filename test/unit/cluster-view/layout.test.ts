@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { fullDisclosure, getClusterSnapshot, getLevelDisclosure } from '#cluster-view';
+import { fullDisclosure, getClusterSnapshot, getLevelDisclosure, type Selection } from '#cluster-view';
 import { initI18n, loadTranslations } from '#i18n';
 import { createSession, instantiateLevel, runScript, type Session } from '#session';
 import { layoutWall } from '../../../src/app/cluster-view/layout-wall.ts';
@@ -13,10 +13,15 @@ beforeAll(async () => {
   await loadTranslations('game');
 });
 
-function draw(session: Session, size = { width: 586, height: 639 }, disclosure = fullDisclosure) {
+function draw(
+  session: Session,
+  size = { width: 586, height: 639 },
+  disclosure = fullDisclosure,
+  selection: Selection | null = null,
+) {
   const { world } = session.frame();
   const snapshot = getClusterSnapshot(world, disclosure);
-  const input = { snapshot, selection: null, size, textScale: 1, now: world.now, formatTime: String };
+  const input = { snapshot, selection, size, textScale: 1, now: world.now, formatTime: String };
   const { drawing, hotspots } = layoutWall(input);
   const figure = (key: string) => drawing.figures.find((one) => one.key === key);
   return { snapshot, drawing, hotspots, figure };
@@ -53,6 +58,37 @@ describe('two pairs of nodes with an array each', () => {
     expect(JSON.stringify([drawing, hotspots])).not.toContain('ARRAY');
     expect(new Set(figure('storagePaths')?.wires.map(({ style }) => style))).toEqual(new Set(['dashed']));
   });
+});
+
+it('heads the nodes of each site, and only in a cluster that spans several', () => {
+  const { figure, hotspots } = draw(
+    createSession({ level: getBuiltInLevel('13-majority-over-two-sites'), seed: 1 }),
+  );
+  const rightEdge = (key: string) => (figure(key)?.bounds.x ?? Number.NaN) + (figure(key)?.bounds.width ?? 0);
+  expect(figure('site:node:NODE1')?.texts[0]?.text).toBe('Site 1 (rack A)');
+  expect(rightEdge('site:node:NODE1')).toBe(rightEdge('node:node:NODE2'));
+  expect(figure('site:node:NODE3')?.texts[0]?.text).toBe('Site 2 (rack B)');
+  expect(hotspots.find(({ selection }) => selection.id === 'node:NODE3')?.description).toContain('Site 2');
+
+  const twoRacks = draw(createSession({ level: getBuiltInLevel('16-pairs'), seed: 1 }));
+  expect(twoRacks.drawing.figures.filter(({ key }) => key.startsWith('site:'))).toEqual([]);
+});
+
+it('summarizes empty groups in one line until one is selected', () => {
+  const level = getBuiltInLevel('00-first-five-minutes');
+  const session = createSession({ level, seed: 1 });
+  session.submit({ type: 'createGroup', group: 'Spare', description: '', preferredOwners: [] });
+  const groupTitles = ({ drawing }: ReturnType<typeof draw>) =>
+    drawing.figures.flatMap(({ key, texts }) => (/^(?:group|empty):/.test(key) ? texts[0]?.text : []));
+  const collapsed = draw(session);
+  expect(groupTitles(collapsed)).toEqual(['Cluster Group', 'EVS1', '2 empty groups']);
+  const summary = collapsed.hotspots.find(({ description }) => description.startsWith('2 empty groups'));
+  expect(summary?.description).toBe('2 empty groups: Disk Group 1, Spare.');
+  const expanded = draw(session, undefined, undefined, summary?.selection);
+  expect(groupTitles(expanded)).toEqual(['Cluster Group', 'EVS1', 'Disk Group 1', 'Spare']);
+
+  const withoutResources = getLevelDisclosure({ ...level, monitoring: 'alarms' }, false);
+  expect(groupTitles(draw(session, undefined, withoutResources))).toHaveLength(4);
 });
 
 const twoNodeStories = (Object.keys(clusterStories) as StoryName[]).filter((name) =>
