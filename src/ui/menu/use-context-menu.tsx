@@ -1,20 +1,10 @@
-import {
-  type HTMLAttributes,
-  type KeyboardEvent,
-  type MouseEvent,
-  type PointerEvent,
-  type ReactNode,
-  useRef,
-  useState,
-} from 'react';
+import { type HTMLAttributes, type KeyboardEvent, type MouseEvent, type ReactNode, useState } from 'react';
 import { Button, MenuTrigger } from 'react-aria-components';
 import { DesktopPopover } from '../popover/desktop-popover.tsx';
 import { useTranslator } from '../use-text.ts';
 import { MenuList } from './menu-list.tsx';
 import type { MenuEntry } from './menu-model.ts';
-
-const LONG_PRESS_MS = 500;
-const LONG_PRESS_SLOP_PX = 10;
+import { useLongPress } from './use-long-press.ts';
 
 /** The result of `useContextMenu`. Spread `props` on the target element and render `menu` next to it. */
 export interface ContextMenuHandle {
@@ -39,21 +29,16 @@ export function useContextMenu(
 ): ContextMenuHandle {
   const t = useTranslator();
   const [open, setOpen] = useState<OpenMenu | null>(null);
-  const press = useRef<{ timer: number; x: number; y: number } | null>(null);
+  const longPress = useLongPress();
 
   const openAt = (target: Element, x: number, y: number, isByKey = false): void => {
     const entries = entriesFor(target);
     if (entries.length > 0) setOpen({ x, y, isByKey, entries });
   };
-  const cancelPress = () => {
-    if (press.current !== null) window.clearTimeout(press.current.timer);
-    press.current = null;
-  };
   const props: HTMLAttributes<HTMLElement> = {
     onContextMenu: (event: MouseEvent) => {
       event.preventDefault();
       event.stopPropagation();
-      cancelPress();
       openAt(event.target as Element, event.clientX, event.clientY);
     },
     onKeyDown: (event: KeyboardEvent) => {
@@ -64,20 +49,7 @@ export function useContextMenu(
       const box = target.getBoundingClientRect();
       openAt(target, box.left + 24, Math.min(box.bottom, box.top + 24), true);
     },
-    onPointerDown: (event: PointerEvent) => {
-      if (event.pointerType !== 'touch') return;
-      const { target, clientX: x, clientY: y } = event;
-      const timer = window.setTimeout(() => openAt(target as Element, x, y), LONG_PRESS_MS);
-      press.current = { timer, x, y };
-    },
-    onPointerMove: (event: PointerEvent) => {
-      const start = press.current;
-      if (start === null) return;
-      const moved = Math.abs(event.clientX - start.x) + Math.abs(event.clientY - start.y);
-      if (moved > LONG_PRESS_SLOP_PX) cancelPress();
-    },
-    onPointerUp: cancelPress,
-    onPointerCancel: cancelPress,
+    ...longPress,
   };
   const name = label ?? t('ui:menu.context');
   const menu =
