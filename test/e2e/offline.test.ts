@@ -52,7 +52,11 @@ async function cachedArchives(page: Page): Promise<readonly string[]> {
 it('the game starts offline after one visit, and a new build does not break an open page', async () => {
   const page = await newPage(await workerBrowser(), { keepsGame: true });
   await page.goto(`${site.url}#/`);
-  await expect.poll(() => countCachedBuilds(page), { timeout: 60_000 }).toBe(1);
+  const ready = page.getByText('Ready for offline use');
+  await page.getByRole('link', { name: 'Settings' }).waitFor();
+  expect(await ready.count()).toBe(0);
+  await ready.waitFor();
+  await expect.poll(() => countCachedBuilds(page)).toBe(1);
   expect(await cachedArchives(page)).toEqual([]);
   deploy('Next', /^settings-screen.*\.js$/);
   await page.getByRole('link', { name: 'Settings' }).click();
@@ -67,5 +71,8 @@ it('the game starts offline after one visit, and a new build does not break an o
   await page.goto('about:blank');
   await page.goto(`${site.url}#/play/01-first-cluster?seed=7`);
   await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
+  expect(await ready.count()).toBe(0);
+  await page.getByRole('button', { name: '☰ Menu' }).click();
+  await ready.waitFor();
   await page.context().close();
 });

@@ -4,6 +4,7 @@ import type { Game } from '../game/game.ts';
 import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { downloadJson } from '../shell/download.ts';
+import { OfflineStatusItem } from '../updates/offline-status.tsx';
 import { useCoachToggle } from './coach-switch.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 
@@ -90,6 +91,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
           {openHandbook && button(t('course.handbook'), () => openHandbook(null))}
           {link(t('room:play.menuSettings'), hrefOf({ screen: 'settings' }))}
           {canOpenRoute(COURSE) && link(t('room:play.menuCourse'), hrefOf(COURSE))}
+          <OfflineStatusItem />
         </ul>
       )}
     </div>

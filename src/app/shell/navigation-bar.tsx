@@ -2,6 +2,7 @@ import { useTranslation } from 'react-i18next';
 import { hasNavigationBar, listNavigationLinks } from '../routes/navigation.ts';
 import { canOpenRoute, readLmsPackage } from '../routes/page-host.ts';
 import { hrefOf, type Route } from '../routes/route.ts';
+import { OfflineStatusItem } from '../updates/offline-status.tsx';
 import { useIsNavigationHidden } from './hidden-navigation.ts';
 import './navigation-bar.css';
 
@@ -31,6 +32,7 @@ export function NavigationBar({ route }: { readonly route: Route }) {
             </a>
           </li>
         ))}
+        <OfflineStatusItem />
       </ul>
     </nav>
   );

@@ -1,3 +1,8 @@
+import { createStore } from '../store/external-store.ts';
+
+/** Whether the whole game has been cached, so that it starts without a connection. */
+export const offlineReadyStore = createStore(false);
+
 /** The delay before the service worker is registered, so that the screens and rack room download first. */
 const REGISTER_DELAY_MS = 5000;
 
@@ -8,6 +13,11 @@ const REGISTER_DELAY_MS = 5000;
  */
 export function registerOfflineWorker(): void {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator)) return;
+  // The worker becomes active only after it has cached every file.
+  navigator.serviceWorker.ready.then(
+    () => offlineReadyStore.set(true),
+    () => {},
+  );
   // A failed registration is retried on the next visit.
   setTimeout(
     () => navigator.serviceWorker.register('./offline-worker.js').catch(() => {}),
