@@ -184,6 +184,7 @@ export const APP_LAYERS = [
   'progress',
   'services',
   'shell',
+  'glossary',
   'custom-levels',
   'game',
   'saves',

@@ -25,6 +25,7 @@ import type eventReference from './locales/en/event-reference.json';
 import type events from './locales/en/events.json';
 import type exam from './locales/en/exam.json';
 import type examSession from './locales/en/exam-session.json';
+import type glossary from './locales/en/glossary.json';
 import type handbook from './locales/en/handbook.json';
 import type handout from './locales/en/handout.json';
 import type incident from './locales/en/incident.json';
@@ -55,6 +56,7 @@ export interface Resources {
   audio: typeof audio;
   debrief: typeof debrief;
   editor: typeof editor;
+  glossary: typeof glossary;
   handbook: typeof handbook;
   exam: typeof exam;
   practice: typeof practice;

@@ -3,7 +3,7 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
  * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
- * `editor` (level editor), `handbook`, `inspector` and `sandbox`.
+ * `editor` (level editor), `glossary`, `handbook`, `inspector` and `sandbox`.
  */
 export type TranslationChunkName =
   | 'practice'
@@ -12,6 +12,7 @@ export type TranslationChunkName =
   | 'consoles'
   | 'class'
   | 'editor'
+  | 'glossary'
   | 'handbook'
   | 'inspector'
   | 'sandbox';
@@ -45,6 +46,7 @@ export const chunkByNamespace = {
   exam: 'practice',
   study: 'practice',
   learn: 'practice',
+  glossary: 'glossary',
   handbook: 'handbook',
   inspector: 'inspector',
   sandbox: 'sandbox',
@@ -70,5 +72,6 @@ export const chunkByNamespace = {
 /** The chunks that load along with a chunk. */
 export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
   consoles: ['game'],
+  handbook: ['glossary'],
   inspector: ['game'],
 };

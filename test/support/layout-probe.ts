@@ -153,7 +153,7 @@ function controlProblems({ element, rect }: VisibleControl): readonly string[] {
   }
   const hidden = clippedPixels(element, bounds, false);
   if (hidden > 2 * CONFIG.roundingPx) found.push(`hidden by ${hidden.toFixed(0)} px: ${nameOf(element)}`);
-  const inText = element.matches('a[href]') && getComputedStyle(element).display === 'inline';
+  const inText = element.matches('a[href], .glossary-term') && getComputedStyle(element).display === 'inline';
   // For an input inside a label, the label is the click target.
   const throughLabel = element.matches('label input');
   const isClipped = rect.width < bounds.width - 1 || rect.height < bounds.height - 1;
