@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 01-first-cluster
 chapter: foundation
-course: { minutes: 25, difficulty: 2, skills: [cabling, windows, cluster, exchange], buildsOn: [00-first-five-minutes] }
+course: { minutes: 35, difficulty: 2, skills: [cabling, windows, cluster, exchange], buildsOn: [04-first-virtual-server] }
+examMinutes: 25
 weekday: wednesday
 starts: "09:00"
 deadline: 8h

@@ -1,13 +1,16 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 04-first-virtual-server
 chapter: foundation
-course: { minutes: 15, difficulty: 1, skills: [exchange, failover], buildsOn: [00-first-five-minutes] }
+course: { minutes: 9, difficulty: 1, skills: [exchange, failover], buildsOn: [54-install-exchange] }
+examMinutes: 15
 weekday: monday
 starts: "09:00"
 deadline: 6h
 horizon: 720h
 mailUsers: 200
 certification: [70-284.prepare-clusters, 70-284.run-clusters]
+coach: on
+examLab: true
 constraints: [{ kind: noInterruption }]
 tools:
   - cluster-administrator

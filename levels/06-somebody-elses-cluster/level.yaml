@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 06-somebody-elses-cluster
 chapter: foundation
-course: { minutes: 20, difficulty: 2, skills: [diagnosis], buildsOn: [02-two-of-everything, 03-one-road-too-few] }
+course: { minutes: 25, difficulty: 2, skills: [diagnosis], buildsOn: [02-two-of-everything, 03-one-road-too-few] }
+examMinutes: 20
 weekday: thursday
 starts: "13:00"
 deadline: 8h

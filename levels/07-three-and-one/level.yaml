@@ -108,6 +108,8 @@ past:
 objectives:
   - id: first
     need: { kind: faultSurvived, fault: first-node }
+    steps:
+      - { id: passive, need: { kind: failoverToPassive, groups: [EVS1, EVS2, EVS3] } }
   - id: redundancy
     need: { kind: redundancyRestored }
     after: [first]

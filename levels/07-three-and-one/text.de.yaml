@@ -25,6 +25,8 @@ plan:
 objectives:
   first:
     title: Ersten Knotenausfall überstehen
+    steps:
+      passive: Failover aller virtuellen Server auf den passiven Knoten lenken
     hints:
       - >-
         Welcher Knoten würde EVS1 übernehmen, wenn NODE1 jetzt ausfiele? Überlegen Sie, wie der Cluster den

@@ -24,6 +24,8 @@ plan:
 objectives:
   first:
     title: Survive the first node failure
+    steps:
+      passive: Make each virtual server fail over to the passive node
     hints:
       - >-
         Which node would take over EVS1 if NODE1 failed now? Consider how the cluster selects a node when a

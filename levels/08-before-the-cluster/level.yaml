@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 08-before-the-cluster
 chapter: foundation
-course: { minutes: 30, difficulty: 2, skills: [windows, cluster, exchange], buildsOn: [01-first-cluster] }
+course: { minutes: 35, difficulty: 2, skills: [windows, cluster, exchange], buildsOn: [01-first-cluster] }
+examMinutes: 30
 weekday: thursday
 starts: "08:00"
 deadline: 9h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 09-from-the-catalogue
 chapter: life
-course: { minutes: 40, difficulty: 3, skills: [cabling, storage, cluster], buildsOn: [01-first-cluster] }
+course: { minutes: 45, difficulty: 3, skills: [cabling, storage, cluster], buildsOn: [01-first-cluster] }
+examMinutes: 40
 weekday: friday
 starts: "08:00"
 deadline: 9h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 12-room-for-everyone
 chapter: life
-course: { minutes: 20, difficulty: 2, skills: [exchange, storage], buildsOn: [04-first-virtual-server] }
+course: { minutes: 15, difficulty: 2, skills: [exchange, storage], buildsOn: [04-first-virtual-server] }
+examMinutes: 20
 weekday: tuesday
 starts: "08:00"
 deadline: 8h

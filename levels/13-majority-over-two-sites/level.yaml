@@ -110,6 +110,8 @@ past:
 objectives:
   - id: disk
     need: { kind: faultSurvived, fault: quorum-disk }
+    steps:
+      - { id: quorum, need: { kind: quorumWithoutDisk } }
   - id: calm
     need: { kind: groupOnline, group: Cluster Group }
     after: [disk]

@@ -25,6 +25,8 @@ plan:
 objectives:
   disk:
     title: Ausfall des Quorumdatenträgers überstehen
+    steps:
+      quorum: Quorum auf einen Hauptknotensatz umstellen
     hints:
       - Der Ausfall der Quorumressource legt den gesamten Cluster still, selbst wenn alle Knoten intakt sind.
       - >-

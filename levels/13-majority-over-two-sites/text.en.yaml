@@ -25,6 +25,8 @@ plan:
 objectives:
   disk:
     title: Survive the failure of the quorum disk
+    steps:
+      quorum: Switch the quorum to a majority node set
     hints:
       - If the quorum resource fails, the cluster stops even when all its nodes are healthy.
       - >-

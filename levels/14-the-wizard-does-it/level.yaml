@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 14-the-wizard-does-it
 chapter: design
-course: { minutes: 20, difficulty: 2, skills: [cluster, exchange, quorum], buildsOn: [04-first-virtual-server] }
+course: { minutes: 15, difficulty: 2, skills: [cluster, exchange, quorum], buildsOn: [04-first-virtual-server] }
+examMinutes: 20
 weekday: thursday
 starts: "13:00"
 deadline: 8h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 15-in-a-ring
 chapter: design
-course: { minutes: 20, difficulty: 2, skills: [planning, failover], buildsOn: [07-three-and-one] }
+course: { minutes: 15, difficulty: 2, skills: [planning, failover], buildsOn: [07-three-and-one] }
+examMinutes: 20
 weekday: tuesday
 starts: "09:00"
 deadline: 10h

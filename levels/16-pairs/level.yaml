@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 16-pairs
 chapter: design
-course: { minutes: 20, difficulty: 3, skills: [planning, storage], buildsOn: [15-in-a-ring] }
+course: { minutes: 15, difficulty: 3, skills: [planning, storage], buildsOn: [15-in-a-ring] }
+examMinutes: 20
 weekday: thursday
 starts: "09:00"
 deadline: 10h

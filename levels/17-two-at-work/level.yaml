@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 17-two-at-work
 chapter: design
-course: { minutes: 20, difficulty: 3, skills: [planning, exchange], buildsOn: [07-three-and-one] }
+course: { minutes: 15, difficulty: 3, skills: [planning, exchange], buildsOn: [07-three-and-one] }
+examMinutes: 20
 weekday: friday
 starts: "08:00"
 deadline: 9h

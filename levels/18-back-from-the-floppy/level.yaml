@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 18-back-from-the-floppy
 chapter: change
-course: { minutes: 25, difficulty: 2, skills: [backup], buildsOn: [04-first-virtual-server] }
+course: { minutes: 15, difficulty: 2, skills: [backup], buildsOn: [04-first-virtual-server] }
+examMinutes: 25
 weekday: tuesday
 starts: "08:00"
 deadline: 7h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 20-glass-doors
 chapter: change
-course: { minutes: 15, difficulty: 2, skills: [balancing], buildsOn: [19-four-ways-in] }
+course: { minutes: 10, difficulty: 2, skills: [balancing], buildsOn: [19-four-ways-in] }
+examMinutes: 15
 weekday: thursday
 starts: "13:00"
 deadline: 4h

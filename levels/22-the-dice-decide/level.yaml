@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 22-the-dice-decide
 chapter: design
-course: { minutes: 15, difficulty: 3, skills: [planning], buildsOn: [15-in-a-ring] }
+course: { minutes: 20, difficulty: 3, skills: [planning], buildsOn: [15-in-a-ring] }
+examMinutes: 15
 weekday: wednesday
 starts: "10:00"
 deadline: 8h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 23-the-smallest-disk
 chapter: change
-course: { minutes: 25, difficulty: 2, skills: [quorum, cluster], buildsOn: [14-the-wizard-does-it] }
+course: { minutes: 20, difficulty: 2, skills: [quorum, cluster], buildsOn: [14-the-wizard-does-it] }
+examMinutes: 25
 weekday: tuesday
 starts: "08:00"
 deadline: 9h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 24-one-node-at-a-time
 chapter: change
-course: { minutes: 20, difficulty: 2, skills: [exchange], buildsOn: [04-first-virtual-server] }
+course: { minutes: 15, difficulty: 2, skills: [exchange], buildsOn: [04-first-virtual-server] }
+examMinutes: 20
 weekday: saturday
 starts: "08:00"
 deadline: 6h

@@ -81,6 +81,8 @@ objectives:
   - id: disk
     need: { kind: faultSurvived, fault: quorum-disk }
     after: [alone]
+    steps:
+      - { id: quorum, need: { kind: quorumWithoutDisk } }
   - id: calm
     need: { kind: groupOnline, group: Cluster Group }
     after: [disk]

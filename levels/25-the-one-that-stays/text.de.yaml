@@ -41,6 +41,8 @@ objectives:
           Sie „Knoten entfernen“.
   disk:
     title: Ausfall des Quorumdatenträgers überstehen
+    steps:
+      quorum: Auf ein lokales Quorum umstellen
     hints:
       - Wird Disk Q noch benötigt, wenn der Cluster nur einen Knoten hat?
       - >-

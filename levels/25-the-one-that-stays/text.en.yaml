@@ -33,6 +33,8 @@ objectives:
         - Right-click NODE2 and select “Stop Cluster Service”. When the node is down, select “Evict Node”.
   disk:
     title: Survive the failure of the quorum disk
+    steps:
+      quorum: Switch to a local quorum
     hints:
       - Does the cluster still need Disk Q now that it has only one node?
       - >-

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 26-another-colleague
 chapter: cases
-course: { minutes: 20, difficulty: 2, skills: [diagnosis, cluster], buildsOn: [06-somebody-elses-cluster] }
+course: { minutes: 25, difficulty: 2, skills: [diagnosis, cluster], buildsOn: [06-somebody-elses-cluster] }
+examMinutes: 20
 weekday: monday
 starts: "08:30"
 deadline: 8h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 29-after-the-alarm
 chapter: cases
-course: { minutes: 20, difficulty: 3, skills: [diagnosis, quorum], buildsOn: [05-a-log-that-lies, 27-not-arrived] }
+course: { minutes: 15, difficulty: 3, skills: [diagnosis, quorum], buildsOn: [05-a-log-that-lies, 27-not-arrived] }
+examMinutes: 20
 weekday: wednesday
 starts: "06:50"
 deadline: 4h

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 34-the-night-shift
 chapter: cases
-course: { minutes: 20, difficulty: 3, skills: [diagnosis, cluster], buildsOn: [27-not-arrived, 28-the-red-light] }
+course: { minutes: 15, difficulty: 3, skills: [diagnosis, cluster], buildsOn: [27-not-arrived, 28-the-red-light] }
+examMinutes: 20
 weekday: thursday
 starts: "06:15"
 deadline: 4h

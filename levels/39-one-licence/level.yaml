@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 39-one-licence
 chapter: life
-course: { minutes: 20, difficulty: 2, skills: [exchange, planning], buildsOn: [12-room-for-everyone] }
+course: { minutes: 15, difficulty: 2, skills: [exchange, planning], buildsOn: [12-room-for-everyone] }
+examMinutes: 20
 weekday: saturday
 starts: "20:00"
 deadline: 14h

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 42-set-up-backups
 chapter: change
-course: { minutes: 25, difficulty: 2, skills: [backup, exchange], buildsOn: [12-room-for-everyone] }
+course: { minutes: 20, difficulty: 2, skills: [backup, exchange], buildsOn: [12-room-for-everyone] }
 weekday: tuesday
 starts: "14:00"
 deadline: 48h

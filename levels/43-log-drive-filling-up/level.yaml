@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 43-log-drive-filling-up
 chapter: call
-course: { minutes: 25, difficulty: 2, skills: [diagnosis, backup, exchange], buildsOn: [42-set-up-backups, 31-half-the-house] }
+course: { minutes: 20, difficulty: 2, skills: [diagnosis, backup, exchange], buildsOn: [42-set-up-backups, 31-half-the-house] }
 weekday: friday
 starts: "09:00"
 deadline: 12h

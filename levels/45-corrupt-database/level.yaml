@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 45-corrupt-database
 chapter: call
-course: { minutes: 20, difficulty: 3, skills: [diagnosis, exchange, backup], buildsOn: [42-set-up-backups, 31-half-the-house] }
+course: { minutes: 15, difficulty: 3, skills: [diagnosis, exchange, backup], buildsOn: [42-set-up-backups, 31-half-the-house] }
 weekday: thursday
 starts: "08:30"
 deadline: 8h

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 46-roll-out-service-pack
 chapter: change
-course: { minutes: 25, difficulty: 2, skills: [exchange, failover, backup], buildsOn: [24-one-node-at-a-time, 42-set-up-backups] }
+course: { minutes: 20, difficulty: 2, skills: [exchange, failover, backup], buildsOn: [24-one-node-at-a-time, 42-set-up-backups] }
 weekday: saturday
 starts: "08:00"
 deadline: 8h

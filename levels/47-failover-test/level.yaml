@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 47-failover-test
 chapter: call
-course: { minutes: 20, difficulty: 3, skills: [diagnosis, windows, exchange], buildsOn: [27-not-arrived, 41-a-helping-hand] }
+course: { minutes: 15, difficulty: 3, skills: [diagnosis, windows, exchange], buildsOn: [27-not-arrived, 41-a-helping-hand] }
 weekday: monday
 starts: "07:30"
 deadline: 3h

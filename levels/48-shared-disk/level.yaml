@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 48-shared-disk
 chapter: call
-course: { minutes: 25, difficulty: 3, skills: [diagnosis, storage, backup], buildsOn: [42-set-up-backups, 45-corrupt-database] }
+course: { minutes: 15, difficulty: 3, skills: [diagnosis, storage, backup], buildsOn: [42-set-up-backups, 45-corrupt-database] }
 weekday: thursday
 starts: "07:00"
 deadline: 8h

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 50-webmail-tickets
 chapter: change
-course: { minutes: 20, difficulty: 3, skills: [diagnosis, balancing, networks], buildsOn: [20-glass-doors] }
+course: { minutes: 15, difficulty: 3, skills: [diagnosis, balancing, networks], buildsOn: [20-glass-doors] }
 weekday: tuesday
 starts: "07:00"
 deadline: 2h

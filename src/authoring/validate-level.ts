@@ -51,6 +51,8 @@ interface ValidationState {
   readonly missed: Set<Medal | null>;
   readonly faults: ValidationFinding[];
   readonly remarks: ValidationFinding[];
+  /** Whether the solution ends with a virtual server. Without one, no downtime can lead to bronze. */
+  hasUsers: boolean;
 }
 
 /** Records a finding for the current run. */
@@ -85,7 +87,13 @@ export function* validateLevelIncrementally(
   level: LevelWithFaultyRuns,
   { seeds, deepSeeds }: LevelValidationOptions,
 ): Generator<ValidationProgress, LevelValidationResult> {
-  const state: ValidationState = { medals: new Set(), missed: new Set(), faults: [], remarks: [] };
+  const state: ValidationState = {
+    medals: new Set(),
+    missed: new Set(),
+    faults: [],
+    remarks: [],
+    hasUsers: false,
+  };
   const isCase = level.setup.causes !== undefined;
   const total = seeds * (isCase ? 2 : 1) + deepSeeds * (1 + level.blunders.length);
   let done = 0;
@@ -116,7 +124,8 @@ export function* validateLevelIncrementally(
   state.faults.push(...findClueProblems(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
   // variant.
-  const requiredMedals = level.twists === undefined ? medalOrder.filter((one) => one !== 'none') : [];
+  const attainable = medalOrder.slice(medalOrder.indexOf(state.hasUsers ? 'bronze' : 'silver'));
+  const requiredMedals = level.twists === undefined ? attainable : [];
   for (const medal of requiredMedals.filter((one) => !state.medals.has(one))) {
     const wasAttempted = state.missed.has(medal) || state.missed.has(null);
     createReporter(wasAttempted ? state.remarks : state.faults, null)('noMedal', { medal });
@@ -187,6 +196,7 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   const report = session.report();
   state.medals.add(report.medal);
   const { world } = session.frame();
+  state.hasUsers ||= rows(world, 'evs').length > 0;
   const stuck = report.objectives.filter(({ metAtMs, isBlocked }) => metAtMs === null && isBlocked !== true);
   for (const { id, predicate } of world.goal.objectives.filter((one) =>
     stuck.some(({ id }) => id === one.id),

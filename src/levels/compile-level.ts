@@ -74,10 +74,11 @@ export function compileLevel(
     setup,
     horizonMs,
     tools: consoleIds.filter((id) => level.tools.includes(id)),
-    objectives: level.objectives.map(({ id, steps }) => ({
+    objectives: level.objectives.map(({ id, steps, solo }) => ({
       id,
       hints: texts.en?.objectives[id]?.hints.length ?? 0,
       ...(steps === undefined ? {} : { steps }),
+      ...(solo === undefined ? {} : { isSolo: solo }),
     })),
     certification: level.certification,
     ...(level.coach === undefined ? {} : { coach: level.coach }),

@@ -68,6 +68,8 @@ export interface ObjectiveDisplayData {
   readonly hints: number;
   /** The ordered checklist for the objective. Absent for a single-step objective. */
   readonly steps?: readonly ObjectiveStep[];
+  /** Set if the coach states only the goal until the trainee asks for help. */
+  readonly isSolo?: true;
 }
 
 /** An item in an objective's checklist, checked off automatically when its condition is met. */

@@ -12,6 +12,7 @@ const resourceTypes = [
 
 const count = z.int().min(1).max(8);
 const groups = z.array(groupNameSchema).min(1).max(20).describe('The groups that the policy applies to.');
+const cables = z.enum(['power', 'network', 'storage']);
 const pack = z.int().min(1).max(2).describe('The Exchange service pack number.');
 
 /** A condition that completes an objective or triggers a fault. */
@@ -48,6 +49,7 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('failoverRing'), groups }),
   z.strictObject({ kind: z.literal('failoverSpread'), groups, node: machineNameSchema }),
   z.strictObject({ kind: z.literal('randomFailover'), groups }),
+  z.strictObject({ kind: z.literal('failoverToPassive'), groups }),
   z.strictObject({ kind: z.literal('evsRemoved'), evs: z.string().min(1).max(15) }),
   z.strictObject({ kind: z.literal('exchangeRemoved'), node: machineNameSchema }),
   z.strictObject({ kind: z.literal('nodeEvicted'), node: machineNameSchema }),
@@ -101,6 +103,16 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   }),
   z.strictObject({ kind: z.literal('noComplaints'), evs: evsNameSchema }),
   z.strictObject({ kind: z.literal('logSpaceFree'), evs: evsNameSchema }),
+  z.strictObject({
+    kind: z.literal('nodeCabled'),
+    node: machineNameSchema,
+    cables: cables.optional().describe('The cables to check. By default, all three kinds are checked.'),
+  }),
+  z.strictObject({ kind: z.literal('nodeRunning'), node: machineNameSchema }),
+  z.strictObject({ kind: z.literal('runsOnOnePath'), node: machineNameSchema, cables }),
+  z.strictObject({ kind: z.literal('nodeNetworked'), node: machineNameSchema }),
+  z.strictObject({ kind: z.literal('serviceAccountReady') }),
+  z.strictObject({ kind: z.literal('quorumWithoutDisk') }),
 ]);
 
 /** A condition for a checklist step: any objective condition, or a prerequisite such as cabling. */
@@ -108,7 +120,7 @@ export const stepConditionSchema = z.discriminatedUnion('kind', [
   ...objectiveConditionSchema.options,
   z.strictObject({
     kind: z.literal('cabled'),
-    cables: z.enum(['power', 'network', 'storage']),
+    cables,
     each: count.describe(
       'The number of cables required per device. Each power cable must use a different feed.',
     ),

@@ -141,7 +141,18 @@ export const levelSchema = z.strictObject({
     .describe('The level details shown on the course map.'),
   weekday: z.enum(weekdays).describe('The day of the week on which the level starts.'),
   starts: timeOfDay,
-  examLab: z.boolean().optional().describe('Set to false to keep exams from drawing this level.'),
+  examLab: z
+    .boolean()
+    .optional()
+    .describe(
+      'Whether exams can draw this level. By default, they can unless the coach starts automatically.',
+    ),
+  examMinutes: z
+    .int()
+    .min(1)
+    .max(240)
+    .optional()
+    .describe('The time that an exam must allow for this level. Defaults to course.minutes.'),
   deadline: durationSchema.describe('The time limit for completing the level.'),
   horizon: durationSchema.describe('The service period over which availability is calculated.'),
   mailUsers: z.int().min(1).max(100_000),
@@ -326,6 +337,10 @@ export const levelSchema = z.strictObject({
           .describe(
             'Whether the objective must still hold at closing. The default depends on the condition.',
           ),
+        solo: z
+          .literal(true)
+          .optional()
+          .describe('Makes the coach state only the goal, until the trainee asks for help.'),
         steps: z
           .array(z.strictObject({ id: slugSchema, need: stepConditionSchema }))
           .min(1)

@@ -17,6 +17,7 @@ export const levelTextSchema = z.strictObject({
     z.string(),
     z.strictObject({
       title: line,
+      why: paragraph.optional().describe('The reason that the coach gives for this objective.'),
       steps: z
         .record(z.string(), line)
         .optional()

@@ -21,7 +21,7 @@ type ReadResult<T> = Result<T, readonly LevelError[]>;
 
 /**
  * Lists the built-in levels that an exam can draw: the labs, followed by the performance tasks. Levels that
- * start with the coach on are excluded.
+ * start with the coach on are excluded unless they set `examLab`.
  */
 export const listBuiltInLabs = (): readonly ExamLab[] => [
   ...listBuiltInLevelIds().flatMap((level) => readExamLabIfEligible(join(levelsRoot, level))),
@@ -34,18 +34,18 @@ export function readExamLabIfEligible(folder: string): readonly ExamLab[] {
   const {
     id,
     coach,
-    examLab,
+    examLab = coach !== 'on',
+    examMinutes,
     certification = [],
     course,
   } = (readYamlFile(joinIgnoringCase(folder, 'level.yaml')).value ?? {}) as Partial<LevelFileInput>;
   // Exam tasks look up a level by folder name, so the ID must match it.
   return id !== basename(folder) ||
-    coach === 'on' ||
     examLab === false ||
     typeof course?.minutes !== 'number' ||
     !Array.isArray(certification)
     ? []
-    : [{ level: id, objectives: certification, minutes: course.minutes }];
+    : [{ level: id, objectives: certification, minutes: examMinutes ?? course.minutes }];
 }
 
 export const listExamFiles = (folder: string): readonly string[] =>

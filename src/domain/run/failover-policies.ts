@@ -9,19 +9,27 @@ import type { World } from '../core/world.ts';
 import type { Predicate } from './predicate.ts';
 import type { ConditionItemStatus } from './step-prerequisites.ts';
 
-type FailoverPolicy = Extract<Predicate, { kind: 'failoverRing' | 'failoverSpread' | 'randomFailover' }>;
+type FailoverPolicy = Extract<
+  Predicate,
+  { kind: 'failoverRing' | 'failoverSpread' | 'failoverToPassive' | 'randomFailover' }
+>;
 
 const listNodeIds = (world: World): readonly NodeId[] => listClusterNodes(world).map(({ id }) => id);
 
 /** Lists the nodes that could take over the group if only `failed` were down (P-14, P-16, P-20). */
-function listTargets(world: World, group: Group, failed: NodeId): readonly NodeId[] {
+function listTargets(
+  world: World,
+  group: Group,
+  failed: NodeId,
+  repelling: readonly NodeId[] = [],
+): readonly NodeId[] {
   const choice = selectFailoverCandidates({
     situation: 'nodeFailure',
     current: failed,
     preferred: group.preferredOwners,
     nodes: listNodeIds(world),
     available: listGroupPossibleOwners(world, group).filter((node) => node !== failed),
-    repelling: [],
+    repelling,
   });
   if (choice.kind === 'none') return [];
   return choice.kind === 'node' ? [choice.node] : choice.nodes;
@@ -38,11 +46,21 @@ const failsOverAtRandom = (world: World, group: Group): boolean =>
   group.preferredOwners.length === 0 &&
   listGroupPossibleOwners(world, group).length === listNodeIds(world).length;
 
+const sharesAntiAffinityClass = (group: Group, other: Group): boolean =>
+  other.antiAffinityClasses.some((name) => group.antiAffinityClasses.includes(name));
+
+/** Whether the group would fail over only to nodes that host none of the others (E-64, P-21). */
+function failsOverToPassive(world: World, group: Group, others: readonly Group[]): boolean {
+  const repelling = others.filter((other) => sharesAntiAffinityClass(group, other)).map(({ owner }) => owner);
+  const targets = listTargets(world, group, group.owner, repelling);
+  return targets.length > 0 && others.every(({ owner }) => !targets.includes(owner));
+}
+
 /** Whether the group has a target that none of the others would take if `failed` went down (T-8, P-21). */
 function hasOwnTarget(world: World, group: Group, others: readonly Group[], failed: NodeId): boolean {
   const targets = listTargets(world, group, failed);
   const isKeptApart = (other: Group) =>
-    other.antiAffinityClasses.some((name) => group.antiAffinityClasses.includes(name)) ||
+    sharesAntiAffinityClass(group, other) ||
     !listTargets(world, other, failed).some((node) => targets.includes(node));
   return targets.length > 0 && others.every(isKeptApart);
 }
@@ -50,17 +68,12 @@ function hasOwnTarget(world: World, group: Group, others: readonly Group[], fail
 function followsPolicy(world: World, group: Group, policy: FailoverPolicy): boolean {
   if (policy.kind === 'failoverRing') return followsRing(world, group);
   if (policy.kind === 'randomFailover') return failsOverAtRandom(world, group);
+  const others = policy.groups
+    .flatMap((name) => findGroupByName(world, name) ?? [])
+    .filter((other) => other !== group);
+  if (policy.kind === 'failoverToPassive') return failsOverToPassive(world, group, others);
   const failed = findNodeByName(world, policy.node);
-  const others = policy.groups.flatMap((name) => findGroupByName(world, name) ?? []);
-  return (
-    failed !== undefined &&
-    hasOwnTarget(
-      world,
-      group,
-      others.filter((other) => other !== group),
-      failed.id,
-    )
-  );
+  return failed !== undefined && hasOwnTarget(world, group, others, failed.id);
 }
 
 /** Reports for each of a policy's groups whether it is configured as the policy requires. */

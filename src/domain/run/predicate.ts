@@ -1,5 +1,18 @@
+export type CablePurpose = 'power' | 'network' | 'storage';
+
 /** A condition on the world that a level uses as an objective or trigger. Evaluated in `predicates.ts`. */
 export type Predicate =
+  /** The server has two independent paths for this purpose or, by default, for every purpose. */
+  | { readonly kind: 'nodeCabled'; readonly node: string; readonly cables?: CablePurpose | undefined }
+  | { readonly kind: 'nodeRunning'; readonly node: string }
+  /** Windows is running although the server has only one path for this purpose. */
+  | { readonly kind: 'runsOnOnePath'; readonly node: string; readonly cables: CablePurpose }
+  /** The server finds the domain controller and reaches the other servers over two networks. */
+  | { readonly kind: 'nodeNetworked'; readonly node: string }
+  /** An account has a password that neither expires nor must be changed. */
+  | { readonly kind: 'serviceAccountReady' }
+  /** The quorum resource is not a shared disk (Q-1, Q-5). */
+  | { readonly kind: 'quorumWithoutDisk' }
   | { readonly kind: 'clusterFormed'; readonly nodes: number }
   | { readonly kind: 'resourceTypeOnline'; readonly resourceType: string }
   | { readonly kind: 'exchangeInstalled'; readonly nodes: number }
@@ -30,6 +43,8 @@ export type Predicate =
   | { readonly kind: 'failoverSpread'; readonly groups: readonly string[]; readonly node: string }
   /** No group has preferred owners, and every node is a possible owner (T-7). */
   | { readonly kind: 'randomFailover'; readonly groups: readonly string[] }
+  /** Each group would fail over to a node that hosts none of the others (E-64). */
+  | { readonly kind: 'failoverToPassive'; readonly groups: readonly string[] }
   | { readonly kind: 'evsRemoved'; readonly evs: string }
   | { readonly kind: 'exchangeRemoved'; readonly node: string }
   | { readonly kind: 'nodeEvicted'; readonly node: string }

@@ -1,4 +1,4 @@
-import { listClusterNodes } from '../cluster/members.ts';
+import { listClusterNodes, quorumResource } from '../cluster/members.ts';
 import { isClusterVolumeReady } from '../cluster/resources/volume-checks.ts';
 import { groupState, isGroupBusy, resourceState } from '../cluster/states.ts';
 import type { Group } from '../cluster/world.ts';
@@ -28,9 +28,17 @@ import { hasExchangeServicePack } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { areAllMailboxStoresMaintained, hasWorkingRecurringMaintenance } from '../goexchange/readiness.ts';
 import { hasCompleteAsrSet } from '../windows/backups.ts';
+import { isWindowsRunning } from '../windows/computers.ts';
+import type { ComputerNode } from '../windows/world.ts';
 import { listComplaints } from './complaints.ts';
 import { isPolicyFollowed } from './failover-policies.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
+import {
+  countIndependentPaths,
+  hasUsableServiceAccount,
+  isCabledRedundantly,
+  isNodeNetworked,
+} from './node-preparation.ts';
 import {
   countMailboxesOn,
   findOnlineGroup,
@@ -74,10 +82,29 @@ const onServer =
     return row !== undefined && holds(world, row, predicate);
   };
 
+/** Builds the evaluator of a predicate about one computer. It is false if the computer does not exist. */
+const onNode =
+  <P extends { readonly node: string }>(
+    holds: (world: World, node: ComputerNode, predicate: NoInfer<P>) => boolean,
+  ) =>
+  (world: World, predicate: P): boolean => {
+    const row = findNodeByName(world, predicate.node);
+    return row !== undefined && holds(world, row, predicate);
+  };
+
 /**
  * The evaluator for each predicate kind. Evaluators test the resulting state, not the steps that led to it.
  */
 const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
+  nodeCabled: onNode((world, node, { cables }) => isCabledRedundantly(world, node, cables)),
+  nodeRunning: onNode((world, { id }) => isWindowsRunning(world, id)),
+  runsOnOnePath: onNode(
+    (world, node, { cables }) =>
+      isWindowsRunning(world, node.id) && countIndependentPaths(world, node, cables) === 1,
+  ),
+  nodeNetworked: onNode(isNodeNetworked),
+  serviceAccountReady: hasUsableServiceAccount,
+  quorumWithoutDisk: (world) => (quorumResource(world)?.resourceType ?? 'Physical Disk') !== 'Physical Disk',
   clusterFormed: (world, { nodes }) =>
     listClusterNodes(world).filter((node) => isMemberUp(world, node)).length >= nodes,
   resourceTypeOnline: (world, { resourceType }) =>
@@ -108,6 +135,7 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   },
   failoverRing: isPolicyFollowed,
   failoverSpread: isPolicyFollowed,
+  failoverToPassive: isPolicyFollowed,
   randomFailover: isPolicyFollowed,
   evsRemoved: (world, { evs }) => world.cluster !== null && findEvsByName(world, evs) === undefined, // E-69, E-70
   exchangeRemoved: (world, { node }) => findNodeByName(world, node)?.exchange === null, // E-71

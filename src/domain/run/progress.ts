@@ -122,6 +122,7 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
   }),
   failoverRing: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
   failoverSpread: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
+  failoverToPassive: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
   randomFailover: (world, policy) => ({ parts: listPolicyCompliance(world, policy) }),
   nodesBackedUp: (world, { nodes }) => ({
     parts: memberItems(world, hasCompleteAsrSet),

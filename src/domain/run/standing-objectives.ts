@@ -12,6 +12,7 @@ const milestoneKinds: readonly PredicateKind[] = [
   'shiftOver',
   'restoreMounted',
   'storesMaintained',
+  'runsOnOnePath',
 ];
 
 /** Whether an objective must still hold at closing, unless its level says otherwise. */

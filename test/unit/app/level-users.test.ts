@@ -14,7 +14,10 @@ describe('the user count in the briefing diagram', () => {
     // In a level that starts without a virtual server, users connect after the trainee builds one.
     if (!hasMailServiceStarted(session.frame().world))
       runScript(session, instantiateLevel(level, seed).reference, level.setup.deadlineMs + 1);
-    expect(countLevelUsers(level)).toBe(countScoredUsers(session.frame().world));
+    const { world } = session.frame();
+    // A lab that ends before Exchange serves anyone shows the users for whom the cluster is being built.
+    const users = hasMailServiceStarted(world) ? countScoredUsers(world) : level.setup.mailUsers;
+    expect(countLevelUsers(level)).toBe(users);
   });
 
   it('adds the users of a server that the level does not list by name', () => {

@@ -1,0 +1,75 @@
+title: Cable the cluster
+summary: Give two servers redundant power, network, and storage connections, and then pull a power cord.
+briefing:
+  - >-
+    Situation: Over the next five labs, you will build a mail cluster from two new servers, NODE1 and NODE2.
+    They are mounted in the rack but have no cables.
+  - >-
+    Concept: A single point of failure is a component whose failure stops the whole service. To avoid one,
+    connect each server twice to everything that it needs: power, the network, and the shared disks. The two
+    cables must lead to different places. Two cords in the same power strip fail together.
+  - >-
+    Task: Cable NODE1 with the coach, and then cable NODE2 on your own. Test your work by unplugging a power
+    cord while NODE1 is running.
+plan:
+  - { label: Power, value: "PSU1 to PDU-A, PSU2 to UPS-A" }
+  - { label: Public network, value: "NIC1 to LAN-SW1" }
+  - { label: Private network, value: "NIC2 to NIC2 on the other node" }
+  - { label: Storage, value: "HBA1 to controller A, HBA2 to controller B of ARRAY1" }
+objectives:
+  first-node:
+    title: Cable NODE1
+    steps:
+      power: Connect both power feeds
+      networks: Connect both networks
+      storage: Connect both array controllers
+    hints:
+      - NODE1 has two ports each for power, networks, and storage. All six need a cable.
+      - The two cables in each pair must not share a power feed, a switch, or an array controller.
+      - - Connect PSU1 to PDU-A and PSU2 to UPS-A.
+        - Connect NIC1 to LAN-SW1. Connect NIC2 to NIC2 on NODE2 with a crossover cable.
+        - Connect HBA1 to port A0 and HBA2 to port B0 on ARRAY1.
+  second-node:
+    title: Cable NODE2 like NODE1
+    why: >-
+      NODE2 can replace NODE1 only if it has the same connections: both power feeds, both networks, and both
+      array controllers.
+    steps:
+      power: Connect both power feeds
+      networks: Connect both networks
+      storage: Connect both array controllers
+    hints:
+      - Follow each cable of NODE1, and give NODE2 the same connection.
+      - The private network is already connected, so NODE2 needs five more cables.
+      - - Connect PSU1 to PDU-A and PSU2 to UPS-A.
+        - Connect NIC1 to LAN-SW1.
+        - Connect HBA1 to port A1 and HBA2 to port B1 on ARRAY1.
+  start:
+    title: Start NODE1
+    why: Only a running server can show whether it survives the loss of a power feed.
+    hints:
+      - The power button is on the front of the server.
+      - Windows starts only while the simulation is running.
+      - - Select “Front” below the rack, and then press the power button on NODE1.
+        - Select “Next event” until Windows has started.
+  test:
+    title: Unplug one power cord from NODE1
+    why: >-
+      This test simulates the failure of a power feed. If the cabling is redundant, NODE1 keeps running on the
+      other feed.
+    hints:
+      - Each power supply can run the server alone.
+      - Unplug only one cord. Cutting all power to a running server is unsafe.
+      - In the wiring list, select “Unplug” for PSU1 on NODE1.
+  restore:
+    title: Reconnect the power cord
+    why: >-
+      NODE1 kept running, so the test passed. Until you reconnect the cord, the remaining feed is a single
+      point of failure.
+    hints:
+      - NODE1 now depends on one power feed.
+      - Use the feed that the other power supply does not use.
+      - Connect PSU1 on NODE1 to a free outlet on PDU-A.
+lessons:
+  - A second cable adds redundancy only if it leads to a different power feed, network, or array controller.
+  - Test redundancy before users depend on the server, and restore it after every test.

@@ -1,0 +1,92 @@
+title: Die Knoten vorbereiten
+summary: >-
+  Richten Sie ein öffentliches und ein privates Netzwerk sowie das Clusterdienstkonto ein und unterbrechen Sie
+  dann ein Netzwerk.
+briefing:
+  - >-
+    Situation: Beide Server sind verkabelt, und NODE1 läuft. Noch hat keiner der Server eine IP-Adresse.
+  - >-
+    Konzept: Die Server eines Clusters, die Knoten, tauschen kurze Nachrichten aus, die Taktsignale. Bleiben
+    diese aus, hält ein Knoten seinen Partner für ausgefallen. Mit nur einem Netzwerk sähe ein loses Kabel wie
+    ein Serverausfall aus. Jeder Knoten verwendet daher zwei Netzwerke: ein öffentliches für die Benutzer und
+    ein privates nur für die Knoten.
+  - >-
+    Aufgabe: Konfigurieren Sie mit dem Coach NODE1 und erstellen Sie das Konto für den Clusterdienst.
+    Konfigurieren Sie NODE2 selbstständig und ziehen Sie dann zum Test ein Netzwerkkabel.
+plan:
+  - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
+  - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
+  - { label: Öffentliches Netzwerk (NIC1), value: "Maske 255.255.0.0, Gateway 10.1.0.1, DNS-Server 10.1.0.10" }
+  - { label: Privates Netzwerk (NIC2), value: "Maske 255.255.255.0, kein Gateway, kein DNS-Server" }
+  - { label: Dienstkonto, value: "svc-cluster, Kennwort Heart-8eat" }
+objectives:
+  first-node:
+    title: Beide IP-Adressen von NODE1 festlegen
+    hints:
+      - Jede der beiden Netzwerkverbindungen benötigt eine statische IP-Adresse.
+      - >-
+        Nur die öffentliche Verbindung hat ein Gateway und einen DNS-Server. Ohne DNS findet NODE1 die Domäne
+        nicht.
+      - - >-
+          Öffnen Sie auf NODE1 die Netzwerkverbindungen, dann die Eigenschaften der ersten Verbindung und
+          deren TCP/IP-Eigenschaften.
+        - >-
+          Geben Sie die Adresse 10.1.0.21, die Maske 255.255.0.0, das Gateway 10.1.0.1 und den DNS-Server
+          10.1.0.10 ein.
+        - Geben Sie für die zweite Verbindung nur die Adresse 192.168.10.1 und die Maske 255.255.255.0 ein.
+  account:
+    title: Clusterdienstkonto erstellen
+    hints:
+      - Ein Dienst meldet sich unbeaufsichtigt an und kann sein Kennwort daher nicht ändern.
+      - >-
+        Erstellen Sie einen Domänenbenutzer, dessen Kennwort nie abläuft und bei der nächsten Anmeldung nicht
+        geändert werden muss.
+      - - Erstellen Sie in „Active Directory-Benutzer und -Computer“ den Benutzer svc-cluster.
+        - >-
+          Deaktivieren Sie die Kennwortänderung bei der nächsten Anmeldung und aktivieren Sie „Kennwort läuft
+          nie ab“. Beide Optionen können Sie auch später in den Kontoeigenschaften ändern.
+  second-node:
+    title: NODE2 starten und seine IP-Adressen festlegen
+    why: >-
+      Für die Taktsignale muss NODE2 in denselben beiden Subnetzen liegen wie NODE1. Verwenden Sie 10.1.0.22
+      und 192.168.10.2. Alle übrigen Werte entsprechen denen von NODE1 und stehen unter „Namen und Adressen“.
+    steps:
+      start: NODE2 starten
+      addresses: NODE2 mit der Domäne und über beide Netzwerke mit NODE1 verbinden
+    hints:
+      - Wiederholen Sie die Netzwerkeinstellungen von NODE1 mit den Adressen von NODE2.
+      - >-
+        Führen Sie zur Kontrolle an einer Eingabeaufforderung auf NODE2 ping 10.1.0.21 und ping 192.168.10.1
+        aus.
+      - - Drücken Sie den Netzschalter von NODE2 und warten Sie, bis Windows gestartet ist.
+        - >-
+          Öffnen Sie auf NODE2 die Netzwerkverbindungen, dann die Eigenschaften der ersten Verbindung und
+          deren TCP/IP-Eigenschaften.
+        - >-
+          Geben Sie die Adresse 10.1.0.22, die Maske 255.255.0.0, das Gateway 10.1.0.1 und den DNS-Server
+          10.1.0.10 ein.
+        - Geben Sie für die zweite Verbindung nur die Adresse 192.168.10.2 und die Maske 255.255.255.0 ein.
+  test:
+    title: Öffentliches Netzwerkkabel von NODE1 abziehen
+    why: >-
+      Dieser Test simuliert einen defekten Switchport. Die Knoten sollten einander weiterhin über das private
+      Netzwerk erreichen.
+    hints:
+      - Das Kabel des öffentlichen Netzwerks führt zum Switch.
+      - Lassen Sie das Crossover-Kabel zwischen den Knoten angeschlossen.
+      - Wählen Sie in der Verkabelungsliste bei NIC1 von NODE1 „Abziehen“.
+  restore:
+    title: Netzwerkkabel wieder anschließen
+    why: >-
+      NODE1 ist von den Benutzern getrennt, Taktsignale würden ihn aber noch erreichen. Zur Probe können Sie
+      zuvor auf NODE2 ping 10.1.0.21 und ping 192.168.10.1 ausführen. Nur die private Adresse antwortet.
+    hints:
+      - NODE1 hat jetzt nur noch ein Netzwerk.
+      - Benutzer und Domänencontroller erreichen NODE1 über LAN-SW1.
+      - Verbinden Sie NIC1 von NODE1 mit einem freien Anschluss von LAN-SW1.
+lessons:
+  - Mit zwei Netzwerken können die Knoten ein defektes Kabel von einem ausgefallenen Server unterscheiden.
+  - Das private Netzwerk hat ein eigenes Subnetz und benötigt weder Gateway noch DNS-Server.
+  - >-
+    Der Clusterdienst meldet sich auf allen Knoten mit demselben Domänenkonto an. Läuft dessen Kennwort ab,
+    kann der Dienst nicht starten.

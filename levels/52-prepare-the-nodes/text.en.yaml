@@ -1,0 +1,85 @@
+title: Prepare the nodes
+summary: >-
+  Set up a public and a private network and the Cluster service account, and then interrupt one network.
+briefing:
+  - >-
+    Situation: Both servers are cabled, and NODE1 is running. Neither server has an IP address yet.
+  - >-
+    Concept: The servers in a cluster, called nodes, exchange short messages called heartbeats. If the
+    heartbeats stop, a node assumes that its partner has failed. With only one network, a loose cable would
+    look like a failed server. Each node therefore uses two networks: a public network for users and a private
+    network just for the nodes.
+  - >-
+    Task: With the coach, configure NODE1 and create the account that the Cluster service will use. Configure
+    NODE2 on your own, and then unplug a network cable as a test.
+plan:
+  - { label: NODE1, value: "Public 10.1.0.21, Private 192.168.10.1" }
+  - { label: NODE2, value: "Public 10.1.0.22, Private 192.168.10.2" }
+  - { label: Public network (NIC1), value: "Mask 255.255.0.0, gateway 10.1.0.1, DNS server 10.1.0.10" }
+  - { label: Private network (NIC2), value: "Mask 255.255.255.0, no gateway, no DNS server" }
+  - { label: Service account, value: "svc-cluster, password Heart-8eat" }
+objectives:
+  first-node:
+    title: Set both IP addresses on NODE1
+    hints:
+      - Each of the two network connections needs a static IP address.
+      - Only the public connection has a gateway and a DNS server. Without DNS, NODE1 cannot find the domain.
+      - - >-
+          On NODE1, open Network Connections. Open the properties of the first connection, and then its TCP/IP
+          properties.
+        - >-
+          Enter the address 10.1.0.21, the mask 255.255.0.0, the gateway 10.1.0.1, and the DNS server
+          10.1.0.10.
+        - For the second connection, enter only the address 192.168.10.1 and the mask 255.255.255.0.
+  account:
+    title: Create the Cluster service account
+    hints:
+      - A service logs on without anyone present, so it cannot change its password.
+      - Create a domain user whose password never expires and does not have to be changed at the next logon.
+      - - In Active Directory Users and Computers, create the user svc-cluster in the Users container.
+        - >-
+          Clear “User must change password at next logon”, and select “Password never expires”. You can also
+          change both options later in the account's properties.
+  second-node:
+    title: Start NODE2 and set its IP addresses
+    why: >-
+      To exchange heartbeats, NODE2 must be in the same two subnets as NODE1. Use 10.1.0.22 and 192.168.10.2.
+      All other values are the same as on NODE1 and are listed under “Names and addresses”.
+    steps:
+      start: Start NODE2
+      addresses: Connect NODE2 to the domain and to NODE1 over both networks
+    hints:
+      - Repeat the network settings of NODE1 with the addresses of NODE2.
+      - To check your work, run ping 10.1.0.21 and ping 192.168.10.1 at a command prompt on NODE2.
+      - - Press the power button on NODE2, and wait for Windows to start.
+        - >-
+          On NODE2, open Network Connections. Open the properties of the first connection, and then its TCP/IP
+          properties.
+        - >-
+          Enter the address 10.1.0.22, the mask 255.255.0.0, the gateway 10.1.0.1, and the DNS server
+          10.1.0.10.
+        - For the second connection, enter only the address 192.168.10.2 and the mask 255.255.255.0.
+  test:
+    title: Unplug the public network cable from NODE1
+    why: >-
+      This test simulates a failed switch port. The nodes should still be able to reach each other over the
+      private network.
+    hints:
+      - The public network cable leads to the switch.
+      - Leave the crossover cable between the nodes connected.
+      - In the wiring list, select “Unplug” for NIC1 on NODE1.
+  restore:
+    title: Reconnect the network cable
+    why: >-
+      NODE1 is cut off from the users, but heartbeats would still reach it. To see for yourself, first run
+      ping 10.1.0.21 and ping 192.168.10.1 on NODE2. Only the private address replies.
+    hints:
+      - NODE1 now has only one network.
+      - Users and the domain controller reach NODE1 through LAN-SW1.
+      - Connect NIC1 on NODE1 to a free port on LAN-SW1.
+lessons:
+  - With two networks, the nodes can distinguish a failed cable from a failed server.
+  - The private network has its own subnet and needs neither a gateway nor a DNS server.
+  - >-
+    The Cluster service logs on with the same domain account on every node. If that password expires, the
+    service cannot start.

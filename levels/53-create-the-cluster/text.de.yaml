@@ -1,0 +1,77 @@
+title: Den Cluster erstellen
+summary: >-
+  Formatieren Sie die gemeinsamen Datenträger, erstellen Sie einen Cluster mit zwei Knoten und fahren Sie den
+  Besitzer des Quorumdatenträgers herunter.
+briefing:
+  - >-
+    Situation: Beide Knoten laufen und erreichen einander. Sie teilen sich zwei leere Datenträger im
+    Speichersystem.
+  - >-
+    Konzept: Schreiben zwei Server auf denselben Datenträger, beschädigen sie ihn. Im Cluster hat deshalb
+    jeder gemeinsame Datenträger immer nur einen Besitzer. Ein kleiner Datenträger, der Quorumdatenträger,
+    speichert die Clusterkonfiguration. Verlieren die Knoten den Kontakt, betreibt nur sein Besitzer den
+    Cluster weiter. Solange es keinen Cluster gibt, sind die Datenträger ungeschützt. NODE2 muss daher
+    ausgeschaltet sein.
+  - >-
+    Aufgabe: Formatieren Sie mit dem Coach die Datenträger und erstellen Sie den Cluster auf NODE1. Fügen Sie
+    NODE2 selbstständig hinzu und fahren Sie dann zum Test NODE1 herunter.
+plan:
+  - { label: Quorumdatenträger, value: "Datenträger 1, 1 GB, Laufwerk Q" }
+  - { label: Exchange-Datenträger, value: "Datenträger 2, 100 GB, Laufwerk S" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
+  - { label: Dienstkonto, value: "svc-cluster, Kennwort Heart-8eat" }
+objectives:
+  first-node:
+    title: Cluster auf NODE1 erstellen
+    steps:
+      disks: NODE2 herunterfahren und gemeinsame Datenträger formatieren
+      cluster: Assistenten für neue Servercluster ausführen
+    hints:
+      - Der Cluster benötigt einen formatierten Datenträger für sein Quorum.
+      - >-
+        Fahren Sie zuerst NODE2 herunter. Bereiten Sie die Datenträger in der Datenträgerverwaltung vor und
+        erstellen Sie dann den Cluster in der Clusterverwaltung.
+      - - Drücken Sie einmal den Netzschalter von NODE2 und warten Sie, bis der Server heruntergefahren ist.
+        - >-
+          Initialisieren Sie in der Datenträgerverwaltung auf NODE1 beide Datenträger. Formatieren Sie
+          Datenträger 1 als Laufwerk Q und Datenträger 2 als Laufwerk S.
+        - >-
+          Wählen Sie in der Clusterverwaltung „Neuen Cluster erstellen“ und geben Sie die Werte aus „Namen und
+          Adressen“ ein.
+  second-node:
+    title: NODE2 starten und dem Cluster hinzufügen
+    why: >-
+      Der Cluster schützt jetzt die Datenträger, hat aber noch keinen Knoten für ein Failover. Knoten fügen
+      Sie in der Clusterverwaltung hinzu. Das Kennwort des Dienstkontos lautet Heart-8eat.
+    hints:
+      - Ein Server muss laufen, damit er dem Cluster beitreten kann.
+      - Verwenden Sie in der Clusterverwaltung auf NODE1 den Assistenten zum Hinzufügen von Knoten.
+      - - Drücken Sie den Netzschalter von NODE2 und warten Sie, bis Windows gestartet ist.
+        - Wählen Sie in der Clusterverwaltung auf NODE1 „Datei“ > „Neu“ > „Knoten“.
+        - Fügen Sie NODE2 der Liste hinzu und geben Sie das Kennwort Heart-8eat ein.
+  test:
+    title: NODE1 herunterfahren, um das Failover zu testen
+    why: >-
+      NODE1 besitzt die Cluster Group mit dem Quorumdatenträger sowie dem Namen und der Adresse des Clusters.
+      Funktioniert der Cluster, übernimmt NODE2 alle drei.
+    hints:
+      - Die Cluster Group wechselt den Knoten, wenn ihr Besitzer den Cluster verlässt.
+      - >-
+        Ein kurzer Druck auf den Netzschalter fährt Windows ordnungsgemäß herunter. Langes Drücken ist
+        riskant.
+      - Drücken Sie einmal den Netzschalter von NODE1 und lassen Sie die Simulation laufen.
+  restore:
+    title: NODE1 in den Cluster zurückholen
+    why: >-
+      NODE2 besitzt jetzt den Quorumdatenträger. Ihr Cluster hat also den Verlust eines Knotens überstanden.
+      Einen weiteren übersteht er erst, wenn NODE1 wieder beigetreten ist.
+    hints:
+      - Der Cluster hängt jetzt allein von NODE2 ab.
+      - Ein Knoten tritt dem Cluster beim Start von Windows automatisch wieder bei.
+      - Drücken Sie den Netzschalter, sobald NODE1 aus ist, und warten Sie, bis Windows gestartet ist.
+lessons:
+  - >-
+    Ein gemeinsamer Datenträger hat immer nur einen Besitzer. Bevor der Cluster existiert, sorgen Sie dafür,
+    indem Sie nur einen Server betreiben.
+  - Der Cluster läuft weiter, solange ein Knoten den Quorumdatenträger übernehmen kann.
+  - Standardmäßig bleibt eine Gruppe bei ihrem neuen Besitzer, wenn der ursprüngliche Knoten zurückkehrt.

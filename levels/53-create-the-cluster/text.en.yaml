@@ -1,0 +1,70 @@
+title: Create the cluster
+summary: >-
+  Format the shared disks, create a two-node cluster, and then shut down the node that owns the quorum disk.
+briefing:
+  - >-
+    Situation: Both nodes are running and can communicate. They share two blank disks in the storage array.
+  - >-
+    Concept: If two servers write to the same disk, they corrupt it. A cluster therefore gives each shared
+    disk one owner at a time. One small disk, the quorum disk, stores the cluster configuration. If the nodes
+    lose contact, only the node that holds this disk keeps the cluster running. Until the cluster exists,
+    nothing protects the disks, so keep NODE2 turned off.
+  - >-
+    Task: With the coach, format the disks and create the cluster on NODE1. Add NODE2 on your own, and then
+    shut down NODE1 as a test.
+plan:
+  - { label: Quorum disk, value: "Disk 1, 1 GB, drive Q" }
+  - { label: Exchange disk, value: "Disk 2, 100 GB, drive S" }
+  - { label: Cluster, value: "MAILCLUS, 10.1.0.30" }
+  - { label: Service account, value: "svc-cluster, password Heart-8eat" }
+objectives:
+  first-node:
+    title: Create the cluster on NODE1
+    steps:
+      disks: Shut down NODE2 and format the shared disks
+      cluster: Run the New Server Cluster Wizard
+    hints:
+      - The cluster needs a formatted disk for its quorum.
+      - >-
+        Shut down NODE2 first. Prepare the disks in Disk Management, and then create the cluster in Cluster
+        Administrator.
+      - - Press the power button on NODE2 once, and wait for the server to shut down.
+        - In Disk Management on NODE1, initialize both disks. Format disk 1 as drive Q and disk 2 as drive S.
+        - >-
+          In Cluster Administrator, select “Create new cluster” and enter the values listed under “Names and
+          addresses”.
+  second-node:
+    title: Start NODE2 and add it to the cluster
+    why: >-
+      The cluster now protects the disks, but it has no node to fail over to. You add a node in Cluster
+      Administrator, with the service account password Heart-8eat.
+    hints:
+      - A server must be running before it can join the cluster.
+      - Use the Add Nodes Wizard in Cluster Administrator on NODE1.
+      - - Press the power button on NODE2, and wait for Windows to start.
+        - In Cluster Administrator on NODE1, select “File” > “New” > “Node”.
+        - Add NODE2 to the list, and enter the password Heart-8eat.
+  test:
+    title: Shut down NODE1 to test failover
+    why: >-
+      NODE1 owns the Cluster Group, which contains the quorum disk and the cluster's name and address. If the
+      cluster works, NODE2 takes over all three.
+    hints:
+      - The Cluster Group moves when its owner leaves the cluster.
+      - A short press of the power button shuts down Windows cleanly. Holding the button is unsafe.
+      - Press the power button on NODE1 once, and let the simulation run.
+  restore:
+    title: Return NODE1 to the cluster
+    why: >-
+      NODE2 now owns the quorum disk, so your cluster survived the loss of a node. It could not survive a
+      second loss until NODE1 has rejoined.
+    hints:
+      - The cluster now depends on NODE2 alone.
+      - A node rejoins the cluster automatically when Windows starts.
+      - When NODE1 is off, press its power button and wait for Windows to start.
+lessons:
+  - >-
+    Only one node at a time owns a shared disk. Before the cluster exists, you enforce this rule by running
+    only one server.
+  - The cluster keeps running as long as one node can own the quorum disk.
+  - By default, a group stays on its new owner when the original node returns.
