@@ -9,6 +9,7 @@ horizon: 720h
 mailUsers: 120
 certification: [70-223.prepare-hardware]
 coach: on
+gradualPanels: true
 constraints: [{ kind: keepRunning, node: NODE1 }]
 tools:
   - cluster-administrator

@@ -5,6 +5,7 @@ export { type Disclosure, exhibitDisclosure, fullDisclosure, getLevelDisclosure 
 export { findRelatedHardware, listObjectsUsingDevice, selectDevice } from './hardware.ts';
 export { findCurrentPhase, type Phase, type PhaseId, type Recovery } from './phases.ts';
 export { projectLogDisks } from './project-databases.ts';
+export { type NodeOverview, projectOverview } from './project-overview.ts';
 export { isSameSelection, type Selection } from './selection.ts';
 export { type ClusterSnapshot, getClusterSnapshot } from './snapshot.ts';
 export type * from './view-model.ts';

@@ -7,11 +7,13 @@ import { getBuiltInLevel } from '../levels/support.ts';
 import { axeViolations } from '../support/axe.ts';
 import { newPage, pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
 import { clusterStories, playStory, type StoryName } from '../support/cluster-stories.ts';
-import { layoutProblems } from '../support/layout.ts';
+import { isInView as isUncovered, layoutProblems } from '../support/layout.ts';
+import { LEARNER_SETUPS, longPress, openLearnerPage } from '../support/learner/learner-page.ts';
 import { createNlbFarmSession } from '../support/nlb-farm.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
 import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { sessionNearEvent } from '../support/screens/session-fixtures.ts';
 import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const MOODLE_FRAME = { width: 768, height: 666 };
@@ -135,7 +137,7 @@ it('shows a group move beside the console that started it, and remembers the lay
   const page = await openRun(sceneOf('power-loss', 0));
   const desktop = new DesktopDriver(page);
   await desktop.openScreen('NODE1');
-  await page.getByRole('button', { name: 'Show cluster view' }).click();
+  await page.getByRole('button', { name: 'Show cluster view', pressed: true }).waitFor();
   await desktop.start('Administrative Tools', 'Cluster Administrator');
   await desktop.press('OK');
   await page.getByRole('treegrid').getByText('EVS1', { exact: true }).first().click({ button: 'right' });
@@ -150,6 +152,30 @@ it('shows a group move beside the console that started it, and remembers the lay
   await page.getByRole('radio', { name: 'Rack', exact: true }).click();
   await page.reload();
   await page.getByRole('radio', { name: 'Rack', exact: true, checked: true }).waitFor();
+});
+
+it('opens a menu by touch on a phone, and shows the cluster view when the server dies', async () => {
+  const run = sessionNearEvent('fault.struck', -2000);
+  const page = await openLearnerPage(LEARNER_SETUPS.touch);
+  await importRun(page, run);
+  await page.getByRole('button', { name: 'Screens' }).tap();
+  const desktop = new DesktopDriver(page);
+  await desktop.start('Administrative Tools', 'Cluster Administrator');
+  await desktop.press('OK');
+  const row = await page.getByRole('treegrid').getByText('EVS1', { exact: true }).first().boundingBox();
+  await longPress(page, { x: (row?.x ?? 0) + 5, y: (row?.y ?? 0) + 5 });
+  await page.getByRole('menuitem', { name: 'Take Offline' }).waitFor();
+  await page.keyboard.press('Escape');
+
+  const toggle = page.getByRole('button', { name: 'Show cluster view' });
+  await toggle.tap();
+  expect(await isUncovered(object(page, /^Node NODE1/))).toBe(true);
+  await toggle.tap();
+  await page.getByRole('treegrid').waitFor();
+  await page.getByRole('radio', { name: 'Real time' }).tap();
+  await object(page, /^Node NODE1: .*No power/).waitFor();
+  expect(await isUncovered(object(page, /^Node NODE1/))).toBe(true);
+  expect([...(await axeViolations(page)), ...pageProblems(page)]).toEqual([]);
 });
 
 it('hides the cause during a troubleshooting level, and steps back through it in the debrief', async () => {

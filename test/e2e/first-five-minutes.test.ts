@@ -1,6 +1,7 @@
 import { beforeAll, expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { hasBrowser } from '../support/find-chromium.ts';
+import { listScreenContents } from '../support/learner/count-screen.ts';
 import { followCoach } from '../support/play/follow-coach.ts';
 
 // The server responds once the build has ended.
@@ -30,6 +31,12 @@ it.runIf(hasBrowser())(
       .filter({ hasText: 'Drag a cable' })
       .filter({ hasText: 'Press F9 to move to the highlighted control.' })
       .waitFor();
+    await page.getByRole('figure').getByText('EVS1 is the mail server').waitFor();
+    const { controls, words } = await listScreenContents(page);
+    expect(controls).toContain('Open wiring list');
+    expect(controls.length, controls.join(', ')).toBeLessThanOrEqual(15);
+    expect(words).toContain('Drag');
+    expect(words.length, words.join(' ')).toBeLessThanOrEqual(80);
 
     expect(await followCoach(page)).toMatch(/NODE2 · NIC1.*Plug in.*power/is);
     await page.getByText('Gold').first().waitFor();

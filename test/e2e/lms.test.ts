@@ -38,7 +38,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   await first.game.getByRole('button', { name: 'Connect NODE2 · NIC1' }).click();
   await first.game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
   await first.page.keyboard.press('Enter');
-  await first.game.getByText('16 cables are connected.').waitFor();
+  await first.game.getByText('1 of 2', { exact: true }).waitFor();
   await expect.poll(() => String(lms.stored?.cmi['suspend_data']).length).toBeGreaterThan(50);
   expect(core(lms)).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
   const crashed = first.page.waitForEvent('crash');
@@ -47,7 +47,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
 
   const { page, game } = await openLms(url);
   await game.getByRole('button', { name: 'Continue' }).click();
-  await game.getByText('16 cables are connected.').waitFor();
+  await game.getByText('1 of 2', { exact: true }).waitFor();
   lms.isDown = true;
   await game.getByRole('button', { name: 'Open wiring list' }).click();
   await game.getByRole('button', { name: 'Press the power button on NODE2' }).click();

@@ -5,6 +5,9 @@ import { findChromium } from './find-chromium.ts';
 export interface PageOptions {
   /** In CSS pixels. Defaults to the laptop size. */
   readonly viewport?: { readonly width: number; readonly height: number };
+  /** Device pixels per CSS pixel. Browser zoom raises it and shrinks the viewport. */
+  readonly pixelRatio?: number;
+  readonly hasTouch?: boolean;
   /** The locale sent in `Accept-Language`. */
   readonly locale?: string;
   /** By default, motion is reduced unless the browser was launched with GPU compositing. */
@@ -101,6 +104,8 @@ export async function newPage(browser: Browser, options: PageOptions = {}): Prom
   const motion = options.reducedMotion === true ? 'reduce' : 'no-preference';
   const context = await browser.newContext({
     viewport: options.viewport ?? VIEWPORTS.laptop,
+    deviceScaleFactor: options.pixelRatio ?? 1,
+    hasTouch: options.hasTouch ?? false,
     locale: options.locale ?? 'en-GB',
     reducedMotion: options.reducedMotion === undefined ? null : motion,
     forcedColors: options.forcedColors === true ? 'active' : 'none',

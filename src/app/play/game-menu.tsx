@@ -3,9 +3,11 @@ import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
 import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
+import { useSettings } from '../services/services.ts';
 import { downloadJson } from '../shell/download.ts';
 import { OfflineStatusItem } from '../updates/offline-status.tsx';
 import { useCoachToggle } from './coach-switch.tsx';
+import { hasGradualPanels } from './gradual/visible-panels.ts';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 
 interface GameMenuProps {
@@ -29,6 +31,7 @@ const COURSE = { screen: 'course', unknown: null } as const;
 export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
   const { t } = useTranslation(['app', 'room', 'coach']);
   const coach = useCoachToggle(game);
+  const [{ showsAllPanels }, change] = useSettings();
   const openHandbook = use(OpenHandbookContext);
   const [isOpen, setIsOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
@@ -78,6 +81,10 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
       {isOpen && (
         <ul className="menu-list app-card">
           {coach !== null && button(t(coach.label), coach.toggle)}
+          {hasGradualPanels(game) &&
+            button(t(showsAllPanels ? 'room:gradual.showFewer' : 'room:gradual.showAll'), () =>
+              change({ showsAllPanels: !showsAllPanels }),
+            )}
           {button(t('room:play.menuHelp'), onHelp)}
           {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
           {hasDebrief && link(t('room:play.menuDebrief'), hrefOf(game.debrief))}

@@ -4,11 +4,11 @@ import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import { lazyView } from '#ui';
 import type { Game } from '../game/game.ts';
-import { useSettings } from '../services/services.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { loadConsoles } from './load-consoles.ts';
 import { hasWorkstation, WORKSTATION_SCREEN } from './screens.ts';
+import type { ClusterDock } from './use-cluster-dock.ts';
 import { usePanelFocus } from './use-panel-focus.ts';
 import './kvm-panel.css';
 
@@ -19,11 +19,14 @@ export function KvmPanel(props: {
   readonly game: Game;
   readonly world: World;
   readonly node: string | null;
+  readonly dock: ClusterDock;
   readonly onNode: (node: string) => void;
   readonly onClose: () => void;
 }) {
   const { t } = useTranslation(['app', 'room']);
-  const { node } = props;
+  const { node, dock } = props;
+  const isCovered = dock.placement === 'front';
+  const shown = isCovered ? null : node;
   const { session } = props.game;
   const onFrontConsole = useReportedView(props.game, node);
   const onHelp = use(OpenHandbookContext);
@@ -32,6 +35,10 @@ export function KvmPanel(props: {
   if (node !== null && !wasOpened) setWasOpened(true);
   const panel = useRef<HTMLElement>(null);
   usePanelFocus(panel, node !== null);
+  useEffect(() => {
+    // The covered screen might have had the focus.
+    if (isCovered && document.activeElement?.matches('body, .kvm-body *')) panel.current?.focus();
+  }, [isCovered]);
   if (!wasOpened) return null;
   const isWorkstation = node === WORKSTATION_SCREEN;
   return (
@@ -45,9 +52,9 @@ export function KvmPanel(props: {
       aria-label={isWorkstation ? t('room:kvm.workstation') : t('room:kvm.label', { node: node ?? '' })}
     >
       <div className="kvm-switch">
-        <ScreenSelector world={props.world} shown={node} onSelect={props.onNode} />
+        <ScreenSelector world={props.world} shown={shown} onSelect={props.onNode} />
         <div className="app-row">
-          <DockButton />
+          {dock.isAvailable && <DockButton dock={dock} />}
           <button
             type="button"
             className="app-button kvm-size"
@@ -62,12 +69,12 @@ export function KvmPanel(props: {
           </button>
         </div>
       </div>
-      <div className="kvm-body">
+      <div className="kvm-body" hidden={isCovered}>
         <ErrorBoundary name={t('room:kvm.view')}>
           <Suspense fallback={<p role="status">{t('shell.loading')}</p>}>
             <ServerDesktop
               session={session}
-              node={node}
+              node={shown}
               showsWorkstation={isWorkstation}
               tools={session.level.tools}
               onHelp={onHelp}
@@ -144,16 +151,15 @@ export function NoServersPanel(props: {
   );
 }
 
-function DockButton() {
+function DockButton({ dock }: { readonly dock: ClusterDock }) {
   const { t } = useTranslation('cluster-view');
-  const [{ consoleDocked }, change] = useSettings();
   return (
     <button
       type="button"
       className="app-button kvm-dock"
       data-size="small"
-      aria-pressed={consoleDocked}
-      onClick={() => change({ consoleDocked: !consoleDocked })}
+      aria-pressed={dock.placement !== 'none'}
+      onClick={dock.toggle}
     >
       {t('layout.dock')}
     </button>

@@ -15,6 +15,7 @@ import { useStore } from '../store/external-store.ts';
 import { AddressPlanPanel } from './address-plan/plan-panel.tsx';
 import { CallTechnicianButton } from './call-technician.tsx';
 import { ClientAccessPanel } from './client-access-panel.tsx';
+import { VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { OpenHandbookContext } from './handbook-provider.tsx';
 import { EvidencePanel } from './incident/evidence-list.tsx';
 import { RunningJobsPanel } from './jobs.tsx';
@@ -26,9 +27,11 @@ import { ObjectivesPanel } from './objectives.tsx';
 import { PagerPanel } from './pager.tsx';
 import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 import { ServerScreenButtons, WiringSummary } from './sidebar-panels.tsx';
+import type { ClusterDock } from './use-cluster-dock.ts';
 import { useSlowdownNotice, useWrapUpNotice } from './use-run-notices.ts';
 import './sidebar.css';
 
+export { ClusterDiagram } from '../cluster-view/cluster-diagram.tsx';
 export { CurrentObjectiveBar } from './objectives/current-objective-bar.tsx';
 
 export type OpenDialog = 'none' | 'parts' | 'help' | 'briefing' | 'restart';
@@ -100,11 +103,12 @@ function GameInspector({
   );
 }
 
-/** Renders the wiring list, server screen, milestone card and, on a phone, the inspector over the room. */
+/** Renders the wiring list, server screen, milestone card and, without a sidebar, the inspector over the room. */
 export function Overlays(props: {
   readonly game: Game;
   readonly view: PlayScreenPaneId;
   readonly node: ScreenId | null;
+  readonly dock: ClusterDock;
   readonly onScreen: (node: string) => void;
   readonly onShowPort: ((port: PortId) => void) | undefined;
   readonly onParts: () => void;
@@ -113,13 +117,14 @@ export function Overlays(props: {
   const { session } = props.game;
   const world = useThrottledWorld(session);
   const isNarrow = useNarrowScreen();
+  const hasSidebar = use(VisiblePanelsContext).objectives && !isNarrow;
   // The selected server might have been returned to the parts shelf.
   const servers = rows(world, 'node');
   const server = servers.find(({ id }) => id === props.node) ?? servers[0];
   const screen = props.node === WORKSTATION_SCREEN ? props.node : (server?.name ?? null);
   return (
     <>
-      {isNarrow && props.view === 'room' && (
+      {!hasSidebar && props.view === 'room' && (
         <div className="inspector-sheet">
           <GameInspector game={props.game} onScreen={props.onScreen} />
         </div>
@@ -141,6 +146,7 @@ export function Overlays(props: {
         game={props.game}
         world={world}
         node={props.view === 'kvm' ? screen : null}
+        dock={props.dock}
         onNode={props.onScreen}
         onClose={props.onClose}
       />
@@ -170,25 +176,32 @@ export function Sidebar(props: {
   useWrapUpNotice(game);
   const world = useThrottledWorld(game.session);
   const isNarrow = useNarrowScreen();
+  const visible = use(VisiblePanelsContext);
   const hasSelection = useStore(getSelectionStore(game.session)) !== null;
   return (
-    <aside className="side" aria-label={t(`play.${getSidebarTab(game).key}`)}>
+    <aside className="side" aria-label={t(getSidebarTab(game, visible).key)}>
       <ErrorBoundary name={t('pager.title')}>
-        <PagerPanel game={game} world={world} isCompact={hasSelection}>
-          {!game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
-        </PagerPanel>
-        <RunningJobsPanel game={game} world={world} />
+        {visible.outage && (
+          <PagerPanel game={game} world={world} isCompact={hasSelection}>
+            {visible.all && !game.isTrial && <CallTechnicianButton session={game.session} world={world} />}
+          </PagerPanel>
+        )}
+        {visible.all && <RunningJobsPanel game={game} world={world} />}
         <div className="side-rest">
           {props.aside}
           {!isNarrow && <GameInspector game={game} onScreen={props.onScreen} />}
           {props.afterInspector}
           {!game.isTrial && <ObjectivesPanel game={game} onBriefing={props.onBriefing} />}
           <EvidencePanel game={game} world={world} />
-          <ClientAccessPanel world={world} />
-          <ServerScreenButtons world={world} shown={props.node} onOpen={props.onScreen} />
-          <WiringSummary world={world} onOpen={props.onWiring} />
+          {visible.all && (
+            <>
+              <ClientAccessPanel world={world} />
+              <ServerScreenButtons world={world} shown={props.node} onOpen={props.onScreen} />
+              <WiringSummary world={world} onOpen={props.onWiring} />
+            </>
+          )}
         </div>
-        <AddressPlanPanel level={game.session.level} />
+        {visible.all && <AddressPlanPanel level={game.session.level} />}
       </ErrorBoundary>
     </aside>
   );

@@ -1,27 +1,24 @@
-import { type ReactNode, useEffect, useRef, useState } from 'react';
+import { type ReactNode, use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type PortId, simVersion } from '#domain';
-import { findNodeByName, rows } from '#domain/selectors';
+import { simVersion } from '#domain';
 import { isRealTime, type Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { currentNoticeStore } from '../rack-room/notices.ts';
-import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import type { PlayScreenPaneId } from '../rack-room/view.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
 import { useStore } from '../store/external-store.ts';
 import { BackToEditorLink } from './back-to-editor.tsx';
 import { formatSimulatedClock } from './clock-text.ts';
 import { CoachOffer, LazyCoach } from './coach-switch.tsx';
-import { isCompactScreen } from './compact-screen.ts';
+import { useVisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { HandbookProvider } from './handbook-provider.tsx';
 import { MobileTabBar } from './mobile-tab-bar.tsx';
 import type { OpenDialog } from './room-panels.tsx';
 import { usePlayScreenShortcuts } from './room-shortcuts.ts';
 import { RoomStage } from './room-stage.tsx';
-import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 import { TopBar } from './top-bar.tsx';
+import { usePanes } from './use-panes.ts';
 import { useRoomPanels } from './use-room-panels.ts';
 import './play.css';
 import './notices.css';
@@ -44,59 +41,48 @@ interface GameLayoutProps {
 export function GameLayout(props: GameLayoutProps) {
   return (
     <HandbookProvider game={props.game}>
-      <Room {...props} />
+      <VisiblePanelsContext value={useVisiblePanels(props.game)}>
+        <Room {...props} />
+      </VisiblePanelsContext>
     </HandbookProvider>
   );
 }
 
 function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = false }: GameLayoutProps) {
   const { session } = game;
-  const [view, setView] = useState<PlayScreenPaneId>('room');
-  // Store the ID because Windows Setup can rename the server while its screen is open.
-  const [node, setNode] = useState<ScreenId | null>(null);
+  const visible = use(VisiblePanelsContext);
+  const panes = usePanes(game, visible);
+  const { view, node, room, show, openScreen } = panes;
   const [dialog, setDialog] = useState<OpenDialog>(showsBriefing ? 'briefing' : 'none');
-  const room = useRef<RoomHandle | null>(null);
-  const [hasRoom, setHasRoom] = useState(true);
-  const [isRoomUp, setRoomUp] = useState(false);
-  const Panels = useRoomPanels(isRoomUp);
+  const Panels = useRoomPanels(panes.isRoomUp);
   usePauseOnUnmount(game);
-  useRealTimeClock(game, isRoomUp && dialog !== 'briefing');
-  const openScreen = (name: string) => {
-    setNode(name === WORKSTATION_SCREEN ? name : (findNodeByName(session.frame().world, name)?.id ?? null));
-    setView('kvm');
-  };
-  const show = (next: PlayScreenPaneId) => {
-    if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
-    setView(next);
-  };
-  const showPort = (port: PortId) => {
-    // On a narrow screen, the wiring list covers the rack room.
-    if (isCompactScreen()) setView('room');
-    room.current?.showPort(port);
-  };
+  useRealTimeClock(game, panes.isRoomUp && dialog !== 'briefing');
   const onHelp = () => setDialog('help');
   const onBriefing = () => setDialog('briefing');
   usePlayScreenShortcuts({ game, room, view, show, onHelp, isOff: dialog !== 'none' });
   return (
-    <div className="app-screen play" data-view={view}>
+    <div
+      className="app-screen play"
+      data-view={view}
+      data-gradual={!visible.all}
+      data-sidebar={visible.objectives}
+    >
       <TopBar game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={() => setDialog('restart')} />
-      {view === 'room' && hasRoom && <CoachOffer game={game} />}
-      {goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />)}
+      {view === 'room' && panes.hasRacks && <CoachOffer game={game} />}
+      {visible.objectives &&
+        (goal ?? (Panels === null ? <div className="goal" /> : <Panels.CurrentObjectiveBar game={game} />))}
       <RoomStage
+        ref={panes.stage}
         game={game}
-        hasOpenScreen={view === 'kvm'}
+        view={view}
+        onView={show}
+        dock={panes.dock.placement}
+        isListInline={panes.isListInline}
+        diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
         onOpenScreen={openScreen}
         onParts={() => setDialog('parts')}
-        onReady={(handle) => {
-          room.current = handle;
-          setRoomUp(true);
-          if (handle !== null) setHasRoom(true);
-        }}
-        onUnavailable={() => {
-          setHasRoom(false);
-          setRoomUp(true);
-          setView('wiring');
-        }}
+        onReady={panes.onReady}
+        onUnavailable={panes.onUnavailable}
       >
         {/* Stacked, so that no notice covers another. */}
         <div className="keeping">
@@ -111,26 +97,27 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
             game={game}
             view={view}
             node={node}
+            dock={panes.dock}
             onScreen={openScreen}
-            onShowPort={hasRoom ? showPort : undefined}
+            onShowPort={panes.hasRacks ? panes.showPort : undefined}
             onParts={() => setDialog('parts')}
-            onClose={() => setView('room')}
+            onClose={() => show('room')}
           />
         )}
       </RoomStage>
-      {Panels !== null && (
+      {Panels !== null && visible.objectives && (
         <Panels.Sidebar
           game={game}
           node={view === 'kvm' ? node : null}
           onScreen={openScreen}
-          onWiring={() => setView('wiring')}
+          onWiring={() => show('wiring')}
           onBriefing={onBriefing}
           aside={aside}
           afterInspector={afterInspector}
         />
       )}
-      <MobileTabBar game={game} view={view} onView={show} />
-      {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={setView} />}
+      {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
+      {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
       {Panels !== null && (
         <Panels.Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
       )}

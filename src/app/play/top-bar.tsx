@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, use } from 'react';
 import { useTranslation } from 'react-i18next';
 import { countAllEmptyMailboxes } from '#cluster-view';
 import { getSlaCreditBand } from '#domain';
@@ -19,6 +19,8 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { formatSimulatedClock, weekdayKey } from './clock-text.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
 import { GameMenu } from './game-menu.tsx';
+import { PanelIntroduction, ShowAllPanelsButton } from './gradual/panel-introduction.tsx';
+import { VisiblePanelsContext } from './gradual/visible-panels.ts';
 import { RunEndedNotice } from './run-ended-notice.tsx';
 import { SpeedControl } from './speed-control.tsx';
 import { UndoButton } from './undo.tsx';
@@ -39,20 +41,25 @@ export function TopBar({
   const { t } = useTranslation('room');
   const { session } = game;
   const { title, lang } = useCompiledLevelTitle(session.level);
+  const visible = use(VisiblePanelsContext);
   return (
     <header className="top" aria-label={t('play.topBar')}>
-      <Clock session={session} />
-      {game.isOwn && <SpeedControl game={game} />}
-      <Readings game={game} />
-      <p className="top-level" title={title} lang={lang}>
-        {title}
-      </p>
+      {visible.speed && <Clock session={session} />}
+      {visible.speed && game.isOwn && <SpeedControl game={game} />}
+      {visible.outage && <Readings game={game} isBrief={!visible.all} />}
+      {(visible.all || !visible.objectives) && (
+        <p className="top-level" title={title} lang={lang}>
+          {title}
+        </p>
+      )}
       <div className="top-actions">
+        {!visible.speed && <ShowAllPanelsButton />}
         {game.isOwn && <UndoButton game={game} />}
         <RunEndedNotice game={game} />
         <FullScreenButton />
       </div>
       <GameMenu game={game} onHelp={onHelp} onBriefing={onBriefing} onRestart={onRestart} />
+      {!visible.all && <PanelIntroduction />}
     </header>
   );
 }
@@ -68,7 +75,13 @@ function Clock({ session }: { readonly session: Session }) {
 }
 
 /** Shows the affected users, the score and the risks. Empty mailboxes count only while everyone has access. */
-function Readings({ game: { session, isTrial } }: { readonly game: Game }) {
+function Readings({
+  game: { session, isTrial },
+  isBrief,
+}: {
+  readonly game: Game;
+  readonly isBrief: boolean;
+}) {
   const { t } = useTranslation('room');
   const world = useThrottledWorld(session);
   const affected = countAllAffectedUsers(world);
@@ -90,20 +103,22 @@ function Readings({ game: { session, isTrial } }: { readonly game: Game }) {
       >
         {formatNumber(affected || empty)}
       </Metric>
-      {!isTrial && <Score session={session} />}
-      <Metric
-        label={t('play.atRisk')}
-        tone={risks.length > 0 || degraded !== null ? 'warning' : 'neutral'}
-        className="top-risk"
-      >
-        <span>{riskText}</span>
-      </Metric>
+      {!isTrial && <Score session={session} isBrief={isBrief} />}
+      {!isBrief && (
+        <Metric
+          label={t('play.atRisk')}
+          tone={risks.length > 0 || degraded !== null ? 'warning' : 'neutral'}
+          className="top-risk"
+        >
+          <span>{riskText}</span>
+        </Metric>
+      )}
     </div>
   );
 }
 
 /** Counts the downtime on every frame. Availability is a dash until users have first connected. */
-function Score({ session }: { readonly session: Session }) {
+function Score({ session, isBrief }: { readonly session: Session; readonly isBrief: boolean }) {
   const { t } = useTranslation('room');
   const world = useWorld(session);
   const availability = availabilityOverHorizon(world, session.level.horizonMs);
@@ -114,7 +129,7 @@ function Score({ session }: { readonly session: Session }) {
       <Metric label={t('play.lost')} short={t('play.short.lost')} unit={t('play.lostUnit')}>
         {formatNumber(Math.floor(lostUserMs(world) / USER_MS_PER_MINUTE))}
       </Metric>
-      {hasMailServiceStarted(world) ? (
+      {isBrief ? null : hasMailServiceStarted(world) ? (
         <Metric {...names} tone={band === 0 ? 'neutral' : band === 1 ? 'warning' : 'alarm'}>
           {formatPercent(availability)}
           <span className="top-band" title={t(`play.bandMeaning.${band}`)}>

@@ -10,11 +10,15 @@ export function usePanelFocus(
   useEffect(() => {
     if (!isOpen) return;
     opener.current = document.activeElement;
-    const inner = selector === undefined ? null : panel.current?.querySelector<HTMLElement>(selector);
-    (inner ?? panel.current)?.focus({ preventScroll: true });
+    const element = panel.current;
+    const inner = selector === undefined ? null : element?.querySelector<HTMLElement>(selector);
+    (inner ?? element)?.focus({ preventScroll: true });
     return () => {
       const previous = opener.current;
-      if (previous instanceof HTMLElement && previous.isConnected) previous.focus({ preventScroll: true });
+      // A panel that closes automatically must not take the focus from a control outside it.
+      const hadFocus = document.activeElement === document.body || element?.contains(document.activeElement);
+      if (hadFocus && previous instanceof HTMLElement && previous.isConnected)
+        previous.focus({ preventScroll: true });
     };
   }, [isOpen, panel, selector]);
 }

@@ -1,8 +1,10 @@
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 
 async function loadRoomPanels() {
-  const { CurrentObjectiveBar, Dialogs, Overlays, Sidebar } = await import('./room-panels.tsx');
-  return { CurrentObjectiveBar, Dialogs, Overlays, Sidebar };
+  const { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Sidebar } = await import(
+    './room-panels.tsx'
+  );
+  return { ClusterDiagram, CurrentObjectiveBar, Dialogs, Overlays, Sidebar };
 }
 
 /**

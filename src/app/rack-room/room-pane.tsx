@@ -1,5 +1,6 @@
 import {
   type Dispatch,
+  type ReactNode,
   type SetStateAction,
   Suspense,
   useDeferredValue,
@@ -41,6 +42,8 @@ interface RoomPaneProps extends RoomCallbacks {
   readonly layout: RoomLayoutChoice;
   /** If false, only the racks are shown, whatever the layout. */
   readonly hasClusterView?: boolean;
+  /** Shown beside the racks if there is no cluster view. Null reserves the space. */
+  readonly aside?: ReactNode;
   /** The part to show if `both` does not fit. Defaults to the racks. */
   readonly narrowLayout?: 'cluster';
   readonly onLayout: (layout: RoomLayoutChoice) => void;
@@ -50,6 +53,8 @@ interface RoomPaneProps extends RoomCallbacks {
   readonly isReadOnly?: boolean;
   /** Opens the parts shelf. */
   readonly onParts?: () => void;
+  /** Opens the wiring list. If it is set, the toolbar offers it instead of the advanced tools. */
+  readonly onWiring?: (() => void) | undefined;
 }
 
 /**
@@ -82,12 +87,13 @@ export function RoomPane(props: RoomPaneProps) {
     <div
       className="room"
       data-layout={layout}
+      data-has-aside={props.aside !== undefined}
       data-monitored={disclosure.clusterStates || disclosure.nlbStates}
       ref={room}
     >
       {hasClusterView && <RoomLayoutSwitch layout={layout} isWide={isWide} onLayout={chooseLayout} />}
       <div className="room-racks">
-        {trouble !== null && <RoomUnavailable error={trouble} />}
+        {trouble !== null && <RoomUnavailable error={trouble} onWiring={props.onWiring} />}
         {hasCanvas && <div className="room-canvas" ref={box} aria-hidden="true" />}
         {hasNames && scene !== null && <PortLabelOverlay scene={scene} session={session} side={side} />}
         {hasCanvas && layout !== 'cluster' && (
@@ -108,9 +114,11 @@ export function RoomPane(props: RoomPaneProps) {
             }}
             onZoomToDevice={(device) => scene?.focusDevice(device)}
             onParts={session.level.setup.shelf === undefined ? undefined : props.onParts}
+            onWiring={props.onWiring}
           />
         )}
       </div>
+      {props.aside}
       <ErrorBoundary name={t('title')}>
         <Suspense>
           {hasDisplay && layout !== 'rack' && (
@@ -157,14 +165,22 @@ function useRoomHandle(
  * Explains why the rack room is unavailable. Offers a reload because some browsers never retry a failed
  * import.
  */
-function RoomUnavailable({ error: trouble }: { readonly error: RoomSceneError }) {
+function RoomUnavailable({
+  error: trouble,
+  onWiring,
+}: { readonly error: RoomSceneError } & Pick<RoomPaneProps, 'onWiring'>) {
   const { t } = useTranslation(['app', 'room']);
   return (
     <div className="app-notice room-unavailable" data-trouble={trouble}>
       <p>{t(`room:rackTools.${trouble}`)}</p>
       <button type="button" className="app-button" onClick={() => globalThis.location.reload()}>
         {t('crash.reload')}
-      </button>
+      </button>{' '}
+      {onWiring !== undefined && trouble !== 'lostContext' && (
+        <button type="button" className="app-button" onClick={onWiring}>
+          {t('room:wiring.open')}
+        </button>
+      )}
     </div>
   );
 }

@@ -21,6 +21,8 @@ interface RoomToolbarProps {
   readonly onZoomToDevice: (device: DeviceId) => void;
   /** Opens the parts shelf. Undefined if the level has none. */
   readonly onParts?: (() => void) | undefined;
+  /** If it is set, a button for the wiring list replaces the advanced tools. */
+  readonly onWiring?: (() => void) | undefined;
 }
 
 /** The rack room toolbar: cable selector, front/rear toggle and zoom controls. */
@@ -29,7 +31,7 @@ export function RoomToolbar(props: RoomToolbarProps) {
   const other = t(`rackTools.${props.side === 'rear' ? 'front' : 'rear'}`);
   return (
     <div className="room-tools" role="toolbar" aria-label={t('rackTools.label')}>
-      {props.hasShelf && (
+      {props.hasShelf && props.onWiring === undefined && (
         <CableSelector cable={props.cable} hasScsi={props.hasScsi} onCable={props.onCable} />
       )}
       <div className="room-view" data-scroll-x>
@@ -65,15 +67,23 @@ export function RoomToolbar(props: RoomToolbarProps) {
         <button type="button" className="room-tool" onClick={props.onFit}>
           {t('rackTools.fit')}
         </button>
-        <ZoomToDeviceSelect devices={props.devices} onZoomToDevice={props.onZoomToDevice} />
-        <button
-          type="button"
-          className="room-tool"
-          aria-pressed={props.showsLabels}
-          onClick={props.onToggleLabels}
-        >
-          {t('rackTools.portNames')}
-        </button>
+        {props.onWiring === undefined ? (
+          <>
+            <ZoomToDeviceSelect devices={props.devices} onZoomToDevice={props.onZoomToDevice} />
+            <button
+              type="button"
+              className="room-tool"
+              aria-pressed={props.showsLabels}
+              onClick={props.onToggleLabels}
+            >
+              {t('rackTools.portNames')}
+            </button>
+          </>
+        ) : (
+          <button type="button" className="room-tool" onClick={props.onWiring}>
+            {t('wiring.open')}
+          </button>
+        )}
       </div>
     </div>
   );

@@ -34,7 +34,7 @@ import { loadSceneModule, type SceneModule } from './scene-module.ts';
 /** Callbacks from the rack room to the screen that contains it. */
 export interface RoomCallbacks {
   readonly onOpenScreen: (node: string) => void;
-  readonly onUnavailable: () => void;
+  readonly onUnavailable: (error: RoomSceneError) => void;
 }
 
 /** Why the scene is unavailable: no WebGL, a failed download, or a lost context that may be restored. */
@@ -66,7 +66,7 @@ export function useRoomScene(
     const show = (next: RackScene | null, reason: RoomSceneError | null) => {
       setScene(next);
       setTrouble(reason);
-      if (reason !== null) latest.current.onUnavailable();
+      if (reason !== null) latest.current.onUnavailable(reason);
     };
     const fail = (reason: RoomSceneError) => {
       if (!isActive) return;

@@ -30,8 +30,13 @@ export interface Settings {
   /** Whether the Names and addresses panel is expanded. */
   readonly planOpen: boolean;
   readonly roomLayout: RoomLayoutChoice;
-  /** Whether a server screen leaves space for the cluster view beside it. */
-  readonly consoleDocked: boolean;
+  /**
+   * Whether a server screen leaves space for the cluster view beside it. It replaces `consoleDocked`, which
+   * earlier releases stored as false whether or not the user had chosen that.
+   */
+  readonly docksClusterView: boolean;
+  /** Whether levels that introduce the panels gradually show them all from the start. */
+  readonly showsAllPanels: boolean;
   /** Whether the manager's calls are hidden in on-call levels. */
   readonly managerMuted: boolean;
   /** Whether single-key shortcuts are enabled. Speech input or a hand tremor can trigger them by accident. */
@@ -58,7 +63,8 @@ export const defaultSettings: Settings = {
   coach: 'level',
   planOpen: false,
   roomLayout: 'both',
-  consoleDocked: false,
+  docksClusterView: true,
+  showsAllPanels: false,
   managerMuted: false,
   shortcutsOn: true,
   shortcuts: defaultShortcuts,
@@ -92,7 +98,8 @@ export function parseSettings(value: unknown): Settings {
     coach: pick<Settings['coach']>('coach', ['level', 'on', 'off'], 'level'),
     planOpen: flag('planOpen'),
     roomLayout: pick('roomLayout', roomLayoutChoices, defaultSettings.roomLayout),
-    consoleDocked: flag('consoleDocked'),
+    docksClusterView: flag('docksClusterView'),
+    showsAllPanels: flag('showsAllPanels'),
     managerMuted: flag('managerMuted'),
     shortcutsOn: flag('shortcutsOn'),
     shortcuts: parseShortcuts(value['shortcuts']),

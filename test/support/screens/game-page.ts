@@ -34,7 +34,7 @@ export async function importRun(page: Page, session: Session): Promise<void> {
   const ended = session.frame().world.goal.outcome !== 'running';
   await page.waitForURL(ended ? /#\/debrief\// : /#\/(?:play|sandbox)\//);
   if (ended) await expandDebrief(page);
-  else await page.getByRole('radiogroup').first().waitFor();
+  else await page.locator('.play .top').waitFor();
 }
 
 /**

@@ -82,9 +82,9 @@ export async function switchPageLanguage(page: Page, language: LanguageId): Prom
   const settings = JSON.stringify({ version: 1, language });
   await page.evaluate(`(async () => {
     const planOpen = document.querySelector('.side-plan[data-open=true]') !== null;
-    const consoleDocked = document.querySelector('.kvm-dock[aria-pressed=true]') !== null;
-    const roomLayout = !consoleDocked && document.querySelector('.room[data-layout=cluster]') ? 'cluster' : 'both';
-    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, planOpen, consoleDocked, roomLayout });
+    const roomLayout = document.querySelector('.room[data-layout=cluster]:not([data-dock=beside] *)') ? 'cluster' : 'both';
+    const showsAllPanels = document.querySelector('.play[data-gradual=false]') !== null;
+    new BroadcastChannel('cluster-room:settings').postMessage({ ...${settings}, planOpen, roomLayout, showsAllPanels });
     while (document.documentElement.lang !== '${getLanguageById(language).tag}') await new Promise((done) => setTimeout(done, 5));
     await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
   })()`);

@@ -1,0 +1,37 @@
+import type { World } from '#domain';
+import { computerState, countAllAffectedUsers, lostUserMs, rows } from '#domain/selectors';
+
+/** The panels that a level can introduce, in their usual order. `outage` is the pager and the outage metrics. */
+export const introducedPanels = ['objectives', 'speed', 'clusterView', 'outage'] as const;
+
+export type IntroducedPanel = (typeof introducedPanels)[number];
+
+export interface RunState {
+  readonly world: World;
+  /** Whether the trainee has submitted a command and not undone it. */
+  readonly hasActed: boolean;
+  /** Whether the coach is giving instructions. */
+  readonly isCoached: boolean;
+}
+
+const hasMetObjective = ({ goal }: World): boolean => goal.objectives.some(({ metAt }) => metAt !== null);
+
+const hasHadOutage = (world: World): boolean => countAllAffectedUsers(world) > 0 || lostUserMs(world) > 0;
+
+/** Each condition stays true as time advances, so a panel disappears again only after an undo. */
+const isNeeded: Readonly<Record<IntroducedPanel, (run: RunState) => boolean>> = {
+  objectives: ({ world, hasActed, isCoached }) => !isCoached || hasActed || world.now > 0,
+  speed: ({ world }) =>
+    world.now > 0 ||
+    hasMetObjective(world) ||
+    hasHadOutage(world) ||
+    rows(world, 'job').some(({ state }) => state === 'running') ||
+    rows(world, 'node').some(({ id }) => ['starting', 'shuttingDown'].includes(computerState(world, id))),
+  clusterView: ({ world }) => hasMetObjective(world),
+  outage: ({ world }) => hasHadOutage(world),
+};
+
+/** Returns the panels that the trainee has needed so far in a run. */
+export function listNeededPanels(run: RunState): readonly IntroducedPanel[] {
+  return introducedPanels.filter((panel) => isNeeded[panel](run));
+}

@@ -1,0 +1,36 @@
+import { expect, it } from 'vitest';
+import { isInView } from '../support/layout.ts';
+import { completeFirstLevel } from '../support/learner/complete-first-level.ts';
+import { LEARNER_SETUPS, openLearnerPage } from '../support/learner/learner-page.ts';
+import { waitForPendingWrites } from '../support/screens/game-page.ts';
+
+const ROUTE = '#/play/00-first-five-minutes?seed=1';
+
+it('introduces each panel while level 00 is played at 200% zoom', async () => {
+  const page = await openLearnerPage(LEARNER_SETUPS.zoom, ROUTE);
+  await page.getByRole('figure').waitFor();
+  expect((await page.locator('.room-canvas').boundingBox())?.height).toBeGreaterThan(250);
+  const { introductions, problems } = await completeFirstLevel(page, LEARNER_SETUPS.zoom);
+  expect(introductions.join(' ')).toMatch(/objectives.*speed controls.*cluster view.*pager/);
+  expect(problems).toEqual([]);
+});
+
+it('keeps the panels in step with reloads and undo, and the cluster view uncovered without WebGL', async () => {
+  const page = await openLearnerPage(LEARNER_SETUPS.noWebgl, ROUTE);
+  const speed = page.getByRole('radiogroup', { name: 'Speed' });
+  await page.getByRole('button', { name: 'Press the power button on NODE2' }).press('Enter');
+  await speed.waitFor();
+  await waitForPendingWrites(page);
+  await page.reload();
+  await page.locator('.panel-introduction').getByText('speed controls').waitFor();
+  await page.getByRole('button', { name: /^Undo/ }).press('Enter');
+  await speed.waitFor({ state: 'detached' });
+
+  await page.getByRole('button', { name: 'Show all panels' }).press('Enter');
+  await page.getByRole('heading', { name: 'Server screens' }).waitFor();
+  expect(await isInView(page.getByRole('button', { name: /^Node NODE1/ }))).toBe(true);
+  expect(await page.getByRole('grid').isVisible()).toBe(true);
+  await page.getByRole('button', { name: '☰ Menu' }).press('Enter');
+  await page.getByRole('button', { name: 'Hide unused panels' }).press('Enter');
+  await page.getByRole('figure').waitFor();
+});

@@ -1,0 +1,107 @@
+import { join } from 'node:path';
+import type { Page } from 'playwright-core';
+import { axeViolations } from '../axe.ts';
+import { pageProblems } from '../browser.ts';
+import { layoutProblems } from '../layout.ts';
+import type { LearnerSetup } from './learner-page.ts';
+
+/** Slightly longer than the interval at which the coach updates. */
+const SETTLE_MS = 300;
+const MAX_STEPS = 150;
+
+export interface FirstLevelRun {
+  /** The coach's instructions, in order. */
+  readonly instructions: readonly string[];
+  /** The sentences that introduced panels, in order. */
+  readonly introductions: readonly string[];
+  /** Accessibility violations, layout problems and page errors. */
+  readonly problems: readonly string[];
+}
+
+/**
+ * Follows the coach from the first screen of level 00 to the debrief, in any language. Pointer input goes to the
+ * highlighted position, so a covered control stops the run. The screen is checked whenever a panel appears.
+ */
+export async function completeFirstLevel(page: Page, { input }: LearnerSetup): Promise<FirstLevelRun> {
+  const instructions = new Set<string>();
+  const introductions = new Set<string>();
+  const problems: string[] = [];
+  await page.locator('.coach-bubble').waitFor();
+  for (let step = 0; !page.url().includes('#/debrief/'); step += 1) {
+    if (step === MAX_STEPS) throw new Error(`The level is stuck after: ${[...instructions].join(' | ')}`);
+    const screen = await readSettledScreen(page);
+    if (!instructions.has(screen.instruction)) await saveScreenshot(page, input, instructions.size);
+    instructions.add(screen.instruction);
+    if (!introductions.has(screen.introduction)) {
+      introductions.add(screen.introduction);
+      problems.push(...(await axeViolations(page)), ...(await findFixedLayoutProblems(page)));
+    } else if (input === 'keyboard') await actByKeyboard(page, screen);
+    else await actByPointer(page, screen, input);
+  }
+  return {
+    instructions: [...instructions].filter(Boolean),
+    introductions: [...introductions].filter(Boolean),
+    problems: [...problems, ...pageProblems(page)],
+  };
+}
+
+/** Checks the layout beneath the coach and the feedback message, which float over it by design. */
+async function findFixedLayoutProblems(page: Page): Promise<readonly string[]> {
+  const setOpacity = (value: string) =>
+    page.locator('.coach, .keeping, .play-captions').evaluateAll((elements, opacity) => {
+      for (const element of elements) element.style.opacity = opacity;
+    }, value);
+  await setOpacity('0');
+  const problems = await layoutProblems(page);
+  await setOpacity('');
+  return problems;
+}
+
+type Screen = Awaited<ReturnType<typeof readScreen>>;
+
+function readScreen(page: Page) {
+  return page.evaluate(() => {
+    const continues = [...document.querySelectorAll('.coach-continue')];
+    const targets = (continues.length > 0 ? continues : [...document.querySelectorAll('.coach-mark')])
+      .map((element) => element.getBoundingClientRect())
+      .map(({ x, y, width, height }) => ({ x: Math.round(x + width / 2), y: Math.round(y + height / 2) }))
+      // A highlight in the cluster view only shows where to look.
+      .filter(({ x, y }) => !document.elementFromPoint(x, y)?.closest('.cluster-display'));
+    return {
+      instruction: document.querySelector('.coach-what')?.textContent ?? '',
+      introduction: document.querySelector('.panel-introduction p')?.textContent ?? '',
+      targets,
+    };
+  });
+}
+
+async function readSettledScreen(page: Page): Promise<Screen> {
+  const before = await readScreen(page);
+  await page.waitForTimeout(SETTLE_MS);
+  const after = await readScreen(page);
+  return JSON.stringify(before) === JSON.stringify(after) ? after : readSettledScreen(page);
+}
+
+async function actByKeyboard(page: Page, { targets }: Screen): Promise<void> {
+  if (targets.length === 0) return;
+  await page.keyboard.press('F9');
+  await page.waitForTimeout(2 * SETTLE_MS);
+  const isList = await page.evaluate(() => document.activeElement instanceof HTMLSelectElement);
+  await page.keyboard.press(isList ? 'ArrowDown' : 'Enter');
+}
+
+async function actByPointer(page: Page, screen: Screen, input: 'mouse' | 'touch'): Promise<void> {
+  const port = page.locator('dialog[open] option[value="LAN-SW1/3"]:not(:checked)');
+  if (await port.isVisible()) return input === 'touch' ? port.tap() : port.click();
+  for (const { x, y } of screen.targets)
+    await (input === 'touch' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+}
+
+async function saveScreenshot(page: Page, input: string, step: number): Promise<void> {
+  const folder = process.env['CLUSTER_ROOM_PICTURES'] ?? '';
+  if (folder === '') return;
+  const setup = await page.evaluate(() => `${innerWidth}x${innerHeight}-${document.documentElement.lang}`);
+  await page.screenshot({
+    path: join(folder, `first-level.${input}-${setup}.${String(step).padStart(2, '0')}.png`),
+  });
+}
