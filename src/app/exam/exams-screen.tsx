@@ -10,6 +10,7 @@ import { type ExamRecord, parseExamRecord } from './exam-record.ts';
 import { examRoute } from './exam-route.ts';
 import { useExamLengthAndAttemptsText } from './exam-summary.ts';
 import { ReadinessLinks } from './readiness-links.tsx';
+import { RetirementNotice } from './retirement-notice.tsx';
 import './exams-screen.css';
 
 /** The exams, sorted by duration. The shortest is first, because it serves as a quick self-assessment. */
@@ -30,6 +31,7 @@ export function ExamsScreen() {
           <h1>{t('list.title')}</h1>
         </header>
         <p className="app-text">{t('list.lead')}</p>
+        <RetirementNotice />
         <ul className="exam-list">
           {exams.map((exam, index) => (
             <Row key={exam.id} exam={exam} record={records?.[index] ?? parseExamRecord(null)} />

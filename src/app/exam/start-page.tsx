@@ -14,6 +14,7 @@ import { useDateTimeFormatter, useExamLengthAndAttemptsText } from './exam-summa
 import { GradingRuleListItems } from './grading-rules.tsx';
 import { meetsPassingScore } from './passing-score.ts';
 import { hashQuestionBank } from './question-bank.ts';
+import { RetirementNotice } from './retirement-notice.tsx';
 
 /** Shows an exam's rules, the start button and earlier results. */
 export function StartPage({
@@ -46,6 +47,7 @@ export function StartPage({
           <h1>{text?.title}</h1>
         </header>
         <p className="app-text">{text?.lead}</p>
+        <RetirementNotice />
         <section className="app-card exam-rules" aria-labelledby="exam-rules">
           <h2 id="exam-rules">{t('start.rules')}</h2>
           <p>{facts}</p>
@@ -68,7 +70,7 @@ export function StartPage({
             <p>{attempts}</p>
           </div>
         </section>
-        <p className="exam-quiet">{t('result.honest')}</p>
+        <p className="exam-quiet">{t('start.honest')}</p>
         {past.length > 0 && <PastResults exam={exam} past={past} />}
       </main>
     </div>

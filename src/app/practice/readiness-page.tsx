@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { formatPercent, selectTranslation } from '#i18n';
 import { examRoute } from '../exam/exam-route.ts';
 import { useDateTimeFormatter } from '../exam/exam-summary.ts';
+import { RetirementNotice } from '../exam/retirement-notice.tsx';
 import {
   assessReadiness,
   type ExamReadiness,
@@ -38,6 +39,7 @@ export function ReadinessPage(props: {
   const { verdict } = readiness;
   return (
     <StudyPage title={t('readiness.title', { exam })} eyebrow={t(`certifications.${exam}`)}>
+      <RetirementNotice />
       <section className="app-card study-card" data-featured data-rating={verdict}>
         <h2>{t(`readiness.verdict.${verdict}.title`)}</h2>
         <p className="app-text">{t(`readiness.verdict.${verdict}.body`, formatRules())}</p>
