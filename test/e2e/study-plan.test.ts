@@ -107,14 +107,18 @@ it('a custom quiz shows live counts, survives a reload and feeds the readiness p
 
 it('a blank practice exam appears on the readiness page that its result links to', async () => {
   const page = await open('#/exams');
-  await link(page, 'Exam 70-223').waitFor();
+  const notice = page.getByRole('note').getByText('Microsoft has retired exams');
+  await notice.waitFor();
   await link(page, 'Open: Cluster fundamentals').click();
+  await button(page, 'Start exam').waitFor();
+  await notice.waitFor();
   await button(page, 'Start exam').click();
   await button(page, 'End exam').click();
   await page.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
   await link(page, 'Exam 70-223').click();
   await page.getByText('Failed, 0 points').waitFor();
-  await page.getByText(/^Last answer: /).waitFor();
+  await heading(page, 'Not started').waitFor();
+  await notice.waitFor();
   await page.getByText('Behavior specific to Windows 2000').waitFor();
   await close(page);
 });

@@ -1,4 +1,4 @@
-import { stock } from 'virtual:items';
+import { objectivesByLevel, stock } from 'virtual:items';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { selectTranslation } from '#i18n';
@@ -13,7 +13,7 @@ import type { StudyStores } from './study-stores.ts';
 export function useReadinessInput(stores: StudyStores): ReadinessInput {
   const history = useStore(stores.history);
   const progress = useStore(useServices().progress);
-  return { bank: stock, levels: levelsInTeachingOrder, history, progress };
+  return { bank: stock, levels: levelsInTeachingOrder, objectivesByLevel, history, progress };
 }
 
 export function useStudyRecords(stores: StudyStores): StudyRecords {

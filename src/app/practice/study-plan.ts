@@ -1,7 +1,12 @@
-import type { ExamQuestion } from '#exam';
+import type { ExamObjective, ExamQuestion } from '#exam';
 import { type AnswerOutcome, getAnswerOutcome } from '../progress/answer-history.ts';
 import type { Quiz } from '../progress/quiz.ts';
-import { assessObjective, type ObjectiveReadiness, type ReadinessInput } from '../progress/readiness.ts';
+import {
+  assessObjective,
+  type ObjectiveReadiness,
+  type ReadinessInput,
+  recommendForQuestion,
+} from '../progress/readiness.ts';
 
 export type GradedQuestion = Quiz['questions'][number] & {
   readonly item: ExamQuestion;
@@ -19,17 +24,23 @@ export const gradeQuiz = ({ questions }: Quiz, items: readonly ExamQuestion[]): 
       : [{ ...question, item, outcome: getAnswerOutcome(item, question.answer) }];
   });
 
-/** Groups the objectives by placement result. Each group is in the order in which the course teaches them. */
+/**
+ * Groups the objectives by placement result. A missed question leads to the page and the lab for its topic.
+ * Each group is in the course order of its labs.
+ */
 export function createStudyPlan(answers: readonly GradedQuestion[], input: ReadinessInput): StudyPlan {
-  const position = ({ labs: [first] }: ObjectiveReadiness) =>
-    first === undefined ? input.levels.length : input.levels.findIndex(({ id }) => id === first);
+  const answerTo = ({ id }: ExamObjective) => answers.find(({ item }) => item.objective === id);
+  const position = ({ nextLab }: ObjectiveReadiness) =>
+    nextLab === null ? input.levels.length : input.levels.findIndex(({ id }) => id === nextLab);
   const objectives = input.bank.objectives
-    .map((objective) => assessObjective(objective, input))
+    .map((objective) => {
+      const [readiness, answer] = [assessObjective(objective, input), answerTo(objective)];
+      const isMissed = answer !== undefined && answer.outcome !== 'correct';
+      return isMissed ? { ...readiness, ...recommendForQuestion(answer.item) } : readiness;
+    })
     .sort((a, b) => position(a) - position(b));
   const withOutcome = (...outcomes: readonly (AnswerOutcome | undefined)[]) =>
-    objectives.filter(({ objective }) =>
-      outcomes.includes(answers.find(({ item }) => item.objective === objective.id)?.outcome),
-    );
+    objectives.filter(({ objective }) => outcomes.includes(answerTo(objective)?.outcome));
   return {
     start: withOutcome('incorrect', 'skipped'),
     untested: withOutcome(undefined),

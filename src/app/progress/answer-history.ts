@@ -53,14 +53,17 @@ export const openAnswerHistory = (storage: KeyValueStore): Promise<CrossTabStore
 /** Parses a stored or imported history, discarding invalid entries. */
 export function parseAnswerHistory(value: unknown): AnswerHistory {
   const { questions, exams } = isRecord(value) ? value : {};
+  const summaries = sortDistinct(parseList(examSummarySchema, exams), ({ finishedAt }) => finishedAt);
+  // Earlier releases stored a blank exam question as skipped, even if it had never been opened.
+  const upgrade = (event: AnswerEvent): AnswerEvent =>
+    event.outcome === 'skipped' && summaries.some(({ finishedAt }) => finishedAt === event.at)
+      ? { ...event, outcome: 'revealed' }
+      : event;
   const entries = Object.entries(isRecord(questions) ? questions : {}).map(
-    ([id, events]) => [id, sortDistinct(parseList(eventSchema, events), ({ at }) => at)] as const,
+    ([id, events]) =>
+      [id, sortDistinct(parseList(eventSchema, events).map(upgrade), ({ at }) => at)] as const,
   );
-  return {
-    version: 1,
-    questions: Object.fromEntries(entries),
-    exams: sortDistinct(parseList(examSummarySchema, exams), ({ finishedAt }) => finishedAt),
-  };
+  return { version: 1, questions: Object.fromEntries(entries), exams: summaries };
 }
 
 const parseList = <T>(schema: z.ZodType<T>, value: unknown): readonly T[] =>
@@ -140,7 +143,9 @@ export function recordExamReview(
   const answers = sitting.tasks.flatMap((task) => {
     const item = items.find(({ id }) => id === task.id);
     if (task.kind !== 'item' || item === undefined) return [];
-    const outcome = withdrawn.includes(task.id) ? 'revealed' : getAnswerOutcome(item, task.answer);
+    // A blank question may never have been opened, so it is no evidence of what the candidate knows.
+    const isCounted = task.answer.length > 0 && !withdrawn.includes(task.id);
+    const outcome = isCounted ? getAnswerOutcome(item, task.answer) : 'revealed';
     return [[task.id, [{ at: finishedAt, outcome }]] as const];
   });
   const questions = answers.map(([id]) => id);

@@ -8,6 +8,7 @@ import {
 } from './answer-history.ts';
 import { recommendNextLevel } from './next-level.ts';
 import { getLevelProgress, type Progress } from './progress.ts';
+import { findLabForQuestion } from './topic-labs.ts';
 
 /** The thresholds of the method that docs/study-plan.md describes. */
 export const READINESS_RULES = {
@@ -36,6 +37,8 @@ export interface ReadinessInput {
   readonly bank: QuestionBank;
   /** The course levels in teaching order. */
   readonly levels: readonly Pick<LevelIndexEntry, 'id' | 'course'>[];
+  /** The exam objectives that each level covers, by level ID. */
+  readonly objectivesByLevel: Readonly<Record<string, readonly string[]>>;
   readonly history: AnswerHistory;
   readonly progress: Progress;
 }
@@ -48,7 +51,13 @@ export interface QuestionAssessment {
   readonly answeredAt: number;
 }
 
-export interface ObjectiveReadiness {
+/** The handbook page and the lab to study next. */
+export interface Recommendation {
+  readonly nextPage: string | null;
+  readonly nextLab: string | null;
+}
+
+export interface ObjectiveReadiness extends Recommendation {
   readonly objective: ExamObjective;
   readonly rating: ObjectiveRating;
   /** The average credit of the answered questions, or null if there are too few for a rating. */
@@ -61,8 +70,6 @@ export interface ObjectiveReadiness {
   readonly relearning: number;
   readonly labs: readonly string[];
   readonly completedLabs: readonly string[];
-  readonly nextLab: string | null;
-  readonly nextPage: string | null;
   /** The questions that a quiz on this objective should draw from. */
   readonly suggestedFilter: 'unseen' | 'missed' | 'all';
 }
@@ -106,26 +113,34 @@ export function assessObjective(objective: ExamObjective, input: ReadinessInput)
     .filter((item) => item.objective === objective.id)
     .map((item) => ({ item, result: assessQuestion(listAnswerEvents(history, item.id)) }));
   const results = questions.flatMap(({ result }) => result ?? []);
-  const labs = input.levels.filter(({ id }) =>
-    bank.rooms.some(({ level, objectives }) => level === id && objectives.includes(objective.id)),
-  );
+  const labs = input.levels.filter(({ id }) => input.objectivesByLevel[id]?.includes(objective.id));
   const isCompleted = (id: string) =>
     getLevelProgress(progress, id).wins > 0 ||
     history.exams.some((exam) => (exam.labs[id] ?? 0) >= COMPLETED_LAB_GRADE);
   const labIds = labs.map(({ id }) => id);
-  const weakQuestions = questions.filter(({ result }) => result !== null && result.credit < 1);
-  const newQuestions = questions.filter(({ result }) => result === null);
+  const completedLabs = labIds.filter(isCompleted);
+  const rated = rate(results, questions.length);
+  const weak = pickFromCommonestTopic(questions.filter(({ result }) => result !== null && result.credit < 1));
+  const unanswered = pickFromCommonestTopic(questions.filter(({ result }) => result === null));
+  // A strong objective that lacks a lab needs one of its own labs, and the lab of a topic may not be one.
+  const lacksOnlyLab = rated.rating === 'strong' && completedLabs.length === 0;
+  const recommendation: Recommendation =
+    weak === undefined || lacksOnlyLab
+      ? {
+          nextPage: (weak ?? unanswered)?.reference?.handbook ?? null,
+          nextLab: recommendNextLevel(labs, progress)?.id ?? null,
+        }
+      : recommendForQuestion(weak);
   const hasUnseen = questions.some(({ item }) => listAnswerEvents(history, item.id).length === 0);
   return {
     objective,
-    ...rate(results, questions.length),
+    ...rated,
+    ...recommendation,
     answered: results.length,
     questions: questions.length,
     relearning: results.filter(({ credit, isMissed }) => credit < 1 && !isMissed).length,
     labs: labIds,
-    completedLabs: labIds.filter(isCompleted),
-    nextLab: recommendNextLevel(labs, progress)?.id ?? null,
-    nextPage: findMostCitedPage(weakQuestions) ?? findMostCitedPage(newQuestions),
+    completedLabs,
     suggestedFilter: hasUnseen ? 'unseen' : results.some(({ isMissed }) => isMissed) ? 'missed' : 'all',
   };
 }
@@ -144,10 +159,22 @@ function rate(
   return { rating: isStrong ? 'strong' : score >= fairScore ? 'fair' : 'weak', score, answersNeeded };
 }
 
-function findMostCitedPage(questions: readonly { readonly item: ExamQuestion }[]): string | null {
-  const pages = questions.flatMap(({ item }) => item.reference?.handbook ?? []);
-  const countOf = (page: string) => pages.filter((other) => other === page).length;
-  return pages.toSorted((a, b) => countOf(b) - countOf(a))[0] ?? null;
+/** Recommends the handbook page and the lab that teach the topic of a missed question. */
+export const recommendForQuestion = (item: ExamQuestion): Recommendation => ({
+  nextPage: item.reference?.handbook ?? null,
+  nextLab: findLabForQuestion(item),
+});
+
+/** Returns a question that refers to the handbook page that the most questions refer to. */
+function pickFromCommonestTopic(
+  questions: readonly { readonly item: ExamQuestion }[],
+): ExamQuestion | undefined {
+  const items = questions
+    .map(({ item }) => item)
+    .filter(({ reference }) => reference?.handbook !== undefined);
+  const countOf = ({ reference }: ExamQuestion) =>
+    items.filter((other) => other.reference?.handbook === reference?.handbook).length;
+  return items.toSorted((a, b) => countOf(b) - countOf(a))[0];
 }
 
 /** Assesses the objectives of a certification exam, such as `70-284`. */

@@ -164,22 +164,33 @@ describe('question selection', () => {
 });
 
 it('groups a study plan by placement result, in course order', () => {
+  const pages: Record<string, string> = { late: 'store-backup', early: 'networks' };
   const ids = ['late', 'early', 'known', 'open'];
   const bank = {
     objectives: ids.map((id) => ({ id, exam: '70-284', source: 'test', text: {} })),
-    items: ids.flatMap((id) => createQuestions(id, 1)),
-    rooms: ['early', 'late'].map((id) => ({ level: id, objectives: [id], minutes: 5 })),
+    items: ids.flatMap((id) =>
+      createQuestions(id, 1, () => ({ reference: { handbook: pages[id] ?? '', facts: [] } })),
+    ),
+    rooms: [],
     exams: [],
   };
   const answers = { 'late-0': ['b'], 'early-0': [], 'known-0': ['a'] };
   const questions = Object.entries(answers).map(([id, answer]) => ({ id, answer, isExpanded: false }));
-  const levels = ['early', 'late'].map((id) => ({ id, course: null }));
+  const labs = ['03-one-road-too-few', '42-set-up-backups'];
+  const levels = labs.map((id) => ({ id, course: null }));
   const graded = gradeQuiz({ ...createQuiz([], 'end', 1), questions }, bank.items);
-  const plan = createStudyPlan(graded, { bank, levels, history: emptyHistory, progress: emptyProgress });
+  const plan = createStudyPlan(graded, {
+    bank,
+    levels,
+    objectivesByLevel: {},
+    history: emptyHistory,
+    progress: emptyProgress,
+  });
   const names = [plan.start, plan.untested, plan.confirm].map((group) =>
     group.map((one) => one.objective.id),
   );
   expect(names).toEqual([['early', 'late'], ['open'], ['known']]);
+  expect(plan.start.map(({ nextLab }) => nextLab)).toEqual(labs);
 });
 
 it('has a readiness page and uncovered topics for each certification, on routes that hide no exam', () => {

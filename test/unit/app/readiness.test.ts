@@ -11,12 +11,14 @@ import { shuffled } from '#kernel';
 import {
   type AnswerEvent,
   type AnswerHistory,
+  parseAnswerHistory,
   recordAnswerEvent,
   recordExamReview,
   recordRevealedKeys,
 } from '../../../src/app/progress/answer-history.ts';
 import { emptyProgress, type Progress, parseProgress } from '../../../src/app/progress/progress.ts';
 import { assessQuestion, assessReadiness } from '../../../src/app/progress/readiness.ts';
+import { LABS_BY_PAGE } from '../../../src/app/progress/topic-labs.ts';
 import { createQuestions, DAY_MS, emptyHistory, START } from '../../support/study-fixtures.ts';
 
 const withPage = (index: number) => ({
@@ -35,17 +37,15 @@ const exam = examSchema.parse({
 const bank: QuestionBank = {
   objectives: ['run', 'plan'].map((id) => ({ id, exam: '70-284', source: 'test', text: {} })),
   items: [...run, ...plan],
-  rooms: [
-    { level: '01-run', objectives: ['run'], minutes: 10 },
-    { level: '02-both', objectives: ['run', 'plan'], minutes: 10 },
-  ],
+  rooms: [],
   exams: [exam],
 };
-const levels = bank.rooms.map(({ level: id }) => ({ id, course: null }));
+const objectivesByLevel = { '01-run': ['run'], '02-both': ['run', 'plan'] };
+const levels = Object.keys(objectivesByLevel).map((id) => ({ id, course: null }));
 const won = (id: string) => parseProgress({ levels: { [id]: { medal: 'gold', runs: 1, wins: 1 } } });
 
 const assess = (history: AnswerHistory, progress: Progress = emptyProgress) =>
-  assessReadiness('70-284', { bank, levels, history, progress });
+  assessReadiness('70-284', { bank, levels, objectivesByLevel, history, progress });
 
 const answer = (
   history: AnswerHistory,
@@ -120,6 +120,14 @@ describe('careless study', () => {
     expect(assess(history).objectives[0]).toMatchObject({ rating: 'weak', score: 0.5 });
   });
 
+  it('does not count blank exam questions as answered, even if an earlier release stored them as skipped', () => {
+    const blank = takeExam(emptyHistory, [], 0);
+    expect(assess(blank)).toMatchObject({ answered: 0, lastAnsweredAt: null, attempts: [{ points: 0 }] });
+    const stored = JSON.parse(JSON.stringify(blank).replaceAll('revealed', 'skipped'));
+    expect(assess(parseAnswerHistory(stored)).answered).toBe(0);
+    expect(assess(parseAnswerHistory(answer(blank, run, 'skipped', 1))).answered).toBe(run.length);
+  });
+
   it('gives no credit for reading the keys of a blank exam and retaking it', () => {
     const { objectives, answered } = assess(takeExam(takeExam(emptyHistory, [], 0), ['a'], 1));
     expect([answered, ...objectives.map(({ score }) => score)]).toEqual([10, 0, 0]);
@@ -177,15 +185,20 @@ describe('thorough study', () => {
   });
 });
 
-it('recommends the weakest objective, the page behind its missed questions and its next lab', () => {
+it('recommends the weakest objective, and the page and the lab for the topic of its missed questions', () => {
   const history = answer(answer(emptyHistory, run.slice(0, 2), 'correct'), run.slice(17), 'incorrect');
   expect(assess(emptyHistory).objectives[0]).toMatchObject({ nextPage: 'quorum', nextLab: '01-run' });
   expect(assess(history, won('01-run')).focus).toMatchObject({
     objective: { id: 'run' },
     nextPage: 'failback',
-    nextLab: '02-both',
+    nextLab: LABS_BY_PAGE['failback']?.[0],
     suggestedFilter: 'unseen',
   });
+});
+
+it('recommends a lab that counts toward a strong objective that has none', () => {
+  const history = answer(allCorrect, run.slice(19), 'incorrect');
+  expect(assess(history).objectives[0]).toMatchObject({ rating: 'strong', nextLab: '01-run' });
 });
 
 it('ignores retired questions and the exams that consisted of them', () => {

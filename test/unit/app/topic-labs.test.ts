@@ -1,0 +1,61 @@
+import { objectivesByLevel, stock } from 'virtual:items';
+import { expect, it } from 'vitest';
+import { handbookPages } from '../../../src/app/handbook/pages.ts';
+import { recordAnswerEvent } from '../../../src/app/progress/answer-history.ts';
+import { levelsInTeachingOrder as levels } from '../../../src/app/progress/course-order.ts';
+import { emptyProgress } from '../../../src/app/progress/progress.ts';
+import { assessObjective } from '../../../src/app/progress/readiness.ts';
+import { findLabForQuestion, LABS_BY_PAGE } from '../../../src/app/progress/topic-labs.ts';
+import { createQuestion, emptyHistory, START } from '../../support/study-fixtures.ts';
+
+const input = { bank: stock, levels, objectivesByLevel, history: emptyHistory, progress: emptyProgress };
+const levelIds = levels.map(({ id }) => id);
+
+it('lists only existing pages and levels, and every page that a question refers to', () => {
+  const pages = Object.keys(LABS_BY_PAGE);
+  expect(pages.filter((page) => !handbookPages.some(({ id }) => id === page))).toEqual([]);
+  expect(
+    Object.values(LABS_BY_PAGE)
+      .flat()
+      .filter((id) => !levelIds.includes(id)),
+  ).toEqual([]);
+  expect(
+    stock.items.map(({ reference }) => reference?.handbook ?? '').filter((page) => !pages.includes(page)),
+  ).toEqual([]);
+});
+
+it('counts every level toward an objective, including those that cannot be exam labs', () => {
+  const counted = stock.objectives.flatMap((objective) => assessObjective(objective, input).labs);
+  expect(new Set(counted)).toEqual(new Set(levelIds));
+});
+
+it('leads from every missed question to its own page and lab', () => {
+  for (const objective of stock.objectives)
+    for (const item of stock.items.filter((one) => one.objective === objective.id)) {
+      const history = recordAnswerEvent(emptyHistory, item.id, 'incorrect', START);
+      expect(assessObjective(objective, { ...input, history }), item.id).toMatchObject({
+        nextPage: item.reference?.handbook,
+        nextLab: findLabForQuestion(item),
+      });
+    }
+});
+
+it('leads from every question about backups to a lab that teaches them', () => {
+  const questions = stock.items.filter(({ reference }) =>
+    /backup|restore|asr/.test(reference?.handbook ?? ''),
+  );
+  const teachesBackups = (id: string | null) =>
+    levels.some((level) => level.id === id && level.course?.skills.includes('backup'));
+  expect(questions.length).toBeGreaterThan(0);
+  expect(questions.filter((item) => !teachesBackups(findLabForQuestion(item)))).toEqual([]);
+});
+
+it.each([
+  ['evs-resources', '70-284.protocols', '19-four-ways-in'],
+  ['evs-resources', '70-285.upgrade', '04-first-virtual-server'],
+  ['extending-volumes', '70-284.storage', null],
+])('selects the lab for the page %s and the objective %s', (handbook, objective, lab) => {
+  expect(findLabForQuestion(createQuestion('q', objective, { reference: { handbook, facts: [] } }))).toBe(
+    lab,
+  );
+});
