@@ -1,4 +1,5 @@
 import { expect, inject, it } from 'vitest';
+import contrasts from '../../src/app/questions/review/contrasts.json' with { type: 'json' };
 import { allFacts } from '../../src/courseware/facts/fact-catalog.ts';
 import { formatShortCitation } from '../../src/courseware/facts/public-sources.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
@@ -6,14 +7,17 @@ import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 it('the review shows the source and handbook page, and plays both answers by keyboard', async () => {
+  const playbacks: Readonly<Record<string, object>> = contrasts;
   const { id, options, text, reference } =
     readQuestionBank().items.find(
       (item) =>
-        item.kind === 'single' && item.objective === '70-284.run-clusters' && item.reference?.handbook,
+        item.kind === 'single' &&
+        item.objective === '70-284.run-clusters' &&
+        item.reference?.handbook &&
+        item.id in playbacks,
     ) ?? expect.fail();
-  const [wrong = '', right = ''] = [false, true].map(
-    (key) => options.find(({ isRight }) => isRight === key)?.id,
-  );
+  const [wrong = ''] = Object.keys(playbacks[id] ?? {});
+  const right = options.find(({ isRight }) => isRight)?.id ?? '';
   const page = await newPage(await workerBrowser(), { reducedMotion: false });
   await page.goto(`${inject('baseUrl')}#/practice/question/${id}/1/${wrong}`);
   const [source = ''] = allFacts[reference?.facts[0] ?? '']?.sources ?? [];
@@ -42,7 +46,9 @@ it('the review shows the source and handbook page, and plays both answers by key
     .waitFor();
   await dialog.getByRole('slider').press('End');
   await dialog.getByText('The simulation confirms this answer.').waitFor();
-  await dialog.getByText(/Last action: \w/).waitFor();
+  await dialog.getByRole('slider').press('Home');
+  await dialog.getByText('This is the cluster at the time of your decision.').waitFor();
+  await dialog.getByRole('slider').press('End');
   await dialog.getByRole('button', { name: 'Play again' }).press('Enter');
   await expect.poll(() => dialog.getByRole('slider').inputValue(), { timeout: 10_000 }).toMatch(/^[1-3]$/);
   await page.keyboard.press('Escape');

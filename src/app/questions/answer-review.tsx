@@ -7,7 +7,9 @@ import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { loadBuiltInQuestion } from './retired-questions.ts';
+import type { AnswerPlaybackProps } from './review/answer-playback.tsx';
 import { OutsideForm } from './review/outside-form.tsx';
+import { loadContrasts, selectContrast } from './review/select-contrast.ts';
 import { TryItLink } from './try-it.tsx';
 import './review/review.css';
 
@@ -29,7 +31,10 @@ interface AnswerReviewProps {
 /** Offers ways to study a question after it has been answered. Only built-in questions can be simulated. */
 export function AnswerReview({ item, answer }: AnswerReviewProps) {
   const { t } = useTranslation('practice');
-  const builtIn = useResolvedValue(() => loadBuiltInQuestion(item.id), item.id);
+  const [builtIn = null, contrasts = {}] =
+    useResolvedValue(() => Promise.all([loadBuiltInQuestion(item.id), loadContrasts(item.id)]), item.id) ??
+    [];
+  const contrast = selectContrast(contrasts, item, answer);
   // Questions from an earlier release's results have no references of their own.
   const reference = item.reference ?? builtIn?.reference;
   return (
@@ -43,7 +48,7 @@ export function AnswerReview({ item, answer }: AnswerReviewProps) {
       )}
       {builtIn !== null && (
         <div className="app-row">
-          <WatchButton item={item} answer={answer} />
+          {contrast !== null && <WatchButton item={item} answer={answer} contrast={contrast} />}
           <TryItLink id={item.id} />
         </div>
       )}
@@ -51,7 +56,7 @@ export function AnswerReview({ item, answer }: AnswerReviewProps) {
   );
 }
 
-function WatchButton(props: AnswerReviewProps) {
+function WatchButton(props: AnswerPlaybackProps) {
   const { t } = useTranslation(['practice', 'app']);
   const [isOpen, setOpen] = useState(false);
   const close = () => setOpen(false);

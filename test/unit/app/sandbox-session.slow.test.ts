@@ -9,7 +9,9 @@ import {
   toQuestionSetup,
 } from '#scenarios';
 import { sessionToScriptTarget } from '#session';
+import { listContrasts } from '../../../scripts/playback/compare-answers.ts';
 import { recordTrial } from '../../../src/app/questions/review/record-trial.ts';
+import { loadContrasts } from '../../../src/app/questions/review/select-contrast.ts';
 import { createSandboxSession } from '../../../src/app/questions/sandbox-session.ts';
 import {
   readCompiledQuestions,
@@ -55,6 +57,11 @@ describe('question sandbox', () => {
       true,
       false,
     ]);
+  });
+
+  it.each(questions)('$id offers the playbacks that the simulation finds', async ({ id }) => {
+    const remedy = 'Run `npx tsx scripts/make-contrasts.ts`';
+    expect(await loadContrasts(id), remedy).toEqual(listContrasts(simulationOf(id)));
   });
 
   it('resumes after a reload, and restarts if the stored log is invalid', () => {

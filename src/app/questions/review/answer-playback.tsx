@@ -1,5 +1,5 @@
 import { rooms } from 'virtual:rooms';
-import { useMemo, useState } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   type Answer,
@@ -10,48 +10,63 @@ import {
   type QuestionSimulation,
 } from '#exam';
 import { selectTranslation } from '#i18n';
-import { buildLabFromDefinition, toQuestionSetup } from '#scenarios';
+import { buildLabFromDefinition, type ScenarioLab, toQuestionSetup } from '#scenarios';
 import { createSandboxSession } from '../sandbox-session.ts';
-import { recordTrial } from './record-trial.ts';
+import { trimGoal } from './goal-steps.ts';
+import { type Recording, recordTrial } from './record-trial.ts';
 import { RecordingPlayer } from './recording-player.tsx';
+import { type Contrast, includesOptions } from './select-contrast.ts';
 
 interface Track {
   readonly trial: AnswerTrial;
-  readonly role: 'chosen' | 'correct' | 'both';
+  readonly recording: Recording;
+  readonly role: 'chosen' | 'correct' | 'both' | 'example';
 }
 
-/** Lists the trials of the chosen answer, followed by the remaining trials of the correct one. */
-function listTracks(simulation: QuestionSimulation, item: ExamQuestion, answer: Answer): readonly Track[] {
-  const chosen = listTrialsForAnswer(simulation, answer);
-  const isChosen = ({ options }: AnswerTrial) => chosen.some((one) => one.options.join() === options.join());
-  const missed = listTrialsForAnswer(simulation, getCorrectAnswer(item)).filter((trial) => !isChosen(trial));
-  return [
-    ...chosen.map((trial): Track => ({ trial, role: trial.isRight ? 'both' : 'chosen' })),
-    ...missed.map((trial): Track => ({ trial, role: 'correct' })),
-  ];
+export interface AnswerPlaybackProps {
+  readonly item: ExamQuestion;
+  readonly answer: Answer;
+  readonly contrast: Contrast;
 }
 
-/** Plays the chosen answer and the correct answer to a built-in question in the cluster view. */
-export function AnswerPlayback({ item, answer }: { readonly item: ExamQuestion; readonly answer: Answer }) {
+/** Records the incorrect and the correct answer. The candidate's own choice is listed first. */
+function recordTracks(
+  lab: ScenarioLab,
+  simulation: QuestionSimulation,
+  { item, answer, contrast }: AnswerPlaybackProps,
+): readonly Track[] {
+  const isChosen = ({ options }: Pick<AnswerTrial, 'options'>) => includesOptions(item, answer, options);
+  const record = (trial: AnswerTrial, role: Track['role']): Track => ({
+    trial,
+    role,
+    recording: recordTrial(lab, simulation.steps ?? [], trial),
+  });
+  const incorrect = listTrialsForAnswer(simulation, contrast.options).map((trial) =>
+    record(trial, isChosen(trial) ? 'chosen' : 'example'),
+  );
+  const checks = trimGoal(simulation.goal ?? [], incorrect[0]?.recording.testStepsRun ?? 0);
+  const correct = listTrialsForAnswer(simulation, getCorrectAnswer(item)).map((trial) =>
+    record({ ...trial, checks }, isChosen(trial) ? 'both' : 'correct'),
+  );
+  return isChosen(contrast) ? [...incorrect, ...correct] : [...correct, ...incorrect];
+}
+
+/** Plays an incorrect answer and the correct answer to a built-in question in the cluster view. */
+export function AnswerPlayback(props: AnswerPlaybackProps) {
   const { t, i18n } = useTranslation('practice');
-  const { lab, session, tracks, steps } = useMemo(() => prepare(item, answer), [item, answer]);
+  const { item, contrast } = props;
+  const [{ session, tracks }] = useState(() => prepare(props));
   const [index, setIndex] = useState(0);
   const track = tracks[index];
-  const recording = useMemo(() => track && recordTrial(lab, steps, track.trial), [lab, steps, track]);
   const text = selectTranslation(item.text, i18n.language);
-  const describe = ({ options: [first = '', ...others] }: Pick<AnswerTrial, 'options'>) =>
-    item.kind === 'match'
-      ? `${text?.options[first]} → ${text?.partners?.[others[0] ?? '']}`
-      : [first, ...others].map((id) => text?.options[id]).join(item.kind === 'sequence' ? ' → ' : ' + ');
+  const describe = ({ options }: AnswerTrial) =>
+    options.map((id) => text?.options[id]).join(item.kind === 'sequence' ? ' → ' : ' + ');
   // The explanations of the options in an ordering question describe the correct order.
   const played = item.kind === 'sequence' ? [] : (track?.trial.options ?? []);
-  const subjectOf = (id: string): string => {
-    if (item.kind === 'match') return t('review.correctMatch', { match: describe({ options: [id, id] }) });
-    return played.length > 1 ? (text?.options[id] ?? '') : '';
-  };
-  const explanations = played
-    .slice(0, item.kind === 'match' ? 1 : undefined)
-    .map((id) => ({ subject: subjectOf(id), text: text?.why[id] ?? '' }));
+  const explanations = played.map((id) => ({
+    subject: played.length > 1 ? (text?.options[id] ?? '') : '',
+    text: text?.why[id] ?? '',
+  }));
   return (
     <div className="playback">
       <fieldset className="playback-tracks">
@@ -65,22 +80,27 @@ export function AnswerPlayback({ item, answer }: { readonly item: ExamQuestion; 
           </label>
         ))}
       </fieldset>
-      {recording !== undefined && (
-        <RecordingPlayer key={index} session={session} recording={recording} explanations={explanations} />
+      {track !== undefined && (
+        <RecordingPlayer
+          key={index}
+          session={session}
+          recording={track.recording}
+          group={contrast.group}
+          explanations={explanations}
+        />
       )}
     </div>
   );
 }
 
-function prepare(item: ExamQuestion, answer: Answer) {
-  const simulation = rooms[item.id];
-  if (simulation === undefined) throw new Error(`${item.id} has no simulation`);
+function prepare(props: AnswerPlaybackProps) {
+  const { id } = props.item;
+  const simulation = rooms[id];
+  if (simulation === undefined) throw new Error(`${id} has no simulation`);
   const built = buildLabFromDefinition(toQuestionSetup(simulation));
-  if (!built.ok) throw new Error(`${item.id}: ${built.error}`);
+  if (!built.ok) throw new Error(`${id}: ${built.error}`);
   return {
-    lab: built.value,
+    tracks: recordTracks(built.value, simulation, props),
     session: createSandboxSession('playback', built.value, {}, null),
-    tracks: listTracks(simulation, item, answer),
-    steps: simulation.steps ?? [],
   };
 }
