@@ -2,6 +2,7 @@ items:
   - id: 223-first-file-server-group
     kind: sequence
     objective: 70-223.cluster-service
+    point: file-server-order
     cites: [R-55, R-21]
     handbook: virtual-server
     given:
@@ -68,6 +69,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-223.cluster-service
+    point: file-server-order
     cites: [R-20, R-55]
     handbook: dependency
     given:
@@ -143,6 +145,7 @@ items:
 
   - id: 223-application-loses-its-disk
     objective: 70-223.cluster-service
+    point: disk-belongs-to-one-group
     cites: [R-21, G-8]
     handbook: group
     given:
@@ -288,7 +291,7 @@ items:
   - id: 223-impact-of-offline-resources
     kind: match
     objective: 70-223.cluster-service
-    point: 223-offline-dependents
+    point: offline-dependents
     cites: [R-23, R-20]
     handbook: dependency
     given:
@@ -377,7 +380,7 @@ items:
   - id: 223-close-two-shares-for-audit
     kind: hotArea
     objective: 70-223.cluster-service
-    point: 223-offline-dependents
+    point: offline-dependents
     cites: [R-23, R-20]
     handbook: dependency
     given:
@@ -452,6 +455,7 @@ items:
 
   - id: 223-new-print-server
     objective: 70-223.cluster-service
+    point: print-spooler
     cites: [R-55, R-21]
     handbook: dependency
     given:

@@ -85,6 +85,7 @@ items:
 
   - id: 223-stalled-gateway-found-late
     objective: 70-223.cluster-service
+    point: failure-detection
     cites: [R-33, R-32, R-34]
     handbook: resource-monitor
     given:
@@ -153,6 +154,7 @@ items:
 
   - id: 223-catalog-loads-slowly
     objective: 70-223.cluster-service
+    point: pending-timeout
     cites: [R-43, R-47]
     handbook: resource-states
     given:
@@ -224,7 +226,7 @@ items:
 
   - id: 223-single-heartbeat-path
     objective: 70-223.cluster-service
-    point: 223-network-roles
+    point: network-roles
     cites: [W-28, Q-29, W-2]
     handbook: networks
     given:
@@ -386,7 +388,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-223.cluster-service
-    point: 223-network-roles
+    point: network-roles
     cites: [W-41, W-2, W-36]
     handbook: networks
     given:

@@ -1,6 +1,7 @@
 items:
   - id: 223-use-for-third-adapters
     objective: 70-223.prepare-hardware
+    point: network-roles
     cites: [W-36, W-41, W-2]
     handbook: requirements-networks
     given:
@@ -72,6 +73,7 @@ items:
           public: Das schützt den Clientzugriff; die Taktsignale hängen weiterhin von einem Netzwerk ab.
   - id: 223-heartbeat-address-for-new-node
     objective: 70-223.prepare-hardware
+    point: 293-client-only-lan
     cites: [W-29, W-44]
     handbook: requirements-networks
     given: { nodes: [NODE1, NODE2], computers: [NODE3] }
@@ -144,7 +146,7 @@ items:
           dhcp: >-
             Im isolierten Netzwerk gibt es keinen DHCP-Server, und Clusteradapter sollten statische Adressen
             haben.
-  - id: 223-review-adapter-settings
+  - id: 223-review-private-adapter
     kind: multiple
     combined: true
     objective: 70-223.prepare-hardware
@@ -157,7 +159,7 @@ items:
             line: netsh interface ip set address private static 192.168.11.2 255.255.255.0 192.168.11.254 1,
             on: NODE2,
           }
-      - run: { line: netsh interface ip set dns private static 10.1.0.10, on: NODE2 }
+      - run: { line: netsh interface ip set dns private static 10.1.0.10 primary, on: NODE2 }
     exhibit: { kind: command, node: NODE2, run: [netsh interface ip show config] }
     goal:
       - expect: { analysis: { node: NODE2 }, lacks: private.gateway }
@@ -182,9 +184,10 @@ items:
                 },
             },
           ]
-      - id: register
-        do: [{ run: { line: netsh interface ip set dns private static 10.1.0.10 primary, on: NODE2 } }]
-      - { id: wins, do: [{ run: { line: netsh interface ip set wins private static 10.1.0.10, on: NODE2 } }] }
+      - id: unregister
+        do: [{ run: { line: netsh interface ip set dns private static 10.1.0.10 none, on: NODE2 } }]
+      - id: public-gateway
+        do: [{ run: { line: netsh interface ip delete address public gateway=all, on: NODE2 } }]
     text:
       en:
         question: >-
@@ -199,17 +202,17 @@ items:
           gateway: Remove the default gateway from the private adapter.
           dns: Remove the DNS server from the private adapter.
           same-gateway: Change the default gateway of the private adapter to 10.1.0.1.
-          register: Enable DNS registration on the private adapter.
-          wins: Specify a WINS server on the private adapter.
+          unregister: Keep the private adapter's DNS server, but turn off DNS registration.
+          public-gateway: Remove the default gateway from the public adapter.
         why:
           gateway: Heartbeats are not routed, and a second gateway can misdirect client traffic.
           dns: Name resolution belongs on the public adapter.
           same-gateway: >-
             The private adapter should have no gateway at all, and it cannot reach this one from its subnet.
-          register: Clients could then resolve the node's name to an address that they cannot reach.
-          wins: >-
-            The heartbeat network does not need NetBIOS name resolution, and its address should not be
-            registered.
+          unregister: Registration should be off, but the private adapter should not have a DNS server either.
+          public-gateway: >-
+            A node should have only one default gateway, but this is the one that leads to clients in other
+            subnets.
       de:
         question: >-
           Ein Dienstleister hat NODE2 für den neuen Cluster einer Hotelkette installiert. Der private Adapter
@@ -224,8 +227,9 @@ items:
           gateway: Das Standardgateway des privaten Adapters entfernen.
           dns: Den DNS-Server des privaten Adapters entfernen.
           same-gateway: Das Standardgateway des privaten Adapters in 10.1.0.1 ändern.
-          register: Die DNS-Registrierung des privaten Adapters aktivieren.
-          wins: Am privaten Adapter einen WINS-Server eintragen.
+          unregister: >-
+            Den DNS-Server des privaten Adapters beibehalten, aber die DNS-Registrierung deaktivieren.
+          public-gateway: Das Standardgateway des öffentlichen Adapters entfernen.
         why:
           gateway: >-
             Taktsignale werden nicht geroutet, und ein zweites Gateway kann Clientdatenverkehr fehlleiten.
@@ -233,10 +237,12 @@ items:
           same-gateway: >-
             Der private Adapter soll gar kein Gateway haben und kann dieses aus seinem Subnetz auch nicht
             erreichen.
-          register: Clients könnten den Knotennamen dann in eine unerreichbare Adresse auflösen.
-          wins: >-
-            Das Taktsignalnetzwerk braucht keine NetBIOS-Namensauflösung, und seine Adresse soll nicht
-            registriert werden.
+          unregister: >-
+            Die Registrierung soll zwar deaktiviert sein, aber der private Adapter soll auch keinen DNS-Server
+            haben.
+          public-gateway: >-
+            Ein Knoten soll nur ein Standardgateway haben, aber genau dieses führt zu den Clients in anderen
+            Subnetzen.
   - id: 223-pick-server-for-second-node
     point: node-edition
     objective: 70-223.prepare-hardware

@@ -1,7 +1,7 @@
 items:
   - id: 223-license-for-two-of-three
     objective: 70-223.cluster-service
-    point: possible-owners-block-move
+    point: possible-owners
     cites: [R-52, P-13]
     handbook: owners
     given:
@@ -71,7 +71,7 @@ items:
 
   - id: 223-group-refuses-to-move
     objective: 70-223.cluster-service
-    point: possible-owners-block-move
+    point: possible-owners
     cites: [R-52, C-4]
     handbook: owners
     given:
@@ -152,6 +152,7 @@ items:
 
   - id: 223-node-idle-after-maintenance
     objective: 70-223.cluster-service
+    point: pause-and-resume
     cites: [N-9, N-7]
     handbook: node-states
     given:
@@ -220,7 +221,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-223.cluster-service
-    point: 223-pause-node
+    point: pause-and-resume
     cites: [N-11, N-9, N-6]
     handbook: node-states
     given:
@@ -293,7 +294,7 @@ items:
 
   - id: 223-month-end-job-needs-node
     objective: 70-223.cluster-service
-    point: 223-pause-node
+    point: pause-and-resume
     cites: [N-6, N-7, C-2]
     handbook: node-states
     given:
@@ -353,6 +354,7 @@ items:
 
   - id: 223-load-stays-on-one-node
     objective: 70-223.cluster-service
+    point: failback-prerequisites
     cites: [P-25, C-3]
     handbook: failback
     given:
@@ -423,6 +425,7 @@ items:
 
   - id: 223-acceptance-test-for-failover
     objective: 70-223.cluster-service
+    point: restart-threshold
     cites: [R-30, R-49]
     handbook: restart
     given:

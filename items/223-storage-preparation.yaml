@@ -77,7 +77,7 @@ items:
           array: Das Speichersystem liegt in der Mitte des Busses. Terminiert werden nur die beiden Enden.
   - id: 223-zone-for-third-node
     objective: 70-223.prepare-hardware
-    point: 223-zoning
+    point: zoning-and-masking
     cites: [H-140, H-131]
     handbook: hardware
     given: { nodes: [NODE1, NODE2], computers: [NODE3, BACKUP1] }
@@ -136,7 +136,7 @@ items:
             NODE3 weiterhin aus.
   - id: 223-new-lun-fails-failover-test
     objective: 70-223.prepare-hardware
-    point: 223-lun-masking
+    point: zoning-and-masking
     cites: [H-140, L-55]
     handbook: requirements-storage
     given:
@@ -208,7 +208,7 @@ items:
   - id: 223-san-acceptance-checklist
     kind: match
     objective: 70-223.prepare-hardware
-    point: 223-lun-masking
+    point: zoning-and-masking
     cites: [H-140, L-64]
     handbook: hardware
     given:
@@ -434,6 +434,7 @@ items:
           move: Das bestätigt, dass der neue Knoten den gemeinsamen Datenträger online schalten kann.
   - id: 223-reused-lun-not-offered
     objective: 70-223.prepare-hardware
+    point: basic-disks
     cites: [L-31, H-133]
     handbook: requirements-storage
     given: { nodes: [NODE1, NODE2], groups: [{ name: Files, owner: NODE1 }], spareDisks: [dynamic] }
@@ -503,7 +504,7 @@ items:
           letter: >-
             Das Problem ist der Datenträgertyp. Der Cluster akzeptiert einen dynamischen Datenträger unter
             keinem Buchstaben.
-  - id: 223-vendor-prepared-volume
+  - id: 223-check-vendor-volume
     kind: multiple
     objective: 70-223.prepare-hardware
     cites: [L-32, H-133, L-31]
@@ -527,7 +528,6 @@ items:
       - { id: convert, right: true, do: [{ run: { line: "convert S: /fs:ntfs", on: NODE1 } }] }
       - { id: format, right: true, do: [{ disks: { do: format, node: NODE1, disk: 3, letter: S } }] }
       - { id: dynamic, do: [{ disks: { do: convert, node: NODE1, disk: 3, to: dynamic } }] }
-      - { id: check, do: [{ run: { line: "chkdsk S: /f", on: NODE1 } }] }
       - { id: mount, do: [{ disks: { do: mount, node: NODE1, disk: 3, folder: 'E:\Data' } }] }
     text:
       en:
@@ -542,13 +542,11 @@ items:
           convert: Convert the volume with convert.exe.
           format: Reformat the volume with NTFS.
           dynamic: Convert the disk to a dynamic disk.
-          check: Repair the volume with chkdsk.
           mount: Mount the volume in an NTFS folder.
         why:
           convert: Cluster disks require NTFS, and this tool converts FAT32 in place.
           format: The volume is empty, so you can format it without losing data or deleting the partition.
           dynamic: The volume would still use FAT32, and the cluster requires a basic disk.
-          check: Chkdsk repairs a file system but does not change its type.
           mount: A mounted volume keeps its own file system.
       de:
         question: >-
@@ -563,13 +561,11 @@ items:
           convert: Das Volume mit convert.exe konvertieren.
           format: Das Volume mit NTFS neu formatieren.
           dynamic: Den Datenträger in einen dynamischen Datenträger konvertieren.
-          check: Das Volume mit chkdsk reparieren.
           mount: Das Volume in einem NTFS-Ordner bereitstellen.
         why:
           convert: Clusterdatenträger erfordern NTFS; dieses Programm wandelt FAT32 direkt um.
           format: Das Volume ist leer; beim Formatieren gehen weder Daten noch die Partition verloren.
           dynamic: Das Volume hätte weiterhin FAT32, und der Cluster erfordert einen Basisdatenträger.
-          check: Chkdsk repariert ein Dateisystem, ändert aber nicht dessen Typ.
           mount: Ein bereitgestelltes Volume behält sein eigenes Dateisystem.
   - id: 223-verify-disk-on-second-server
     objective: 70-223.prepare-hardware
@@ -654,6 +650,7 @@ items:
             Ein anderer Buchstabe trennt die Zugriffe nicht. Beide Server schreiben in dasselbe Dateisystem.
   - id: 223-storage-for-second-application
     objective: 70-223.prepare-hardware
+    point: disk-belongs-to-one-group
     cites: [L-40, L-41]
     handbook: requirements-storage
     given:

@@ -130,88 +130,9 @@ items:
           role: Exchange-Rollen wirken sich nicht auf die Dienstanmeldung aus, und Exchange 2003 verlangt hier keine.
           right: Der Cluster braucht dieses Recht, für die Anmeldung als Dienst ist es aber nicht nötig.
 
-  - id: 284-names-fail-after-security-template
-    kind: hotArea
-    objective: 70-284.directory
-    point: 284-service-account-minimum
-    cites: [O-18, L-48]
-    handbook: service-account
-    given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
-    steps:
-      - userRight: { node: NODE2, right: actAsSystem, account: svc-cluster, granted: false }
-      - userRight: { node: NODE2, right: increasePriority, account: svc-cluster, granted: false }
-      - createAccount: svc-backup
-      - userRight: { node: NODE2, right: actAsSystem, account: svc-backup, granted: true }
-      - reboot: NODE2
-      - wait: 10m
-    screen:
-      {
-        node: NODE2,
-        console: local-security-policy,
-        open: [{ select: "consoles-windows:policy.place.rights" }],
-      }
-    goal:
-      - stopService: NODE2
-      - wait: 1m
-      - startService: NODE2
-      - wait: 3m
-      - move: { group: EVS1, to: NODE2 }
-      - wait: 5m
-      - expect: { group: EVS1, owner: NODE2, state: Online }
-    options:
-      - id: system
-        right: true
-        at: "values:userRight.actAsSystem"
-        do: [{ userRight: { node: NODE2, right: actAsSystem, account: svc-cluster, granted: true } }]
-      - id: audit
-        at: "values:userRight.manageAuditing"
-        do: [{ userRight: { node: NODE2, right: manageAuditing, account: svc-cluster, granted: true } }]
-      - id: debug
-        at: "values:userRight.debugPrograms"
-        do: [{ userRight: { node: NODE2, right: debugPrograms, account: svc-cluster, granted: true } }]
-      - id: priority
-        at: "values:userRight.increasePriority"
-        do: [{ userRight: { node: NODE2, right: increasePriority, account: svc-cluster, granted: true } }]
-    text:
-      en:
-        question: >-
-          A security template was applied to NODE2, which runs Windows Server 2003 without a service pack.
-          After a restart, the node joins the cluster, but every Network Name resource fails there. The
-          Cluster service account, svc-cluster, is still a local administrator.
-
-          You need to enable the Exchange Virtual Server to run on NODE2 without granting unnecessary rights.
-          You will restart the Cluster service afterward. Which user right should you assign to svc-cluster?
-        options:
-          system: Act as part of the operating system
-          audit: Manage auditing and security log
-          debug: Debug programs
-          priority: Increase scheduling priority
-        why:
-          system: Network Name resources need this right, and the Administrators group does not have it.
-          audit: Exchange servers need this right on domain controllers. On the node, Administrators already have it.
-          debug: The account already has this right through the Administrators group.
-          priority: The Cluster service needs this right, but the account already has it through Administrators.
-      de:
-        question: >-
-          Auf NODE2 (Windows Server 2003 ohne Service Pack) wurde eine Sicherheitsvorlage angewendet. Nach dem
-          Neustart tritt der Knoten dem Cluster bei, doch alle Netzwerknamenressourcen schlagen dort fehl. Das
-          Clusterdienstkonto svc-cluster ist weiterhin lokaler Administrator.
-
-          Der virtuelle Exchange-Server muss auf NODE2 laufen können, ohne dass Sie unnötige Rechte vergeben.
-          Den Clusterdienst starten Sie anschließend neu. Welches Benutzerrecht weisen Sie svc-cluster zu?
-        options:
-          system: Einsetzen als Teil des Betriebssystems
-          audit: Verwalten von Überwachungs- und Sicherheitsprotokollen
-          debug: Debuggen von Programmen
-          priority: Anheben der Zeitplanungspriorität
-        why:
-          system: Netzwerknamenressourcen brauchen dieses Recht, und die Gruppe „Administratoren“ hat es nicht.
-          audit: Exchange-Server brauchen es auf Domänencontrollern. Auf dem Knoten haben es die Administratoren bereits.
-          debug: Das Konto hat dieses Recht bereits über die Gruppe „Administratoren“.
-          priority: Der Clusterdienst braucht dieses Recht, das Konto hat es aber über „Administratoren“.
-
   - id: 284-service-fails-after-group-cleanup
     objective: 70-284.directory
+    point: 284-service-account-minimum
     cites: [L-47]
     handbook: service-account
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -285,7 +206,7 @@ items:
           role: Eine Exchange-Rolle gewährt Berechtigungen in Active Directory, nicht auf dem Knoten.
           right: Dieses Recht hat das Konto noch. Es ersetzt die Mitgliedschaft in „Administratoren“ nicht.
 
-  - id: 284-audit-of-service-account
+  - id: 284-reduce-service-account-privileges
     kind: multiple
     objective: 70-284.directory
     point: 284-service-account-minimum
@@ -321,12 +242,6 @@ items:
           - reboot: NODE2
           - wait: 10m
           - expect: { node: NODE2, state: Up }
-      - id: logon
-        holds:
-          - userRight: { node: NODE2, right: logOnAsService, account: svc-cluster, granted: false }
-          - reboot: NODE2
-          - wait: 10m
-          - expect: { node: NODE2, state: Up }
       - id: system
         holds:
           - userRight: { node: NODE2, right: actAsSystem, account: svc-cluster, granted: false }
@@ -348,13 +263,11 @@ items:
           role: The Exchange Full Administrator role
           domain: Membership in the Domain Admins group
           local: Membership in the local Administrators group
-          logon: The right to log on as a service
           system: The right to act as part of the operating system
         why:
           role: Exchange 2000 required this role for the account. Exchange 2003 does not.
           domain: An ordinary domain account is sufficient if it is a local administrator on each node.
           local: Once it leaves Domain Admins, the account needs this membership to run the Cluster service.
-          logon: Without this right, the Cluster service cannot start after the next restart.
           system: Without this right, Network Name resources fail, and Exchange depends on one.
       de:
         question: >-
@@ -368,17 +281,16 @@ items:
           role: Die Rolle „Exchange-Administrator - Vollständig“
           domain: Die Mitgliedschaft in „Domänen-Admins“
           local: Die Mitgliedschaft in der lokalen Gruppe „Administratoren“
-          logon: Das Recht „Anmelden als Dienst“
           system: Das Recht „Einsetzen als Teil des Betriebssystems“
         why:
           role: Exchange 2000 verlangte diese Rolle für das Konto, Exchange 2003 nicht mehr.
           domain: Ein gewöhnliches Domänenkonto genügt, wenn es auf jedem Knoten lokaler Administrator ist.
           local: Ohne „Domänen-Admins“ braucht das Konto diese Mitgliedschaft, um den Clusterdienst auszuführen.
-          logon: Ohne dieses Recht startet der Clusterdienst nach dem nächsten Neustart nicht mehr.
           system: Ohne dieses Recht schlagen Netzwerknamen fehl, und Exchange hängt von einem ab.
 
   - id: 284-operator-cannot-create-server
     objective: 70-284.directory
+    point: 284-setup-account
     cites: [O-39, O-44]
     handbook: before-exchange
     given:

@@ -55,71 +55,10 @@ items:
           datacenter: Die Datacenter Edition ist clusterfähig, lässt sich aber nicht mit Enterprise-Knoten mischen.
           workgroup: Ein Knoten muss Domänenmitglied sein, denn der Clusterdienst läuft unter einem Domänenkonto.
 
-  - id: 284-computer-name-for-new-node
-    objective: 70-284.prepare-clusters
-    cites: [E-36]
-    handbook: before-exchange
-    given:
-      nodes: [NODE1, NODE2]
-      evs: [{ name: EVS1, owner: NODE1 }]
-      recipientPolicies: [berlin.corp.example, madrid.example, oslo.corp.example, paris.corp.example]
-    goal:
-      - wait: 20m
-      - run: cluster node | findstr "MADRID BERLIN OSLO PARIS"
-    options:
-      - id: madrid
-        right: true
-        do:
-          - add: MADRID
-          - wait: 10m
-          - setup: MADRID
-          - within: { time: 20m, expect: { node: MADRID, exchange: true } }
-      - { id: berlin, do: [{ add: BERLIN }, { wait: 10m }, { setup: BERLIN }] }
-      - { id: oslo, do: [{ add: OSLO }, { wait: 10m }, { setup: OSLO }] }
-      - { id: paris, do: [{ add: PARIS }, { wait: 10m }, { setup: PARIS }] }
-    text:
-      en:
-        question: >-
-          A travel company names its servers after cities. You are adding a node to its Exchange Server 2003
-          cluster in the Active Directory domain corp.example, which is also the DNS suffix of the servers.
-          The recipient policies generate SMTP addresses in berlin.corp.example, madrid.example,
-          oslo.corp.example and paris.corp.example.
-
-          You need to choose a computer name that passes the checks in Exchange Setup. You must not change the
-          recipient policies. Which name should you use?
-        options:
-          madrid: MADRID
-          berlin: BERLIN
-          oslo: OSLO
-          paris: PARIS
-        why:
-          madrid: The fully qualified name is madrid.corp.example, which differs from every SMTP domain.
-          berlin: A node's fully qualified name must not match an SMTP domain, and berlin.corp.example does.
-          oslo: A node's fully qualified name must not match an SMTP domain, and oslo.corp.example does.
-          paris: A node's fully qualified name must not match an SMTP domain, and paris.corp.example does.
-      de:
-        question: >-
-          Ein Reiseveranstalter benennt seine Server nach Städten. Sie erweitern seinen Exchange Server
-          2003-Cluster in der Active Directory-Domäne corp.example, die auch das DNS-Suffix der Server ist.
-          Die Empfängerrichtlinien erzeugen SMTP-Adressen in berlin.corp.example, madrid.example,
-          oslo.corp.example und paris.corp.example.
-
-          Der Computername des neuen Knotens muss die Prüfungen von Exchange-Setup bestehen, ohne dass Sie die
-          Empfängerrichtlinien ändern. Welchen Namen wählen Sie?
-        options:
-          madrid: MADRID
-          berlin: BERLIN
-          oslo: OSLO
-          paris: PARIS
-        why:
-          madrid: Der vollqualifizierte Name madrid.corp.example unterscheidet sich von allen SMTP-Domänen.
-          berlin: Der vollqualifizierte Knotenname berlin.corp.example wäre zugleich eine SMTP-Domäne. Das ist unzulässig.
-          oslo: Der vollqualifizierte Knotenname oslo.corp.example wäre zugleich eine SMTP-Domäne. Das ist unzulässig.
-          paris: Der vollqualifizierte Knotenname paris.corp.example wäre zugleich eine SMTP-Domäne. Das ist unzulässig.
-
   - id: 284-third-node-for-pop3-server
     kind: sequence
     objective: 70-284.prepare-clusters
+    point: join-before-setup
     cites: [E-37, E-23]
     handbook: before-exchange
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }], computers: [NODE3] }
@@ -178,68 +117,9 @@ items:
           service: Der Starttyp gilt pro Knoten, und den Dienst gibt es erst nach Exchange-Setup.
           move: Der Test folgt zuletzt. Fehlt ein Dienst oder ist er deaktiviert, fällt auf NODE3 eine Ressource aus.
 
-  - id: 284-new-node-awaits-exchange
-    objective: 70-284.prepare-clusters
-    point: possible-owners-block-move
-    cites: [R-52, R-53, E-66]
-    handbook: owners
-    given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
-    steps:
-      - add: NODE3
-      - wait: 10m
-    exhibit: { kind: command, node: NODE1, run: [cluster node, 'cluster res "SA (EVS1)" /listowners'] }
-    goal:
-      - fault: { kind: power, node: NODE1 }
-      - within: { time: 10m, expect: { group: EVS1, owner: NODE2, state: Online } }
-      - refused: { step: { move: { group: EVS1, to: NODE3 } } }
-    options:
-      - { id: possible, right: true, do: [{ set: { resource: SA (EVS1), possibleOwners: [NODE1, NODE2] } }] }
-      - { id: preferred, do: [{ set: { group: EVS1, preferredOwners: [NODE1, NODE2] } }] }
-      - { id: failback, do: [{ set: { group: EVS1, preferredOwners: [NODE1], failback: prevent } }] }
-      - { id: threshold, do: [{ set: { group: EVS1, failover: { threshold: 0, period: 6h } } }] }
-    text:
-      en:
-        question: >-
-          You added NODE3 to an Exchange Server 2003 cluster today, but you cannot install Exchange on it
-          until next week. The Exchange Virtual Server EVS1 runs on NODE1. The exhibit shows the current
-          configuration.
-
-          You need to ensure that neither a failover nor an operator can move EVS1 to NODE3 in the meantime.
-          Failover to NODE2 must continue to work. What should you do?
-        exhibit: Node states and the owner list of the System Attendant
-        options:
-          possible: Remove NODE3 from the possible owners of the System Attendant.
-          preferred: List only NODE1 and NODE2 as the preferred owners of the group.
-          failback: Make NODE1 the only preferred owner, and prevent failback.
-          threshold: Set the failover threshold of the group to 0.
-        why:
-          possible: A node can host a group only if it is a possible owner of every resource in the group.
-          preferred: Preferred owners set an order of preference. The group can still move to a node that is not listed.
-          failback: Failback controls the return to a preferred owner. It excludes no node.
-          threshold: The threshold limits how often the group fails over, not where it can go.
-      de:
-        question: >-
-          Sie haben einem Exchange Server 2003-Cluster heute NODE3 hinzugefügt, können Exchange dort aber erst
-          nächste Woche installieren. Der virtuelle Exchange-Server EVS1 läuft auf NODE1. Die Abbildung zeigt
-          die aktuelle Konfiguration.
-
-          Bis zur Installation darf EVS1 weder durch ein Failover noch durch einen Operator zu NODE3
-          verschoben werden. Das Failover zu NODE2 muss weiter funktionieren. Was tun Sie?
-        exhibit: Knotenstatus und Besitzerliste der Systemaufsicht
-        options:
-          possible: NODE3 aus den möglichen Besitzern der Systemaufsicht entfernen.
-          preferred: Nur NODE1 und NODE2 als bevorzugte Besitzer der Gruppe eintragen.
-          failback: NODE1 als einzigen bevorzugten Besitzer eintragen und Failback verhindern.
-          threshold: Den Failoverschwellenwert der Gruppe auf 0 setzen.
-        why:
-          possible: Ein Knoten kann eine Gruppe nur übernehmen, wenn er möglicher Besitzer jeder ihrer Ressourcen ist.
-          preferred: Bevorzugte Besitzer legen eine Rangfolge fest. Die Gruppe kann auch zu anderen Knoten wechseln.
-          failback: Das Failback regelt die Rückkehr zum bevorzugten Besitzer und schließt keinen Knoten aus.
-          threshold: Der Schwellenwert begrenzt die Zahl der Failover, nicht deren Ziel.
-
   - id: 284-move-to-new-node-rejected
     objective: 70-284.prepare-clusters
-    point: possible-owners-block-move
+    point: possible-owners
     cites: [R-52, E-63]
     handbook: owners
     given: { nodes: [MX1, MX2, MX3], evs: [{ name: EVS1, owner: MX1 }] }
@@ -305,6 +185,7 @@ items:
 
   - id: 284-setup-stops-on-third-node
     objective: 70-284.prepare-clusters
+    point: 285-passive-node-count
     cites: [E-38, E-61, E-67]
     handbook: evs-limits
     given:

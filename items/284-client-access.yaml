@@ -72,7 +72,7 @@ items:
 
   - id: 284-web-access-fails-for-one-division
     objective: 70-284.protocols
-    point: 284-front-end-or-back-end
+    point: bring-group-online
     cites: [E-17, E-6, B-29]
     handbook: web-access-fails
     given:
@@ -150,7 +150,7 @@ items:
 
   - id: 284-web-access-fails-for-half
     objective: 70-284.protocols
-    point: 284-front-end-or-back-end
+    point: 293-nlb-hung-service
     cites: [B-21, B-29]
     handbook: web-access-fails
     given:
@@ -209,6 +209,7 @@ items:
 
   - id: 284-redundant-front-end
     objective: 70-284.protocols
+    point: 293-nlb-or-server-cluster
     cites: [B-29, L-16, L-59]
     handbook: front-end
     given:

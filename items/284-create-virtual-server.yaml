@@ -233,6 +233,7 @@ items:
 
   - id: 284-address-for-new-virtual-server
     objective: 70-284.prepare-clusters
+    point: unique-name-and-address
     cites: [E-26, L-54]
     handbook: name-and-address
     stated: [quorumOwner]
@@ -311,6 +312,7 @@ items:
 
   - id: 284-name-during-migration
     objective: 70-284.prepare-clusters
+    point: unique-name-and-address
     cites: [E-27, V-17, V-19]
     handbook: name-and-address
     given:
@@ -398,6 +400,7 @@ items:
 
   - id: 284-after-the-attendant-wizard
     objective: 70-284.prepare-clusters
+    point: bring-group-online
     cites: [E-31, E-6, E-12]
     handbook: evs
     given:
@@ -534,6 +537,7 @@ items:
 
   - id: 284-second-server-for-subsidiary
     objective: 70-284.prepare-clusters
+    point: disk-belongs-to-one-group
     cites: [E-2, R-21, E-11]
     handbook: evs
     given:

@@ -365,6 +365,7 @@ items:
 
   - id: 285-short-weeknight-backup-window
     objective: 70-285.availability
+    point: 284-backup-types-and-truncation
     cites: [D-24, D-23, D-5]
     handbook: store-backup
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, storeSize: 100GB, logDrive: 20GB }] }

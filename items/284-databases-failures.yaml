@@ -1,6 +1,7 @@
 items:
   - id: 284-make-room-on-log-drive
     objective: 70-284.storage
+    point: 284-full-log-drive
     cites: [D-67, D-69, D-40]
     handbook: log-drive
     given: &standard { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, logDrive: 10GB }] }
@@ -265,6 +266,7 @@ items:
 
   - id: 284-compact-store-on-crowded-disk
     objective: 70-284.storage
+    point: disk-on-owner-only
     cites: [D-78, D-83]
     handbook: database-repair
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE2, free: 6GB, logDrive: 30GB }] }

@@ -143,6 +143,7 @@ items:
 
   - id: 284-restore-during-business-hours
     objective: 70-284.storage
+    point: 284-store-outage-scope
     cites: [D-35, D-115]
     handbook: store-restore
     given:

@@ -123,7 +123,7 @@ items:
           service: Das Dirty Bit ist auf dem Volume gespeichert. NODE1 müsste die gesamte Prüfung wiederholen.
           reboot: An der Reservierung liegt es nicht. Der Neustart unterbricht die Prüfung, und NODE1 muss sie wiederholen.
 
-  - id: 284-disk-fails-after-san-work
+  - id: 284-disk-fails-after-lun-mix-up
     objective: 70-284.storage
     point: 284-disk-identity
     cites: [H-31, H-30, R-27]
@@ -146,11 +146,8 @@ items:
           - wait: 2m
           - delete: { resource: Disk (EVS1) }
           - create: { group: EVS1, resource: { name: Disk (EVS1), type: Physical Disk, disk: E } }
-      - id: format
-        do:
-          - disks: { do: delete, node: EXCH1, disk: 2 }
-          - disks: { do: format, node: EXCH1, disk: 2, letter: E }
-          - wait: 5m
+      - id: letter
+        do: [{ disks: { do: letter, node: EXCH1, disk: 2, letter: E } }]
       - { id: restart, do: [{ reboot: EXCH1 }, { wait: 10m }, { reboot: EXCH2 }, { wait: 10m }] }
     text:
       en:
@@ -166,12 +163,12 @@ items:
         options:
           dumpcfg: Write the expected signature to the disk with Dumpcfg.
           recreate: Delete the failed disk resource, and create a new one.
-          format: Re-create the partition with the same drive letter.
+          letter: Assign the volume's original drive letter in Disk Management.
           restart: Restart both nodes so that they detect the LUN.
         why:
           dumpcfg: The cluster identifies the disk by its signature. Restoring the signature leaves the data unchanged.
           recreate: Deleting the disk resource also deletes the System Attendant and the other resources that depend on it.
-          format: This destroys the databases, and the disk still has the wrong signature.
+          letter: The cluster looks for the disk by its signature, not by its drive letter.
           restart: The nodes already detect the LUN. Its signature is stored on the disk and survives a restart.
       de:
         question: >-
@@ -186,12 +183,12 @@ items:
         options:
           dumpcfg: Die erwartete Signatur mit Dumpcfg auf den Datenträger zurückschreiben.
           recreate: Die Datenträgerressource löschen und für die gleiche LUN neu erstellen.
-          format: Die Partition neu anlegen und denselben Laufwerkbuchstaben zuweisen.
+          letter: Dem Volume in der Datenträgerverwaltung den bisherigen Laufwerkbuchstaben zuweisen.
           restart: Beide Knoten neu starten, damit sie die LUN wieder erkennen.
         why:
           dumpcfg: Der Cluster erkennt den Datenträger an der Signatur. Das Zurückschreiben lässt die Daten unverändert.
           recreate: Mit der Datenträgerressource werden auch die Systemaufsicht und alle weiteren abhängigen Ressourcen gelöscht.
-          format: Dabei gehen die Datenbanken verloren, und die Signatur ist weiterhin falsch.
+          letter: Der Cluster sucht den Datenträger anhand der Signatur, nicht anhand des Laufwerkbuchstabens.
           restart: Die Knoten erkennen die LUN bereits. Die Signatur ist auf dem Datenträger gespeichert und übersteht den Neustart.
 
   - id: 284-empty-lun-after-raid-failure

@@ -81,6 +81,7 @@ items:
 
   - id: 284-scripted-failback-never-happens
     objective: 70-284.run-clusters
+    point: failback-prerequisites
     cites: [P-3, P-27]
     handbook: failback
     stated: [timeOfDay]
@@ -237,7 +238,7 @@ items:
           possible: Ein Knoten kann die Gruppe nur übernehmen, wenn er möglicher Besitzer aller Ressourcen ist.
 
   - id: 284-move-rejected-after-disk-work
-    point: possible-owners-block-move
+    point: possible-owners
     objective: 70-284.run-clusters
     cites: [R-52, P-13]
     handbook: owners
@@ -316,6 +317,7 @@ items:
 
   - id: 284-undersized-third-node
     objective: 70-284.run-clusters
+    point: possible-owners
     cites: [R-52, R-53, P-13, N-7]
     handbook: owners
     given:
@@ -448,7 +450,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-284.run-clusters
-    point: 284-address-conflict-event
+    point: 284-address-conflict
     cites: [R-50, V-16, P-7]
     handbook: group-does-not-come-online
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -592,78 +594,3 @@ items:
           window: Das Zeitfenster gälte nur, wenn die Gruppe noch auf NODE2 liefe.
           period: Der Zeitraum ist keine Wartezeit. In ihm sind bis zu zehn Failover erlaubt.
           manual: NODE1 ist aktiv und möglicher Besitzer; der Cluster verschiebt die Gruppe daher automatisch.
-
-  - id: 284-alert-rules-for-monitoring
-    kind: match
-    objective: 70-284.run-clusters
-    point: 284-address-conflict-event
-    cites: [V-38, V-40, V-82]
-    handbook: events
-    given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
-    options:
-      - id: power
-        do: [{ fault: { kind: power, node: NODE1 } }, { wait: 5m }]
-        holds: [{ expect: { event: 1135, source: ClusSvc } }]
-      - id: monitor
-        do: [{ fault: { kind: monitorCrash, node: NODE1 } }, { wait: 5m }]
-        holds: [{ expect: { event: 1146, source: ClusSvc } }]
-      - id: logs
-        do: [{ fault: { kind: logDriveFull, evs: EVS1 } }, { wait: 5m }]
-        holds: [{ expect: { event: 428, source: ESE } }]
-      - id: address
-        do:
-          - offline: { group: EVS1 }
-          - wait: 5m
-          - fault: { kind: duplicateAddress, resource: IP (EVS1) }
-          - online: { group: EVS1 }
-          - wait: 5m
-        holds: [{ expect: { event: 1049, source: ClusSvc } }]
-    text:
-      en:
-        question: >-
-          You are configuring a monitoring system for a two-node Exchange Server 2003 cluster. The operators
-          want a separate alert for each of four incidents, so that they can call the right team. Event 1069
-          is not specific enough, and some of the incidents do not cause a resource to fail at all.
-
-          Match each incident to the event that identifies it.
-        options:
-          power: The active node loses power.
-          monitor: A resource DLL crashes the process that hosts it.
-          logs: A transaction log drive runs out of space.
-          address: Another computer takes the IP address of the EVS.
-        partners:
-          power: ClusSvc 1135
-          monitor: ClusSvc 1146
-          logs: ESE 428
-          address: ClusSvc 1049
-        why:
-          power: The surviving node logs that the other node was removed from active cluster membership.
-          monitor: Resource DLLs run in a Resource Monitor. This event reports that the monitor terminated unexpectedly.
-          logs:
-            The database engine reports the problem. The cluster resources stay online, so the Cluster service logs
-            nothing.
-          address: The IP Address resource reports the conflict when it tries to come online.
-      de:
-        question: >-
-          Sie richten die Überwachung eines Exchange Server 2003-Clusters mit zwei Knoten ein. Der Leitstand
-          wünscht für vier Störungen je einen eigenen Alarm, um das zuständige Team rufen zu können. Ereignis
-          1069 ist dafür zu allgemein, und bei einigen Störungen fällt gar keine Ressource aus.
-
-          Ordnen Sie jeder Störung das kennzeichnende Ereignis zu.
-        options:
-          power: Am aktiven Knoten fällt der Strom aus.
-          monitor: Eine Ressourcen-DLL bringt ihren Hostprozess zum Absturz.
-          logs: Ein Transaktionsprotokolllaufwerk läuft voll.
-          address: Ein anderer Computer belegt die IP-Adresse des EVS.
-        partners:
-          power: ClusSvc 1135
-          monitor: ClusSvc 1146
-          logs: ESE 428
-          address: ClusSvc 1049
-        why:
-          power: Der verbliebene Knoten protokolliert, dass der andere kein aktives Clustermitglied mehr ist.
-          monitor: Ressourcen-DLLs laufen in einem Ressourcenmonitor. Das Ereignis meldet dessen unerwartetes Ende.
-          logs:
-            Die Meldung stammt vom Datenbankmodul. Die Clusterressourcen bleiben online, sodass der Clusterdienst
-            nichts protokolliert.
-          address: Die IP-Adressressource meldet den Konflikt, wenn sie online geschaltet wird.

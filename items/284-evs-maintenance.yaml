@@ -1,6 +1,7 @@
 items:
   - id: 284-stop-smtp-during-virus-outbreak
     objective: 70-284.run-clusters
+    point: stop-a-protocol
     cites: [E-6, A-44]
     handbook: evs
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -60,10 +61,10 @@ items:
           affect: Das verhindert ein Failover, aber der Cluster startet den Dienst trotzdem neu.
           period: In diesem Zeitraum zählt der Cluster die Neustarts. Die Einstellung verzögert keinen Neustart.
 
-  - id: 284-stop-exchange-for-file-copy
+  - id: 284-stop-exchange-with-one-command
     kind: hotArea
     objective: 70-284.run-clusters
-    point: 284-evs-dependency-tree
+    point: offline-dependents
     cites: [E-11, E-12, R-23]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -83,7 +84,9 @@ items:
       - { id: attendant, right: true, at: SA (EVS1), do: [{ offline: { resource: SA (EVS1) } }] }
       - { id: store, at: IS (EVS1), do: [{ offline: { resource: IS (EVS1) } }] }
       - { id: address, at: IP (EVS1), do: [{ offline: { resource: IP (EVS1) } }] }
-      - { id: routing, at: Routing (EVS1), do: [{ offline: { resource: Routing (EVS1) } }] }
+      - id: disk
+        at: Disk (EVS1)
+        do: [{ offline: { resource: Disk (EVS1) } }]
     text:
       en:
         question: >-
@@ -97,7 +100,7 @@ items:
           attendant: SA (EVS1)
           store: IS (EVS1)
           address: IP (EVS1)
-          routing: Routing (EVS1)
+          disk: Disk (EVS1)
         why:
           attendant:
             All other Exchange resources depend on the System Attendant. The name and disk that it depends on
@@ -106,7 +109,7 @@ items:
             In Exchange 2003, the protocols, the MTA and the System Attendant keep running without the Information
             Store.
           address: This stops all Exchange resources, but also the network name, so the tool can no longer connect.
-          routing: No other resource depends on the routing service, so everything else keeps running.
+          disk: This stops all Exchange resources, but it also makes the files unavailable.
       de:
         question: >-
           In einem Wartungsfenster will ein Berater Dateien vom gemeinsamen Datenträger von EVS1 kopieren.
@@ -119,7 +122,7 @@ items:
           attendant: SA (EVS1)
           store: IS (EVS1)
           address: IP (EVS1)
-          routing: Routing (EVS1)
+          disk: Disk (EVS1)
         why:
           attendant:
             Alle übrigen Exchange-Ressourcen hängen von der Systemaufsicht ab. Name und Datenträger bleiben
@@ -128,12 +131,12 @@ items:
           address:
             Das beendet alle Exchange-Ressourcen, aber auch den Netzwerknamen. Das Kopierprogramm kann sich
             dann nicht mehr verbinden.
-          routing: Vom Routingdienst hängt keine andere Ressource ab; alles Übrige läuft weiter.
+          disk: Das beendet alle Exchange-Ressourcen, aber auch die Dateien sind dann nicht mehr erreichbar.
 
   - id: 284-impact-of-offline-resources
     kind: match
     objective: 70-284.run-clusters
-    point: 284-evs-dependency-tree
+    point: offline-dependents
     cites: [R-23, E-11, E-16]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -210,7 +213,7 @@ items:
   - id: 284-firmware-update-on-active-node
     kind: sequence
     objective: 70-284.run-clusters
-    point: 284-pause-for-maintenance
+    point: pause-and-resume
     cites: [N-11, N-7, N-9]
     handbook: rolling-upgrade
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -266,7 +269,7 @@ items:
   - id: 284-repeated-restarts-of-preferred-owner
     kind: multiple
     objective: 70-284.run-clusters
-    point: 284-pause-for-maintenance
+    point: pause-and-resume
     cites: [N-7, N-9, P-24]
     handbook: failback
     stated: [quorumOwner]
@@ -333,6 +336,7 @@ items:
 
   - id: 284-partially-online-after-maintenance
     objective: 70-284.run-clusters
+    point: bring-group-online
     cites: [E-31, E-6, R-20]
     handbook: group-states
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -394,6 +398,7 @@ items:
 
   - id: 284-restart-store-for-new-setting
     objective: 70-284.run-clusters
+    point: offline-dependents
     cites: [E-21, E-16, E-6]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -454,6 +459,7 @@ items:
 
   - id: 284-second-evs-reported-critical
     objective: 70-284.run-clusters
+    point: 284-one-mta-per-cluster
     cites: [E-72, L-19]
     handbook: evs-settings
     given:

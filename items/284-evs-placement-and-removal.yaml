@@ -147,6 +147,7 @@ items:
   - id: 284-return-three-servers-to-their-nodes
     kind: sequence
     objective: 70-284.run-clusters
+    point: 284-one-evs-per-node
     cites: [E-60, A-35]
     handbook: evs-limits
     given:
@@ -226,7 +227,7 @@ items:
   - id: 284-retire-subsidiary-server
     kind: sequence
     objective: 70-284.run-clusters
-    point: 284-evs-removal-order
+    point: remove-an-evs
     cites: [E-67, E-7, N-29]
     handbook: evs
     given:
@@ -352,7 +353,7 @@ items:
 
   - id: 284-consolidate-two-mailbox-servers
     objective: 70-284.run-clusters
-    point: 284-evs-removal-order
+    point: remove-an-evs
     cites: [E-67, E-7, E-68]
     handbook: evs
     given:
@@ -451,10 +452,11 @@ items:
             In einem Cluster lässt sich kein zweiter MTA erstellen. Der einzige bleibt in WEST, und WEST muss
             deshalb zuletzt entfernt werden.
 
-  - id: 284-empty-server-cannot-be-removed
+  - id: 284-prepare-empty-server-for-removal
     kind: multiple
     combined: true
     objective: 70-284.run-clusters
+    point: remove-an-evs
     cites: [E-68]
     handbook: evs
     given:
@@ -484,7 +486,8 @@ items:
         do:
           - systemManager: { do: dismountStore, server: EVS2 }
           - systemManager: { do: dismountStore, server: EVS2, store: Public Folder Store (EVS2) }
-      - { id: move, do: [{ move: { group: EVS2, to: NODE3 } }, { wait: 5m }] }
+      - id: attendant
+        do: [{ offline: { resource: SA (EVS2) } }, { wait: 5m }, { delete: { resource: SA (EVS2) } }]
       - { id: election, do: [{ offline: { resource: Routing (EVS2) } }] }
     text:
       en:
@@ -499,7 +502,7 @@ items:
           master: Designate EVS1 as the routing group master.
           update: Assign the Recipient Update Service to EVS1.
           dismount: Dismount the remaining stores on EVS2.
-          move: Move the EVS2 group to the passive node.
+          attendant: Delete the System Attendant resource of EVS2.
           election: Take the Exchange Routing Service resource of EVS2 offline.
         why:
           master:
@@ -507,7 +510,7 @@ items:
             servers.
           update: This service stamps the addresses. You cannot remove the server that is responsible for it.
           dismount: The stores are already empty. Dismounting them does not transfer either role.
-          move: The Exchange roles belong to the virtual server, so they move with it.
+          attendant: This transfers neither role, and it leaves the server object in Active Directory.
           election: Exchange does not elect a new routing group master. You must designate one.
       de:
         question: >-
@@ -522,7 +525,7 @@ items:
           master: EVS1 als Routinggruppenmaster festlegen.
           update: EVS1 als Server für den Empfängeraktualisierungsdienst festlegen.
           dismount: Die Bereitstellung der Speicher auf EVS2 aufheben.
-          move: Die Gruppe EVS2 auf den passiven Knoten verschieben.
+          attendant: Die Systemaufsichtsressource von EVS2 löschen.
           election: Die Ressource „Microsoft Exchange-Routingdienst“ von EVS2 offline schalten.
         why:
           master:
@@ -530,12 +533,14 @@ items:
             lässt er sich nicht entfernen.
           update: Dieser Dienst weist die Adressen zu. Der dafür zuständige Server lässt sich nicht entfernen.
           dismount: Die Speicher sind bereits leer. Ihre Bereitstellung hat auf die beiden Rollen keinen Einfluss.
-          move: Die Exchange-Rollen gehören zum virtuellen Server und wechseln mit ihm den Knoten.
+          attendant: >-
+            Dabei wird keine der Rollen übertragen, und das Serverobjekt bleibt in Active Directory zurück.
           election: Exchange wählt keinen neuen Routinggruppenmaster. Sie müssen ihn selbst festlegen.
 
   - id: 284-return-leased-node
     kind: sequence
     objective: 70-284.run-clusters
+    point: evict-a-node
     cites: [N-29, E-71]
     handbook: building
     given: { nodes: [NODE1, NODE2, NODE3], evs: [{ name: EVS1, owner: NODE3, users: 500 }] }

@@ -1,6 +1,7 @@
 items:
   - id: 284-acceptance-test-of-store-failure
     objective: 70-284.run-clusters
+    point: restart-threshold
     cites: [R-30a, R-39]
     handbook: restart
     given: { nodes: [MBX1, MBX2], evs: [{ name: EVS1, owner: MBX1, users: 50 }] }
@@ -132,6 +133,7 @@ items:
 
   - id: 284-store-crashes-every-twenty-minutes
     objective: 70-284.run-clusters
+    point: restart-threshold
     cites: [R-49, R-41]
     handbook: restart
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 900 }] }
@@ -271,6 +273,7 @@ items:
 
   - id: 284-search-down-all-weekend
     objective: 70-284.run-clusters
+    point: retry-after-failure
     cites: [R-50, R-42]
     handbook: restart
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 400 }] }
@@ -336,6 +339,7 @@ items:
 
   - id: 284-evs-moves-back-and-forth
     objective: 70-284.run-clusters
+    point: failover-threshold
     cites: [P-7, P-12]
     handbook: failover-limits
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -392,7 +396,7 @@ items:
 
   - id: 284-log-replay-after-planned-moves
     objective: 70-284.run-clusters
-    point: 284-store-pending-timeout
+    point: pending-timeout
     cites: [E-48, E-47, R-15]
     handbook: evs-checks
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 3000 }] }
@@ -457,76 +461,9 @@ items:
             nicht.
           poll: Das Intervall gilt für Statusprüfungen im laufenden Betrieb, nicht für die Dauer des Beendens.
 
-  - id: 284-store-unresponsive-during-nightly-job
-    objective: 70-284.run-clusters
-    cites: [E-42]
-    handbook: evs-checks
-    given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 1200 }] }
-    goal:
-      - offline: { resource: IS (EVS1) }
-      - wait: 3m
-      - online: { group: EVS1 }
-      - wait: 3m
-      - fault: { kind: hangs, resource: IS (EVS1) }
-      - always: { for: 9m, expect: { resource: IS (EVS1), state: Online } }
-      - within: { time: 2m, expect: { resource: IS (EVS1), state: Failed } }
-    options:
-      - {
-          id: timeout,
-          right: true,
-          do: [{ run: 'cluster res "IS (EVS1)" /priv IsAliveTimeout=600000:DWORD' }],
-        }
-      - { id: period, do: [{ run: 'cluster res "IS (EVS1)" /prop RestartPeriod=600000' }] }
-      - { id: pending, do: [{ run: 'cluster res "IS (EVS1)" /prop PendingTimeout=600000' }] }
-      - { id: retry, do: [{ run: 'cluster res "IS (EVS1)" /prop RetryPeriodOnFailure=600000' }] }
-    text:
-      en:
-        question: >-
-          During a nightly archiving job, the Information Store of EVS1 stops responding for up to six minutes
-          and then recovers. However, the cluster marks the IS (EVS1) resource as failed after three
-          minutes (180000 milliseconds) and restarts it, which aborts the job.
-
-          Until the vendor provides a fix, you need to make the cluster tolerate an unresponsive store for ten
-          minutes, without disabling failure detection. You will restart the resource after the change. Which
-          property of the resource should you set to 600000?
-        options:
-          timeout: IsAliveTimeout
-          period: RestartPeriod
-          pending: PendingTimeout
-          retry: RetryPeriodOnFailure
-        why:
-          timeout: This private property sets how long an Exchange resource can be unresponsive, in milliseconds.
-          period: This is the window in which failures are counted. It does not delay the detection of a failure.
-          pending: The pending timeout applies while a resource is starting or stopping, not while it is online.
-          retry: This schedules another attempt for a resource that has remained failed. The store still fails
-            after three minutes.
-      de:
-        question: >-
-          Während einer nächtlichen Archivierung reagiert der Informationsspeicher von EVS1 bis zu sechs
-          Minuten lang nicht und erholt sich dann. Der Cluster wertet die Ressource IS (EVS1) aber
-          nach drei Minuten (180000 Millisekunden) als fehlgeschlagen und startet sie neu, sodass der Auftrag
-          abbricht.
-
-          Bis der Hersteller eine Korrektur liefert, soll der Cluster bis zu zehn Minuten auf eine Antwort
-          warten. Die Fehlererkennung muss aktiv bleiben. Nach der Änderung starten Sie die Ressource neu.
-          Welche Eigenschaft der Ressource setzen Sie auf 600000?
-        options:
-          timeout: IsAliveTimeout
-          period: RestartPeriod
-          pending: PendingTimeout
-          retry: RetryPeriodOnFailure
-        why:
-          timeout:
-            Diese private Eigenschaft legt in Millisekunden fest, wie lange eine Exchange-Ressource nicht
-            reagieren darf.
-          period: In diesem Zeitraum werden Fehler gezählt. Die Fehlererkennung verzögert er nicht.
-          pending: Dieses Zeitlimit gilt beim Starten und Beenden einer Ressource, nicht im laufenden Betrieb.
-          retry: Das plant einen weiteren Startversuch für eine fehlgeschlagene Ressource. Der Fehler wird
-            weiterhin nach drei Minuten gemeldet.
-
   - id: 284-long-replay-after-failover
     objective: 70-284.run-clusters
-    point: 284-store-pending-timeout
+    point: pending-timeout
     cites: [E-47]
     handbook: evs-checks
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 1500 }] }

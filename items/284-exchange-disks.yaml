@@ -1,7 +1,7 @@
 items:
   - id: 284-new-log-drive-rejected
     objective: 70-284.storage
-    point: 284-add-disk-dependency
+    point: 284-attendant-dependencies
     cites: [E-11, E-32]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 300 }], spareDisks: [new] }
@@ -77,7 +77,7 @@ items:
   - id: 284-relocate-database-to-larger-disk
     kind: sequence
     objective: 70-284.storage
-    point: 284-add-disk-dependency
+    point: 284-attendant-dependencies
     cites: [R-25, E-11, E-111]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 100 }], spareDisks: [new] }
@@ -142,7 +142,7 @@ items:
 
   - id: 284-disk-missing-from-dependency-list
     objective: 70-284.storage
-    point: 284-disk-belongs-to-one-group
+    point: disk-belongs-to-one-group
     cites: [R-21, E-2]
     handbook: dependency
     given:
@@ -224,7 +224,7 @@ items:
 
   - id: 284-second-server-needs-space
     objective: 70-284.storage
-    point: 284-disk-belongs-to-one-group
+    point: disk-belongs-to-one-group
     cites: [E-2, L-41, R-21]
     handbook: requirements-storage
     given:
@@ -319,6 +319,7 @@ items:
 
   - id: 284-choose-drive-for-transaction-logs
     objective: 70-284.storage
+    point: data-on-group-disk
     cites: [A-37, E-4, A-32]
     handbook: storage-groups
     given:
@@ -664,6 +665,7 @@ items:
 
   - id: 284-drive-inaccessible-on-one-node
     objective: 70-284.storage
+    point: disk-on-owner-only
     cites: [L-41, E-4]
     handbook: requirements-storage
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE2, users: 300 }] }

@@ -67,8 +67,9 @@ items:
           address: Das umgeht den Konflikt, aber Firewallregeln und Anwendungen verwenden weiterhin 10.1.1.1.
           reboot: Nicht die Knoten belegen die Adresse, sondern ein anderes Gerät. Daran ändert ein Neustart nichts.
 
-  - id: 284-failover-after-recovery-drill
+  - id: 284-name-fails-after-recovery-drill
     objective: 70-284.directory
+    point: 284-address-conflict
     cites: [V-19, I-42]
     handbook: name-and-address
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -93,13 +94,8 @@ items:
             { wait: 1m },
             { run: 'cluster res "IP (EVS1)" /priv Address=10.1.1.60' },
           ]
-      - id: dns
-        do:
-          [
-            { offline: { group: EVS1 } },
-            { wait: 1m },
-            { run: 'cluster res "Name (EVS1)" /priv RequireDNS=1' },
-          ]
+      - id: refresh
+        do: [{ run: { line: nbtstat -RR, on: NODE1 } }, { run: { line: nbtstat -RR, on: NODE2 } }]
     text:
       en:
         question: >-
@@ -115,12 +111,12 @@ items:
           remove: Find the computer that answered the query, and disconnect it.
           rename: Enter a different name in the parameters of the Network Name resource.
           address: Enter a different address in the parameters of the IP Address resource.
-          dns: Select "DNS Registration must succeed" for the Network Name resource.
+          refresh: Release and refresh the NetBIOS names of both nodes with nbtstat -RR.
         why:
           remove: Another computer has registered the name EVS1. The resource can start as soon as the name is free.
           rename: An Exchange Virtual Server cannot be renamed, and the Outlook profiles refer to the old name.
           address: The conflict concerns the name, so it also occurs with a different address.
-          dns: This adds another condition for coming online. It does not take the NetBIOS name from the other computer.
+          refresh: This renews only the nodes' own registrations. The other computer keeps the name EVS1.
       de:
         question: >-
           Ein Kollege hat gestern für eine Wiederherstellungsübung einen Testserver aufgesetzt. Heute haben
@@ -135,12 +131,12 @@ items:
           remove: Den Computer ermitteln, der auf die Abfrage geantwortet hat, und ihn vom Netzwerk trennen.
           rename: In den Parametern der Netzwerknamenressource einen anderen Namen eintragen.
           address: In den Parametern der IP-Adressressource eine andere Adresse eintragen.
-          dns: Für den Netzwerknamen „DNS-Registrierung muss erfolgreich sein“ aktivieren.
+          refresh: Die NetBIOS-Namen beider Knoten mit nbtstat -RR freigeben und neu registrieren.
         why:
           remove: Ein anderer Computer hat den Namen EVS1 registriert. Sobald er frei ist, kann die Ressource starten.
           rename: Ein virtueller Exchange-Server lässt sich nicht umbenennen, und die Profile nennen den alten Namen.
           address: Der Konflikt betrifft den Namen und tritt auch mit einer anderen Adresse auf.
-          dns: Das schafft eine weitere Startbedingung. Den NetBIOS-Namen behält der andere Computer.
+          refresh: Das erneuert nur die Registrierungen der Knoten. Den Namen EVS1 behält der andere Computer.
 
   - id: 284-name-fails-during-dns-migration
     objective: 70-284.directory
@@ -418,7 +414,7 @@ items:
           role: Die Ressource gehört zu „public“, und dort hat NODE2 keine Schnittstelle. Die Rolle ändert daran nichts.
           resource: Das erfordert eine Unterbrechung, und EVS1 könnte danach nur auf NODE2 laufen.
 
-  - id: 284-attendant-fails-on-one-node
+  - id: 284-attendant-fails-after-network-change
     objective: 70-284.directory
     cites: [O-59, L-46]
     handbook: directory
@@ -441,7 +437,8 @@ items:
         }
       - { id: register, do: [{ run: { line: ipconfig /flushdns & ipconfig /registerdns, on: NODE2 } }] }
       - { id: pending, do: [{ set: { resource: SA (EVS1), pendingTimeout: 10m } }] }
-      - { id: role, do: [{ delegate: { account: svc-cluster, role: fullAdministrator, from: NODE1 } }] }
+      - id: wins
+        do: [{ run: { line: netsh interface ip set wins Public static 10.1.0.10, on: NODE2 } }]
     text:
       en:
         question: >-
@@ -456,12 +453,14 @@ items:
           public: Configure the public adapter of NODE2 to use 10.1.0.10 as its DNS server.
           register: Flush the DNS cache of NODE2, and register its name again.
           pending: Increase the pending timeout of the System Attendant.
-          role: Make the Cluster service account an Exchange Full Administrator.
+          wins: Configure the public adapter of NODE2 to use 10.1.0.10 as its WINS server.
         why:
           public: Exchange locates domain controllers through SRV records, which only the internal DNS server has.
           register: NODE2 would still send its queries to an external server that does not know the domain.
           pending: The System Attendant cannot find Active Directory, however long it waits.
-          role: Exchange 2003 needs no role for this account, and the same account works on NODE1.
+          wins: >-
+            WINS resolves NetBIOS names. It has no SRV records, which Exchange needs to find a domain
+            controller.
       de:
         question: >-
           Vergangene Woche hat ein Administrator die Netzwerkeinstellungen von NODE2 geändert, um Updates aus
@@ -476,76 +475,11 @@ items:
           public: Am öffentlichen Adapter von NODE2 die Adresse 10.1.0.10 als DNS-Server eintragen.
           register: Den DNS-Cache von NODE2 leeren und den Namen des Knotens neu registrieren.
           pending: Das Zeitlimit der Systemaufsicht für ausstehende Vorgänge erhöhen.
-          role: Dem Clusterdienstkonto die Rolle „Exchange-Administrator - Vollständig“ zuweisen.
+          wins: Am öffentlichen Adapter von NODE2 die Adresse 10.1.0.10 als WINS-Server eintragen.
         why:
           public: Exchange findet Domänencontroller über SRV-Einträge, und diese kennt nur der interne DNS-Server.
           register: NODE2 würde weiter einen externen Server fragen, der die Domäne nicht kennt.
           pending: Die Systemaufsicht findet Active Directory nicht, auch wenn sie länger wartet.
-          role: Exchange 2003 verlangt für dieses Konto keine Rolle, und auf NODE1 funktioniert dasselbe Konto.
-
-  - id: 284-route-alerts-to-teams
-    kind: match
-    objective: 70-284.directory
-    point: 284-address-conflict
-    cites: [V-45, V-16, V-85]
-    handbook: events
-    given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
-    options:
-      - id: address
-        do: [{ fault: { kind: duplicateAddress, resource: IP (EVS1) } }, { wait: 5m }]
-        holds: [{ expect: { event: 1049, since: start } }]
-      - id: dns
-        do: [{ fault: { kind: dns } }, { move: { group: EVS1, to: NODE2 } }, { wait: 5m }]
-        holds: [{ expect: { event: 1196, since: start } }, { expect: { group: EVS1, state: Online } }]
-      - id: directory
-        do: [{ fault: { kind: domainController } }, { wait: 5m }]
-        holds: [{ expect: { event: 2102, since: start } }]
-      - id: password
-        do: [{ fault: { kind: passwordChanged } }, { reboot: NODE2 }, { wait: 10m }]
-        holds: [{ expect: { event: 7000, since: start } }]
-    text:
-      en:
-        question: >-
-          You are configuring event monitoring for an Exchange Server 2003 cluster at a manufacturer, where
-          different teams run the network, DNS, the domain controllers and user accounts.
-
-          You need to route each alert to the responsible team without manual triage. Which event should you
-          use to detect each problem?
-        options:
-          address: Another device uses the virtual server's IP address.
-          dns: DNS rejects the dynamic update of the virtual server's host record.
-          directory: Exchange cannot reach any domain controller.
-          password: A node has an outdated password for the Cluster service account.
-        partners:
-          address: Event 1049 from ClusSvc
-          dns: Event 1196 from ClusSvc
-          directory: Event 2102 from MSExchangeDSAccess
-          password: Event 7000 from Service Control Manager
-        why:
-          address: The IP Address resource detects the conflict, logs event 1049 and fails.
-          dns: The Network Name resource logs event 1196 when it cannot register its name in DNS.
-          directory: DSAccess is the Exchange component that queries domain controllers and reports their loss.
-          password: The Cluster service cannot log on, so the Service Control Manager reports the failure.
-      de:
-        question: >-
-          Sie richten die Ereignisüberwachung für den Exchange Server 2003-Cluster eines
-          Fertigungsunternehmens ein. Für Netzwerk, DNS, Domänencontroller und Benutzerkonten sind
-          verschiedene Teams zuständig.
-
-          Jede Warnung soll ohne manuelle Sichtung das zuständige Team erreichen. Mit welchem Ereignis
-          erkennen Sie welches Problem?
-        options:
-          address: Ein anderes Gerät verwendet die IP-Adresse des virtuellen Servers.
-          dns: DNS lehnt das dynamische Update für den Hosteintrag des virtuellen Servers ab.
-          directory: Exchange erreicht keinen Domänencontroller.
-          password: Ein Knoten hat ein veraltetes Kennwort für das Clusterdienstkonto.
-        partners:
-          address: Ereignis 1049 der Quelle ClusSvc
-          dns: Ereignis 1196 der Quelle ClusSvc
-          directory: Ereignis 2102 der Quelle MSExchangeDSAccess
-          password: Ereignis 7000 der Quelle Service Control Manager
-        why:
-          address: Die IP-Adressressource erkennt den Konflikt, protokolliert Ereignis 1049 und schlägt fehl.
-          dns: Die Netzwerknamenressource protokolliert Ereignis 1196, wenn die DNS-Registrierung scheitert.
-          directory: DSAccess fragt für Exchange die Domänencontroller ab und meldet deren Ausfall.
-          password: Der Clusterdienst kann sich nicht anmelden. Das meldet der Dienststeuerungs-Manager.
+          wins: >-
+            WINS löst NetBIOS-Namen auf. Die SRV-Einträge, über die Exchange Domänencontroller findet, gibt es
+            dort nicht.

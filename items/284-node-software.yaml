@@ -79,71 +79,6 @@ items:
           source: Der deinstallierte Treiber bleibt bis zum Neustart von Windows im Speicher.
           target: NODE2 protokolliert das Ereignis, aber der Treiber ist auf NODE1 geladen.
 
-  - id: 284-outlook-disconnects-on-updated-node
-    objective: 70-284.run-clusters
-    point: 284-tcp-offloading
-    cites: [K-47, K-48]
-    handbook: node-software
-    given: { nodes: [EXCH1, EXCH2], evs: [{ name: EVS1, owner: EXCH2, users: 300 }] }
-    steps:
-      - fault: { kind: offloading, node: EXCH2 }
-      - wait: 10m
-      - expect: { complaint: disconnects, about: EVS1 }
-      - move: { group: EVS1, to: EXCH1 }
-      - wait: 10m
-      - expect: { usersWithMail: {}, atLeast: 100 }
-    goal:
-      - reboot: EXCH2
-      - wait: 10m
-      - move: { group: EVS1, to: EXCH2 }
-      - wait: 10m
-      - expect: { group: EVS1, state: Online, owner: EXCH2 }
-      - expect: { usersWithMail: {}, atLeast: 100 }
-    options:
-      - { id: offloading, right: true, do: [{ heal: { kind: offloading, node: EXCH2 } }] }
-      - { id: match, do: [{ fault: { kind: offloading, node: EXCH1 } }] }
-      - { id: reinstall, do: [{ fault: { kind: offloading, node: EXCH2 } }] }
-      - { id: poll, do: [{ set: { resource: IP (EVS1), isAlive: 5m } }] }
-    text:
-      en:
-        question: >-
-          You installed Windows Server 2003 Service Pack 2 on EXCH2 and moved EVS1 there. Outlook users were
-          then disconnected several times an hour, although no resource failed. The problem ended when you
-          moved EVS1 back to EXCH1. Both nodes have the same network adapters, and no newer driver is
-          available.
-
-          You need to run EVS1 reliably on EXCH2 without removing the service pack. What should you do before
-          you restart EXCH2?
-        options:
-          offloading: Turn off the Scalable Networking Pack features on EXCH2.
-          match: Install the service pack on EXCH1 as well.
-          reinstall: Reinstall the service pack on EXCH2.
-          poll: Increase the IsAlive interval of the IP address.
-        why:
-          offloading: Service Pack 2 enables TCP Chimney and related features, which many older drivers mishandle.
-          match: The version difference is not the cause. Both nodes would then drop connections.
-          reinstall: The installation is not damaged. The same features remain enabled afterward.
-          poll: No resource has failed, so the health checks are not causing the disconnections.
-      de:
-        question: >-
-          Sie haben auf EXCH2 Windows Server 2003 Service Pack 2 installiert und EVS1 dorthin verschoben.
-          Danach verlor Outlook mehrmals pro Stunde die Verbindung, obwohl keine Ressource ausfiel. Seit EVS1
-          wieder auf EXCH1 läuft, tritt das Problem nicht mehr auf. Beide Knoten haben die gleichen
-          Netzwerkadapter, und einen neueren Treiber gibt es nicht.
-
-          EVS1 muss auf EXCH2 zuverlässig laufen, ohne dass Sie das Service Pack entfernen. Was tun Sie, bevor
-          Sie EXCH2 neu starten?
-        options:
-          offloading: Die Funktionen des Scalable Networking Pack auf EXCH2 abschalten.
-          match: Das Service Pack auch auf EXCH1 installieren.
-          reinstall: Das Service Pack auf EXCH2 erneut installieren.
-          poll: Das IsAlive-Intervall der IP-Adressressource verlängern.
-        why:
-          offloading: Service Pack 2 aktiviert unter anderem TCP Chimney, womit viele ältere Treiber Probleme haben.
-          match: Am Versionsunterschied liegt es nicht. Danach würden beide Knoten Verbindungen verlieren.
-          reinstall: Die Installation ist nicht beschädigt. Danach sind dieselben Funktionen weiterhin aktiv.
-          poll: Keine Ressource ist ausgefallen. Die Zustandsprüfungen verursachen die Abbrüche also nicht.
-
   - id: 284-node-stays-down-behind-firewall
     objective: 70-284.run-clusters
     point: 284-firewall-between-nodes
@@ -207,7 +142,7 @@ items:
 
   - id: 284-store-fails-on-hardened-node
     objective: 70-284.run-clusters
-    point: 284-disabled-service
+    point: 284-protocol-service-disabled
     cites: [K-36, E-6]
     handbook: node-software
     given: { nodes: [MBX1, MBX2], evs: [{ name: EVS1, owner: MBX1, users: 300 }] }

@@ -154,7 +154,7 @@ items:
 
   - id: 284-pop3-wizard-dependency
     objective: 70-284.protocols
-    point: 284-flat-protocol-dependencies
+    point: offline-dependents
     cites: [E-18, Z-7]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -233,9 +233,10 @@ items:
           smtp: POP3-Clients senden über SMTP, brauchen es zum Abrufen aber nicht.
           name: POP3 könnte vor der Systemaufsicht starten und würde nicht mit Exchange beendet.
 
-  - id: 284-imap4-crashes-disrupt-outlook
+  - id: 284-imap4-failures-move-the-group
     kind: hotArea
     objective: 70-284.protocols
+    point: 284-restart-action
     cites: [R-48, A-36]
     handbook: restart
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -278,9 +279,9 @@ items:
       - id: threshold
         at: "consoles-cluadmin:field.threshold"
         do: [{ set: { resource: IMAP4 (EVS1), threshold: 5 } }]
-      - id: pending
-        at: "consoles-cluadmin:properties.pendingTimeout"
-        do: [{ set: { resource: IMAP4 (EVS1), pendingTimeout: 10m } }]
+      - id: period
+        at: "consoles-cluadmin:field.period"
+        do: [{ set: { resource: IMAP4 (EVS1), period: 5m } }]
     text:
       en:
         question: >-
@@ -294,12 +295,14 @@ items:
           affect: Affect the group
           none: Do not restart
           threshold: Threshold
-          pending: Pending timeout
+          period: Period
         why:
           affect: With this check box cleared, IMAP4 is restarted up to its threshold. It then stays failed without a failover.
           none: This prevents the failovers, but IMAP4 would stay failed after its first failure.
           threshold: A higher threshold allows more restarts, but the group still fails over when it is exceeded.
-          pending: This limits how long the resource can take to start or stop. Failures still affect the group.
+          period: >-
+            With a shorter period, failures are counted for less time, but a rapid series still causes a
+            failover.
       de:
         question: >-
           Eine Werbeagentur hat 900 Outlook- und 12 IMAP4-Benutzer auf einem virtuellen Exchange-Server. Ein
@@ -313,15 +316,18 @@ items:
           affect: Auf die Gruppe auswirken
           none: Nicht neu starten
           threshold: Schwellenwert
-          pending: Zeitlimit für ausstehende Vorgänge
+          period: Zeitraum
         why:
           affect: Ohne diese Option wird IMAP4 bis zum Schwellenwert neu gestartet. Ein Failover folgt danach nicht.
           none: Das verhindert die Failover, aber IMAP4 bliebe schon nach dem ersten Fehler ausgefallen.
           threshold: Ein höherer Wert erlaubt mehr Neustarts. Wird er überschritten, kommt es trotzdem zum Failover.
-          pending: Das begrenzt die Zeit zum Starten und Beenden. Ausfälle wirken sich weiter auf die Gruppe aus.
+          period: >-
+            Bei einem kürzeren Zeitraum zählen Fehler weniger lange, aber eine schnelle Folge löst weiterhin
+            ein Failover aus.
 
   - id: 284-suspend-pop3-for-audit
     objective: 70-284.protocols
+    point: stop-a-protocol
     cites: [E-6, A-44]
     handbook: evs
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -391,6 +397,7 @@ items:
 
   - id: 284-imap4-lost-after-mailbox-move
     objective: 70-284.protocols
+    point: 284-protocol-service-disabled
     cites: [E-19, L-20]
     handbook: evs-resources
     given:

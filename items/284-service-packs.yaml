@@ -2,7 +2,7 @@ items:
   - id: 284-service-pack-change-plan
     kind: sequence
     objective: 70-284.run-clusters
-    point: 284-service-pack-procedure
+    point: rolling-upgrade
     cites: [Y-11, Y-9, Y-10]
     handbook: service-packs
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 500 }] }
@@ -57,6 +57,7 @@ items:
   - id: 284-service-pack-setup-does-not-continue
     kind: hotArea
     objective: 70-284.run-clusters
+    point: 284-msdtc-required
     cites: [Y-24]
     handbook: service-packs
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -121,7 +122,7 @@ items:
 
   - id: 284-outage-between-maintenance-weekends
     objective: 70-284.run-clusters
-    point: 284-service-pack-procedure
+    point: rolling-upgrade
     cites: [Y-11, Y-21, Y-20]
     handbook: service-packs
     given: { nodes: [MX1, MX2], evs: [{ name: POST, owner: MX1 }] }
@@ -181,168 +182,10 @@ items:
           timeout: Die Systemaufsicht startet nicht zu langsam, sondern scheitert an der abweichenden Version.
           restart: Ein Neustart ändert nichts an der Version des virtuellen Servers in Active Directory.
 
-  - id: 284-service-pack-for-two-virtual-servers
-    objective: 70-284.run-clusters
-    cites: [Y-15, Y-11]
-    handbook: service-packs
-    given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }, { name: EVS2, owner: NODE1 }] }
-    steps:
-      - setup: { node: NODE2, do: servicePack, number: 1 }
-      - wait: 35m
-      - offline: { group: EVS1 }
-      - offline: { group: EVS2 }
-      - wait: 3m
-      - move: { group: EVS1, to: NODE2 }
-      - move: { group: EVS2, to: NODE2 }
-      - wait: 1m
-    exhibit: { kind: command, node: NODE2, run: ["cluster group"] }
-    goal:
-      - within: { time: 10m, expect: { groups: "EVS*", allState: Online } }
-      - expect: { servicePack: { evs: EVS1 }, is: 1 }
-      - expect: { servicePack: { evs: EVS2 }, is: 1 }
-    options:
-      - id: serial
-        right: true
-        do:
-          [
-            { upgradeEvs: EVS1 },
-            { upgradeEvs: EVS2 },
-            { online: { group: EVS1 } },
-            { online: { group: EVS2 } },
-          ]
-      - id: parallel
-        do: [{ upgradeEvs: [EVS1, EVS2] }, { online: { group: EVS1 } }, { online: { group: EVS2 } }]
-      - id: first
-        do: [{ upgradeEvs: EVS1 }, { online: { group: EVS1 } }, { online: { group: EVS2 } }]
-      - id: running
-        do:
-          - online: { group: EVS1 }
-          - online: { group: EVS2 }
-          - wait: 15m
-          - upgradeEvs: EVS1
-          - upgradeEvs: EVS2
-    text:
-      en:
-        question: >-
-          An airport operates an active/active Exchange Server 2003 cluster with the virtual servers EVS1 and
-          EVS2. EVS1 hosts the message transfer agent. During a maintenance window, you have installed Service
-          Pack 1 on NODE2, restarted the node and prepared the groups as shown in the exhibit.
-
-          You need to run both virtual servers with the service pack. Your solution must minimize the remaining
-          downtime. What should you do?
-        exhibit: Cluster groups
-        options:
-          serial: Upgrade EVS1, and upgrade EVS2 when it finishes. Then bring both groups online.
-          parallel: Upgrade EVS1 and EVS2 simultaneously in two windows. Then bring both groups online.
-          first: Upgrade EVS1, which applies the service pack to EVS2 as well. Then bring both groups online.
-          running: Bring both groups online. Then upgrade EVS1, followed by EVS2.
-        why:
-          serial: Each virtual server needs its own upgrade, and only one upgrade can run at a time.
-          parallel: Simultaneous upgrades stop responding, which prolongs the outage.
-          first: The version is recorded for each virtual server. EVS2 would still have the earlier version.
-          running: The virtual servers must be offline for the upgrade. Until then, they cannot start on NODE2.
-      de:
-        question: >-
-          Ein Flughafen betreibt einen Aktiv/Aktiv-Cluster mit Exchange Server 2003 und den virtuellen Servern
-          EVS1 und EVS2. Der MTA gehört zu EVS1. Im Wartungsfenster haben Sie Service Pack 1 auf NODE2
-          installiert, den Knoten neu gestartet und die Gruppen vorbereitet (siehe Abbildung).
-
-          Beide virtuellen Server müssen mit dem Service Pack laufen. Die restliche Ausfallzeit soll möglichst
-          kurz sein. Wie gehen Sie vor?
-        exhibit: Gruppen des Clusters
-        options:
-          serial: Erst EVS1, nach dessen Abschluss EVS2 aktualisieren. Dann beide Gruppen online schalten.
-          parallel: EVS1 und EVS2 gleichzeitig in zwei Fenstern aktualisieren. Dann beide Gruppen online schalten.
-          first: EVS1 aktualisieren, womit auch EVS2 das Service Pack erhält. Dann beide Gruppen online schalten.
-          running: Beide Gruppen online schalten. Dann erst EVS1 und anschließend EVS2 aktualisieren.
-        why:
-          serial: Jeder virtuelle Server wird einzeln aktualisiert, und es darf immer nur ein Vorgang laufen.
-          parallel: Gleichzeitige Aktualisierungen blockieren sich gegenseitig und verlängern den Ausfall.
-          first: Die Version wird je virtuellem Server gespeichert. EVS2 bliebe auf dem alten Stand.
-          running: Die Server müssen zum Aktualisieren offline sein. Vorher starten sie auf NODE2 nicht.
-
-  - id: 284-night-operator-finishes-service-pack
-    kind: multiple
-    combined: true
-    objective: 70-284.run-clusters
-    cites: [Y-12]
-    handbook: service-packs
-    given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
-    steps:
-      - setup: { node: NODE2, do: servicePack, number: 2 }
-      - wait: 35m
-      - offline: { group: EVS1 }
-      - wait: 3m
-      - move: { group: EVS1, to: NODE2 }
-      - wait: 1m
-      - createAccount: robin
-    goal:
-      - logOff: NODE1
-      - logOff: NODE2
-      - logOn: { node: NODE1, account: robin }
-      - logOn: { node: NODE2, account: robin }
-      - upgradeEvs: EVS1
-      - expect: { servicePack: { evs: EVS1 }, is: 2 }
-      - setup: { node: NODE1, do: servicePack, number: 2 }
-    options:
-      - { id: admin, do: [{ delegate: { account: robin, role: administrator } }] }
-      - { id: full, right: true, do: [{ delegate: { account: robin, role: fullAdministrator } }] }
-      - id: local
-        right: true
-        do:
-          - addToGroup: { account: robin, group: Administrators, node: NODE1 }
-          - addToGroup: { account: robin, group: Administrators, node: NODE2 }
-      - { id: schema, do: [{ addToGroup: { account: robin, group: Schema Admins } }] }
-      - id: service
-        do:
-          - userRight: { node: NODE1, right: logOnAsService, account: robin, granted: true }
-          - userRight: { node: NODE2, right: logOnAsService, account: robin, granted: true }
-    text:
-      en:
-        question: >-
-          You have installed Exchange Server 2003 Service Pack 2 on the passive node of a utility company's
-          cluster. Tonight, the operator Robin will upgrade the Exchange Virtual Server in Cluster Administrator
-          and then install the service pack on the other node. Robin's account belongs only to Domain Users.
-
-          You need to enable Robin to perform both tasks without granting unnecessary permissions. Which two
-          actions should you perform? Each correct answer presents part of the solution. (Choose two.)
-        options:
-          admin: Delegate the Exchange Administrator role to the account.
-          full: Delegate the Exchange Full Administrator role to the account.
-          local: Add the account to the local Administrators group on both nodes.
-          schema: Add the account to the Schema Admins group in the forest root domain.
-          service: Grant the account the Log on as a service right on both nodes.
-        why:
-          admin: This role covers daily administration, but it is not sufficient to upgrade a virtual server.
-          full: Upgrading a virtual server requires the same Exchange role as creating one.
-          local: Robin must be a local administrator to manage the cluster and run Setup.
-          schema: These tasks change program files and server objects, not the schema.
-          service: The Cluster service account needs this right. An administrator who logs on interactively does not.
-      de:
-        question: >-
-          Bei einem Energieversorger haben Sie Exchange Server 2003 Service Pack 2 auf dem passiven
-          Clusterknoten installiert. Heute Nacht soll Robin aus dem Betriebsteam den virtuellen
-          Exchange-Server in der Clusterverwaltung aktualisieren und das Service Pack dann auf dem anderen Knoten
-          installieren. Robins Konto gehört nur zur Gruppe Domänen-Benutzer.
-
-          Sie müssen beides ermöglichen, ohne unnötige Berechtigungen zu vergeben. Welche zwei
-          Schritte führen Sie aus? Jede richtige Antwort ist ein Teil der Lösung. (Wählen Sie zwei Antworten.)
-        options:
-          admin: Dem Konto die Rolle „Exchange-Administrator“ zuweisen.
-          full: Dem Konto die Rolle „Exchange-Administrator - Vollständig“ zuweisen.
-          local: Das Konto auf beiden Knoten in die lokale Gruppe Administratoren aufnehmen.
-          schema: Das Konto in der Stammdomäne der Gesamtstruktur in die Gruppe Schema-Admins aufnehmen.
-          service: Dem Konto auf beiden Knoten das Recht „Als Dienst anmelden“ erteilen.
-        why:
-          admin: Diese Rolle genügt für die tägliche Verwaltung, aber nicht für die Aktualisierung.
-          full: Die Aktualisierung erfordert dieselbe Exchange-Rolle wie das Erstellen eines virtuellen Servers.
-          local: Für die Verwaltung des Clusters und das Setup sind lokale Administratorrechte nötig.
-          schema: Geändert werden Programmdateien und Serverobjekte, nicht das Schema.
-          service: Dieses Recht benötigt das Clusterdienstkonto, nicht ein interaktiv angemeldeter Administrator.
-
   - id: 284-risks-before-the-last-node-is-updated
     kind: match
     objective: 70-284.run-clusters
+    point: mixed-versions
     cites: [Y-18, Y-13, Y-20]
     handbook: service-packs
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }

@@ -2,6 +2,7 @@ items:
   - id: 284-first-exchange-in-forest
     kind: sequence
     objective: 70-284.prepare-clusters
+    point: directory-preparation
     cites: [E-39b, E-30]
     handbook: before-exchange
     given:
@@ -75,7 +76,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-284.prepare-clusters
-    point: 284-directory-preparation-groups
+    point: directory-preparation
     cites: [E-39b]
     handbook: before-exchange
     given: { nodes: [NODE1, NODE2], prepared: none }
@@ -136,7 +137,7 @@ items:
 
   - id: 284-account-for-domainprep
     objective: 70-284.prepare-clusters
-    point: 284-directory-preparation-groups
+    point: directory-preparation
     cites: [E-39b]
     handbook: before-exchange
     given: { nodes: [NODE1, NODE2], prepared: forest }

@@ -71,87 +71,6 @@ items:
           stop: Setup installiert die clusterfähige Version nur bei laufendem Clusterdienst.
           move: MSDTC darf während Setup auf jedem Knoten laufen. Auf MBX2 fehlt weiterhin eine Komponente.
 
-  - id: 284-nodes-built-from-web-image
-    kind: multiple
-    combined: true
-    objective: 70-284.prepare-clusters
-    point: 284-windows-components
-    cites: [E-33, O-44]
-    handbook: before-exchange
-    given:
-      nodes:
-        - { name: EXN1, components: [dotNet, www, nntp] }
-        - { name: EXN2, components: [dotNet, www, nntp] }
-      quorum: { kind: disk, owner: EXN2 }
-    steps:
-      - create:
-          group: Cluster Group
-          resource:
-            { name: MSDTC, type: Distributed Transaction Coordinator, dependsOn: [Cluster Name, "Disk Q:"] }
-      - online: { resource: MSDTC }
-      - wait: 1m
-    goal:
-      - setup: EXN1
-      - within: { time: 20m, expect: { node: EXN1, exchange: true } }
-    options:
-      - {
-          id: asp,
-          right: true,
-          do: [{ installComponents: { node: EXN1, components: [aspNet] } }, { wait: 5m }],
-        }
-      - {
-          id: smtp,
-          right: true,
-          do: [{ installComponents: { node: EXN1, components: [smtp] } }, { wait: 5m }],
-        }
-      - { id: role, do: [{ delegate: { account: svc-cluster, role: fullAdministrator } }] }
-      - { id: stop, do: [{ stopService: EXN2 }, { wait: 2m }] }
-      - { id: move, do: [{ move: { group: Cluster Group, to: EXN1 } }, { wait: 2m }] }
-    text:
-      en:
-        question: >-
-          The nodes of a new Windows Server 2003 cluster, EXN1 and EXN2, were built from a company image. The
-          only application server components in the image are the .NET Framework and IIS with the World Wide
-          Web and NNTP services. Active Directory is prepared, the MSDTC resource is online, and your account
-          has the required permissions.
-
-          You need to prepare EXN1 for Exchange Server 2003 Setup with the fewest changes. Which two actions
-          should you perform? Each correct answer presents part of the solution. (Choose two.)
-        options:
-          asp: Install ASP.NET on EXN1.
-          smtp: Install the SMTP service on EXN1.
-          role: Delegate an Exchange role to the Cluster service account.
-          stop: Stop the Cluster service on EXN2.
-          move: Move the group that contains MSDTC to EXN1.
-        why:
-          asp: Setup requires ASP.NET. In Windows Server 2003, it is a separate component that you must add.
-          smtp: Exchange extends the Windows SMTP service, so the service must be installed before Setup runs.
-          role: Exchange 2000 required a role for this account. Exchange 2003 does not.
-          stop: The other node can keep running during Setup. Stopping it adds no missing component.
-          move: MSDTC must be online, but it does not have to run on the node where you install Exchange.
-      de:
-        question: >-
-          Die Knoten EXN1 und EXN2 eines neuen Windows Server 2003-Clusters wurden mit dem Standardimage des
-          Unternehmens installiert. Es enthält als Anwendungsserverkomponenten nur das .NET Framework sowie
-          IIS mit WWW- und NNTP-Dienst. Active Directory ist vorbereitet, die MSDTC-Ressource ist online, und
-          Ihr Konto hat die nötigen Berechtigungen.
-
-          Sie müssen EXN1 mit möglichst wenigen Änderungen für das Setup von Exchange Server 2003 vorbereiten.
-          Welche zwei Aktionen führen Sie aus? Jede richtige Antwort ist ein Teil der Lösung. (Wählen Sie zwei
-          Antworten.)
-        options:
-          asp: ASP.NET auf EXN1 installieren.
-          smtp: Den SMTP-Dienst auf EXN1 installieren.
-          role: Dem Clusterdienstkonto eine Exchange-Rolle zuweisen.
-          stop: Den Clusterdienst auf EXN2 beenden.
-          move: Die Gruppe mit der MSDTC-Ressource zu EXN1 verschieben.
-        why:
-          asp: Setup verlangt ASP.NET. Unter Windows Server 2003 wird es als eigene Komponente hinzugefügt.
-          smtp: Exchange erweitert den SMTP-Dienst von Windows. Er muss deshalb vor Setup installiert sein.
-          role: Exchange 2000 verlangte eine Rolle für dieses Konto, Exchange 2003 nicht mehr.
-          stop: Der andere Knoten darf während Setup weiterlaufen. Die Komponenten fehlen weiterhin.
-          move: MSDTC muss online sein, aber nicht auf dem Knoten laufen, auf dem Sie Exchange installieren.
-
   - id: 284-first-setup-on-new-cluster
     objective: 70-284.prepare-clusters
     point: 284-msdtc-required
@@ -249,6 +168,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-284.prepare-clusters
+    point: 284-msdtc-required
     cites: [E-34, R-55, R-21]
     handbook: msdtc
     given:
@@ -398,6 +318,7 @@ items:
 
   - id: 284-folders-for-programs-and-data
     objective: 70-284.prepare-clusters
+    point: data-on-group-disk
     cites: [E-3, E-32]
     handbook: before-exchange
     given:
@@ -505,6 +426,7 @@ items:
 
   - id: 284-node-down-before-setup
     objective: 70-284.prepare-clusters
+    point: join-before-setup
     cites: [E-37]
     handbook: before-exchange
     given: { nodes: [EX1, EX2] }

@@ -1,7 +1,7 @@
 items:
-  - id: 284-remote-users-cannot-send
+  - id: 284-field-engineers-cannot-send
     objective: 70-284.protocols
-    point: 284-smtp-resource-state
+    point: stop-a-protocol
     cites: [E-6, E-16]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -22,9 +22,18 @@ items:
       - expect: { usersWithMail: {}, atLeast: 100 }
     options:
       - { id: smtp, right: true, do: [{ online: { resource: SMTP (EVS1) } }] }
-      - { id: pop, do: [{ online: { resource: POP3 (EVS1) } }] }
-      - { id: routing, do: [{ online: { resource: Routing (EVS1) } }] }
-      - { id: mta, do: [{ online: { resource: MTA (EVS1) } }] }
+      - id: service
+        do: [{ run: { line: sc config SMTPSVC start= auto, on: NODE1 } }]
+      - id: routing
+        do:
+          - offline: { resource: Routing (EVS1) }
+          - wait: 1m
+          - online: { resource: Routing (EVS1) }
+      - id: mta
+        do:
+          - offline: { resource: MTA (EVS1) }
+          - wait: 1m
+          - online: { resource: MTA (EVS1) }
     text:
       en:
         question: >-
@@ -33,16 +42,18 @@ items:
           attempt to send ends in a connection error. You run the command shown in the exhibit on the active
           node.
 
-          You need to restore sending without a failover. Which resource should you bring online?
+          You need to restore sending without a failover. What should you do?
         exhibit: Listening TCP ports at the address of EVS1
         options:
-          smtp: The SMTP virtual server
-          pop: The POP3 virtual server
-          routing: The Routing Service
-          mta: The Message Transfer Agent
+          smtp: Bring the SMTP virtual server resource online.
+          service: Set the SMTP service on the active node to Automatic.
+          routing: Restart the Routing Service resource.
+          mta: Restart the Message Transfer Agent resource.
         why:
           smtp: Internet mail clients send through SMTP, and nothing is listening on port 25.
-          pop: POP3 only retrieves mail, and it is already listening on port 110.
+          service: >-
+            The cluster controls the SMTP virtual server of EVS1. It does not listen while its resource is
+            offline.
           routing: The Routing Service is listening on port 691. It does not accept client connections.
           mta: The MTA is listening on port 102. It handles X.400 and Exchange 5.5 traffic, not client submissions.
       de:
@@ -52,23 +63,25 @@ items:
           abrufen, doch jeder Sendeversuch endet mit einem Verbindungsfehler. Sie führen auf dem aktiven
           Knoten den abgebildeten Befehl aus.
 
-          Sie müssen das Senden ohne Failover wiederherstellen. Welche Ressource schalten Sie online?
+          Sie müssen das Senden ohne Failover wiederherstellen. Was tun Sie?
         exhibit: Offene TCP-Ports an der Adresse von EVS1
         options:
-          smtp: Den virtuellen SMTP-Server
-          pop: Den virtuellen POP3-Server
-          routing: Den Routingdienst
-          mta: Den Message Transfer Agent (MTA)
+          smtp: Die Ressource des virtuellen SMTP-Servers online schalten.
+          service: Den Starttyp des SMTP-Dienstes auf dem aktiven Knoten auf „Automatisch“ setzen.
+          routing: Die Ressource des Routingdienstes neu starten.
+          mta: Die Ressource des Message Transfer Agent (MTA) neu starten.
         why:
           smtp: Internet-Mailclients senden über SMTP, und Port 25 ist nicht geöffnet.
-          pop: POP3 dient nur dem Abruf und nimmt an Port 110 bereits Verbindungen an.
+          service: >-
+            Den virtuellen SMTP-Server von EVS1 steuert der Cluster. Solange die Ressource offline ist, bleibt
+            Port 25 geschlossen.
           routing: Der Routingdienst ist an Port 691 erreichbar. Clients verbinden sich nicht mit ihm.
           mta: Der MTA ist an Port 102 erreichbar. Er bedient X.400 und Exchange 5.5, aber keine Clients.
 
   - id: 284-worm-outbreak
     kind: hotArea
     objective: 70-284.protocols
-    point: 284-smtp-resource-state
+    point: stop-a-protocol
     cites: [E-6, E-7, R-23]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -126,7 +139,7 @@ items:
 
   - id: 284-store-restart-while-receiving-orders
     objective: 70-284.protocols
-    point: 284-flat-protocol-dependencies
+    point: offline-dependents
     cites: [E-21, E-16]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -372,6 +385,7 @@ items:
 
   - id: 284-smtp-hangs-detected-late
     objective: 70-284.protocols
+    point: failure-detection
     cites: [E-42, E-40, E-41]
     handbook: evs-checks
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
@@ -432,6 +446,7 @@ items:
   - id: 284-help-desk-symptom-table
     kind: match
     objective: 70-284.protocols
+    point: offline-dependents
     cites: [E-21, E-17, E-11]
     handbook: evs-resources
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }], clients: { outlook: 1, owa: 1 } }

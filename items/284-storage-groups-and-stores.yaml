@@ -287,6 +287,7 @@ items:
 
   - id: 284-store-for-new-faculty
     objective: 70-284.storage
+    point: 284-storage-groups-per-node
     cites: [L-7, L-5]
     handbook: storage-groups
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 400, storageGroups: 4 }] }
@@ -409,6 +410,7 @@ items:
 
   - id: 284-protect-trading-desk-from-log-growth
     objective: 70-284.storage
+    point: separate-transaction-logs
     cites: [E-110, D-66]
     handbook: storage-groups
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 400 }], spareDisks: [new, new] }
@@ -612,6 +614,7 @@ items:
 
   - id: 284-transfer-sales-mailboxes
     objective: 70-284.storage
+    point: scheduled-mailbox-move
     cites: [E-112]
     handbook: storage-groups
     stated: [timeOfDay]
@@ -715,6 +718,7 @@ items:
   - id: 284-mailboxes-for-acquired-company
     kind: sequence
     objective: 70-284.storage
+    point: separate-transaction-logs
     cites: [E-110, E-111]
     handbook: storage-groups
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 400 }] }

@@ -66,6 +66,7 @@ cases:
               - Während des Projekts dürfen keine Knoten aus dem Cluster entfernt werden.
     items:
       - id: 285-bank-setup-prerequisite
+        point: 284-msdtc-required
         cites: [Y-171, E-34, R-57]
         handbook: msdtc
         stated: [quorumOwner]
@@ -132,6 +133,7 @@ cases:
               second: Ein Cluster kann nur eine MSDTC-Ressource haben, und die Clustergruppe enthält bereits eine.
               stop: Setup setzt auf dem zu aktualisierenden Knoten einen laufenden Clusterdienst voraus.
       - id: 285-bank-monday-morning
+        point: upgrade-an-empty-node
         cites: [Y-171, Y-170]
         handbook: rolling-upgrade
         stated: [quorumOwner]
@@ -198,6 +200,7 @@ cases:
               move: Das Verschieben von RETAIL trennt die Benutzer während der Geschäftszeit.
               pause: Ein angehaltener Knoten behält seine Gruppen. AUDIT und die Clustergruppe laufen weiter auf BNK3.
       - id: 285-bank-mixed-versions
+        point: possible-owners
         cites: [Y-18, R-52, P-13]
         handbook: rolling-upgrade
         steps:

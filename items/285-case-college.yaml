@@ -75,6 +75,7 @@ cases:
               - Konfigurationsänderungen dürfen während des Semesters keine Postfächer offline schalten.
     items:
       - id: 285-college-admissions-database
+        point: 284-storage-groups-per-node
         cites: [L-5, L-6]
         handbook: storage-groups
         goal:
@@ -180,6 +181,7 @@ cases:
                 Ein neuer virtueller Server hat eine eigene Speichergruppe. Auf dem verbleibenden Knoten wäre sie die
                 fünfte.
       - id: 285-college-network-role
+        point: network-roles
         cites: [W-28, Q-29, Q-30]
         handbook: networks
         goal:
@@ -235,6 +237,7 @@ cases:
                 verlässt trotzdem ein Knoten den Cluster.
               affect: Die Einstellung gilt für Ressourcenfehler. Ohne Pfad für Taktsignale verlässt trotzdem ein Knoten den Cluster.
       - id: 285-college-design-review
+        point: possible-owners
         cites: [R-52, R-53]
         handbook: owners
         steps: [{ set: { resource: HTTP (STUDENTS), possibleOwners: [EXN2] } }]
@@ -298,6 +301,7 @@ cases:
       - id: 285-college-next-year
         kind: multiple
         combined: true
+        point: join-before-setup
         cites: [T-10, E-61, E-3]
         handbook: active-active
         goal:

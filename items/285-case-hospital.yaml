@@ -71,6 +71,7 @@ cases:
                 jedes Exchange-Dienstes online sein muss.
     items:
       - id: 285-hospital-building-loss
+        point: 293-majority-across-sites
         cites: [Q-37, Q-31]
         handbook: majority
         goal:
@@ -121,6 +122,7 @@ cases:
               east: Mit dem Gebäude Ost fallen der aktive Knoten und der Zeuge aus, sodass WEST1 keine Mehrheit hat.
               node: Mit WEST1 fällt auch der Zeuge aus. EAST1 hat dann nur eine von drei Stimmen.
       - id: 285-hospital-passive-node-maintenance
+        point: majority-counts-down-nodes
         cites: [Q-37, Q-31]
         handbook: majority
         steps:
@@ -178,6 +180,7 @@ cases:
       - id: 285-hospital-log-disk
         kind: multiple
         combined: true
+        point: 284-attendant-dependencies
         cites: [E-11, R-21]
         handbook: evs-resources
         steps:
@@ -262,6 +265,7 @@ cases:
               core: Die Clustergruppe wechselt unabhängig von CLINIC, und Exchange-Ressourcen können nicht von ihren Datenträgern abhängen.
               preferred: Getrennte Gruppen wechseln auch bei gleichem bevorzugtem Besitzer unabhängig voneinander.
       - id: 285-hospital-unplanned-move
+        point: 284-failback-modes
         cites: [P-24, P-26, A-35]
         handbook: failback
         steps: [{ set: { group: CLINIC, preferredOwners: [EAST1], failback: immediate } }]

@@ -72,6 +72,7 @@ cases:
                 Informationsspeichers darf POP3 deshalb nicht offline schalten.
     items:
       - id: 285-hotel-migration-night
+        point: scheduled-mailbox-move
         cites: [Y-174]
         handbook: storage-groups
         stated: [timeOfDay]
@@ -186,6 +187,7 @@ cases:
               evening: Die ersten beiden Stunden überschneiden sich mit der Sicherung.
               morning: Das Verschieben dauert bis etwa 07:30 Uhr, wenn die Benutzer schon arbeiten.
       - id: 285-hotel-reservation-system
+        point: offline-dependents
         cites: [E-18, Z-7, Z-8]
         handbook: evs-resources
         steps:
@@ -282,6 +284,7 @@ cases:
                 Ein laufender Dienst genügt nicht. Die POP3-Instanz eines virtuellen Servers startet der Cluster
                 nur über eine Ressource.
       - id: 285-hotel-lease-return
+        point: 284-damaged-page
         cites: [Y-174, E-112]
         handbook: storage-groups
         steps:

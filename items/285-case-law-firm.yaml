@@ -70,6 +70,7 @@ cases:
               - Windows wird nächstes Jahr in einem eigenen Projekt aktualisiert.
     items:
       - id: 285-law-firm-forest-preparation
+        point: directory-preparation
         cites: [Y-172]
         handbook: before-exchange
         steps:
@@ -126,6 +127,7 @@ cases:
               tariq: Eine Exchange-Rolle gewährt Rechte an der Exchange-Organisation, aber nicht am Schema.
       - id: 285-law-firm-saturday-plan
         kind: sequence
+        point: rolling-upgrade
         cites: [Y-170, Y-171]
         handbook: rolling-upgrade
         stated: [quorumOwner]
@@ -182,6 +184,7 @@ cases:
                 offline.
               second: LAW2 führt nun keine Ressourcen mehr aus. Nach seiner Aktualisierung ist wieder ein Failover möglich.
       - id: 285-law-firm-protocol-audit
+        point: stop-a-protocol
         cites: [E-18, Z-8, E-6]
         handbook: evs-resources
         steps:

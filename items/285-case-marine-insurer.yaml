@@ -125,6 +125,7 @@ cases:
               midnight: Die ersten beiden Stunden überschneiden sich mit der Sicherung.
               immediate: Die Gruppe kehrt zurück, sobald MAIL1 beitritt, und trennt die Benutzer während der Arbeitszeit.
       - id: 285-marine-failover-detour
+        point: 285-anti-affinity
         cites: [P-21, E-64, E-60]
         handbook: anti-affinity
         stated: [nodeOrder]
@@ -194,6 +195,7 @@ cases:
                 MAIL2 könnte CLAIMS nicht mehr ausführen, und SALES kann weiterhin auf einen aktiven Knoten
                 gelangen.
       - id: 285-marine-brokeragemailboxes
+        point: 285-passive-node-count
         cites: [E-61, E-60]
         handbook: evs-limits
         goal:
@@ -263,6 +265,7 @@ cases:
       - id: 285-marine-store-policy
         kind: multiple
         combined: true
+        point: restart-threshold
         cites: [R-49, R-40, R-41]
         handbook: restart
         exhibit:

@@ -73,6 +73,7 @@ cases:
                 zwei Failover in 12 Stunden ausführen. Danach muss die Gruppe zur Diagnose auf ihrem Knoten bleiben.
     items:
       - id: 285-parcel-archiving-license
+        point: possible-owners
         cites: [R-52, P-13, T-4]
         handbook: owners
         stated: [nodeOrder]
@@ -131,6 +132,7 @@ cases:
               single: Das hält die Lizenz ein, verhindert aber das geforderte Failover zu MBX5.
               class: Antiaffinität trennt Gruppen derselben Klasse, bindet aber keine Gruppe an bestimmte Knoten.
       - id: 285-parcel-december-readiness
+        point: pause-and-resume
         cites: [N-7, E-60, T-12]
         handbook: evs-limits
         steps: [{ pause: MBX5 }]
@@ -191,6 +193,7 @@ cases:
                 Ab drei Knoten führt Exchange unabhängig von der Antiaffinität nur einen virtuellen Server pro
                 Knoten aus.
       - id: 285-parcel-new-volume
+        point: 284-mount-points
         cites: [L-14, L-15, Z-10]
         handbook: requirements-storage
         steps: [{ disks: { do: initialise, node: MBX1, disk: 5 } }]
@@ -288,6 +291,7 @@ cases:
                 und die Gruppen können auf verschiedenen Knoten laufen.
               letter: Das Failover würde funktionieren, aber neue Volumes dürfen keinen Laufwerkbuchstaben belegen.
       - id: 285-parcel-repeated-moves
+        point: failover-threshold
         cites: [P-7, P-8]
         handbook: failover-limits
         steps: [{ set: { resource: IS (OFFICE), threshold: 0 } }]

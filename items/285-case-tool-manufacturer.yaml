@@ -73,6 +73,7 @@ cases:
               - Ein stillgelegter virtueller Server darf kein Serverobjekt in Active Directory hinterlassen.
     items:
       - id: 285-tools-first-node
+        point: upgrade-an-empty-node
         cites: [Y-171, N-6, E-65]
         handbook: rolling-upgrade
         stated: [quorumOwner]
@@ -128,6 +129,7 @@ cases:
       - id: 285-tools-contractor-rights
         kind: multiple
         combined: true
+        point: 284-setup-account
         cites: [E-35, Y-171]
         handbook: before-exchange
         steps: [{ createAccount: contractor }, { move: { group: PLANT, to: WERK1 } }, { wait: 5m }]
@@ -187,6 +189,7 @@ cases:
               domain: Das schließt lokale Administratorrechte ein, aber Externe dürfen die Domäne nicht verwalten.
               schema: Diese Gruppe der Gesamtstruktur wird nur für ForestPrep benötigt, das bereits ausgeführt wurde.
       - id: 285-tools-consolidation
+        point: remove-an-evs
         cites: [E-67, E-68, E-69]
         handbook: evs
         steps:

@@ -334,6 +334,7 @@ items:
 
   - id: 285-primary-and-reserve-standby
     objective: 70-285.availability
+    point: 293-preferred-owner-order
     cites: [P-14, P-13, T-5]
     handbook: owners
     stated: [nodeOrder]
@@ -398,7 +399,7 @@ items:
 
   - id: 285-active-active-pair-outgrown
     objective: 70-285.availability
-    point: 285-leave-active-active
+    point: remove-an-evs
     cites: [L-13, L-12, L-9]
     handbook: active-active
     given:
@@ -483,7 +484,7 @@ items:
 
   - id: 285-redesign-without-a-budget
     objective: 70-285.availability
-    point: 285-leave-active-active
+    point: remove-an-evs
     cites: [L-9, L-13, E-67]
     handbook: active-active
     given:
@@ -566,6 +567,7 @@ items:
 
   - id: 285-six-business-units
     objective: 70-285.availability
+    point: 284-storage-groups-per-node
     cites: [L-5, L-6, E-61]
     handbook: evs-limits
     given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1, users: 400, storageGroups: 4 }] }
@@ -659,6 +661,7 @@ items:
 
   - id: 285-review-of-heartbeat-design
     objective: 70-285.availability
+    point: network-roles
     cites: [W-41, A-34]
     handbook: networks
     stated: [quorumOwner]
@@ -855,7 +858,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-285.availability
-    point: 293-failover-pairs
+    point: possible-owners
     cites: [T-4, R-52, P-13]
     handbook: modes
     given:

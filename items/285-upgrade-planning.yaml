@@ -1,7 +1,7 @@
 items:
   - id: 285-setup-after-forestprep
     objective: 70-285.upgrade
-    point: 285-directory-preparation-order
+    point: directory-preparation
     cites: [Y-173, Y-172]
     handbook: before-exchange
     given: { nodes: [EX1, EX2], prepared: forest, quorum: { kind: disk, owner: EX1 } }
@@ -69,7 +69,7 @@ items:
   - id: 285-project-milestones
     kind: sequence
     objective: 70-285.upgrade
-    point: 285-directory-preparation-order
+    point: directory-preparation
     cites: [Y-172, Y-173, E-30]
     handbook: before-exchange
     given:
@@ -142,7 +142,7 @@ items:
           server: Die Systemaufsichtsressource lässt sich erst erstellen, wenn Exchange installiert ist.
   - id: 285-finishing-in-cluster-administrator
     objective: 70-285.upgrade
-    point: 285-upgrading-the-virtual-server
+    point: rolling-upgrade
     cites: [Y-170]
     handbook: rolling-upgrade
     given: { profile: exchange2000, nodes: [NODE1, NODE2], evs: [{ name: MAIL, owner: NODE1, users: 800 }] }
@@ -220,7 +220,7 @@ items:
             starten.
   - id: 285-upgrade-command-rejected
     objective: 70-285.upgrade
-    point: 285-upgrading-the-virtual-server
+    point: rolling-upgrade
     cites: [Y-170]
     handbook: rolling-upgrade
     given:
@@ -285,6 +285,7 @@ items:
           name: Die Exchange-Ressourcen sind bereits offline, was genügt. Die Gruppe liegt auf dem falschen Knoten.
   - id: 285-failover-test-midway
     objective: 70-285.upgrade
+    point: mixed-versions
     cites: [Y-18, Y-170]
     handbook: rolling-upgrade
     given:
@@ -366,6 +367,7 @@ items:
   - id: 285-runbook-after-upgrade
     kind: match
     objective: 70-285.upgrade
+    point: offline-dependents
     cites: [Z-7, E-11, R-23]
     handbook: evs-resources
     given: { profile: exchange2000, nodes: [N1, N2], evs: [{ name: MAIL, owner: N1 }] }
@@ -464,6 +466,7 @@ items:
   - id: 285-replacing-an-old-node
     kind: sequence
     objective: 70-285.upgrade
+    point: join-before-setup
     cites: [E-37, N-29, E-3]
     handbook: rolling-upgrade
     given:
@@ -521,92 +524,3 @@ items:
           install: Ohne die Exchange-Programmdateien startet der virtuelle Server auf einem Knoten nicht.
           move: Das ist die einzige Unterbrechung, und OLD1 wird dadurch frei.
           retire: Exchange lässt sich nur von einem Knoten deinstallieren, der keinen virtuellen Server ausführt.
-  - id: 285-public-folders-left-behind
-    kind: multiple
-    combined: true
-    objective: 70-285.upgrade
-    cites: [E-68]
-    handbook: evs
-    given:
-      nodes: [C1, C2, C3]
-      evs: [{ name: MAIN, owner: C1, users: 400 }, { name: LEGACY, owner: C2, users: 0 }]
-    steps:
-      - { systemManager: { do: moveReplicas, server: MAIN, toServer: LEGACY } }
-      - { wait: 1h }
-      - { systemManager: { do: setDefaultPublicStore, server: MAIN, publicServer: LEGACY } }
-    goal:
-      - { wait: 1h }
-      - { offline: { resource: SA (LEGACY) } }
-      - { wait: 3m }
-      - { removeEvs: LEGACY }
-      - { expect: { exchangeServers: [MAIN] } }
-    options:
-      - {
-          id: replicas,
-          right: true,
-          do: [{ systemManager: { do: moveReplicas, server: LEGACY, toServer: MAIN } }],
-        }
-      - {
-          id: default,
-          right: true,
-          do: [{ systemManager: { do: setDefaultPublicStore, server: MAIN, publicServer: MAIN } }],
-        }
-      - {
-          id: dismount,
-          do: [{ systemManager: { do: dismountStore, server: LEGACY, store: Public Folder Store (LEGACY) } }],
-        }
-      - id: offline
-        do:
-          - { offline: { resource: SA (LEGACY) } }
-          - { wait: 1h }
-          # The goal takes the resource offline again as part of the removal.
-          - { online: { group: LEGACY } }
-          - { wait: 5m }
-      - { id: disk, do: [{ run: 'cluster resource "Disk (LEGACY)" /moveto:MAIN' }] }
-    text:
-      en:
-        question: >-
-          At the end of an Exchange Server 2003 migration, all mailboxes are on the virtual server MAIN, which also hosts the MTA and the Recipient Update Service and is the routing group master. The virtual server LEGACY has the only replicas of the
-          public folders, and the mailbox store on MAIN uses the public folder store on LEGACY as its default public store. MAIN has an empty
-          public folder store.
-
-          You need to remove LEGACY without losing access to the public folders. Which two actions should you
-          perform first? Each correct answer presents part of the solution. (Choose two.)
-        options:
-          replicas: Move the public folder replicas to MAIN.
-          default: Change the default public store of the mailbox store.
-          dismount: Dismount the public folder store on LEGACY.
-          offline: Take the System Attendant of LEGACY offline.
-          disk: Move the disk that holds the public folders to the MAIN group.
-        why:
-          replicas: The content must replicate to another server before its only copy is removed.
-          default: Outlook reads the folder hierarchy from the default public store, so this must point to MAIN.
-          dismount: A dismounted store cannot replicate its content, and users lose access to the folders.
-          offline: This step comes later. It also stops the Information Store, so the folders cannot replicate.
-          disk: The resources of LEGACY depend on this disk, and moving database files does not assign the
-            replicas to MAIN.
-      de:
-        question: >-
-          Am Ende einer Migration auf Exchange Server 2003 liegen alle Postfächer auf dem virtuellen Server
-          MAIN, der auch den MTA und den Empfängeraktualisierungsdienst ausführt und Routinggruppenmaster ist. Der virtuelle Server LEGACY enthält die
-          einzigen Replikate der Öffentlichen Ordner. Der Postfachspeicher von MAIN verwendet den öffentlichen Speicher auf LEGACY als Standardspeicher. MAIN hat einen leeren Speicher für Öffentliche Ordner.
-
-          Sie müssen LEGACY entfernen, ohne den Zugriff auf die Öffentlichen Ordner zu verlieren. Welche zwei
-          Aktionen führen Sie zuerst aus? Jede richtige Antwort ist ein Teil der Lösung. (Wählen Sie zwei
-          Antworten.)
-        options:
-          replicas: Die Replikate der Öffentlichen Ordner auf MAIN verschieben.
-          default: Den öffentlichen Standardspeicher des Postfachspeichers ändern.
-          dismount: Die Bereitstellung des öffentlichen Speichers auf LEGACY aufheben.
-          offline: Die Systemaufsicht von LEGACY offline schalten.
-          disk: Den Datenträger mit den Öffentlichen Ordnern in die Gruppe MAIN verschieben.
-        why:
-          replicas: Der Inhalt muss auf einen anderen Server repliziert werden, bevor die einzige Kopie entfällt.
-          default:
-            Outlook liest die Ordnerhierarchie aus dem öffentlichen Standardspeicher. Dieser muss daher auf MAIN
-            liegen.
-          dismount: Ein nicht bereitgestellter Speicher repliziert nicht, und die Benutzer verlieren den Zugriff.
-          offline: Dieser Schritt folgt später. Er beendet auch den Informationsspeicher, sodass die Ordner
-            nicht repliziert werden.
-          disk: Die Ressourcen von LEGACY hängen von diesem Datenträger ab. Außerdem erhält MAIN durch das
-            Verschieben von Datenbankdateien keine Replikate.

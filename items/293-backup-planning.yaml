@@ -324,7 +324,7 @@ items:
   - id: 293-backup-during-maintenance
     kind: multiple
     objective: 70-293.plan-backups
-    point: 293-backup-with-quorum-data
+    point: 293-backup-service-running
     cites: [A-10, N-3]
     handbook: backup
     given:
@@ -510,7 +510,7 @@ items:
           state-down: >-
             Die Sicherung enthält Registrierung und Startdateien des Knotens, aber keine Quorumdaten.
 
-  - id: 293-backups-after-password-change
+  - id: 293-asr-set-after-password-change
     objective: 70-293.plan-backups
     cites: [A-1, O-20, L-47]
     handbook: asr
@@ -552,12 +552,10 @@ items:
           - wait: 1m
           - replaceDisk: DB2
           - restore: DB2
-      - id: restart
+      - id: partner-state
         do:
-          - stopService: DB2
-          - wait: 1m
-          - startService: DB2
-          - wait: 1m
+          - backUp: { node: DB1, kind: systemState, media: Tape }
+          - wait: 30m
           - fault: { kind: systemDisk, node: DB2 }
           - wait: 1m
           - replaceDisk: DB2
@@ -575,7 +573,7 @@ items:
           asr: "Create a new ASR backup set on DB2."
           state: "Back up the System State data on DB2."
           partner: "Create a new ASR backup set on DB1."
-          restart: "Restart the Cluster service on DB2."
+          partner-state: "Back up the System State data on DB1."
         why:
           asr: >-
             Each node stores the service password locally. Last week's set would restore the old password, and
@@ -585,8 +583,8 @@ items:
           partner: >-
             DB2 cannot obtain the password from DB1, because its Cluster service must log on before it can
             join.
-          restart: >-
-            This confirms that the new password works, but the existing ASR backup set still contains the old one.
+          partner-state: >-
+            This saves the cluster configuration, but DB2 would still be restored with the old password.
       de:
         question: >-
           Eine Bank betreibt einen Windows Server 2003-Cluster mit den Knoten DB1 und DB2. Vorige Woche haben
@@ -599,7 +597,7 @@ items:
           asr: "Auf DB2 einen neuen ASR-Sicherungssatz erstellen."
           state: "Auf DB2 den Systemstatus sichern."
           partner: "Auf DB1 einen neuen ASR-Sicherungssatz erstellen."
-          restart: "Auf DB2 den Clusterdienst neu starten."
+          partner-state: "Auf DB1 den Systemstatus sichern."
         why:
           asr: >-
             Jeder Knoten speichert das Dienstkennwort lokal. Der alte Satz brächte das frühere Kennwort
@@ -609,7 +607,9 @@ items:
           partner: >-
             DB2 kann das Kennwort nicht von DB1 erhalten, denn der Clusterdienst muss sich vor dem Beitritt
             anmelden.
-          restart: "Das bestätigt das neue Kennwort. Der vorhandene ASR-Sicherungssatz enthält aber weiterhin das alte."
+          partner-state: >-
+            Das sichert die Clusterkonfiguration. DB2 würde aber weiterhin mit dem alten Kennwort
+            wiederhergestellt.
 
   - id: 293-three-week-old-backup
     objective: 70-293.plan-backups

@@ -87,6 +87,7 @@ cases:
                 Eine neue Terminanwendung an TCP-Port 8443 hält den Kalender im Arbeitsspeicher. Alle Benutzer der Anwendung müssen zu WEB2 geleitet werden; WEB1 darf nur übernehmen, wenn WEB2 ausfällt.
     items:
       - id: 293-alderbrook-nightly-copy
+        point: nlb-unicast-hosts
         cites: [J-5, B-18]
         handbook: nlb-setup
         options:
@@ -135,6 +136,7 @@ cases:
               name: Der Name verweist auf den NLB-Adapter von WEB2, den WEB1 im Unicastmodus nicht erreicht.
               cluster: WEB1 besitzt diese Adresse selbst; die Verbindung würde WEB1 nie verlassen.
       - id: 293-alderbrook-portal-maintenance
+        point: 293-nlb-port-control
         cites: [B-26, B-12]
         handbook: filtering
         goal:
@@ -202,6 +204,7 @@ cases:
               add: Die beiden Regeln würden sich überschneiden; die neue wird abgelehnt.
               narrow: Die öffentliche Website liefe dann nur auf dem Standardhost.
       - id: 293-alderbrook-sample-tracking
+        point: 293-nlb-or-server-cluster
         cites: [R-39, B-21, L-59]
         handbook: cluster-or-balancing
         options:
@@ -271,6 +274,7 @@ cases:
                 NLB wird auf Serverclusterknoten nicht unterstützt, und nur ein Knoten kann auf den
                 gemeinsamen Datenträger zugreifen.
       - id: 293-alderbrook-appointments
+        point: 293-nlb-handling-priority
         cites: [B-14, B-131]
         handbook: filtering
         goal:

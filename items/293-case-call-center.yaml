@@ -71,6 +71,7 @@ cases:
                 muss von Microsoft unterstützt werden.
     items:
       - id: 293-call-center-next-year
+        point: 293-choosing-a-quorum-model
         cites: [Q-31, Q-3, Q-37]
         handbook: majority
         goal:
@@ -127,6 +128,7 @@ cases:
                 zwei von vier.
               pause: Ein angehaltener Knoten zählt weiter als konfiguriert. Ein verbleibender Knoten ist keine Mehrheit.
       - id: 293-call-center-replacement
+        point: node-edition
         cites: [L-45, L-1, L-2]
         handbook: requirements
         steps: [{ stopService: CC2 }, { wait: 1m }, { evict: CC2 }, { wait: 1m }]
@@ -172,6 +174,7 @@ cases:
       - id: 293-call-center-peak-load
         kind: multiple
         combined: true
+        point: 293-preferred-owner-order
         cites: [T-8, P-14]
         handbook: modes
         stated: [nodeOrder]

@@ -73,6 +73,7 @@ cases:
                 werden.
     items:
       - id: 293-ferry-outdated-settings
+        point: 223-registry-checkpoints
         cites: [R-59]
         handbook: resource
         steps:
@@ -132,6 +133,7 @@ cases:
               failback: Solange APP1 ausgefallen ist, läuft Tickets weiterhin mit veralteten Einstellungen auf APP2.
               private: Diese liegen in der Clusterdatenbank, die eine nicht clusterfähige Anwendung nie liest.
       - id: 293-ferry-fares-startup
+        point: pending-timeout
         cites: [R-43, R-47]
         handbook: resource-states
         exhibit:
@@ -201,6 +203,7 @@ cases:
                 drei Minuten.
               period: Das ändert die Zählung der Ausfälle. Jeder Versuch scheitert weiter nach drei Minuten.
       - id: 293-ferry-gateway-outage
+        point: retry-after-failure
         cites: [R-42, R-50, R-48]
         handbook: restart
         exhibit:

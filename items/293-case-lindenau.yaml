@@ -96,6 +96,7 @@ cases:
                 Anforderung kann über einen beliebigen davon laufen.
     items:
       - id: 293-lindenau-mail-protocols
+        point: 293-nlb-filtering-modes
         cites: [B-14, B-12]
         handbook: filtering
         goal:
@@ -178,6 +179,7 @@ cases:
                 Der Bereich enthält Port 636; einige Verzeichnisanfragen gingen an FE2, der kein Gateway hat.
               single: Ein Front-End-Server erhielte alle IMAP4-Verbindungen.
       - id: 293-lindenau-third-front-end
+        point: 293-nlb-default-host
         cites: [B-19, B-12, B-11]
         handbook: nlb-setup
         goal:
@@ -233,6 +235,7 @@ cases:
                 Eine niedrige Priorität schließt einen Host nicht vom Lastenausgleich aus. FE3 erhielte sofort
                 nach dem Neustart Benutzer.
       - id: 293-lindenau-residence-halls
+        point: 293-nlb-affinity
         cites: [B-130, B-14]
         handbook: affinity
         # The simulator does not map clients to hosts, so the last step checks for the affinity that B-130 requires.
@@ -295,6 +298,7 @@ cases:
                 weiterhin verschiedene Hosts erreichen.
       - id: 293-lindenau-weekend-risks
         kind: multiple
+        point: 293-nlb-hung-service
         cites: [B-21, B-12, B-29]
         handbook: cluster-or-balancing
         options:

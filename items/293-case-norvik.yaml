@@ -100,6 +100,7 @@ cases:
     items:
       - id: 293-norvik-tracking-software
         kind: multiple
+        point: 293-nlb-default-host
         cites: [B-12, B-11]
         handbook: host-priority
         # A host needs the software if it receives the traffic now or after the default host fails.
@@ -180,6 +181,7 @@ cases:
                 die Hostpriorität.
               ts5: TS5 erhält diesen Datenverkehr erst, wenn TS4, TS2 und TS1 ausgefallen sind.
       - id: 293-norvik-acquisition
+        point: nlb-capacity
         cites: [B-131, B-34]
         handbook: balancing
         # One host supports 120 of the 700 sessions. A third outage must exceed that, or a host is surplus.
@@ -244,6 +246,7 @@ cases:
               three: Fehlen zwei von acht Servern, bewältigen die übrigen sechs 720 Sitzungen.
               four: Neun Server bewältigen die Last, aber acht genügen und kosten weniger.
       - id: 293-norvik-help-website
+        point: 293-nlb-filtering-modes
         cites: [B-14, B-13]
         handbook: filtering
         goal:
@@ -355,6 +358,7 @@ cases:
               shorten: Die Ports 0 bis 79, darunter FTP und Telnet, wären nicht mehr gesperrt.
       - id: 293-norvik-customs-messages
         kind: match
+        point: 293-nlb-handling-priority
         cites: [B-14]
         handbook: filtering
         options:

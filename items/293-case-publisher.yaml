@@ -81,6 +81,7 @@ cases:
                 werden.
     items:
       - id: 293-publisher-printers
+        point: print-spooler
         cites: [R-55, R-21]
         handbook: dependency
         goal:
@@ -178,6 +179,7 @@ cases:
               no-disk: "Eine Druckspoolerressource benötigt auch einen Datenträger für ihren Spoolordner."
       - id: 293-publisher-archive
         kind: sequence
+        point: file-server-order
         cites: [R-55, R-20, R-21]
         handbook: virtual-server
         steps:
@@ -257,6 +259,7 @@ cases:
               name: Ein Netzwerkname setzt eine IP-Adressressource in derselben Gruppe voraus.
               share: Die Freigabe hängt von Datenträger und Netzwerkname ab und kommt deshalb zuletzt.
       - id: 293-publisher-distribution
+        point: failback-prerequisites
         cites: [P-25, P-27]
         handbook: failback
         stated: [timeOfDay]

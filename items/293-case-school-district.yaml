@@ -126,6 +126,7 @@ cases:
               node: SCH2 kann beitreten, sobald das Quorum auf einem Datenträger liegt, den beide Server erreichen.
               test: Eine Gruppe kann nur zu einem Server wechseln, der bereits Clusterknoten ist.
       - id: 293-school-records-disk
+        point: basic-disks
         cites: [L-55, L-31, L-32]
         handbook: requirements-storage
         steps: [{ disks: { do: format, node: SCH1, disk: 3, letter: S } }, { wait: 3m }]
@@ -196,6 +197,7 @@ cases:
                 Ohne Software von Drittanbietern unterstützt der Cluster keine dynamischen Datenträger, auch nicht mit
                 einfachem Volume.
       - id: 293-school-san-access
+        point: zoning-and-masking
         cites: [L-55, L-52, L-41]
         handbook: hardware
         steps:

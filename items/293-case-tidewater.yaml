@@ -87,6 +87,7 @@ cases:
               - Alle Server bleiben in ihren Subnetzen, und die Datenbank muss redundant bleiben.
     items:
       - id: 293-tidewater-catalog-load
+        point: nlb-load-weights
         cites: [B-131, B-14]
         handbook: filtering
         goal:
@@ -161,6 +162,7 @@ cases:
       - id: 293-tidewater-seating-plans
         kind: multiple
         combined: true
+        point: 293-nlb-handling-priority
         cites: [B-14]
         handbook: filtering
         steps:
@@ -297,6 +299,7 @@ cases:
                 werden.
               cluster: Ohne Regel gingen alle Bezahlvorgänge an den Standardhost, also an WEB1.
       - id: 293-tidewater-fifth-host
+        point: 293-nlb-host-requirements
         cites: [B-133, L-58, L-59]
         handbook: nlb-setup
         goal:

@@ -1,6 +1,7 @@
 items:
   - id: 293-ninth-server
     objective: 70-293.plan-clusters
+    point: evict-a-node
     cites: [L-3, N-29]
     handbook: requirements
     given:
@@ -58,6 +59,7 @@ items:
           owners: Das hält Anwendungen von N8 fern, ändert aber nicht die Zahl der Knoten.
   - id: 293-scsi-cluster-growth
     objective: 70-293.plan-clusters
+    point: disk-belongs-to-one-group
     cites: [T-15, G-22]
     handbook: hardware
     given:
@@ -145,6 +147,7 @@ items:
             Verschieben von FILES verlöre die Anwendung den Zugriff auf ihre Daten.
   - id: 293-two-departments-one-disk
     objective: 70-293.plan-clusters
+    point: disk-belongs-to-one-group
     cites: [L-40, R-21, L-41]
     handbook: requirements-storage
     given:
@@ -341,7 +344,7 @@ items:
           name: Cluster Name fällt nicht selbst aus, sondern wechselt als Mitglied derselben Gruppe mit.
   - id: 293-cluster-traffic-on-busy-lan
     objective: 70-293.plan-clusters
-    point: 293-heartbeat-networks
+    point: network-roles
     cites: [W-38, W-28, Q-29]
     handbook: requirements-networks
     given:
@@ -415,7 +418,7 @@ items:
             wieder das Netzwerk mit der höchsten Priorität.
   - id: 293-no-heartbeats-on-the-lan
     objective: 70-293.plan-clusters
-    point: 293-heartbeat-networks
+    point: network-roles
     cites: [W-41, W-2, Q-30]
     handbook: networks
     given:
@@ -486,6 +489,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-293.plan-clusters
+    point: disk-belongs-to-one-group
     cites: [R-21, R-20]
     handbook: dependency
     given:
@@ -584,6 +588,7 @@ items:
           pending: Das lässt Importer mehr Zeit zum Starten, verzögert den Start aber nicht.
   - id: 293-pilot-must-reach-production
     objective: 70-293.plan-clusters
+    point: node-edition
     cites: [Q-2, Q-31, L-1]
     handbook: designs
     given:

@@ -69,6 +69,7 @@ items:
 
   - id: 293-analysis-stops-at-quorum
     objective: 70-293.recover-nodes
+    point: zoning-and-masking
     cites: [L-55, Q-2]
     handbook: building
     given:
@@ -141,6 +142,7 @@ items:
 
   - id: 293-scripted-first-node
     objective: 70-293.recover-nodes
+    point: unique-name-and-address
     cites: [L-54, C-1]
     handbook: building
     given: { nodes: [BR1] }
@@ -221,68 +223,6 @@ items:
             Der Cluster übernimmt nicht die Identität des ersten Knotens. Er braucht einen anderen Namen und
             eine andere Adresse.
 
-  - id: 293-new-node-from-command-line
-    objective: 70-293.recover-nodes
-    cites: [C-1, C-2]
-    handbook: cluster-exe
-    given:
-      nodes: [HUB1, HUB2]
-      computers: [HUB3]
-      groups: [{ name: Tracking, owner: HUB1, resources: [{ name: Tracker }] }]
-    goal:
-      - always: { for: 10m, expect: { group: Tracking, owner: HUB1, state: Online } }
-      - expect: { node: HUB3, state: Up }
-    options:
-      - { id: add, right: true, do: [{ run: { line: "cluster /addnodes:HUB3 /pass:Heart-8eat", on: HUB1 } }] }
-      - { id: start, do: [{ run: { line: cluster node HUB3 /start /wait, on: HUB1 } }] }
-      - id: create
-        do:
-          - run:
-              line: "cluster HUB /create /node:HUB3 /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat"
-              on: HUB1
-      - { id: owners, do: [{ run: { line: "cluster group Tracking /setowners:HUB1,HUB2,HUB3", on: HUB1 } }] }
-    text:
-      en:
-        question: >-
-          A parcel service runs the Tracking group on a Windows Server 2003 cluster with the nodes HUB1 and
-          HUB2. A new server, HUB3, is joined to the domain and connected to both networks and the shared
-          storage. You have only a command-line session on HUB1.
-
-          You need to make HUB3 a member of the cluster without interrupting Tracking. Which command should
-          you run?
-        options:
-          add: "cluster /addnodes:HUB3 /pass:Heart-8eat"
-          start: "cluster node HUB3 /start /wait"
-          create: "cluster HUB /create /node:HUB3 /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat"
-          owners: "cluster group Tracking /setowners:HUB1,HUB2,HUB3"
-        why:
-          add: >-
-            This command analyzes HUB3, configures its Cluster service with the service account password and
-            joins it while the groups stay online.
-          start: "This starts the Cluster service on an existing member. It cannot configure a new one."
-          create: "This tries to create a separate cluster on HUB3 instead of joining the existing one."
-          owners: "This sets the preferred owners, which must already be cluster nodes."
-      de:
-        question: >-
-          Ein Paketdienst betreibt die Gruppe Tracking in einem Windows Server 2003-Cluster mit den Knoten
-          HUB1 und HUB2. Der neue Server HUB3 ist Domänenmitglied und mit beiden Netzwerken und dem
-          gemeinsamen Speicher verbunden. Ihnen steht nur eine Befehlszeilensitzung auf HUB1 zur Verfügung.
-
-          Sie müssen HUB3 in den Cluster aufnehmen, ohne Tracking zu unterbrechen. Welchen Befehl führen Sie
-          aus?
-        options:
-          add: "cluster /addnodes:HUB3 /pass:Heart-8eat"
-          start: "cluster node HUB3 /start /wait"
-          create: "cluster HUB /create /node:HUB3 /ipaddr:10.1.0.99 /user:svc-cluster /pass:Heart-8eat"
-          owners: "cluster group Tracking /setowners:HUB1,HUB2,HUB3"
-        why:
-          add: >-
-            Der Befehl analysiert HUB3, richtet den Clusterdienst mit dem Kennwort des Dienstkontos ein und
-            nimmt den Knoten im laufenden Betrieb auf.
-          start: "Das startet den Clusterdienst auf einem vorhandenen Mitglied, richtet aber kein neues ein."
-          create: "Damit würde auf HUB3 ein eigener Cluster erstellt, statt den vorhandenen zu erweitern."
-          owners: "Das legt die bevorzugten Besitzer fest, die bereits Clusterknoten sein müssen."
-
   - id: 293-replacement-with-same-name
     objective: 70-293.recover-nodes
     cites: [A-15, N-28]
@@ -355,6 +295,7 @@ items:
 
   - id: 293-leased-node-goes-back
     objective: 70-293.recover-nodes
+    point: evict-a-node
     cites: [N-29, N-28]
     handbook: building
     given:
@@ -556,6 +497,7 @@ items:
 
   - id: 293-failover-target-after-rebuild
     objective: 70-293.recover-nodes
+    point: 293-preferred-owner-order
     cites: [P-14, P-15, N-31]
     handbook: owners
     given:
@@ -619,63 +561,3 @@ items:
           pause: >-
             Ein angehaltener Knoten wird übersprungen, kann die Gruppe aber erst nach dem Fortsetzen
             übernehmen.
-
-  - id: 293-password-leaked-during-node-repair
-    objective: 70-293.recover-nodes
-    cites: [O-21, O-20]
-    handbook: service-account
-    given: { nodes: [APP1, APP2, APP3], quorum: { kind: disk, owner: APP1 } }
-    steps:
-      - shutdown: APP3
-      - wait: 5m
-    exhibit: { kind: command, node: APP1, run: [cluster node] }
-    goal:
-      - reboot: APP2
-      - wait: 10m
-      - expect: { node: APP2, state: Up }
-      - logOff: APP2
-      - logOn: { node: APP2, account: svc-cluster, password: Maple-73k }
-    options:
-      - { id: force, right: true, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat /force" }] }
-      - { id: plain, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat" }] }
-      - { id: skip, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat /skipdc" }] }
-      - { id: both, do: [{ run: "cluster /changepass:Maple-73k,Heart-8eat /force /skipdc" }] }
-    text:
-      en:
-        question: >-
-          The password of the Cluster service account, Heart-8eat, was accidentally sent to a supplier. One
-          Windows Server 2003 cluster uses the account. The exhibit shows its nodes, whose states cannot change
-          until a spare part arrives next week.
-
-          You need to replace the password with Maple-73k today, in the domain and on every available node,
-          without stopping the Cluster service. Which command should you run?
-        exhibit: Node states
-        options:
-          force: cluster /changepass:Maple-73k,Heart-8eat /force
-          plain: cluster /changepass:Maple-73k,Heart-8eat
-          skip: cluster /changepass:Maple-73k,Heart-8eat /skipdc
-          both: cluster /changepass:Maple-73k,Heart-8eat /force /skipdc
-        why:
-          force: This continues although APP3 is down. Enter the new password in its Services console after the repair.
-          plain: By default, the command makes no change unless every node is up or paused.
-          skip: This option skips the domain, not the unavailable node, so the command is still rejected.
-          both: The /skipdc option is for a password that the domain already has. The exposed one would remain valid.
-      de:
-        question: >-
-          Das Kennwort des Clusterdienstkontos, Heart-8eat, wurde versehentlich an einen Lieferanten
-          geschickt. Das Konto wird von einem einzigen Windows Server 2003-Cluster verwendet. Am Status seiner
-          Knoten (siehe Abbildung) ändert sich nichts, bis nächste Woche ein Ersatzteil eintrifft.
-
-          Sie müssen das Kennwort noch heute in der Domäne und auf allen verfügbaren Knoten in Maple-73k
-          ändern, ohne den Clusterdienst zu beenden. Welchen Befehl führen Sie aus?
-        exhibit: Status der Knoten
-        options:
-          force: cluster /changepass:Maple-73k,Heart-8eat /force
-          plain: cluster /changepass:Maple-73k,Heart-8eat
-          skip: cluster /changepass:Maple-73k,Heart-8eat /skipdc
-          both: cluster /changepass:Maple-73k,Heart-8eat /force /skipdc
-        why:
-          force: Der Befehl läuft trotz des inaktiven APP3. Tragen Sie das Kennwort dort nach der Reparatur unter „Dienste“ ein.
-          plain: Standardmäßig ändert der Befehl nichts, solange nicht alle Knoten aktiv oder angehalten sind.
-          skip: Die Option überspringt die Domäne und nicht den fehlenden Knoten. Der Befehl wird weiterhin abgelehnt.
-          both: /skipdc setzt voraus, dass die Domäne das neue Kennwort schon kennt. Das offengelegte bliebe gültig.

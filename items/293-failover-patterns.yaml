@@ -1,6 +1,6 @@
 items:
   - id: 293-two-tenants-four-nodes
-    point: 293-failover-pairs
+    point: possible-owners
     kind: multiple
     combined: true
     objective: 70-293.plan-clusters
@@ -217,7 +217,7 @@ items:
           last: Der Cluster hängt die übrigen Knoten nach ihrer ID an. Das ergibt S1, S3, S2, S4, S5.
           unlisted: Die vollständige Liste lautet S2, S3, S1, S4, S5. Ein nicht bevorzugter Knoten übernimmt.
   - id: 293-one-standby-for-three
-    point: 293-excluding-a-node
+    point: possible-owners
     objective: 70-293.plan-clusters
     cites: [T-5, R-52]
     handbook: modes
@@ -301,6 +301,7 @@ items:
             aktiven Knoten wechseln.
   - id: 293-two-heavy-databases
     objective: 70-293.plan-clusters
+    point: 285-anti-affinity
     cites: [P-21, P-6]
     handbook: anti-affinity
     given:
@@ -390,7 +391,7 @@ items:
           possible: METERS könnte DB1 nicht nutzen, selbst wenn dieser frei oder der letzte laufende Knoten wäre.
           preferred: Ist BILLING zu DB3 gewechselt, folgt METERS beim Failover dorthin, obwohl DB1 frei ist.
   - id: 293-reports-on-production-node
-    point: 293-excluding-a-node
+    point: possible-owners
     objective: 70-293.plan-clusters
     cites: [P-21, R-52]
     handbook: anti-affinity
@@ -581,7 +582,7 @@ items:
           others: Gleiche Listen ergeben für jede Gruppe dasselbe Ziel.
           failback: Die Gruppen kehren früher zu W1 zurück, teilen sich während des Ausfalls aber weiter einen Knoten.
   - id: 293-pair-loses-both-nodes
-    point: 293-failover-pairs
+    point: possible-owners
     objective: 70-293.plan-clusters
     cites: [T-11, R-52]
     handbook: modes

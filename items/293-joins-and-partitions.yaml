@@ -1,6 +1,7 @@
 items:
   - id: 293-node-down-after-audit
     objective: 70-293.recover-nodes
+    point: 284-service-account-minimum
     cites: [L-47, L-48]
     handbook: service-account
     given: { nodes: [FIN1, FIN2] }

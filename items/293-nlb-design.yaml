@@ -205,6 +205,7 @@ items:
   - id: 293-reassign-web-host-to-file-cluster
     kind: sequence
     objective: 70-293.plan-balancing
+    point: 293-nlb-host-requirements
     cites: [L-59, B-24]
     handbook: cluster-or-balancing
     given:
@@ -259,6 +260,7 @@ items:
           move: Eine Gruppe lässt sich nur auf einen Server verschieben, der dem Cluster beigetreten ist.
   - id: 293-size-farm-for-peak-load
     objective: 70-293.plan-balancing
+    point: nlb-capacity
     cites: [B-131, B-34]
     handbook: balancing
     given: { nodes: [], nlb: { hosts: [WEB1, WEB2] } }
@@ -327,77 +329,9 @@ items:
             Anforderungen pro Sekunde.
           three: Von fünf Hosts bleiben nach einem Ausfall vier mit je 225 Anforderungen pro Sekunde.
           four: Sechs Hosts bewältigen die Last, für einen Ausfall genügen aber fünf.
-  - id: 293-router-needs-static-arp-entry
-    point: 293-cluster-mac-address
-    objective: 70-293.plan-balancing
-    cites: [B-18]
-    handbook: nlb-setup
-    given: { nodes: [], computers: [ADMIN1], nlb: { hosts: [WEB1, WEB2], mode: multicast } }
-    exhibit: { kind: command, node: WEB1, run: [nlb params, nlb ip2mac 10.1.0.210] }
-    # The static entry must hold the MAC address that NLB derives for the cluster's operation mode.
-    options:
-      - id: multicast
-        right: true
-        holds:
-          [{ run: { line: 'nlb ip2mac 10.1.0.210 | find "multicast" | find "03-bf-0a-01-00-d2"', on: WEB1 } }]
-      - id: unicast
-        holds:
-          [{ run: { line: 'nlb ip2mac 10.1.0.210 | find "multicast" | find "02-bf-0a-01-00-d2"', on: WEB1 } }]
-      - id: igmp
-        holds:
-          [{ run: { line: 'nlb ip2mac 10.1.0.210 | find "multicast" | find "01-00-5e-7f-00-d2"', on: WEB1 } }]
-      - id: dedicated
-        holds:
-          [{ run: { line: 'nlb ip2mac 10.1.0.22 | find "multicast" | find "03-bf-0a-01-00-d2"', on: WEB1 } }]
-    text:
-      en:
-        question: >-
-          You are piloting an NLB cluster for a city government's intranet. The configuration of one host is
-          shown in the exhibit. Clients in the cluster's subnet can open the website, but clients behind the
-          router cannot. The network team finds that the router rejects the cluster's ARP replies.
-
-          You need to give all clients access without changing the cluster operation mode. Which static ARP
-          entry should you add to the router?
-        exhibit: NLB parameters and MAC addresses on WEB1
-        options:
-          multicast: 10.1.0.210 with 03-bf-0a-01-00-d2
-          unicast: 10.1.0.210 with 02-bf-0a-01-00-d2
-          igmp: 10.1.0.210 with 01-00-5e-7f-00-d2
-          dedicated: 10.1.0.22 with 03-bf-0a-01-00-d2
-        why:
-          multicast: >-
-            In multicast mode, the cluster IP address resolves to this multicast MAC address, which many
-            routers do not learn dynamically.
-          unicast: The hosts use this MAC address only in unicast mode.
-          igmp: The hosts use this MAC address only if IGMP multicast is enabled.
-          dedicated: >-
-            This is the dedicated IP address of WEB1. It keeps the adapter's own MAC address, and clients do
-            not connect to it.
-      de:
-        question: >-
-          Sie erproben einen NLB-Cluster für das Intranet einer Stadtverwaltung (Konfiguration eines Hosts
-          siehe Abbildung). Clients im Subnetz des Clusters können die Website öffnen, Clients hinter dem
-          Router nicht. Das Netzwerkteam stellt fest, dass der Router die ARP-Antworten des Clusters verwirft.
-
-          Alle Clients sollen Zugriff erhalten, ohne dass Sie den Clusterausführungsmodus ändern. Welchen
-          statischen ARP-Eintrag legen Sie auf dem Router an?
-        exhibit: NLB-Parameter und MAC-Adressen auf WEB1
-        options:
-          multicast: 10.1.0.210 mit 03-bf-0a-01-00-d2
-          unicast: 10.1.0.210 mit 02-bf-0a-01-00-d2
-          igmp: 10.1.0.210 mit 01-00-5e-7f-00-d2
-          dedicated: 10.1.0.22 mit 03-bf-0a-01-00-d2
-        why:
-          multicast: >-
-            Im Multicastmodus gehört zur Cluster-IP-Adresse diese Multicast-MAC-Adresse, die viele Router
-            nicht dynamisch lernen.
-          unicast: Diese MAC-Adresse verwenden die Hosts nur im Unicastmodus.
-          igmp: Diese MAC-Adresse verwenden die Hosts nur mit IGMP-Multicast.
-          dedicated: >-
-            Das ist die dedizierte IP-Adresse von WEB1. Sie behält die MAC-Adresse des Adapters, und Clients
-            verwenden sie nicht.
   - id: 293-where-to-run-host-monitoring
     objective: 70-293.plan-balancing
+    point: nlb-unicast-hosts
     cites: [J-5, B-18]
     handbook: nlb-setup
     given:

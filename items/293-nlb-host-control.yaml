@@ -323,6 +323,7 @@ items:
           drain: Die Portregeln nehmen keine neuen Verbindungen an, der Clusterbetrieb läuft aber weiter.
   - id: 293-wrong-host-taken-out
     objective: 70-293.run-balancing
+    point: 293-nlb-resume
     cites: [B-135, B-23]
     handbook: balancing
     given: { nodes: [], nlb: { hosts: [TS1, TS2, TS3] } }
@@ -381,61 +382,6 @@ items:
             dann beendet.
           restart: Der Host tritt wieder bei, aber das Beenden trennt die 40 Verbindungen.
           suspend: Das Anhalten trennt die Verbindungen, und der fortgesetzte Host bleibt beendet.
-  - id: 293-drain-a-host-remotely
-    objective: 70-293.run-balancing
-    point: 293-nlb-drainstop
-    cites: [B-134, B-24, B-28]
-    handbook: balancing
-    given: { nodes: [], nlb: { hosts: [WEB1, WEB2, WEB3], mode: multicast } }
-    goal:
-      - wait: 10s
-      - expect: { nlbHost: WEB1, state: Converged }
-      - expect: { nlbHost: WEB3, state: Converged }
-      - expect: { nlbHost: WEB2, state: Draining }
-    options:
-      - { id: host, right: true, do: [{ run: { line: "nlb drainstop 10.1.0.210:WEB2", on: WEB1 } }] }
-      - { id: cluster, do: [{ run: { line: nlb drainstop 10.1.0.210, on: WEB1 } }] }
-      - { id: disable, do: [{ run: { line: "nlb disable all 10.1.0.210:WEB2", on: WEB1 } }] }
-      - { id: local, do: [{ run: { line: nlb drainstop, on: WEB1 } }] }
-    text:
-      en:
-        question: >-
-          A radio station streams programs from the NLB hosts WEB1, WEB2 and WEB3. The cluster IP address is
-          10.1.0.210. The cluster uses multicast mode, and remote control is enabled. You are working at a
-          command prompt on WEB1.
-
-          You need to take WEB2 out of service without interrupting the streams in progress. The other hosts
-          must keep
-          accepting connections. Which command should you use?
-        options:
-          host: nlb drainstop 10.1.0.210:WEB2
-          cluster: nlb drainstop 10.1.0.210
-          disable: nlb disable all 10.1.0.210:WEB2
-          local: nlb drainstop
-        why:
-          host: The target names one host, which stops after its connections have closed.
-          cluster: Without a host, the command applies to the whole cluster, so no host accepts new connections.
-          disable: The target is correct, but disabling the port rules also blocks established connections.
-          local: Without a target, the command applies to the local host, so it takes WEB1 out of service.
-      de:
-        question: >-
-          Ein Radiosender streamt sein Programm über die NLB-Hosts WEB1, WEB2 und WEB3. Die Cluster-IP-Adresse
-          lautet 10.1.0.210. Der Cluster verwendet den Multicastmodus; die Remotesteuerung ist aktiviert. Sie
-          arbeiten an einer Eingabeaufforderung auf WEB1.
-
-          Sie müssen WEB2 außer Betrieb nehmen, ohne die laufenden Streams zu unterbrechen. Die anderen Hosts
-          müssen weiterhin Verbindungen annehmen. Welchen Befehl verwenden Sie?
-        options:
-          host: nlb drainstop 10.1.0.210:WEB2
-          cluster: nlb drainstop 10.1.0.210
-          disable: nlb disable all 10.1.0.210:WEB2
-          local: nlb drainstop
-        why:
-          host: Das Ziel bezeichnet einen Host, der nach dem Ende seiner Verbindungen beendet wird.
-          cluster: Ohne Hostangabe gilt der Befehl für den gesamten Cluster; kein Host nimmt neue Verbindungen an.
-          disable: >-
-            Das Ziel stimmt, aber das Deaktivieren der Portregeln blockiert auch bestehende Verbindungen.
-          local: Ohne Zielangabe gilt der Befehl für den lokalen Host und nimmt WEB1 außer Betrieb.
   - id: 293-prepare-for-power-shutdown
     kind: multiple
     objective: 70-293.run-balancing
@@ -597,6 +543,7 @@ items:
             Der Host nimmt während der Wartung nicht teil, bleibt aber auch nach einem Stromausfall beendet.
   - id: 293-leased-host-goes-to-test-lab
     objective: 70-293.run-balancing
+    point: 293-nlb-drainstop
     cites: [B-24, B-19]
     handbook: nlb-setup
     given:

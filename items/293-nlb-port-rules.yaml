@@ -85,6 +85,7 @@ items:
             Prioritätszahl.
   - id: 293-faster-host-joins-two-older-ones
     objective: 70-293.plan-balancing
+    point: nlb-load-weights
     cites: [B-131, B-14]
     handbook: filtering
     given: { nodes: [], nlb: { hosts: [WEB1, WEB2, WEB3], portRules: [{ port: 80, protocol: tcp }] } }
@@ -321,22 +322,12 @@ items:
           command: >-
             Diese Befehle wirken nur auf Ports, für die eine Regel gilt. An allen anderen nimmt der
             Standardhost weiterhin Datenverkehr an.
-  - id: 293-scanner-uploads-scattered
-    kind: hotArea
+  - id: 293-uploads-must-reach-one-host
     objective: 70-293.plan-balancing
     point: 293-nlb-handling-priority
     cites: [B-14]
     handbook: filtering
     given: { nodes: [], nlb: { hosts: [DOC1, DOC2], portRules: [{ port: 8021, affinity: single }] } }
-    screen:
-      node: DOC1
-      console: nlb-manager
-      open:
-        - { press: "consoles-nlb:menu.cluster" }
-        - { press: "consoles-nlb:menu.properties" }
-        - { press: "consoles-nlb:page.rules" }
-        - { select: "8021" }
-        - { press: "consoles-nlb:rules.edit" }
     goal:
       - within: { time: 1m, expect: { nlbHost: DOC1, port: 8021, share: { atLeast: 1 } } }
       - fault: { kind: power, node: DOC1 }
@@ -344,17 +335,15 @@ items:
     options:
       - id: single
         right: true
-        at: "consoles-nlb:filtering.single"
         do: [{ nlb: { do: setPortRules, portRules: [{ port: 8021, mode: single }] } }]
       - id: disabled
-        at: "consoles-nlb:filtering.disabled"
         do: [{ nlb: { do: setPortRules, portRules: [{ port: 8021, mode: disabled }] } }]
       - id: affinity
-        at: "consoles-nlb:rules.affinity"
         do: [{ nlb: { do: setPortRules, portRules: [{ port: 8021, affinity: classC }] } }]
-      - id: tcp
-        at: "consoles-nlb:protocol.tcp"
-        do: [{ nlb: { do: setPortRules, portRules: [{ port: 8021, protocol: tcp }] } }]
+      - id: weight
+        do:
+          - nlb: { do: setHostPort, host: DOC1, port: 8021, load: 100 }
+          - nlb: { do: setHostPort, host: DOC2, port: 8021, load: 0 }
     text:
       en:
         question: >-
@@ -363,12 +352,12 @@ items:
           to find them all on one server.
 
           You need to send every upload to the same server. If that server fails, the other one must take over
-          without manual intervention. Which setting should you use in the port rule?
+          without manual intervention. Which settings should you use in the port rule?
         options:
-          single: Single host
-          disabled: Disabled
-          affinity: Affinity
-          tcp: TCP
+          single: Single host filtering, with handling priorities
+          disabled: Disabled filtering, with different host priorities
+          affinity: Multiple host filtering, with Class C affinity
+          weight: Multiple host filtering, with the load weights 100 and 0
         why:
           single: >-
             The host with the highest handling priority receives all uploads, and the other host takes over if
@@ -377,7 +366,8 @@ items:
           affinity: >-
             Affinity keeps one client or subnet on one host. Different branch offices would still reach
             different hosts.
-          tcp: This removes UDP from the rule. The TCP uploads would still be distributed.
+          weight: >-
+            DOC1 receives every upload, but a host with load weight 0 does not take over when DOC1 fails.
       de:
         question: >-
           Die Geschäftsstellen einer Versicherung, jede in einem eigenen Subnetz, laden gescannte
@@ -385,12 +375,12 @@ items:
           und DOC2, der Importauftrag erwartet sie aber auf einem Server.
 
           Alle Uploads sollen denselben Server erreichen. Fällt er aus, muss der andere ohne manuellen
-          Eingriff übernehmen. Welche Einstellung verwenden Sie in der Portregel?
+          Eingriff übernehmen. Welche Einstellungen verwenden Sie in der Portregel?
         options:
-          single: Einzelner Host
-          disabled: Deaktiviert
-          affinity: Affinität
-          tcp: TCP
+          single: Filtermodus „Einzelner Host“ mit Behandlungsprioritäten
+          disabled: Filtermodus „Deaktiviert“ mit unterschiedlichen Hostprioritäten
+          affinity: Filtermodus „Mehrere Hosts“ mit der Affinität „Klasse C“
+          weight: Filtermodus „Mehrere Hosts“ mit den Lastgewichten 100 und 0
         why:
           single: >-
             Der Host mit der höchsten Behandlungspriorität erhält alle Uploads; bei seinem Ausfall übernimmt
@@ -400,7 +390,8 @@ items:
           affinity: >-
             Die Affinität bindet einen Client oder ein Subnetz an einen Host. Verschiedene Geschäftsstellen
             erreichten weiterhin verschiedene Hosts.
-          tcp: Damit gilt die Regel nicht mehr für UDP. Die TCP-Uploads würden weiterhin verteilt.
+          weight: >-
+            DOC1 erhält alle Uploads, aber ein Host mit dem Lastgewicht 0 übernimmt nicht, wenn DOC1 ausfällt.
   - id: 293-smtp-takeover-order
     objective: 70-293.plan-balancing
     point: 293-nlb-handling-priority

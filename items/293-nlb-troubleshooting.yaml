@@ -191,6 +191,7 @@ items:
             HTTP-Verbindungen ab.
   - id: 293-converged-host-gets-no-https
     objective: 70-293.run-balancing
+    point: 293-nlb-port-control
     cites: [B-26, J-22]
     handbook: filtering
     given:
@@ -257,6 +258,7 @@ items:
   - id: 293-proposed-port-command
     kind: multiple
     objective: 70-293.run-balancing
+    point: 293-nlb-port-control
     cites: [B-26, B-13]
     handbook: filtering
     given:
@@ -350,77 +352,6 @@ items:
           smtp: Port 25 hat eine eigene Regel, die aktiviert bleibt.
           pop: NLB steuert Portregeln, keine Dienste. Port 995 gehört zu einer anderen Regel.
           proxy: Port 8080 hat eine eigene Regel, und der Host bleibt im Cluster.
-  - id: 293-faulty-service-on-one-port
-    kind: hotArea
-    objective: 70-293.run-balancing
-    point: 293-nlb-port-control
-    cites: [B-26]
-    handbook: filtering
-    given:
-      nodes: []
-      nlb: { hosts: [WEB1, WEB2], portRules: [{ port: 80, protocol: tcp }, { port: 8443, protocol: tcp }] }
-    screen:
-      node: WEB1
-      console: nlb-manager
-      open:
-        - { select: WEB2 }
-        - { press: "consoles-nlb:menu.host" }
-    goal:
-      - wait: 10s
-      - expect: { nlbHost: WEB2, port: 80, share: { atLeast: 0.5 } }
-      - expect: { nlbHost: WEB1, port: 8443, share: { atLeast: 1 } }
-      - run: { line: 'nlb queryport 8443 | find "disabled"', on: WEB2 }
-    options:
-      - id: ports
-        right: true
-        at: "consoles-nlb:menu.controlPorts"
-        do: [{ nlb: { do: controlPort, host: WEB2, action: disable, port: 8443 } }]
-      - id: host
-        at: "consoles-nlb:menu.control"
-        do: [{ nlb: { do: control, host: WEB2, action: stop } }]
-      - { id: delete, at: "consoles-nlb:menu.deleteHost", do: [{ nlb: { do: deleteHost, host: WEB2 } }] }
-      - id: properties
-        at: "consoles-nlb:menu.hostProperties"
-        do: [{ nlb: { do: setHostPort, host: WEB2, port: 8443, load: 0 } }]
-    text:
-      en:
-        question: >-
-          A shipping company runs a website and a pricing service on two NLB hosts. Each application has its
-          own port rule. After a failed deployment, the pricing service on WEB2 returns incorrect prices. The
-          website works correctly.
-
-          You need to stop WEB2 from answering pricing requests immediately. Your solution must not reduce the
-          capacity of the website or change the saved port rules. Which command should you click?
-        options:
-          ports: Control Ports
-          host: Control Host
-          delete: Delete Host
-          properties: Host Properties
-        why:
-          ports: Here you can disable one rule on this host without changing its configuration.
-          host: These commands affect the entire host, so WEB2 would also stop serving the website.
-          delete: This removes WEB2 from the cluster for both applications.
-          properties: A load weight of 0 would redirect the traffic, but it changes the saved configuration.
-      de:
-        question: >-
-          Ein Paketdienst betreibt auf zwei NLB-Hosts eine Website und einen Tarifdienst mit je einer eigenen
-          Portregel. Nach einer fehlgeschlagenen Bereitstellung liefert der Tarifdienst auf WEB2 falsche
-          Preise. Die Website funktioniert.
-
-          WEB2 darf ab sofort keine Tarifabfragen mehr beantworten. Ihre Lösung darf weder die Kapazität der
-          Website verringern noch die gespeicherten Portregeln ändern. Auf welchen Befehl klicken Sie?
-        options:
-          ports: Ports steuern
-          host: Host steuern
-          delete: Host löschen
-          properties: Hosteigenschaften
-        why:
-          ports: >-
-            Hier deaktivieren Sie eine einzelne Regel auf diesem Host, ohne seine Konfiguration zu ändern.
-          host: Diese Befehle betreffen den gesamten Host; WEB2 würde auch die Website nicht mehr bedienen.
-          delete: Das entfernt WEB2 für beide Anwendungen aus dem Cluster.
-          properties: >-
-            Die Lastgewichtung 0 würde den Datenverkehr umleiten, ändert aber die gespeicherte Konfiguration.
   - id: 293-manually-configured-host-never-joins
     objective: 70-293.run-balancing
     point: 293-nlb-mismatch

@@ -65,6 +65,7 @@ items:
 
   - id: 293-recovery-without-asr-set
     objective: 70-293.plan-backups
+    point: system-state-restore
     cites: [A-153, A-150, A-151]
     handbook: backup
     given:
@@ -151,6 +152,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-293.plan-backups
+    point: failback-prerequisites
     cites: [P-26, P-25, A-150]
     handbook: failback
     given:
@@ -514,7 +516,7 @@ items:
 
   - id: 293-two-backups-damaged-log
     objective: 70-293.plan-backups
-    point: 293-backup-with-quorum-data
+    point: 293-backup-service-running
     cites: [A-10, Q-48]
     handbook: backup
     given: { nodes: [NODE1, NODE2], quorum: { kind: disk, owner: NODE1 } }
@@ -589,6 +591,7 @@ items:
 
   - id: 293-script-damages-node-settings
     objective: 70-293.plan-backups
+    point: system-state-restore
     cites: [A-151, A-152, A-150]
     handbook: backup
     given: { nodes: [ERP1, ERP2] }

@@ -149,6 +149,7 @@ items:
           affect: Ohne Quorumressource wird der Clusterdienst unabhängig von der Neustartrichtlinie beendet.
   - id: 293-scrapped-fourth-node
     objective: 70-293.plan-clusters
+    point: majority-counts-down-nodes
     cites: [N-30, Q-31]
     handbook: majority
     given:
@@ -374,6 +375,7 @@ items:
             der ganze Cluster fällt aus.
   - id: 293-two-nodes-without-storage
     objective: 70-293.plan-clusters
+    point: 293-majority-across-sites
     cites: [Q-37, Q-31]
     handbook: majority
     given:
@@ -439,6 +441,7 @@ items:
   - id: 293-comparing-four-proposals
     kind: match
     objective: 70-293.plan-clusters
+    point: 293-choosing-a-quorum-model
     cites: [Q-31, Q-2]
     handbook: quorum
     given:
@@ -515,6 +518,7 @@ items:
           disk: Ein Knoten, der den Quorumdatenträger besitzt, genügt.
   - id: 293-quorum-on-data-disk
     objective: 70-293.plan-clusters
+    point: change-quorum-disk
     cites: [Q-6, Q-46, Q-5]
     handbook: single-quorum
     given:

@@ -135,78 +135,9 @@ items:
           force: >-
             Dieser Schalter gilt für einen Hauptknotensatz, nicht für einen Cluster mit Quorumdatenträger.
 
-  - id: 293-support-wants-damaged-log
-    objective: 70-293.recover-nodes
-    point: 293-quorum-log-switches
-    cites: [Q-42, Q-41, Q-43]
-    handbook: rescue
-    given: { nodes: [NODE1, NODE2] }
-    steps:
-      - { stopService: NODE2 }
-      - { stopService: NODE1 }
-      - { wait: 1m }
-      - { fault: { kind: quorumLogCorrupt } }
-    goal:
-      - within: { time: 2m, expect: { resource: "Disk Q:", state: Online } }
-      - wait: 1m
-      - stopService: NODE1
-      - wait: 1m
-      - startService: NODE1
-      - never: { for: 2m, expect: { node: NODE1, state: Up } }
-    options:
-      - { id: nolog, right: true, do: [{ startService: { node: NODE1, switches: /noquorumlogging } }] }
-      - { id: reset, do: [{ startService: { node: NODE1, switches: /resetquorumlog } }] }
-      - { id: fix, do: [{ startService: { node: NODE1, switches: /fixquorum } }] }
-      - { id: force, do: [{ startService: { node: NODE1, switches: /forcequorum NODE1 } }] }
-    text:
-      en:
-        question: >-
-          The quorum log of a Windows Server 2003 cluster is corrupted for the second time this month, and the
-          Cluster service is stopped on both nodes. The storage vendor asks for a copy of the damaged
-          Quolog.log file before you repair the cluster.
-
-          You need to start the service on NODE1 so that the quorum disk comes online automatically and you
-          can copy the file. The file must not be replaced. Which start parameter should you use?
-        options:
-          nolog: "/noquorumlogging"
-          reset: "/resetquorumlog"
-          fix: "/fixquorum"
-          force: "/forcequorum NODE1"
-        why:
-          nolog: >-
-            The service mounts the quorum disk but does not use the log, so you can copy or replace the files.
-          reset: "The service starts, but it replaces the damaged log with a new one."
-          fix: "The service starts, but it leaves the quorum disk offline until you bring it online manually."
-          force: >-
-            This switch starts a majority node set that has lost its majority. It does not bypass a damaged
-            log on a quorum disk.
-      de:
-        question: >-
-          Das Quorumprotokoll eines Windows Server 2003-Clusters ist zum zweiten Mal in diesem Monat
-          beschädigt. Der Clusterdienst ist auf beiden Knoten beendet. Der Speicherhersteller bittet vor der
-          Reparatur um eine Kopie der Datei Quolog.log.
-
-          Sie müssen den Dienst auf NODE1 so starten, dass der Quorumdatenträger automatisch online geht und
-          Sie die Datei kopieren können. Die Datei darf nicht ersetzt werden. Welchen Startparameter verwenden
-          Sie?
-        options:
-          nolog: "/noquorumlogging"
-          reset: "/resetquorumlog"
-          fix: "/fixquorum"
-          force: "/forcequorum NODE1"
-        why:
-          nolog: >-
-            Der Dienst stellt den Quorumdatenträger bereit, verwendet das Protokoll aber nicht. Sie können die
-            Dateien kopieren oder ersetzen.
-          reset: "Der Dienst startet, ersetzt aber das beschädigte Protokoll durch ein neues."
-          fix: >-
-            Der Dienst startet, lässt den Quorumdatenträger aber offline, bis Sie ihn manuell online schalten.
-          force: >-
-            Dieser Schalter startet einen Hauptknotensatz ohne Mehrheit. Ein beschädigtes Protokoll auf einem
-            Quorumdatenträger umgeht er nicht.
-
   - id: 293-quorum-disk-predicts-failure
     objective: 70-293.recover-nodes
+    point: change-quorum-disk
     cites: [Q-5, Q-46]
     handbook: single-quorum
     given:
@@ -542,6 +473,7 @@ items:
 
   - id: 293-memory-upgrade-with-node-down
     objective: 70-293.recover-nodes
+    point: majority-counts-down-nodes
     cites: [Q-31, N-30, Q-36]
     handbook: majority
     given:
@@ -608,6 +540,7 @@ items:
     kind: multiple
     combined: true
     objective: 70-293.recover-nodes
+    point: majority-counts-down-nodes
     cites: [N-30, Q-31]
     handbook: majority
     given:

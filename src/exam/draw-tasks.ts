@@ -13,16 +13,22 @@ export const listObjectiveCaseStudyIds = (
   ...new Set(items.flatMap((item) => (item.objective === objective && item.study ? [item.study] : []))),
 ];
 
-/** Picks `count` questions, repeating a topic (`point`) from `before` or `items` only if it must. */
-function pickDistinctTopics(
-  items: readonly ExamQuestion[],
-  count: number,
-  before: readonly ExamQuestion[],
-): readonly ExamQuestion[] {
-  const all = [...before, ...items];
+/** A standalone question, or all questions of a case study. */
+type QuestionSet = readonly ExamQuestion[];
+
+/** Picks `count` sets, repeating a topic (`point`) from `drawn` or from another set only if it must. */
+function pickDistinctTopics(sets: readonly QuestionSet[], count: number, drawn: QuestionSet): QuestionSet {
+  const seen = [...drawn];
   const isNew = (item: ExamQuestion) =>
-    item.point === undefined || all.find(({ point }) => point === item.point) === item;
-  return [...items.filter(isNew), ...items.filter((item) => !isNew(item))].slice(0, count);
+    item.point === undefined || (seen.find(({ point }) => point === item.point) ?? item) === item;
+  const distinct: QuestionSet[] = [];
+  const repeated: QuestionSet[] = [];
+  for (const set of sets)
+    if (set.every(isNew)) {
+      distinct.push(set);
+      seen.push(...set);
+    } else repeated.push(set);
+  return [...distinct, ...repeated].slice(0, count).flat();
 }
 
 /**
@@ -42,22 +48,25 @@ export function createExamAttempt(
     answer: [],
     at: null,
   });
+  // Case studies are drawn first, because they have the fewest alternatives.
+  const studies: ExamQuestion[] = [];
+  for (const { objective, cases: count = 0 } of exam.tasks) {
+    const ids = shuffled(listObjectiveCaseStudyIds(items, objective), seed, `cases of ${objective}`);
+    const sets = ids.map((study) => items.filter((item) => item.study === study));
+    studies.push(...pickDistinctTopics(sets, count, studies));
+  }
   const questions: ExamQuestion[] = [];
   for (const { objective, items: count } of exam.tasks) {
     const standalone = items.filter((item) => item.objective === objective && item.study === undefined);
-    questions.push(...pickDistinctTopics(shuffled(standalone, seed, objective), count, questions));
+    const sets = shuffled(standalone, seed, objective).map((item) => [item]);
+    questions.push(...pickDistinctTopics(sets, count, [...studies, ...questions]));
   }
-  const studies = exam.tasks.flatMap(({ objective, cases: count = 0 }) =>
-    shuffled(listObjectiveCaseStudyIds(items, objective), seed, `cases of ${objective}`)
-      .slice(0, count)
-      .flatMap((study) => items.filter((item) => item.study === study).map(toTask)),
-  );
   return {
     exam: exam.id,
     seed,
     tasks: [
       ...shuffled(questions.map(toTask), seed, 'questions'),
-      ...studies,
+      ...studies.map(toTask),
       ...drawLevels(exam, rooms, seed),
     ],
     now: 0,

@@ -120,7 +120,7 @@ const caseSchema = z.strictObject({
   given,
   text: z.record(z.string(), storySchema),
   items: z
-    .array(questionSchema.omit({ objective: true, point: true, given: true }))
+    .array(questionSchema.omit({ objective: true, given: true }))
     .min(3)
     .max(5),
 });

@@ -4,3 +4,8 @@ import type { QuestionBank } from '#exam';
 export async function readBankOf8a3d0fce(): Promise<QuestionBank> {
   return (await import('../../src/released/archive/questions-8a3d0fce.js')).questions;
 }
+
+/** The last released bank from before case study questions had a `point`. */
+export async function readBankOf265d97c9(): Promise<QuestionBank> {
+  return (await import('../../src/released/archive/questions-265d97c9.js')).questions;
+}

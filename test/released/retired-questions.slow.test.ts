@@ -9,15 +9,18 @@ import {
   getCorrectAnswer,
   gradeExam,
   listObjectiveCaseStudyIds,
+  type QuestionBank,
 } from '#exam';
+import { hashOf } from '#kernel';
 import { readCustomExamContent, selectBankForExam } from '../../src/courseware/questions/custom-content.ts';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { readRetiredQuestions } from '../../src/courseware/questions/retired-questions.ts';
 import { findSuccessors } from '../../src/courseware/questions/successors.ts';
 import { createDataFolder, runSim } from '../support/questions.ts';
-import { readBankOf8a3d0fce } from './released-banks.ts';
+import { readBankOf8a3d0fce, readBankOf265d97c9 } from './released-banks.ts';
 
 const released = await readBankOf8a3d0fce();
+const latest = await readBankOf265d97c9();
 const [current, retired] = [readQuestionBank(), readRetiredQuestions()];
 
 const customExam = (id: string, task: object) => ({
@@ -36,6 +39,32 @@ it('every released question is active or retired, and each retired one has an ac
   expect(released.items.filter(({ id }) => !ids.includes(id))).toEqual([]);
   const successors = findSuccessors(retired, current.items);
   expect(retired.filter(({ id }) => !current.items.some((item) => item.id === successors[id]))).toEqual([]);
+  expect(successors['293-scanner-uploads-scattered']).toBe('293-uploads-must-reach-one-host');
+});
+
+it('every question of the latest release keeps its options, key and exhibit', () => {
+  const summarize = ({ id, kind, options, text }: QuestionBank['items'][number]) =>
+    JSON.stringify([id, kind, options, text['en']?.exhibitLines === undefined]);
+  const kept = new Set([...current.items, ...retired].map(summarize));
+  expect(latest.items.map(summarize).filter((summary) => !kept.has(summary))).toEqual([]);
+});
+
+// The digests were recorded with the selection code of release 265d97c9.
+it.each([
+  ['8a3d0fce', released, 'aa2595d6e23f7c42'],
+  ['265d97c9', latest, '180cbbfd92eca990'],
+])('the bank of release %s still yields the same forms', (_, bank, digest) => {
+  const forms = bank.exams.flatMap((exam) =>
+    Array.from({ length: 50 }, (_, seed) => createExamAttempt(exam, bank, seed)),
+  );
+  expect(hashOf(forms)).toBe(digest);
+});
+
+it('a released bank is not topped up with retired questions that it still contains', () => {
+  const exam = examSchema.parse(customExam('ours', { objective: '70-284.directory', items: 40 }));
+  const ids = selectBankForExam('ours', latest, { ...latest, exams: [exam] }).items.map(({ id }) => id);
+  expect(ids.length).toBeGreaterThan(latest.items.length);
+  expect(new Set(ids).size).toBe(ids.length);
 });
 
 it('the largest custom exams that the release accepted still draw in full, active questions first', () => {

@@ -12,7 +12,7 @@ import { readYamlFile } from '../yaml-source.ts';
 import { listExamFiles, readExam, readExamLabIfEligible } from './read-exams.ts';
 import { toExamQuestion } from './read-question-bank.ts';
 import { OBJECTIVES_FILE, readExamObjectives, readQuestionFile } from './read-questions.ts';
-import { readRetiredQuestions, selectRetiredQuestionsFor } from './retired-questions.ts';
+import { listRetiredQuestionsNotIn, selectRetiredQuestionsFor } from './retired-questions.ts';
 
 type ReadResult<T> = Result<T, readonly LevelError[]>;
 
@@ -58,8 +58,7 @@ export function readCustomExamContent(builtIn: QuestionBank, folder: string): Cu
   const errors = files.flatMap((file) => (file.ok ? [] : file.error));
   if (errors.length > 0) return { stock: null, errors, skipped };
   const examFiles = listExamFiles(joinIgnoringCase(folder, 'exams'));
-  // The retired questions are still active in the bank of an earlier release.
-  const retired = readRetiredQuestions().filter(({ id }) => !builtIn.items.some((item) => item.id === id));
+  const retired = listRetiredQuestionsNotIn(builtIn.items);
   const claimItemId = idRegistry([...builtIn.items, ...retired], skipped);
   const items = files
     .flatMap((file) => (file.ok ? file.value : []))

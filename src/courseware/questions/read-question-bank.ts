@@ -98,7 +98,9 @@ function compileQuestions(): CompiledQuestions {
   };
   const bank = renderBankExhibits({ ...content, exams: unwrapOrThrow(readBuiltInExams(content)) });
   if (!bank.ok) throw new Error(bank.error.join('\n'));
-  const retired = retiredQuestions.map(toExamQuestion);
+  const retiredBank = renderBankExhibits({ ...bank.value, items: retiredQuestions.map(toExamQuestion) });
+  if (!retiredBank.ok) throw new Error(retiredBank.error.join('\n'));
+  const retired = retiredBank.value.items;
   const simulations = [...activeQuestions, ...retiredQuestions].map(
     ({ item: { id, kind, given, steps, goal, combined, options } }) =>
       [id, { kind, given, steps, goal, combined, options }] as const,

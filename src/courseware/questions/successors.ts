@@ -1,15 +1,20 @@
 import type { ExamQuestion } from '#exam';
 
-/** Rates how well a question replaces a retired one. A shared fact outweighs all other similarities. */
+/**
+ * Rates how well a question replaces a retired one. A shared fact outweighs all other similarities. Shared
+ * option IDs, which identify a revised question, only break ties.
+ */
 function rateSimilarity(retired: ExamQuestion, active: ExamQuestion): number {
   const [before = [], now = []] = [retired.reference?.facts, active.reference?.facts];
   const sharedFacts = before.filter((fact) => now.includes(fact)).length;
   const subjectOf = (fact = '') => fact.split('-')[0];
+  const sharedOptions = retired.options.filter(({ id }) => active.options.some((one) => one.id === id));
   return (
     sharedFacts * 8 +
     (retired.objective === active.objective ? 4 : 0) +
     (subjectOf(before[0]) === subjectOf(now[0]) ? 2 : 0) +
-    (active.study === undefined ? 1 : 0)
+    (active.study === undefined ? 1 : 0) +
+    sharedOptions.length / 10
   );
 }
 

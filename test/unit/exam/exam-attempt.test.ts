@@ -42,17 +42,33 @@ describe('exam tasks', () => {
     expect(new Set(firsts).size).toBeGreaterThan(3);
   });
 
-  it('do not test the same point twice unless no alternative exists', () => {
+  it.each(questionBank.exams)('of $id never test a point twice, even in case studies', (one) => {
     const pointOf = new Map(questionBank.items.map(({ id, point }) => [id, point]));
-    for (const one of questionBank.exams)
-      for (let seed = 0; seed < 100; seed++) {
-        const points = createExamAttempt(one, questionBank, seed).tasks.flatMap(
-          ({ id }) => pointOf.get(id) ?? [],
-        );
-        expect(points).toEqual([...new Set(points)]);
-      }
+    const repeats = Array.from({ length: 1000 }, (_, seed) =>
+      createExamAttempt(one, questionBank, seed)
+        .tasks.flatMap(({ id }) => pointOf.get(id) ?? [])
+        .filter((point, index, points) => points.indexOf(point) !== index),
+    );
+    expect(repeats.flat()).toEqual([]);
+  });
+
+  it.each([
+    ['availability', '293-call-center-replacement', '293-spare-server-for-third-node'],
+    ['planning', '285-parcel-archiving-license', '285-bank-mixed-versions'],
+  ])('of %s include either %s or its twin %s, but not both', (examId, ...twins) => {
+    const one = questionBank.exams.find(({ id }) => id === examId) ?? expect.fail();
+    const drawn = Array.from({ length: 200 }, (_, seed) => {
+      const { tasks } = createExamAttempt(one, questionBank, seed);
+      return twins.filter((twin) => tasks.some(({ id }) => id === twin)).join(' and ');
+    });
+    expect(new Set(drawn)).toEqual(new Set(['', ...twins]));
+  });
+
+  it('repeat a point if no alternative exists', () => {
     const items = questionBank.items.map((item) => ({ ...item, point: 'the-same' }));
     expect(createExamAttempt(exam, { ...questionBank, items }, 1).tasks).toHaveLength(9);
+    const twoCases = { ...exam, tasks: [{ objective: '70-285.upgrade', rooms: 0, items: 0, cases: 2 }] };
+    expect(createExamAttempt(twoCases, { ...questionBank, items }, 1).tasks).toHaveLength(6);
   });
 
   it('keep all questions of a case study together and in order', () => {
