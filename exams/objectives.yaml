@@ -3,12 +3,12 @@
 objectives:
   - id: 70-293.plan-clusters
     exam: "70-293"
-    source: flylib.com/books/en/3.22.1.67
+    source: fact M-3, with objectives as quoted in a study guide
     text:
       { en: "Plan high availability with server clusters", de: "Hochverfügbarkeit mit Serverclustern planen" }
   - id: 70-293.plan-balancing
     exam: "70-293"
-    source: flylib.com/books/en/3.22.1.67
+    source: fact M-3, with objectives as quoted in a study guide
     text:
       {
         en: "Plan high availability with Network Load Balancing",
@@ -16,7 +16,7 @@ objectives:
       }
   - id: 70-293.recover-nodes
     exam: "70-293"
-    source: flylib.com/books/en/3.22.1.67
+    source: fact M-3, with objectives as quoted in a study guide
     text:
       {
         en: "Deploy clusters and recover failed nodes",
@@ -41,7 +41,7 @@ objectives:
     text: { en: "Manage the Cluster service", de: "Clusterdienst verwalten" }
   - id: 70-293.run-balancing
     exam: "70-293"
-    source: flylib.com/books/en/3.22.1.67
+    source: fact M-3, with objectives as quoted in a study guide
     text:
       {
         en: "Monitor and manage Network Load Balancing",
@@ -69,11 +69,11 @@ objectives:
       }
   - id: 70-285.upgrade
     exam: "70-285"
-    source: careercert.info/ms-70-285
+    source: fact M-2, with objectives as quoted by a third party
     text: { en: "Plan an upgrade to Exchange 2003", de: "Aktualisierung auf Exchange 2003 planen" }
   - id: 70-285.availability
     exam: "70-285"
-    source: careercert.info/ms-70-285
+    source: fact M-2, with objectives as quoted by a third party
     text: { en: "Design for high availability", de: "Hochverfügbare Lösungen entwerfen" }
   - id: 70-223.prepare-hardware
     exam: "70-223"

@@ -10,8 +10,10 @@ interface PublicSource {
   readonly publisher?: string;
   /** The title or a short description of the document. */
   readonly title?: string;
-  /** An article number, address or site name. */
+  /** The publisher's article number, address or site name. It never points to a third-party copy. */
   readonly location?: string;
+  /** The products that the checked revision covers, if they do not include the 2003 versions. */
+  readonly appliesTo?: string;
 }
 
 export const publicSources: Readonly<Record<string, PublicSource>> = {
@@ -23,13 +25,13 @@ export const publicSources: Readonly<Record<string, PublicSource>> = {
   ...technet,
 };
 
-export function formatSourceCitation(key: string): string {
-  const { publisher, title, location = 'location not recorded' } = publicSources[key] ?? {};
-  return [publisher, title ?? 'title not recorded', location].filter(Boolean).join('; ');
-}
+const formatCitation = ({ publisher, title, location, appliesTo }: PublicSource): string =>
+  [publisher, title, location, appliesTo && `the revision cited applies to ${appliesTo}`]
+    .filter(Boolean)
+    .join('; ');
+
+export const formatSourceCitation = (key: string): string =>
+  formatCitation({ title: 'title not recorded', location: 'location not recorded', ...publicSources[key] });
 
 /** Formats a citation for trainees, without mentioning the details that were not recorded. */
-export function formatShortCitation(key: string): string {
-  const { publisher, title, location } = publicSources[key] ?? {};
-  return [publisher, title, location].filter(Boolean).join('; ');
-}
+export const formatShortCitation = (key: string): string => formatCitation(publicSources[key] ?? {});
