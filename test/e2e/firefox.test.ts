@@ -1,23 +1,20 @@
-import { firefox } from 'playwright-core';
-import { expect, inject, it, onTestFinished } from 'vitest';
-import { findFirefox, hasFirefox } from '../support/find-firefox.ts';
-import { playLevelZero } from '../support/play/level-zero.ts';
+import { expect, inject, it } from 'vitest';
+import { hasFirefox } from '../support/find-firefox.ts';
+import { openFirefoxTab } from '../support/firefox-tab.ts';
 
 it.runIf(hasFirefox())('level 00 can be completed in Firefox', { timeout: 180_000 }, async () => {
-  // This channel drives an unmodified Firefox through WebDriver BiDi.
-  const browser = await firefox.launch({
-    channel: 'moz-firefox',
-    executablePath: findFirefox() ?? '',
-    // The game is served from an IP address, and Firefox's own services must not be contacted.
-    firefoxUserPrefs: { 'network.dns.disabled': true },
-  });
-  onTestFinished(() => browser.close());
-  const page = await browser.newPage({ locale: 'en-US' });
-  page.setDefaultTimeout(60_000);
-  const errors: string[] = [];
-  page.on('pageerror', ({ message }) => errors.push(message));
-  await page.goto(`${inject('baseUrl')}#/play/00-first-five-minutes?seed=1`);
-  await playLevelZero(page);
-  await page.getByText('Gold').first().waitFor();
-  expect(errors).toEqual([]);
+  const tab = await openFirefoxTab(`${inject('baseUrl')}#/play/00-first-five-minutes?seed=1`);
+  await tab.click('.coach-close');
+  // Without a graphics card, Firefox may have no WebGL. The wiring list is then already open.
+  if (!(await tab.has('.room-unavailable[data-trouble=noWebgl]')))
+    await tab.click('.room-view > :last-child');
+  await tab.click('[data-port="NODE2/nic1"] button');
+  await tab.click('dialog option[value="LAN-SW1/3"]');
+  await tab.click('dialog [type=submit]');
+  await tab.click('[aria-label="Press the power button on NODE2"]');
+  while (!(await tab.has('.top-ended'))) await tab.click('.top-next[aria-disabled=false]');
+  await tab.waitFor('.cluster-hotspots [aria-label^="Group EVS1 on NODE2: Online"]');
+  await tab.click('.top-ended a');
+  await tab.waitFor('.debrief-sections');
+  expect(tab.errors).toEqual([]);
 });
