@@ -13,7 +13,7 @@ import { findFirefox } from './find-firefox.ts';
  * `emulation.setMediaFeaturesOverride`, which that release does not implement.
  */
 
-const WAIT = { timeout: 60_000, interval: 100 };
+const WAIT = { timeout: 30_000, interval: 100 };
 
 interface BidiMessage {
   readonly id?: number;

@@ -77,6 +77,7 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
         view={view}
         onView={show}
         dock={panes.dock.placement}
+        canDrawCluster={panes.canDrawCluster}
         isListInline={panes.isListInline}
         diagram={Panels && <Panels.ClusterDiagram session={session} disclosure={game.disclosure} />}
         onOpenScreen={openScreen}

@@ -28,6 +28,7 @@ interface RoomStageProps
   readonly view: PlayScreenPaneId;
   readonly onView: (view: PlayScreenPaneId) => void;
   readonly dock: ClusterDock['placement'];
+  readonly canDrawCluster: boolean;
   /** Whether the wiring list takes the place of racks that cannot be drawn, instead of covering the room. */
   readonly isListInline: boolean;
   /** Shown until the cluster view is introduced. */
@@ -80,7 +81,7 @@ export function RoomStage(props: RoomStageProps) {
 }
 
 /** Returns the layout and its setter. While panels are being introduced, the saved layout does not apply. */
-function useRoomLayout({ ref, view, onView, isListInline }: RoomStageProps) {
+function useRoomLayout({ ref, view, onView, canDrawCluster, isListInline }: RoomStageProps) {
   const panels = use(VisiblePanelsContext);
   const [{ roomLayout }, change] = useSettings();
   const [gradualLayout, setGradualLayout] = useState<RoomLayoutChoice>('both');
@@ -89,7 +90,7 @@ function useRoomLayout({ ref, view, onView, isListInline }: RoomStageProps) {
     setGradualLayout(isWide ? 'both' : 'cluster');
     if (view !== 'kvm' && !(isWide && isListInline)) onView('room');
   });
-  const isIntroduced = panels.clusterView && !panels.all;
+  const isIntroduced = panels.clusterView && !panels.all && canDrawCluster;
   useEffect(() => {
     if (isIntroduced) revealClusterView();
   }, [isIntroduced]);

@@ -3,6 +3,7 @@ import type { World } from '#domain';
 import { computerState } from '#domain/selectors';
 import type { Game } from '../game/game.ts';
 import { useSettings } from '../services/services.ts';
+import { isConsoleDocked } from '../store/settings.ts';
 import { type ScreenId, WORKSTATION_SCREEN } from './screens.ts';
 
 /** Shows the cluster view while a server screen is open. */
@@ -28,7 +29,7 @@ export function useClusterDock(
   { screen, isWide, hasClusterView }: ClusterDockOptions,
 ): ClusterDock {
   const { session, disclosure } = game;
-  const [{ docksClusterView }, change] = useSettings();
+  const [settings, change] = useSettings();
   const [isForward, setForward] = useState(false);
   const isAvailable = hasClusterView && (disclosure.clusterStates || disclosure.nlbStates);
   useEffect(() => {
@@ -43,13 +44,13 @@ export function useClusterDock(
       setForward(wasDead);
     });
   }, [session, disclosure, screen]);
-  const isShown = isAvailable && screen !== null && (isForward || (isWide && docksClusterView));
+  const isShown = isAvailable && screen !== null && (isForward || (isWide && isConsoleDocked(settings)));
   return {
     isAvailable,
     placement: !isShown ? 'none' : isWide ? 'beside' : 'front',
     toggle: () => {
       setForward(!isShown && !isWide);
-      if (isWide) change({ docksClusterView: !isShown });
+      if (isWide) change({ consoleDocked: !isShown, hasChosenDocking: true });
     },
     reset: () => setForward(false),
   };

@@ -21,11 +21,12 @@ export function usePanes(game: Game, panels: VisiblePanels) {
   const [racks, setRacks] = useState<'loading' | 'ready' | RoomSceneError>('loading');
   const room = useRef<RoomHandle | null>(null);
   const stage = useRef<HTMLElement>(null);
+  // The cluster view is painted by the same code as the racks, but it does not need WebGL.
+  const canDrawCluster = racks !== 'noCode';
   const dock = useClusterDock(game, {
     screen: view === 'kvm' ? node : null,
     isWide: useMinWidth(stage, SIDE_BY_SIDE_MIN_WIDTH),
-    // The cluster view is painted by the same code as the racks, but it does not need WebGL.
-    hasClusterView: game.aids.clusterView && panels.clusterView && racks !== 'noCode',
+    hasClusterView: game.aids.clusterView && panels.clusterView && canDrawCluster,
   });
   const show = (next: PlayScreenPaneId) => {
     if (next === 'kvm' && node === null) setNode(rows(session.frame().world, 'node')[0]?.id ?? null);
@@ -41,6 +42,7 @@ export function usePanes(game: Game, panels: VisiblePanels) {
     show,
     isRoomUp: racks !== 'loading',
     hasRacks: racks === 'loading' || racks === 'ready',
+    canDrawCluster,
     isListInline: racks === 'noWebgl' || racks === 'lostContext',
     openScreen: (name: string) => {
       show('kvm');

@@ -30,11 +30,10 @@ export interface Settings {
   /** Whether the Names and addresses panel is expanded. */
   readonly planOpen: boolean;
   readonly roomLayout: RoomLayoutChoice;
-  /**
-   * Whether a server screen leaves space for the cluster view beside it. It replaces `consoleDocked`, which
-   * earlier releases stored as false whether or not the user had chosen that.
-   */
-  readonly docksClusterView: boolean;
+  /** Whether a server screen leaves space for the cluster view beside it. Read it with `isConsoleDocked`. */
+  readonly consoleDocked: boolean;
+  /** Whether the user chose `consoleDocked`. Earlier releases stored false there for everyone. */
+  readonly hasChosenDocking: boolean;
   /** Whether levels that introduce the panels gradually show them all from the start. */
   readonly showsAllPanels: boolean;
   /** Whether the manager's calls are hidden in on-call levels. */
@@ -63,12 +62,17 @@ export const defaultSettings: Settings = {
   coach: 'level',
   planOpen: false,
   roomLayout: 'both',
-  docksClusterView: true,
+  consoleDocked: true,
+  hasChosenDocking: false,
   showsAllPanels: false,
   managerMuted: false,
   shortcutsOn: true,
   shortcuts: defaultShortcuts,
 };
+
+/** The cluster view is docked unless the user has turned that off. */
+export const isConsoleDocked = ({ consoleDocked, hasChosenDocking }: Settings): boolean =>
+  consoleDocked || !hasChosenDocking;
 
 /** Parses untrusted settings from any release, using defaults for missing or invalid values. */
 export function parseSettings(value: unknown): Settings {
@@ -98,7 +102,8 @@ export function parseSettings(value: unknown): Settings {
     coach: pick<Settings['coach']>('coach', ['level', 'on', 'off'], 'level'),
     planOpen: flag('planOpen'),
     roomLayout: pick('roomLayout', roomLayoutChoices, defaultSettings.roomLayout),
-    docksClusterView: flag('docksClusterView'),
+    consoleDocked: flag('consoleDocked'),
+    hasChosenDocking: flag('hasChosenDocking'),
     showsAllPanels: flag('showsAllPanels'),
     managerMuted: flag('managerMuted'),
     shortcutsOn: flag('shortcutsOn'),

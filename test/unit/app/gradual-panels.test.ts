@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { fullDisclosure, getClusterSnapshot, projectOverview } from '#cluster-view';
 import { createSession, runScript, type Session } from '#session';
 import { listNeededPanels } from '../../../src/app/play/gradual/needed-panels.ts';
-import { parseSettings } from '../../../src/app/store/settings.ts';
+import { isConsoleDocked, parseSettings } from '../../../src/app/store/settings.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { listWorlds } from '../../properties/cluster-view-checks.ts';
 
@@ -49,6 +49,6 @@ it('shows in the diagram where EVS1 runs and which nodes are cabled', () => {
 });
 
 it('docks the cluster view unless the user has turned that off in this release', () => {
-  expect(parseSettings({ version: 1, consoleDocked: false }).docksClusterView).toBe(true);
-  expect(parseSettings({ version: 1, docksClusterView: false }).docksClusterView).toBe(false);
+  expect(isConsoleDocked(parseSettings({ consoleDocked: false }))).toBe(true);
+  expect(isConsoleDocked(parseSettings({ consoleDocked: false, hasChosenDocking: true }))).toBe(false);
 });
