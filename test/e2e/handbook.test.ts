@@ -4,7 +4,7 @@ import { handbookPages } from '../../src/app/handbook/pages.ts';
 import { pageProblems } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
-import { switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sessionNearEvent, wonSession } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
@@ -55,6 +55,30 @@ it('search finds symptoms, commands and error codes, and labels modern commands'
   await waitForTopic(page, 'Command reference');
   await page.getByText('Syntax of w32tm').press('Enter');
   await page.getByRole('article').getByText('W32TM /RESYNC').waitFor();
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('the glossary is searchable, and explains terms in a briefing and in a modal dialog', async () => {
+  const page = await open('#/brief/01-first-cluster');
+  const term = page.getByRole('button', { name: 'storage array', exact: true });
+  const definition = page.getByRole('dialog', { name: 'storage array' });
+  await term.press('Enter');
+  await definition.getByText(/provides the shared disks/).waitFor();
+  expect(await findScreenProblems(page, 'glossary popover', '.glossary-popover')).toEqual([]);
+  await page.keyboard.press('Escape');
+  await term.and(page.locator(':focus')).waitFor();
+
+  await importRun(page, wonSession());
+  await page.getByRole('link', { name: 'Failover timeline' }).click();
+  const handbook = page.getByRole('dialog', { name: 'Handbook' });
+  await handbook.locator('.glossary-term').first().click();
+  await handbook.locator('.glossary-popover [role=dialog]:focus').waitFor();
+  await page.keyboard.press('Escape');
+  await handbook.locator('.glossary-term:focus').waitFor();
+  await handbook.getByRole('link', { name: 'Glossary' }).click();
+  await waitForTopic(page, 'Glossary');
+  await handbook.getByRole('searchbox').fill('kvm');
+  await handbook.locator('search').getByText('keyboard, video, and mouse (KVM)').waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 

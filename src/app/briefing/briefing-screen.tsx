@@ -30,10 +30,10 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
         <header className="app-page-header">
           <h1 lang={text?.lang}>{text?.title ?? levelId}</h1>
         </header>
-        <BriefingContent level={level} />
+        <BriefingContent level={level} explainsTerms />
         <div className="briefing-column">
           <StartForm key={seed} levelId={levelId} seed={seed} isCase={level.setup.causes !== undefined} />
-          <BriefingTopologyAndObjectives level={level} />
+          <BriefingTopologyAndObjectives level={level} explainsTerms />
         </div>
       </main>
     </div>

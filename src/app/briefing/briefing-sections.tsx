@@ -4,15 +4,23 @@ import { describeConstraint } from '#content';
 import { translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { getLocalizedLevelText } from '../game/level-text.ts';
+import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
 import { TopologyDiagram } from './topology.tsx';
 import './briefing.css';
 
-/** The briefing text, address plan and scoring note. Shared by the briefing screen and dialog. */
-export function BriefingContent(props: {
+interface SectionProps {
   readonly level: CompiledLevel;
-  /** Shows the names and addresses first. During a run, they are the usual reason to open the briefing. */
-  readonly isPlanFirst?: boolean;
-}) {
+  /** Lets the trainee look up glossary terms in place. Exams must not set this. */
+  readonly explainsTerms?: boolean;
+}
+
+/** The briefing text, address plan and scoring note. Shared by the briefing screen and dialog. */
+export function BriefingContent(
+  props: SectionProps & {
+    /** Shows the names and addresses first. During a run, they are the usual reason to open the briefing. */
+    readonly isPlanFirst?: boolean;
+  },
+) {
   const { level } = props;
   const { t, i18n } = useTranslation('app');
   const text = getLocalizedLevelText(level, i18n.language);
@@ -26,9 +34,13 @@ export function BriefingContent(props: {
     <div className="briefing-column">
       {props.isPlanFirst === true && plan}
       <section className="briefing-text" lang={text?.lang}>
-        {text?.briefing.map((paragraph) => (
-          <p key={paragraph}>{paragraph}</p>
-        ))}
+        <GlossaryScope texts={text?.briefing ?? []} isDisabled={props.explainsTerms !== true}>
+          {text?.briefing.map((paragraph) => (
+            <p key={paragraph}>
+              <GlossaryText text={paragraph} />
+            </p>
+          ))}
+        </GlossaryScope>
       </section>
       {constraints.length > 0 && (
         <BriefingCard area="constraints" title={t('brief.constraints')}>
@@ -54,9 +66,11 @@ export function BriefingContent(props: {
 }
 
 /** The target topology and the list of objectives. */
-export function BriefingTopologyAndObjectives({ level }: { readonly level: CompiledLevel }) {
+export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: SectionProps) {
   const { t, i18n } = useTranslation('app');
   const text = getLocalizedLevelText(level, i18n.language);
+  const objectives = level.objectives.map(({ id }) => ({ id, title: text?.objectives[id]?.title ?? id }));
+  const texts = [...(text?.briefing ?? []), ...objectives.map(({ title }) => title)];
   return (
     <>
       <BriefingCard area="picture" title={t('brief.picture')}>
@@ -64,9 +78,13 @@ export function BriefingTopologyAndObjectives({ level }: { readonly level: Compi
       </BriefingCard>
       <BriefingCard area="objectives" title={t('brief.objectives')}>
         <ol className="briefing-objectives" lang={text?.lang}>
-          {level.objectives.map(({ id }) => (
-            <li key={id}>{text?.objectives[id]?.title ?? id}</li>
-          ))}
+          <GlossaryScope texts={texts} isDisabled={!explainsTerms}>
+            {objectives.map(({ id, title }) => (
+              <li key={id}>
+                <GlossaryText text={title} />
+              </li>
+            ))}
+          </GlossaryScope>
         </ol>
       </BriefingCard>
     </>

@@ -2,8 +2,7 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { HandbookDialog } from '../handbook/handbook-dialog.tsx';
-import { PageLinks, PageNavigationContext } from '../handbook/page-link.tsx';
-import type { PageId } from '../handbook/pages.ts';
+import { type LinkTarget, PageLinks, PageNavigationContext } from '../handbook/page-link.tsx';
 import { recommendPagesForRun } from '../handbook/recommended-pages.ts';
 import type { CounterfactualSearchState } from './use-replays.ts';
 import '../handbook/handbook.css';
@@ -17,7 +16,7 @@ export function ReadingList({
   readonly search: CounterfactualSearchState;
 }) {
   const { t } = useTranslation('handbook');
-  const [page, setPage] = useState<PageId | null>(null);
+  const [page, setPage] = useState<LinkTarget | null>(null);
   const ids = useMemo(() => {
     const found = 'list' in search ? search.list : [];
     const costly = found.flatMap((one) => (one.weakness === 'all' ? one.parts : [one]));

@@ -2,6 +2,7 @@ import type { ScoreReport, World } from '#domain';
 import { t } from '#i18n';
 import type { LevelText } from '#levels';
 import { listEncounteredVariants, type Session } from '#session';
+import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
 import { AvoidableDowntimeCard } from './avoidable-downtime.tsx';
 import type { CauseFinding } from './case-analysis.ts';
 import { CluesCard, RightFixCard, RootCauseCard } from './case-cards.tsx';
@@ -96,11 +97,13 @@ function TextListCard({
       <h2 id={id}>{t(`debrief:${id}.title`)}</h2>
       {id === 'broken' && <p className="app-text">{t('debrief:broken.body')}</p>}
       <ul className="case-steps">
-        {[...new Map(lines.map(({ line, lang }) => [line, lang]))].map(([line, lang]) => (
-          <li key={line} lang={lang}>
-            {line}
-          </li>
-        ))}
+        <GlossaryScope texts={lines.map(({ line }) => line)} isDisabled={id !== 'lessons'}>
+          {[...new Map(lines.map(({ line, lang }) => [line, lang]))].map(([line, lang]) => (
+            <li key={line} lang={lang}>
+              <GlossaryText text={line} />
+            </li>
+          ))}
+        </GlossaryScope>
       </ul>
     </section>
   );

@@ -59,7 +59,7 @@ export function WorldSnapshotView(props: {
             </ErrorBoundary>
           </div>
           <div className="moment-inspector">
-            <InspectorPanel session={snapshot.session} disclosure={disclosure} />
+            <InspectorPanel session={snapshot.session} disclosure={disclosure} showsPurpose />
           </div>
         </div>
       </section>

@@ -15,6 +15,7 @@ export interface GlossaryTerm {
 
 /** The glossary in one language. See `docs/handbook.md` for the syntax of forms. */
 export interface Glossary {
+  readonly sections: readonly GlossarySectionId[];
   readonly terms: readonly GlossaryTerm[];
   /** The inflectional endings that each word of a form can take. */
   readonly endings: readonly string[];
@@ -30,6 +31,7 @@ const splitList = (list: string | undefined): readonly string[] => list?.split('
 export function createGlossary(messages: GlossaryMessages): Glossary {
   const sections = Object.entries(messages.term) as [GlossarySectionId, TermMessages][];
   return {
+    sections: sections.map(([section]) => section),
     terms: sections.flatMap(([section, terms]) =>
       Object.entries(terms).map(([id, term]) => ({ ...term, id, section, forms: splitList(term.forms) })),
     ),

@@ -2,11 +2,10 @@ import { useState } from 'react';
 import type { HelpTopicRef } from '#consoles';
 import { HandbookBrowser } from './handbook-browser.tsx';
 import { getPageForHelpTopic } from './links.ts';
-import { PageNavigationContext } from './page-link.tsx';
-import type { PageId } from './pages.ts';
+import { type LinkTarget, PageNavigationContext } from './page-link.tsx';
 
 /** The page or console help topic to open, or null for the table of contents. */
-export type HandbookTarget = PageId | HelpTopicRef | null;
+export type HandbookTarget = LinkTarget | HelpTopicRef | null;
 
 /** A handbook that navigates between pages without changing the URL. */
 export function EmbeddedHandbook({ at }: { readonly at: HandbookTarget }) {

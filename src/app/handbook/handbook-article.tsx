@@ -23,7 +23,7 @@ export function HandbookArticle({ page }: { readonly page: HandbookPageMetadata 
         {t(`page.${id}.title`)}
       </h2>
       {symptoms.length > 0 && <HandbookMarkdown text={[t('symptomsTitle'), ...symptoms].join('\n- ')} />}
-      <HandbookMarkdown text={t(`page.${id}.body`)} />
+      <HandbookMarkdown text={t(`page.${id}.body`)} explainsTerms />
       <ReferenceList entries={listReferenceEntries(id, translate)} />
       {drawn !== undefined && (
         <div className="handbook-tiles">

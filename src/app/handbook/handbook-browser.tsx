@@ -1,11 +1,17 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { translate } from '#i18n';
+import { searchGlossary } from '../glossary/search-glossary.ts';
+import { useGlossary } from '../glossary/use-glossary.ts';
+import { GlossaryArticle, TermList } from './glossary-article.tsx';
 import { HandbookArticle } from './handbook-article.tsx';
-import { PageLink } from './page-link.tsx';
-import { handbookPages, type PageId } from './pages.ts';
+import { type LinkTarget, PageLink } from './page-link.tsx';
+import { handbookPages } from './pages.ts';
 import { buildSearchIndex, searchHandbook } from './search.ts';
 import './handbook.css';
+
+/** Limits the definitions above the search results, so that the pages stay in view. */
+const MAX_TERMS = 3;
 
 /** The handbook's search box, current page and table of contents. */
 export function HandbookBrowser({ page }: { readonly page: string | null }) {
@@ -13,9 +19,16 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: `t` changes when the language changes
   const index = useMemo(() => buildSearchIndex(translate), [t]);
   const [query, setQuery] = useState('');
-  const shown = handbookPages.find(({ id }) => id === page);
+  const glossary = useGlossary();
+  const topic = handbookPages.find(({ id }) => id === page);
+  const shown = page === 'glossary' ? page : topic?.id;
+  const terms = glossary === null ? [] : searchGlossary(query, glossary).slice(0, MAX_TERMS);
   const hits = query.trim() === '' ? null : searchHandbook(query, index);
   const count = (hits ?? handbookPages).length;
+  const counts = [
+    ...(terms.length > 0 ? [t('termCount', { count: terms.length })] : []),
+    ...(count > 0 ? [t('count', { count })] : []),
+  ];
   const root = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (shown === undefined) return;
@@ -26,7 +39,7 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
     return () => cancelAnimationFrame(frame);
   }, [shown]);
   return (
-    <div className="handbook-book" ref={root} data-page={shown?.id}>
+    <div className="handbook-book" ref={root} data-page={shown}>
       <search className="handbook-search">
         <label>
           {t('search')}{' '}
@@ -38,8 +51,9 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
           />
         </label>
         <p role="status" className="handbook-aside">
-          {count === 0 ? t('none') : t('count', { count })}
+          {counts.join(', ') || t('none')}
         </p>
+        <TermList terms={terms} />
         {hits !== null && (
           <ul>
             {hits.map(({ id, sentence, isModern }) => (
@@ -53,19 +67,21 @@ export function HandbookBrowser({ page }: { readonly page: string | null }) {
           </ul>
         )}
       </search>
-      {shown !== undefined && <HandbookArticle page={shown} />}
+      {topic !== undefined && <HandbookArticle page={topic} />}
+      {shown === 'glossary' && glossary !== null && <GlossaryArticle glossary={glossary} />}
       {shown === undefined && page !== null && <p className="app-notice">{t('unknown', { page })}</p>}
-      {hits === null && <Contents current={shown?.id} />}
+      {hits === null && <Contents current={shown} />}
     </div>
   );
 }
 
 const sections = [...new Set(handbookPages.map(({ section }) => section))];
 
-function Contents({ current }: { readonly current: PageId | undefined }) {
+function Contents({ current }: { readonly current: LinkTarget | undefined }) {
   const { t } = useTranslation('handbook');
   return (
     <nav className="handbook-contents" aria-label={t('all')}>
+      <PageLink id="glossary" isCurrent={current === 'glossary'} />
       {sections.map((section) => {
         const sectionPages = handbookPages.filter((one) => one.section === section);
         return (

@@ -1,41 +1,56 @@
 import { Fragment, type ReactNode } from 'react';
+import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
 
 /**
  * Renders a Markdown subset: paragraphs, headings (`## `), lists (`- `, `1. `), tables (`| `, header row
- * first), *names*, **terms** and `commands`.
+ * first), *names*, **terms** and `commands`. With `explainsTerms`, glossary terms open their definitions.
  */
-export function HandbookMarkdown({ text }: { readonly text: string }) {
-  return text.split('\n\n').map((block) => <Block key={block} lines={block.split('\n')} />);
+export function HandbookMarkdown(props: { readonly text: string; readonly explainsTerms?: boolean }) {
+  const { text, explainsTerms = false } = props;
+  const blocks = text.split('\n\n').map(parseBlock);
+  const prose = blocks
+    .flatMap(({ intro, items }) => [intro, ...items])
+    .flatMap((line) => line.split(INLINE_MARKUP));
+  // A term in bold counts as explained, because the page defines it. A name in italics does not.
+  return (
+    <GlossaryScope texts={prose.filter((part) => !/^\*[^*]/.test(part))} isDisabled={!explainsTerms}>
+      {blocks.map(({ source, heading, intro, isOrdered, items, rows }) => (
+        <Fragment key={source}>
+          {heading !== undefined && <h3>{heading}</h3>}
+          {intro !== '' && <p>{renderProse(intro)}</p>}
+          {items.length > 0 && <List items={items} isOrdered={isOrdered} />}
+          {rows.length > 0 && <Table rows={rows} />}
+        </Fragment>
+      ))}
+    </GlossaryScope>
+  );
 }
 
 const LIST_MARKER = /^(?:-|\d+\.) /;
 
-function Block({ lines }: { readonly lines: readonly string[] }) {
-  const [heading = '', ...below] = lines;
-  if (heading.startsWith('## '))
-    return (
-      <>
-        <h3>{heading.slice(3)}</h3>
-        <Block lines={below} />
-      </>
-    );
+/** Splits a block into an optional heading, a paragraph, and either list items or table rows. */
+function parseBlock(source: string) {
+  const heading = /^## (.*)/.exec(source)?.[1];
+  const lines = source.split('\n').slice(heading === undefined ? 0 : 1);
   const first = lines.findIndex((line) => LIST_MARKER.test(line) || line.startsWith('|'));
-  const intro = (first < 0 ? lines : lines.slice(0, first)).join(' ');
   const rest = first < 0 ? [] : lines.slice(first);
-  return (
-    <>
-      {intro !== '' && <p>{renderInline(intro)}</p>}
-      {rest.length > 0 && (rest[0]?.startsWith('|') === true ? <Table rows={rest} /> : <List items={rest} />)}
-    </>
-  );
+  const isTable = rest[0]?.startsWith('|') === true;
+  return {
+    source,
+    heading,
+    intro: (first < 0 ? lines : lines.slice(0, first)).join(' '),
+    isOrdered: rest[0]?.startsWith('-') === false,
+    items: isTable ? [] : rest.map((item) => item.replace(LIST_MARKER, '')),
+    rows: isTable ? rest : [],
+  };
 }
 
-function List({ items }: { readonly items: readonly string[] }) {
-  const Element = items[0]?.startsWith('-') === true ? 'ul' : 'ol';
+function List({ items, isOrdered }: { readonly items: readonly string[]; readonly isOrdered: boolean }) {
+  const Element = isOrdered ? 'ol' : 'ul';
   return (
     <Element>
       {items.map((item) => (
-        <li key={item}>{renderInline(item.replace(LIST_MARKER, ''))}</li>
+        <li key={item}>{renderProse(item)}</li>
       ))}
     </Element>
   );
@@ -78,12 +93,14 @@ function Table({ rows }: { readonly rows: readonly string[] }) {
 
 const INLINE_MARKUP = /(\*\*[^*]+\*\*|\*[^*]+\*|`[^`]+`)/;
 
-function renderInline(text: string): ReactNode {
+const renderProse = (text: string): ReactNode => renderInline(text, (part) => <GlossaryText text={part} />);
+
+function renderInline(text: string, renderPlain = (part: string): ReactNode => part): ReactNode {
   return text.split(INLINE_MARKUP).map((part, index) => {
     const key = `${index} ${part}`;
     if (part.startsWith('**')) return <strong key={key}>{part.slice(2, -2)}</strong>;
     if (part.startsWith('*')) return <em key={key}>{part.slice(1, -1)}</em>;
     if (part.startsWith('`')) return <code key={key}>{part.slice(1, -1)}</code>;
-    return <Fragment key={key}>{part}</Fragment>;
+    return <Fragment key={key}>{renderPlain(part)}</Fragment>;
   });
 }

@@ -3,12 +3,21 @@ import { useTranslation } from 'react-i18next';
 import { hrefOf } from '../routes/route.ts';
 import type { PageId } from './pages.ts';
 
+/** A topic or the glossary. */
+export type LinkTarget = PageId | 'glossary';
+
 /** Provides a callback that opens a page without changing the URL. If null, links navigate normally. */
-export const PageNavigationContext = createContext<((page: PageId) => void) | null>(null);
+export const PageNavigationContext = createContext<((page: LinkTarget) => void) | null>(null);
 
 /** A link to a handbook page, labeled with the page title. */
-export function PageLink({ id, isCurrent = false }: { readonly id: PageId; readonly isCurrent?: boolean }) {
-  const { t } = useTranslation('handbook');
+export function PageLink({
+  id,
+  isCurrent = false,
+}: {
+  readonly id: LinkTarget;
+  readonly isCurrent?: boolean;
+}) {
+  const { t } = useTranslation(['handbook', 'glossary']);
   const openPage = use(PageNavigationContext);
   return (
     <a
@@ -21,7 +30,7 @@ export function PageLink({ id, isCurrent = false }: { readonly id: PageId; reado
         openPage(id);
       }}
     >
-      {t(`page.${id}.title`)}
+      {id === 'glossary' ? t('glossary:title') : t(`page.${id}.title`)}
     </a>
   );
 }

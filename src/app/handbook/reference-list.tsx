@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { ReferenceEntry } from './reference-entries.ts';
 
-/** Lists events, commands or error codes with their explanations. */
-export function ReferenceList({ entries }: { readonly entries: readonly ReferenceEntry[] }) {
+/** Lists events, commands, error codes or terms with their explanations. */
+export function ReferenceList({ entries }: { readonly entries: readonly Omit<ReferenceEntry, 'names'>[] }) {
   const { t } = useTranslation('handbook');
   if (entries.length === 0) return null;
   return (

@@ -5,6 +5,7 @@ import { inspectGroup, inspectNetwork, inspectQuorum, inspectResource } from './
 import { inspectDevice, inspectDisk, inspectNode } from './inspect-hardware.ts';
 import { inspectNlb } from './inspect-nlb.ts';
 import type { ConsoleLink, Inspection, InspectionContext } from './inspection.ts';
+import { describePurpose } from './purpose.ts';
 
 type Inspector<S extends Selection> = (context: InspectionContext, id: S['id']) => Inspection | null;
 
@@ -27,11 +28,18 @@ export function findConsoleServer(world: World, id: ConsoleLink['id']): Computer
 }
 
 /** Gathers what can be shown about the selected object. Returns null if the object does not exist. */
-export function inspect(world: World, selection: Selection, disclosure: Disclosure): Inspection | null {
+export function inspect(
+  world: World,
+  selection: Selection,
+  disclosure: Disclosure,
+): (Inspection & { readonly purpose: string }) | null {
   const inspector = inspectors[selection.kind] as Inspector<Selection>;
   const { model } = getClusterSnapshot(world, disclosure);
   const shows =
     model.status === 'notResponding' ? { ...disclosure, clusterStates: false, resources: false } : disclosure;
-  const found = inspector({ world, model, shows }, selection.id);
-  return found && { ...found, charts: found.charts.filter((chart) => chart in world.charts) };
+  const context = { world, model, shows };
+  const found = inspector(context, selection.id);
+  if (found === null) return null;
+  const charts = found.charts.filter((chart) => chart in world.charts);
+  return { ...found, charts, purpose: describePurpose(context, selection) };
 }

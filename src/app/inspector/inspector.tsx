@@ -6,6 +6,7 @@ import type { Session } from '#session';
 import { ToneIcon } from '#ui';
 import { getSelectionStore } from '../game/selection.ts';
 import { useWorld } from '../game/use-frame.ts';
+import { GlossaryText } from '../glossary/glossary-text.tsx';
 import type { PageId } from '../handbook/pages.ts';
 import { ChartSection } from './chart-section.tsx';
 import { FactList } from './fact-list.tsx';
@@ -21,12 +22,14 @@ export interface InspectorPanelProps {
   readonly onOpenScreen?: ((node: string) => void) | undefined;
   /** Opens a handbook page. If omitted, the inspector does not link to the handbook. */
   readonly onHandbook?: ((page: PageId) => void) | undefined;
+  /** Explains what the object is for. By default, this requires the handbook, which exams do not offer. */
+  readonly showsPurpose?: boolean;
 }
 
-/** Shows the statechart and the properties of the selected object. */
+/** Shows the purpose, the statechart and the properties of the selected object. */
 export function Inspector(props: InspectorPanelProps & { readonly selection: Selection }) {
   const { t } = useTranslation('inspector');
-  const { session, disclosure, selection } = props;
+  const { session, disclosure, selection, showsPurpose = props.onHandbook !== undefined } = props;
   const world = useWorld(session);
   const inspection = inspect(world, selection, disclosure);
   const titleId = useId();
@@ -60,6 +63,11 @@ export function Inspector(props: InspectorPanelProps & { readonly selection: Sel
       ) : (
         <>
           <Summary inspection={inspection} kind={selection.kind} />
+          {showsPurpose && (
+            <p className="inspector-purpose">
+              <GlossaryText text={inspection.purpose} />
+            </p>
+          )}
           <ChartSection
             session={session}
             world={world}

@@ -1,0 +1,3 @@
+import { readdirSync } from 'node:fs';
+
+export const levelIds: readonly string[] = readdirSync('levels').filter((name) => /^\d/.test(name));
