@@ -1,10 +1,11 @@
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
 import { handbookPages } from '../../src/app/handbook/pages.ts';
+import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
 import { DesktopDriver } from '../support/screens/desktop-driver.ts';
 import { importRun } from '../support/screens/game-page.ts';
-import { findScreenProblems, switchPageLanguage } from '../support/screens/screen-problems.ts';
+import { switchPageLanguage } from '../support/screens/screen-problems.ts';
 import { sessionNearEvent, wonSession } from '../support/screens/session-fixtures.ts';
 import { sharedDesktopPage } from '../support/screens/shared-page.ts';
 
@@ -64,15 +65,16 @@ it('the glossary is searchable, and explains terms in a briefing and in a modal 
   const definition = page.getByRole('dialog', { name: 'storage array' });
   await term.press('Enter');
   await definition.getByText(/provides the shared disks/).waitFor();
-  expect(await findScreenProblems(page, 'glossary popover', '.glossary-popover')).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
   await page.keyboard.press('Escape');
   await term.and(page.locator(':focus')).waitFor();
 
+  await page.evaluate("location.hash = '#/course'");
   await importRun(page, wonSession());
   await page.getByRole('link', { name: 'Failover timeline' }).click();
   const handbook = page.getByRole('dialog', { name: 'Handbook' });
   await handbook.locator('.glossary-term').first().click();
-  await handbook.locator('.glossary-popover [role=dialog]:focus').waitFor();
+  await handbook.locator('.glossary-popover:focus').waitFor();
   await page.keyboard.press('Escape');
   await handbook.locator('.glossary-term:focus').waitFor();
   await handbook.getByRole('link', { name: 'Glossary' }).click();

@@ -1,13 +1,12 @@
 import { useId, useState } from 'react';
-import { Dialog, DialogTrigger, Popover, Pressable } from 'react-aria-components';
+import { DialogTrigger, Popover, Pressable } from 'react-aria-components';
+import { createPortal } from 'react-dom';
 import { AriaLocaleProvider } from '#ui';
 import type { GlossaryTerm } from './glossary.ts';
 import './term-popover.css';
 
 /** Makes a term in running text open its definition when it is clicked, tapped or activated with a key. */
 export function TermPopover({ term, children }: { readonly term: GlossaryTerm; readonly children: string }) {
-  const id = useId();
-  // Everything outside a modal `dialog` element is inert and covered by it, so the popover must open inside.
   const [modal, setModal] = useState<Element | null>(null);
   return (
     <AriaLocaleProvider>
@@ -18,16 +17,37 @@ export function TermPopover({ term, children }: { readonly term: GlossaryTerm; r
             {children}
           </span>
         </Pressable>
-        <Popover
-          className="glossary-popover"
-          {...(modal === null ? {} : { UNSTABLE_portalContainer: modal, boundaryElement: modal })}
-        >
-          <Dialog aria-labelledby={`${id}-name`} aria-describedby={`${id}-definition`}>
-            <strong id={`${id}-name`}>{term.name}</strong>
-            <p id={`${id}-definition`}>{term.definition}</p>
-          </Dialog>
-        </Popover>
+        {modal === null ? <Definition term={term} /> : <DefinitionInModal term={term} modal={modal} />}
       </DialogTrigger>
     </AriaLocaleProvider>
+  );
+}
+
+/**
+ * Everything outside a modal `dialog` element is inert, so the popover must open inside it. The layer covers
+ * the window, which keeps the dialog from clipping the popover.
+ */
+function DefinitionInModal({ term, modal }: { readonly term: GlossaryTerm; readonly modal: Element }) {
+  const [layer, setLayer] = useState<Element | null>(null);
+  return (
+    <>
+      {createPortal(<div ref={setLayer} className="glossary-layer" />, modal)}
+      {layer !== null && <Definition term={term} container={layer} />}
+    </>
+  );
+}
+
+function Definition({ term, container }: { readonly term: GlossaryTerm; readonly container?: Element }) {
+  const id = useId();
+  return (
+    <Popover
+      className="glossary-popover"
+      aria-labelledby={`${id}-name`}
+      render={(props) => <div {...props} aria-describedby={`${id}-definition`} />}
+      {...(container && { UNSTABLE_portalContainer: container })}
+    >
+      <strong id={`${id}-name`}>{term.name}</strong>
+      <p id={`${id}-definition`}>{term.definition}</p>
+    </Popover>
   );
 }

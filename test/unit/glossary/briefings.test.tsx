@@ -60,7 +60,7 @@ describe.each(['en', 'de'] as const)('briefings in %s', (language) => {
   it('use no abbreviation that the glossary lacks', () => {
     const unexplained = levels.flatMap((level) => {
       const data = JSON.stringify({ ...level, texts: undefined });
-      const isObjectName = (word: string) => data.includes(`"name":"${word}"`);
+      const isObjectName = (word: string) => new RegExp(`"(?:name|cluster|group)":"${word}"`).test(data);
       return (
         listTexts(level)
           .join(' ')
