@@ -25,7 +25,7 @@ objectives:
     title: Cluster auf NODE1 erstellen
     steps:
       disks: NODE2 herunterfahren und gemeinsame Datenträger formatieren
-      cluster: Assistenten für neue Servercluster ausführen
+      cluster: Assistenten zum Erstellen neuer Servercluster ausführen
     hints:
       - Der Cluster benötigt einen formatierten Datenträger für sein Quorum.
       - >-

@@ -9,9 +9,9 @@ import {
 
 const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .cluster-view, .top';
 const MENUS = '.c-popover, [role=menu]';
-const OBSTACLES = '.top, .keeping > *, .inspector, .play[data-view=room] .room-tools';
-/** The trainee watches these areas while the coach has no target. */
-const DISPLAYS = '.cluster-display, .phase-strip';
+const OBSTACLES = '.top, .tabs, .keeping > *, .inspector, .play[data-view=room] .room-tools';
+/** The trainee watches or works in these areas while the coach has no target. */
+const DISPLAYS = '.cluster-display, .phase-strip, .c-window, .c-dialog, .c-taskbar, .kvm-switch';
 
 /** Measures the parts of the page that the bubble must avoid. */
 export function measureSurroundings(guidance: Guidance, bubble: Size): BubbleSurroundings {
@@ -21,6 +21,7 @@ export function measureSurroundings(guidance: Guidance, bubble: Size): BubbleSur
     target,
     container: container ? elementBounds(container) : undefined,
     menus: measureAll(MENUS),
+    pager: measureAll('.side-pager')[0],
     obstacles: [...measureAll(OBSTACLES), ...measureRoomBar()],
     displays: target ? [] : measureAll(DISPLAYS),
     preferred: preferredPositions(guidance, bubble),

@@ -3,6 +3,7 @@ import {
   findClusterServiceAccount,
   findNodeByName,
   getExchangeBuild,
+  listClusterNodes,
   listDomainAccounts,
   listGroupResources,
   rows,
@@ -30,8 +31,8 @@ type Control =
   /** A list item whose button opens a child dialog. It is skipped once the parent dialog shows the value. */
   | { readonly kind: 'open'; readonly line: string; readonly button: string; readonly value: string };
 
-/** A dialog control that the coach asks the trainee to set, and the reason for its value. */
-export type GuidedField = Control & { readonly why: string };
+/** A dialog control that the coach asks the trainee to set, and the reason for its value, if it has its own. */
+export type GuidedField = Control & { readonly why?: string | undefined };
 
 /** The Start menu folder of each console. */
 export const startMenuFolders = {
@@ -48,10 +49,10 @@ export const startMenuFolders = {
 export interface ConsolePath {
   readonly node: string;
   readonly console: keyof typeof startMenuFolders;
-  /** The purpose of the command. */
-  readonly why: string;
-  /** Explanations to show when a dialog is confirmed, by dialog title. */
-  readonly notes?: Readonly<Record<string, string>>;
+  /** The reason for the values in `fields`, if the command's own reason does not cover them. */
+  readonly valuesReason?: string | undefined;
+  /** The title of a dialog that precedes the path and only needs to be confirmed. */
+  readonly connectDialog?: string;
   /** Tree and list items to select, in order. */
   readonly select?: readonly string[];
   /** A folder to select first if a selected list item would receive the command instead of the tree item. */
@@ -70,36 +71,37 @@ type PathBuilder<T extends CommandType> = (command: CommandOf<T>, world: World) 
 /** Builds a path through Cluster Administrator on the first cluster node. */
 function clusterPath(
   world: World,
-  path: Pick<ConsolePath, 'why' | 'select' | 'menu' | 'fields' | 'question'> & { title: string },
+  path: Pick<ConsolePath, 'valuesReason' | 'select' | 'menu' | 'fields' | 'question'> & { title: string },
 ) {
   const { title, ...rest } = path;
   const node = rows(world, 'node').find(({ clusterMember }) => clusterMember)?.name ?? '';
   return {
     node,
     console: 'cluster-administrator',
-    dialogs: [title, t('consoles-cluadmin:openConnection.title')],
+    dialogs: [title],
+    connectDialog: t('consoles-cluadmin:openConnection.title'),
     ...rest,
   } as const;
 }
 
 const file = (...items: readonly string[]) => [t('consoles-cluadmin:menu.file'), ...items];
-const groupPath = (world: World, group: string, why: string, ...menu: readonly string[]) => ({
-  ...clusterPath(world, { title: '', select: [group], why, menu: file(...menu) }),
+const groupPath = (world: World, group: string, ...menu: readonly string[]) => ({
+  ...clusterPath(world, { title: '', select: [group], menu: file(...menu) }),
   parentFolder: t('consoles-cluadmin:folder.groups'),
 });
-const text = (label: string, value: string, why: string) => ({ kind: 'text', label, value, why }) as const;
+const text = (label: string, value: string, why?: string) => ({ kind: 'text', label, value, why }) as const;
 const name = (value: string, page: 'resource' | 'networkName') =>
   ({
     ...text(
       t('consoles-cluadmin:field.name'),
       value,
-      t(page === 'resource' ? 'coach:field.resourceName' : 'coach:field.networkName'),
+      page === 'resource' ? undefined : t('coach:field.networkName'),
     ),
     page: t(`consoles-cluadmin:newResource.page.${page}.title`),
   }) as const;
-const address = (label: string, value: string, why: string) =>
+const address = (label: string, value: string, why?: string) =>
   ({ kind: 'address', label, value, why }) as const;
-const choice = (label: string, value: string, why: string) =>
+const choice = (label: string, value: string, why?: string) =>
   ({ kind: 'choice', label, value, why }) as const;
 
 /** Looks up the account's actual password, which may differ from the solution's. */
@@ -110,15 +112,17 @@ const typeKeys = {
   'IP Address': 'ipAddress',
   'Network Name': 'networkName',
   'Physical Disk': 'physicalDisk',
+  'Majority Node Set': 'majorityNodeSet',
+  'Local Quorum': 'localQuorum',
+  'Microsoft Exchange POP3 Server Instance': 'pop3',
   'Distributed Transaction Coordinator': 'dtc',
   'Microsoft Exchange System Attendant': 'systemAttendant',
 } as const;
 
 function resourceTypeField(type: string): GuidedField {
   const label = t('consoles-cluadmin:field.resourceType');
-  if (!(type in typeKeys)) return choice(label, type, t('coach:resourceType.other'));
-  const key = typeKeys[type as keyof typeof typeKeys];
-  return choice(label, t(`consoles-cluadmin:resourceType.${key}`), t(`coach:resourceType.${key}`));
+  if (!(type in typeKeys)) return choice(label, type);
+  return choice(label, t(`consoles-cluadmin:resourceType.${typeKeys[type as keyof typeof typeKeys]}`));
 }
 
 const parameterFields = ({ parameters }: CommandOf<'createResource'>): readonly GuidedField[] => {
@@ -158,8 +162,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     return {
       node,
       console: 'network-connections',
-      why: t(isPrivate ? 'coach:task.privateNetwork' : 'coach:task.publicNetwork'),
-      notes: isPrivate ? { [t('consoles-windows:network.tcpip.title')]: t('coach:field.noGateway') } : {},
+      valuesReason: t(isPrivate ? 'coach:values.privateAddress' : 'coach:values.publicAddress'),
       select: [name],
       menu: [t('consoles-windows:common.file'), t('consoles-windows:network.menu.properties')],
       dialogs: [
@@ -189,7 +192,6 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
           button: t('consoles-windows:network.properties.tcpipProperties'),
           line: t('consoles-windows:network.properties.item.tcpip'),
           value: settings.address,
-          why: t('coach:field.tcpip'),
         },
       ],
     };
@@ -200,7 +202,6 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     select: [t('consoles-windows:disk.number', { number: disk })],
     menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.initialise')],
     dialogs: [t('consoles-windows:disk.initialise.title')],
-    why: t('coach:task.initializeDisk'),
   }),
   formatVolume: ({ node, disk, letter, label }) => ({
     node,
@@ -208,7 +209,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     select: [t('consoles-windows:disk.number', { number: disk })],
     menu: [t('consoles-windows:common.action'), t('consoles-windows:disk.menu.new.basic')],
     dialogs: [t('consoles-windows:disk.partitionWizard.title')],
-    why: t('coach:task.formatVolume'),
+    valuesReason: t('coach:field.letter'),
     fields: [
       choice(t('consoles-windows:disk.place.letterLabel'), `${letter}:`, t('coach:field.letter')),
       text(t('consoles-windows:disk.partitionWizard.label'), label, t('coach:field.volumeLabel')),
@@ -227,12 +228,12 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
         t('consoles-windows:users.menu.user'),
       ],
       dialogs: [t('consoles-windows:users.wizard.title')],
-      why: t('coach:task.createUser'),
+      valuesReason: t('coach:values.createUser'),
       fields: [
-        text(of('fullName'), displayName, t('coach:field.fullName')),
-        text(of('logonName'), name, t('coach:field.logonName')),
+        text(of('fullName'), displayName),
+        text(of('logonName'), name),
         text(of('password'), password, t('coach:field.password')),
-        text(of('confirm'), password, t('coach:field.confirm')),
+        text(of('confirm'), password),
         { kind: 'box', label: of('mustChange'), isOn: false, why: t('coach:field.mustChange') },
         { kind: 'box', label: of('neverExpires'), isOn: true, why: t('coach:field.neverExpires') },
       ],
@@ -242,12 +243,11 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     node,
     console: 'cluster-administrator',
     dialogs: [t('consoles-cluadmin:openConnection.title'), t('consoles-cluadmin:newCluster.title')],
-    why: t('coach:task.createCluster'),
+    valuesReason: t('coach:values.createCluster'),
     fields: [
       choice(
         t('consoles-cluadmin:openConnection.action'),
         t('consoles-cluadmin:openConnection.create'),
-        t('coach:task.createCluster'),
       ),
       text(t('consoles-cluadmin:field.clusterName'), cluster, t('coach:field.clusterName')),
       address(t('consoles-cluadmin:field.ipAddress'), ip, t('coach:field.clusterAddress')),
@@ -262,7 +262,6 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   addNode: ({ node }, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:addNodes.title'),
-      why: t('coach:task.addNode'),
       select: [world.cluster?.name ?? ''],
       menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newNode')),
       fields: [
@@ -283,15 +282,14 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   createGroup: ({ group }, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:newGroup.title'),
-      why: t('coach:task.createGroup'),
       select: [t('consoles-cluadmin:folder.groups')],
       menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newGroup')),
-      fields: [text(t('consoles-cluadmin:field.name'), group, t('coach:field.groupName'))],
+      fields: [text(t('consoles-cluadmin:field.name'), group)],
     }),
   createResource: (command, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:newResource.title'),
-      why: t('coach:task.createResource'),
+      valuesReason: command.dependsOn.length > 0 ? t('coach:values.dependencies', { resource: command.resource }) : undefined,
       select: [command.group],
       menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newResource')),
       fields: [
@@ -307,7 +305,6 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     clusterPath(world, {
       title: '',
       question: t('consoles-cluadmin:question.changeGroup', { name: resource, others: group }),
-      why: t('coach:task.changeResourceGroup'),
       select: [t('consoles-cluadmin:folder.resources'), resource],
       menu: file(t('consoles-cluadmin:menu.changeGroup'), group),
     }),
@@ -318,22 +315,20 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     return clusterPath(world, {
       title: '',
       select: [group?.name ?? '', resource],
-      why: t('coach:task.onlineResource'),
       menu: file(t('consoles-cluadmin:menu.bringOnline')),
     });
   },
   onlineGroup: ({ group }, world) =>
-    groupPath(world, group, t('coach:task.onlineGroup'), t('consoles-cluadmin:menu.bringOnline')),
+    groupPath(world, group, t('consoles-cluadmin:menu.bringOnline')),
   offlineGroup: ({ group }, world) =>
-    groupPath(world, group, t('coach:task.offlineGroup'), t('consoles-cluadmin:menu.takeOffline')),
+    groupPath(world, group, t('consoles-cluadmin:menu.takeOffline')),
   moveGroup: ({ group, to }, world) =>
-    groupPath(world, group, t('coach:task.moveGroup'), t('consoles-cluadmin:menu.moveGroup'), to),
+    groupPath(world, group, t('consoles-cluadmin:menu.moveGroup'), ...(listClusterNodes(world).length > 2 ? [to] : [])),
   upgradeVirtualServer: ({ resource }, world) =>
     clusterPath(world, {
       title: '',
       question: resource,
       select: [t('consoles-cluadmin:folder.resources'), resource],
-      why: t('coach:task.upgradeVirtualServer'),
       menu: file(t('consoles-cluadmin:menu.upgradeEvs')),
     }),
   installExchangeServicePack: ({ node, pack }) => {
@@ -344,7 +339,6 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     return {
       node,
       console: 'exchange-service-pack',
-      why: t('coach:console.exchange-service-pack'),
       dialogs: [t('consoles-exchange:update.title')],
       fields: [{ kind: 'radio', label, why: t('coach:field.servicePack') }],
     };
@@ -352,19 +346,16 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   installExchange: ({ node }) => ({
     node,
     console: 'exchange-setup',
-    why: t('coach:console.exchange-setup'),
     dialogs: [t('consoles-exchange:setup.title')],
-    fields: [{ kind: 'radio', label: t('consoles-exchange:setup.agree'), why: t('coach:field.license') }],
+    fields: [{ kind: 'radio', label: t('consoles-exchange:setup.agree') }],
   }),
   installWindowsComponents: ({ node, components }) => ({
     node,
     console: 'windows-components',
-    why: t('coach:console.windows-components'),
     dialogs: [t('consoles-windows:components.title')],
     fields: components.map((component) => ({
       kind: 'box',
       label: t(`values:windowsComponent.${component}`),
-      why: t('coach:field.component', { name: t(`values:windowsComponent.${component}`) }),
       isOn: true,
     })),
   }),

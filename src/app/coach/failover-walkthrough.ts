@@ -3,7 +3,8 @@ import { findCurrentPhase, getClusterSnapshot, type Phase } from '#cluster-view'
 import { t } from '#i18n';
 import { explainPhase } from '../cluster-view/phase-text.ts';
 import type { Game } from '../game/game.ts';
-import { elementBounds, findElementByName, type Guidance, pointAtControl } from './guidance.ts';
+import { elementBounds, findUsableElement, type Guidance } from './guidance.ts';
+import { pointAtClusterView } from './point-at-time.ts';
 
 interface WalkthroughStep {
   readonly id: 'heartbeats' | 'arbitration' | 'start' | 'replay';
@@ -36,25 +37,19 @@ export function pointAtFailover(game: Game): Guidance | null {
   const step = findWalkthroughStep(game);
   const isPaused = game.pacer.pace() === 'paused';
   if (step === null || (step.id === 'replay' && !isPaused)) return null;
-  const showView = findElementByName(
-    document,
-    '.room[data-layout=rack] .room-bar button',
-    t('cluster-view:layout.cluster'),
-  );
-  if (showView !== null && isPaused) return pointAtControl(showView, t('coach:why.clusterView'));
+  const showView = isPaused ? pointAtClusterView() : null;
+  if (showView !== null) return { ...showView, goal: t('coach:wait.outage.goal') };
   const { world } = game.session.frame();
-  const element = [...document.querySelectorAll<HTMLElement>('[data-selection]')].find(
-    ({ dataset }) => dataset['selection'] === step.target,
-  );
+  const element = findUsableElement(`[data-selection="${CSS.escape(step.target)}"]`);
   const canContinue = isPaused && !game.isLed.get();
   return {
     what: t(`coach:walkthrough.${step.id}`),
     why:
       step.id === 'replay'
-        ? t('coach:why.replay')
+        ? t('coach:walkthrough.replayReason')
         : explainPhase(world, getClusterSnapshot(world, game.disclosure), step.phase),
-    boxes: element === undefined ? [] : [elementBounds(element)],
-    element: element ?? null,
+    boxes: element === null ? [] : [elementBounds(element)],
+    element,
     ...(canContinue ? { perform: () => game.pacer.setPace(1), isContinuation: true } : {}),
   };
 }

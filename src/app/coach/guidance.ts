@@ -1,17 +1,37 @@
 import { t } from '#i18n';
 import type { PageRect } from './place-bubble.ts';
 
+/** How often the highlighted control is located again, because windows move and wizard pages change. */
+export const POLL_MS = 200;
+
+/** A value to enter in a dialog box. `isCurrent` marks the one whose control is highlighted. */
+export interface GuidedValue {
+  readonly label: string;
+  readonly value: string;
+  readonly isCurrent: boolean;
+}
+
+/** An instruction that covers several clicks, such as a menu path or a whole dialog box. */
+export type Summary = Pick<Guidance, 'what' | 'why' | 'values'>;
+
 /** One coach instruction and the control that it highlights. */
 export interface Guidance {
+  /** The result that the instruction works toward. */
+  readonly goal?: string;
   /** The instruction. */
   readonly what: string;
-  /** The reason for the instruction. */
-  readonly why: string;
+  readonly values?: readonly GuidedValue[];
+  /** The reason for the instruction. A click that only navigates has none and inherits the goal's. */
+  readonly why?: string;
+  /** Replaces the instruction unless the trainee has asked for single clicks. */
+  readonly summary?: Summary;
+  /** The objective that the trainee is working on without guidance. */
+  readonly soloObjective?: string;
   /** The areas to highlight. Empty if there is no control to use. */
   readonly boxes: readonly PageRect[];
   /** The target element. Null for a location on the rack room canvas. */
   readonly element: HTMLElement | null;
-  /** Set if the control was not found, because its window is still opening or no path is defined. */
+  /** Set if the control was not found, for example because its window is still opening. */
   readonly isVague?: true;
   /** Performs the instruction. Absent if there is nothing to do. */
   readonly perform?: () => void;
@@ -21,7 +41,22 @@ export interface Guidance {
 
 /** Whether an element is visible and interactive. */
 export function isElementInteractive(element: Element): boolean {
-  return element.getClientRects().length > 0 && element.closest('[inert], [hidden]') === null;
+  return element.getClientRects().length > 0 && element.closest('[inert], [hidden]') === null && getComputedStyle(element).visibility === 'visible';
+}
+
+/** Finds the first element that matches the selector and is visible and interactive. */
+export const findUsableElement = (selector: string): HTMLElement | null =>
+  [...document.querySelectorAll<HTMLElement>(selector)].find(isElementInteractive) ?? null;
+
+/** Removes the highlights if a panel covers the target or the target is scrolled out of view. */
+export function keepVisibleBoxes(guidance: Guidance): Guidance {
+  const { element, boxes } = guidance;
+  const target = element?.closest('label') ?? element ?? document.querySelector('.room-canvas');
+  const isVisible = ({ left, top, width, height }: PageRect) => {
+    const stack = document.elementsFromPoint(left + width / 2, top + height / 2);
+    return target?.contains(stack.find((one) => one.closest('.coach') === null) ?? null) === true;
+  };
+  return boxes.every(isVisible) ? guidance : { ...guidance, boxes: [] };
 }
 
 /** Finds the first usable element with this accessible name. */
@@ -57,16 +92,11 @@ export function elementText(element: Element | null | undefined): string {
 const CHOSEN_BY_SPACE = '[type=radio], [type=checkbox], [role=row], .c-dual [role=option]';
 
 /** Returns guidance that highlights a control and asks the trainee to activate it. */
-export function pointAtControl(
-  element: HTMLElement,
-  why: string,
-  name = readControlLabel(element),
-): Guidance {
+export function pointAtControl(element: HTMLElement, name = readControlLabel(element)): Guidance {
   const focused = document.activeElement;
   const isByKey = element.contains(focused) && focused?.matches(`:focus-visible:is(${CHOSEN_BY_SPACE})`);
   return {
     what: t(isByKey === true ? 'coach:space' : 'coach:press', { name }),
-    why,
     boxes: [elementBounds(element)],
     element,
     perform: () => {
@@ -77,13 +107,8 @@ export function pointAtControl(
   };
 }
 
-/** Guidance that reports a status and highlights nothing. */
-export const statusGuidance = (what: 'ended' | 'busy' | 'watch'): Guidance => ({
-  what: t(`coach:silent.${what}`),
-  why: t(`coach:why.${what}`),
-  boxes: [],
-  element: null,
-});
+/** Guidance that highlights nothing. */
+export const textGuidance = (what: string): Guidance => ({ what, boxes: [], element: null });
 
 /** Selects a row with simulated mouse events. A plain `click()` would open the row instead. */
 export function simulateRowSelection(line: HTMLElement): void {

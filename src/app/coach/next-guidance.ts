@@ -1,59 +1,72 @@
-import { describeCommand } from '#content';
 import type { Command } from '#domain';
-import { countAllAffectedUsers } from '#domain/selectors';
-import { t, translate } from '#i18n';
+import { findNodeByName } from '#domain/selectors';
+import { t } from '#i18n';
 import type { Game } from '../game/game.ts';
+import { getLocalizedLevelText } from '../game/level-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import { pointAtFailover } from './failover-walkthrough.ts';
-import { type Guidance, isElementInteractive, pointAtControl, statusGuidance } from './guidance.ts';
+import { findUsableElement, type Guidance, keepVisibleBoxes, pointAtControl, textGuidance } from './guidance.ts';
 import { getNextSolutionStep } from './next-step.ts';
+import { pointAtTime } from './point-at-time.ts';
 import { pointInConsole } from './point-in-console.ts';
-import { pointAtCable, pointAtPowerButton } from './point-in-room.ts';
+import { pointAtCable, pointAtPlug, pointAtPowerButton, type RoomGuidanceContext } from './point-in-room.ts';
+import { describeTask } from './task-text.ts';
 
-/** The selector of the button for the fastest speed at which a failover can still be followed. */
-const FASTER = '.top-pace [role=radio]:nth-of-type(4)';
+/** How much help the trainee has asked for, and in which language. */
+export interface CoachPreferences {
+  readonly language: string;
+  /** Whether to name every click instead of summarizing each dialog box. */
+  readonly showsClicks: boolean;
+  /** The solo objective for which the trainee has asked for guidance. */
+  readonly guidedObjective: string | null;
+}
 
 /** Returns the guidance for the trainee's next action. */
-export function nextGuidance(game: Game, room: RoomHandle | null): Guidance {
-  const step = getNextSolutionStep(game.session);
-  if (step.kind === 'ended')
-    return pointAtSelector('.top-ended a', t('coach:why.ended')) ?? statusGuidance('ended');
-  if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.isBusy);
-  return pointAtCommand({ session: game.session, room }, step.command) ?? textOnlyGuidance(step.command);
+export function nextGuidance(game: Game, room: RoomHandle | null, preferences: CoachPreferences): Guidance {
+  const guidance = keepVisibleBoxes(findGuidance(game, room, preferences));
+  return preferences.showsClicks ? guidance : { ...guidance, ...guidance.summary };
 }
 
-function pointAtCommand(context: Parameters<typeof pointAtCable>[0], command: Command): Guidance | null {
-  if (command.type === 'connectCable') return pointAtCable(context, command);
-  if (command.type === 'pressPowerButton') return pointAtPowerButton(context, command);
-  return pointInConsole(context.session.frame().world, command);
+function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPreferences): Guidance {
+  const { session, director } = game;
+  const { world } = session.frame();
+  const step = getNextSolutionStep(session);
+  if (step.kind === 'ended') {
+    const link = findUsableElement('.top-ended a');
+    return link === null ? textGuidance(t('coach:ended')) : { ...pointAtControl(link), goal: t('coach:ended') };
+  }
+  if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
+  const id = director.current()?.id ?? '';
+  const objective = getLocalizedLevelText(session.level, preferences.language, world)?.objectives[id];
+  const goal = objective?.title ?? id;
+  if (step.kind === 'offPath') return { ...textGuidance(t('coach:offPath')), goal };
+  const reason = objective?.why === undefined ? {} : { why: objective.why };
+  const isSolo = session.level.objectives.some((one) => one.id === id && one.isSolo === true);
+  if (isSolo && preferences.guidedObjective !== id)
+    return { ...textGuidance(t('coach:solo')), goal, ...reason, soloObjective: id };
+  const { how, ...task } = describeTask(world, step.command);
+  const pointer = pointAtCommand({ session, room }, step.command);
+  const fallback: Guidance = how === undefined ? { ...textGuidance(''), isVague: true } : textGuidance(how);
+  return { ...task, ...(isSolo ? {} : reason), ...(pointer ?? fallback) };
 }
 
-/** Points at the speed controls when the trainee only needs to wait. */
-function pointAtTime({ pacer, session }: Game, isBusy: boolean): Guidance {
-  const pace = pacer.pace();
-  // Skip installations and idle time, but let the trainee watch a failover.
-  if (pace !== 'paused' && countAllAffectedUsers(session.frame().world) === 0)
-    return (
-      pointAtSelector('.top-next', t(isBusy ? 'coach:why.ahead' : 'coach:why.quiet')) ??
-      statusGuidance('busy')
-    );
-  if (pace === 1) return pointAtSelector(FASTER, t('coach:why.faster')) ?? statusGuidance('watch');
-  if (pace !== 'paused') return statusGuidance('watch');
-  const why = t(isBusy ? 'coach:why.skip' : 'coach:why.run');
-  return pointAtSelector(isBusy ? '.top-next' : FASTER, why) ?? statusGuidance('watch');
+function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidance | null {
+  const { world } = context.session.frame();
+  switch (command.type) {
+    case 'connectCable':
+      return pointAtCable(context, command);
+    case 'disconnectCable':
+      return pointAtPlug(context, command.port);
+    case 'pressPowerButton':
+      return pointAtPowerButton(context, command.device, 'press');
+    case 'holdPowerButton':
+      return pointAtPowerButton(context, command.device, 'hold');
+    case 'shutDownComputer': {
+      const node = findNodeByName(world, command.node);
+      const device = node && world.entities.device[node.device];
+      return device ? pointAtPowerButton(context, device.name, 'press') : null;
+    }
+    default:
+      return pointInConsole(world, command);
+  }
 }
-
-function pointAtSelector(selector: string, why: string): Guidance | null {
-  const element = document.querySelector<HTMLElement>(selector);
-  if (element === null || !isElementInteractive(element)) return null;
-  return pointAtControl(element, why);
-}
-
-/** Describes a command for which no control can be highlighted. */
-const textOnlyGuidance = (command: Command): Guidance => ({
-  what: describeCommand(command, translate),
-  why: t('coach:why.words'),
-  boxes: [],
-  element: null,
-  isVague: true,
-});

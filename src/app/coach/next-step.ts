@@ -1,24 +1,34 @@
-import type { Command, CommandOf, PortId, World } from '#domain';
+import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
 import {
-  chartStatePath,
-  clusterServiceChartId,
-  computerState,
+  countAllAffectedUsers,
   findCableAtPort,
   findNicOnNetwork,
-  isGroupBusy,
   listClusterNodes,
   listDevicePorts,
   rows,
 } from '#domain/selectors';
 import { hasUnresolvedPlaceholders, resolvePlaceholders, type Session } from '#session';
-import { isStepComplete } from './step-completion.ts';
+import { findPendingOperation, type PendingOperation } from './pending-operation.ts';
+import { isStepComplete, listOpenSteps } from './step-completion.ts';
 
-/** The trainee's next action: submit a command, wait, or nothing because the run has ended. */
+/** The trainee's next action. */
 export type NextSolutionStep =
   | { readonly kind: 'give'; readonly command: Command }
-  /** The trainee must wait. `isBusy` means that an operation is in progress and can be fast-forwarded. */
-  | { readonly kind: 'wait'; readonly isBusy: boolean }
+  /** The trainee must wait for an operation or, if none is pending, for a fault or a recovery. */
+  | { readonly kind: 'wait'; readonly pending: PendingOperation | null }
+  /** The solution has no step for this situation, and waiting would change nothing. */
+  | { readonly kind: 'offPath' }
   | { readonly kind: 'ended' };
+
+/** Commands that must not start while a node is starting or stopping, or while a group is in transition. */
+const NEEDS_IDLE_CLUSTER: readonly CommandType[] = [
+  'offlineGroup',
+  'moveGroup',
+  'shutDownComputer',
+  'restartComputer',
+  'initialiseDisk',
+  'formatVolume',
+];
 
 /**
  * Returns the first step of the reference solution that is still needed. It is derived from the current
@@ -28,52 +38,48 @@ export type NextSolutionStep =
 export function getNextSolutionStep(session: Session): NextSolutionStep {
   const { world } = session.frame();
   if (world.goal.outcome !== 'running') return { kind: 'ended' };
-  const isBusy = hasPendingOperation(world);
-  const met = new Set(world.goal.objectives.flatMap(({ id, metAt }) => (metAt === null ? [] : [id])));
-  const { reference } = session.level;
-  const before: Command[] = [];
-  const isOpen = ({ untilObjective }: { readonly untilObjective: string | null }) =>
-    untilObjective === null || met.has(untilObjective);
-  const from = reference.findLastIndex((step) => step.untilObjective !== null && isOpen(step));
-  for (const step of skipCompletedUpgrade(world, reference.slice(Math.max(0, from)))) {
-    const command = resolvePlaceholders(world, step.command);
-    if (!isOpen(step) || hasUnresolvedPlaceholders(command)) break;
-    before.push(command);
-    if (isStepComplete(world, command, before)) continue;
-    // An outage must not begin while a node is restarting or the group is still in transition.
-    if (isBusy && (command.type === 'offlineGroup' || command.type === 'moveGroup')) break;
+  const pending = findPendingOperation(world);
+  const { commands, since } = findCurrentStage(world, session.level.reference);
+  const issued = session.deeds().flatMap(({ at, command }) => (at >= since ? [command] : []));
+  for (const command of listOpenSteps(world, commands, issued)) {
+    if (pending !== null && NEEDS_IDLE_CLUSTER.includes(command.type)) break;
     const adapted = adaptCommand(world, command);
     if (session.query(adapted).ok) return { kind: 'give', command: adapted };
     // A rejected command may become valid when the current operation finishes.
-    if (isBusy) break;
+    if (pending !== null) break;
   }
-  return { kind: 'wait', isBusy };
+  const isIdle =
+    pending === null &&
+    countAllAffectedUsers(world) === 0 &&
+    rows(world, 'fault').every(({ state }) => state === 'waiting');
+  return isIdle ? { kind: 'offPath' } : { kind: 'wait', pending };
+}
+
+/**
+ * Returns the solution's commands from the latest objective that it waits for up to the next objective or fault,
+ * and the time at which that stage began.
+ */
+function findCurrentStage(world: World, reference: Session['level']['reference']) {
+  const metAt = (id: string | null) => world.goal.objectives.find((one) => one.id === id)?.metAt ?? null;
+  const from = reference.findLastIndex(({ untilObjective }) => metAt(untilObjective) !== null);
+  const commands: Command[] = [];
+  for (const step of skipCompletedUpgrade(world, reference.slice(Math.max(0, from)))) {
+    const command = resolvePlaceholders(world, step.command);
+    const isAwaitingObjective = step.untilObjective !== null && metAt(step.untilObjective) === null;
+    const isAwaitingFault = world.entities.fault[`fault:${step.untilFault}`]?.hit === null;
+    if (isAwaitingObjective || isAwaitingFault || hasUnresolvedPlaceholders(command)) break;
+    commands.push(command);
+  }
+  return { commands, since: metAt(reference[from]?.untilObjective ?? null) ?? 0 };
 }
 
 /** Once a virtual server is upgraded, it no longer needs to be taken offline and moved for the upgrade. */
 function skipCompletedUpgrade(world: World, steps: Session['level']['reference']) {
   const index = steps.findIndex(({ command }) => !['offlineGroup', 'moveGroup'].includes(command.type));
   const command = steps[index]?.command;
-  return command?.type === 'upgradeVirtualServer' && isStepComplete(world, command, [])
+  return command?.type === 'upgradeVirtualServer' && isStepComplete(world, command, [], [])
     ? steps.slice(index)
     : steps;
-}
-
-/** States of a Cluster service that is about to join or form the cluster. */
-const STARTUP_STATES = ['starting', 'joining', 'arbitrating', 'forming'];
-
-/** Whether a job, startup, shutdown or group transition is in progress. */
-function hasPendingOperation(world: World): boolean {
-  const moves = (state: string) => state === 'starting' || state === 'shuttingDown';
-  return (
-    rows(world, 'job').some(({ state }) => state === 'running') ||
-    rows(world, 'node').some(
-      ({ id }) =>
-        moves(computerState(world, id)) ||
-        STARTUP_STATES.includes(chartStatePath(world, clusterServiceChartId(id))),
-    ) ||
-    rows(world, 'group').some(({ id }) => isGroupBusy(world, id))
-  );
 }
 
 /** Adapts a reference command to the free ports and the names that the trainee chose. */

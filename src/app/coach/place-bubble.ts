@@ -22,6 +22,9 @@ export function boundingBox(boxes: readonly PageRect[]): PageRect {
   return { left, top, width: right - left, height: bottom - top };
 }
 
+export const isSameRect = (a: PageRect, b: PageRect): boolean =>
+  a.left === b.left && a.top === b.top && a.width === b.width && a.height === b.height;
+
 /** The area of the intersection, in square pixels. */
 export function overlapArea(a: PageRect, b: PageRect): number {
   const width = Math.min(a.left + a.width, b.left + b.width) - Math.max(a.left, b.left);
@@ -49,6 +52,8 @@ export interface BubbleSurroundings {
   readonly container: PageRect | undefined;
   /** The open menus, which matter as much as the target. */
   readonly menus: readonly PageRect[];
+  /** The pager, which the bubble covers only if it would otherwise cover the target. */
+  readonly pager?: PageRect | undefined;
   /** Controls to leave uncovered if possible. */
   readonly obstacles: readonly PageRect[];
   /** Displays to leave uncovered, unless the bubble would then cover a control. */
@@ -59,7 +64,7 @@ export interface BubbleSurroundings {
 
 /** Returns the position that covers the least, preferring one that is close to the target. */
 export function placeBubble(surroundings: BubbleSurroundings, bubble: Size, view: Size): PageRect {
-  const { target, container, menus, obstacles, displays, preferred } = surroundings;
+  const { target, container, menus, pager, obstacles, displays, preferred } = surroundings;
   const corners = cornerPositions({ left: 0, top: 0, ...view }, bubble);
   const inView = (left: number, top: number): PageRect => ({
     left: Math.max(GAP, Math.min(left, view.width - bubble.width - GAP)),
@@ -81,14 +86,15 @@ export function placeBubble(surroundings: BubbleSurroundings, bubble: Size, view
   const covered = (place: PageRect, boxes: readonly PageRect[]) =>
     boxes.reduce((sum, box) => sum + overlapArea(place, box), 0);
   const cost = (place: PageRect): number =>
-    covered(place, present(target, ...menus)) * 1e9 +
+    covered(place, present(target, ...menus)) * 1e12 +
+    covered(place, present(pager)) * 1e9 +
     covered(place, present(container)) * 1e6 +
     covered(place, obstacles) * 1e3 +
     covered(place, displays);
   const nearTarget = present(container, target, ...menus).flatMap(beside);
   const distance = ({ left, top }: PageRect) =>
     target ? Math.hypot(left - target.left, top - target.top) : 0;
-  const nearOthers = [...obstacles, ...displays].flatMap(beside);
+  const nearOthers = [...present(pager), ...obstacles, ...displays].flatMap(beside);
   const fallbacks = [...nearOthers.toSorted((a, b) => distance(a) - distance(b)), ...corners];
   // Without a target, a corner is less intrusive than a position beside an obstacle.
   const candidates = [...preferred, ...(target === undefined ? corners : []), ...nearTarget, ...fallbacks];

@@ -1,15 +1,23 @@
 import { t } from '#i18n';
-import type { GuidedField } from './console-paths.ts';
+import type { ConsolePath, GuidedField } from './console-paths.ts';
+import { summarizeDialog, withoutColon } from './console-summary.ts';
 import { elementText, type Guidance, isElementInteractive, pointAtControl } from './guidance.ts';
 
 /** Points at the next field to set, or returns null if every visible field is correct. */
-export function pointAtField(dialog: HTMLElement, fields: readonly GuidedField[]): Guidance | null {
-  for (const field of fields) {
+export function pointAtField(dialog: HTMLElement, path: ConsolePath): Guidance | null {
+  for (const field of path.fields ?? []) {
     const found = pointers[field.kind](dialog, field as never);
-    if (found !== null) return found;
+    if (found !== null) return explainField(found, path, field);
   }
   return null;
 }
+
+/** Adds a field's reason and the summary of its dialog box. */
+export const explainField = (guidance: Guidance, path: ConsolePath, field: GuidedField): Guidance => ({
+  ...guidance,
+  ...(field.why !== undefined && { why: field.why }),
+  summary: summarizeDialog(path, field),
+});
 
 type Point<K extends GuidedField['kind']> = (
   dialog: HTMLElement,
@@ -17,64 +25,64 @@ type Point<K extends GuidedField['kind']> = (
 ) => Guidance | null;
 
 const pointers: { readonly [K in GuidedField['kind']]: Point<K> } = {
-  text(dialog, { label, value, page, why }) {
+  text(dialog, { label, value, page }) {
     if (page !== undefined && elementText(dialog.querySelector('.c-wizard-title')) !== page) return null;
     const input = findFieldControl<HTMLInputElement>(dialog, label, 'input:not([readonly]), textarea');
     if (input === null || input.value === value) return null;
-    return pointAtInput([input], { value, label, why });
+    return pointAtInput([input], { value, label });
   },
-  address(dialog, { label, value, why }) {
+  address(dialog, { label, value }) {
     const group = findFieldControl(dialog, label, '.c-ip');
     const parts = [...(group?.querySelectorAll('input') ?? [])];
     if (parts.some((part) => part.disabled)) return null;
     if (parts.map((part) => part.value).join('.') === value) return null;
-    return pointAtInput(parts, { value, label, why });
+    return pointAtInput(parts, { value, label });
   },
-  choice(dialog, { label, value, why }) {
+  choice(dialog, { label, value }) {
     const button = findFieldControl(dialog, label, '.c-select-button');
     if (button === null || elementText(button.querySelector('.c-select-value')) === value) return null;
-    return pointAtControl(button, why, withoutColon(label));
+    return pointAtControl(button, withoutColon(label));
   },
-  radio(dialog, { label, why }) {
+  radio(dialog, { label }) {
     const option = findByText(dialog, '.c-radio', label);
-    return option === null || isChecked(option) ? null : pointAtToggle(option, why, withoutColon(label));
+    return option === null || isChecked(option) ? null : pointAtToggle(option, withoutColon(label));
   },
-  box(dialog, { label, isOn, why }) {
+  box(dialog, { label, isOn }) {
     const box = findByText(dialog, '.c-check', label);
-    return box === null || isChecked(box) === isOn ? null : pointAtToggle(box, why, withoutColon(label));
+    return box === null || isChecked(box) === isOn ? null : pointAtToggle(box, withoutColon(label));
   },
-  take(dialog, { value, why }) {
+  take(dialog, { value }) {
     const list = dialog.querySelector('.c-dual [role=listbox]');
     const line = [...(list?.querySelectorAll<HTMLElement>('[role=option]') ?? [])].find(
       (one) => elementText(one) === value,
     );
     if (line === undefined) return null;
-    if (line.getAttribute('aria-selected') !== 'true') return pointAtControl(line, why, value);
+    if (line.getAttribute('aria-selected') !== 'true') return pointAtControl(line, value);
     const add = dialog.querySelector<HTMLElement>('.c-dual-buttons button');
-    return add === null ? null : pointAtControl(add, why);
+    return add === null ? null : pointAtControl(add);
   },
-  add(dialog, { label, value, button, why }) {
+  add(dialog, { label, value, button }) {
     const input = findFieldControl<HTMLInputElement>(dialog, label, 'input');
     const lines = [...dialog.querySelectorAll('[role=option]')];
     if (input === null || lines.some((line) => elementText(line).includes(value))) return null;
-    if (input.value !== value) return pointAtInput([input], { value, label, why });
+    if (input.value !== value) return pointAtInput([input], { value, label });
     const add = findByText(dialog, 'button', button);
-    return add === null ? null : pointAtControl(add, why);
+    return add === null ? null : pointAtControl(add);
   },
-  open(dialog, { line, button, value, why }) {
+  open(dialog, { line, button, value }) {
     const opener = findByText(dialog, 'button', button);
     if (opener === null || elementText(dialog).includes(value)) return null;
     const item = findByText(dialog, '[role=option]', line);
     if (item !== null && item.getAttribute('aria-selected') !== 'true')
-      return pointAtControl(item, why, line);
-    return pointAtControl(opener, why);
+      return pointAtControl(item, line);
+    return pointAtControl(opener);
   },
 };
 
 /** Asks the trainee to type a value into one input, or into the four inputs of an IP address. */
 function pointAtInput(
   inputs: readonly HTMLInputElement[],
-  { value, label, why }: { readonly value: string; readonly label: string; readonly why: string },
+  { value, label }: { readonly value: string; readonly label: string },
 ): Guidance | null {
   const [first] = inputs;
   if (first === undefined) return null;
@@ -83,16 +91,13 @@ function pointAtInput(
   const isPrefix = value.startsWith(inputs.length > 1 ? now.replace(/\.+$/, '') : now);
   const parts = inputs.length > 1 ? value.split('.') : [value];
   return {
-    ...pointAtControl(first, why),
+    ...pointAtControl(first),
     what: t(isPrefix ? 'coach:type' : 'coach:replace', { value, name: withoutColon(label) }),
     perform: () => {
       for (const [index, input] of inputs.entries()) setInputValue(input, parts[index] ?? '');
     },
   };
 }
-
-/** Removes a trailing colon. Use it for field labels only: the colon in a drive name is significant. */
-const withoutColon = (label: string): string => label.replace(/:$/, '');
 
 /** Finds the control in the field with this label. */
 function findFieldControl<E extends HTMLElement = HTMLElement>(
@@ -111,9 +116,9 @@ function findByText(dialog: HTMLElement, selector: string, text: string): HTMLEl
 }
 
 /** Highlights the label of a check box or radio button, but targets the hidden input inside it. */
-function pointAtToggle(label: HTMLElement, why: string, name: string): Guidance {
+function pointAtToggle(label: HTMLElement, name: string): Guidance {
   const input = label.querySelector('input');
-  return { ...pointAtControl(label, why, name), element: input, perform: () => input?.click() };
+  return { ...pointAtControl(label, name), element: input, perform: () => input?.click() };
 }
 
 const isChecked = (label: HTMLElement): boolean => label.querySelector('input')?.checked === true;

@@ -1,19 +1,12 @@
-import type { CommandOf } from '#domain';
+import type { CommandOf, PortId } from '#domain';
 import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
-import { plugInCable, submitPowerButtonPress } from '../rack-room/hardware-commands.ts';
+import { plugInCable, submitPowerButtonHold, submitPowerButtonPress, unplugCable } from '../rack-room/hardware-commands.ts';
 import type { PortOrPowerButton } from '../rack-room/port-or-power-button.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import {
-  elementBounds,
-  findElementByName,
-  type Guidance,
-  isElementInteractive,
-  pointAtControl,
-} from './guidance.ts';
-import { explainCablePurpose, explainPowerOnStep } from './hardware-reasons.ts';
+import { elementBounds, findElementByName, findUsableElement, type Guidance, pointAtControl, textGuidance } from './guidance.ts';
 import type { PageRect } from './place-bubble.ts';
 
 /** Half the side length of the highlight around a port or button. */
@@ -26,58 +19,49 @@ export interface RoomGuidanceContext {
 }
 
 /** Points at the ports to connect: in the wiring list if it is open, and otherwise in the rack room. */
-export function pointAtCable(
-  context: RoomGuidanceContext,
-  command: CommandOf<'connectCable'>,
-): Guidance | null {
-  const why = explainCablePurpose(context.session.frame().world, command);
-  return (
-    inConnectDialog(command) ??
-    inWiringList(`tr[data-port="${command.from}"] button`, why) ??
-    pointAtRoom() ??
-    onCanvas(context, [command.from, command.to], {
-      what: t('coach:drag', {
-        from: formatPortName(context.session.frame().world, command.from),
-        to: formatPortName(context.session.frame().world, command.to),
-      }),
-      why,
-      element: null,
-      perform: () => void plugInCable(context.session, command.from, command.to, command.cableKind),
-    })
+export function pointAtCable(context: RoomGuidanceContext, command: CommandOf<'connectCable'>): Guidance | null {
+  const { session } = context;
+  const { world } = session.frame();
+  const ports = { from: formatPortName(world, command.from), to: formatPortName(world, command.to) };
+  const inList = inConnectDialog(command) ?? inWiringList(`tr[data-port="${command.from}"] button`);
+  if (inList !== null) return { ...inList, summary: { what: t('coach:summary.connect', ports) } };
+  return onRack(context, [command.from, command.to], t('coach:drag', ports), () =>
+    plugInCable(session, command.from, command.to, command.cableKind),
   );
 }
 
-export function pointAtPowerButton(
-  context: RoomGuidanceContext,
-  { device }: CommandOf<'pressPowerButton'>,
-): Guidance | null {
-  const row = rows(context.session.frame().world, 'device').find(({ name }) => name === device);
+/** Points at the plug to pull. */
+export function pointAtPlug(context: RoomGuidanceContext, port: PortId): Guidance | null {
+  const { session } = context;
+  const what = t('coach:unplug', { port: formatPortName(session.frame().world, port) });
+  return inWiringList(`tr[data-port="${port}"] button`) ?? onRack(context, [port], what, () => unplugCable(session, port));
+}
+
+export function pointAtPowerButton(context: RoomGuidanceContext, device: string, action: 'press' | 'hold'): Guidance | null {
+  const { session } = context;
+  const row = rows(session.frame().world, 'device').find(({ name }) => name === device);
   if (row === undefined) return null;
-  const why = explainPowerOnStep(context.session.frame().world, row);
-  const name = t('room:wiring.pressNamed', { device });
+  const what = t(`coach:power.${action}`, { device });
+  // Selecting the button again would cancel its countdown.
+  if (findUsableElement('.hold-button[data-held=true]') !== null) return textGuidance(what);
+  const submit = action === 'press' ? submitPowerButtonPress : submitPowerButtonHold;
   return (
-    inWiringList(`button[aria-label="${name}"]`, why) ??
-    pointAtRoom() ??
-    onCanvas(context, [{ power: row.id }], {
-      what: t('coach:power', { device }),
-      why,
-      element: null,
-      perform: () => submitPowerButtonPress(context.session, row.id),
-    })
+    inWiringList(`button[aria-label="${t(`room:wiring.${action}Named`, { device })}"]`) ??
+    onRack(context, [{ power: row.id }], what, () => submit(session, row.id))
   );
 }
 
 function inConnectDialog({ to }: CommandOf<'connectCable'>): Guidance | null {
   const list = document.querySelector<HTMLSelectElement>('dialog[open] .wiring-targets');
   if (list === null) return null;
-  const device = to.slice(0, to.indexOf('/') + 1);
+  // Any numbered port will do, but a letter such as the A in A0 identifies a storage controller.
+  const device = to.replace(/\d+$/, '');
   const option = [...list.options].find(({ value }) => value === to);
   const plug = list.form?.querySelector<HTMLElement>('[type=submit]');
   if (list.value.startsWith(device) || option === undefined)
-    return plug ? pointAtControl(plug, t('coach:navigation.plugIn')) : null;
+    return plug ? pointAtControl(plug) : null;
   return {
     what: t('coach:choose', { value: option.text }),
-    why: t('coach:navigation.port'),
     boxes: [elementBounds(list)],
     element: list,
     perform: () => {
@@ -87,38 +71,41 @@ function inConnectDialog({ to }: CommandOf<'connectCable'>): Guidance | null {
   };
 }
 
-function inWiringList(selector: string, why: string): Guidance | null {
-  const panel = document.querySelector('.wiring-panel');
-  const button = panel?.querySelector<HTMLElement>(selector);
-  return button ? pointAtControl(button, why) : null;
+function inWiringList(selector: string): Guidance | null {
+  const button = findUsableElement(`.wiring-panel ${selector}`);
+  return button === null ? null : pointAtControl(button);
 }
 
-/** Points at the control that closes whatever covers the rack room. */
-function pointAtRoom(): Guidance | null {
-  const why = t('coach:why.room');
-  const tab = document.querySelector('.play[data-view=pager] .tabs .tab');
-  if (tab instanceof HTMLElement && isElementInteractive(tab)) return pointAtControl(tab, why);
-  const back = findElementByName(document, '.kvm-switch button', t('room:kvm.close'));
-  const control = back ?? document.querySelector<HTMLElement>('.room[data-layout=cluster] .room-bar button');
-  return control === null ? null : pointAtControl(control, why);
+/** Points at the control that closes whatever covers the racks or, if they cannot be drawn, the wiring list. */
+function pointAtRoom(hasRacks: boolean): Guidance | null {
+  const control = hasRacks
+    ? (findUsableElement('.play[data-view=pager] .tabs .tab') ??
+      findElementByName(document, '.kvm-switch button', t('room:kvm.close')) ??
+      findUsableElement('.room[data-layout=cluster] .room-bar button'))
+    : (findUsableElement('.tabs .tab:nth-child(2):not([aria-current])') ??
+      findUsableElement('.wiring-summary button') ??
+      findUsableElement('.room[data-layout=cluster] .room-bar button'));
+  return control === null ? null : pointAtControl(control);
 }
 
-/** Highlights locations on the canvas, or the button that brings them into view. */
-function onCanvas(
+/** Highlights locations on the racks, or the button that brings them into view. */
+function onRack(
   { room }: RoomGuidanceContext,
   places: readonly PortOrPowerButton[],
-  pointer: Omit<Guidance, 'boxes'>,
+  what: string,
+  perform: () => unknown,
 ): Guidance | null {
-  if (room === null) return null;
+  const uncover = pointAtRoom(room !== null);
+  if (uncover !== null || room === null) return uncover;
   const found = places.map((place) => room.screenPositionOf(place));
   const canvas = document.querySelector('.room-canvas')?.getBoundingClientRect();
-  const tool = (name: string, why: string): Guidance | null => {
+  const tool = (name: string): Guidance | null => {
     const button = findElementByName(document, '.room-tools button', name);
-    return button === null ? null : pointAtControl(button, why);
+    return button === null ? null : pointAtControl(button);
   };
   if (found.includes(null) || canvas === undefined) {
     const other = t(`room:rackTools.${room.side() === 'rear' ? 'front' : 'rear'}`);
-    return tool(t('room:rackTools.flip', { side: other }), t('coach:why.flip'));
+    return tool(t('room:rackTools.flip', { side: other }));
   }
   const boxes = found.flatMap((at): readonly PageRect[] =>
     at === null ? [] : [{ left: at.x - HALF, top: at.y - HALF, width: 2 * HALF, height: 2 * HALF }],
@@ -130,5 +117,5 @@ function onCanvas(
       box.left <= canvas.right - HALF &&
       box.top <= canvas.bottom - HALF,
   );
-  return isInside ? { ...pointer, boxes } : tool(t('room:rackTools.fit'), t('coach:why.fit'));
+  return isInside ? { what, boxes, element: null, perform } : tool(t('room:rackTools.fit'));
 }

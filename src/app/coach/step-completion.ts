@@ -1,10 +1,13 @@
-import type { Command, CommandOf, CommandType, PortId, World } from '#domain';
+import type { Command, CommandOf, CommandType, NodeId, PortId, World } from '#domain';
 import {
   compareExchangeVersions,
+  computerState,
   deviceOperatingStatus,
+  findCableAtPort,
   findComputerByDevice,
   findGroupByName,
   findNodeByName,
+  findResourceByName,
   groupState,
   hasExchangeServicePack,
   listClusterNodes,
@@ -34,6 +37,10 @@ const sameType =
   (command: Command): boolean =>
     command.type === 'createResource' && command.resourceType === type;
 
+/** Whether a list of node IDs has the wanted names in order. A list that the command leaves out matches. */
+const hasNodes = (world: World, ids: readonly NodeId[], wanted: readonly string[] | undefined): boolean =>
+  wanted === undefined || ids.map((id) => world.entities.node[id]?.name).join() === wanted.join();
+
 const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   connectCable: (world, command, before) => {
     const wanted = new Set(
@@ -49,6 +56,25 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     const node = row === undefined ? undefined : findComputerByDevice(world, row.id);
     const status = row === undefined ? 'off' : deviceOperatingStatus(world, row.id);
     return node === undefined ? status === 'on' : status !== 'off' && status !== 'noPower';
+  },
+  disconnectCable: (world, { port }) => findCableAtPort(world, port) === undefined,
+  shutDownComputer: (world, { node }) => {
+    const row = findNodeByName(world, node);
+    return row !== undefined && ['shuttingDown', 'off'].includes(computerState(world, row.id));
+  },
+  moveGroup: (world, { group, to }) => findGroupByName(world, group)?.owner === findNodeByName(world, to)?.id,
+  setGroupProperties: (world, { group, preferredOwners, antiAffinityClasses = [], failback }) => {
+    const row = findGroupByName(world, group);
+    return (
+      row !== undefined &&
+      hasNodes(world, row.preferredOwners, preferredOwners) &&
+      antiAffinityClasses.every((name) => row.antiAffinityClasses.includes(name)) &&
+      (failback === undefined || failback.kind === row.failback.kind)
+    );
+  },
+  setResourceProperties: (world, { resource, possibleOwners }) => {
+    const row = findResourceByName(world, resource);
+    return row !== undefined && hasNodes(world, row.possibleOwners.toSorted(), possibleOwners?.toSorted());
   },
   configureConnection: (world, { node, address }) => {
     const computer = findNodeByName(world, node);
@@ -111,8 +137,55 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   },
 };
 
-/** Whether a command's result already exists. False for command types that have no check. */
-export function isStepComplete(world: World, command: Command, before: readonly Command[]): boolean {
+/** The fields that tell commands of one type apart. The console's node and any new names are the trainee's choice. */
+const identifyingFields: { readonly [T in CommandType]?: keyof CommandOf<T> } = {
+  fitCard: 'device',
+  installWindows: 'node',
+  joinDomain: 'node',
+  restartComputer: 'node',
+  backUpNode: 'node',
+  writeRecoveryFloppy: 'node',
+  setServiceStartType: 'node',
+  convertDisk: 'disk',
+  setServerRole: 'role',
+  setNetworkProperties: 'role',
+  deleteResource: 'resource',
+  mountStore: 'storageGroup',
+  dismountStore: 'storageGroup',
+  setStoreProperties: 'storageGroup',
+};
+
+function countMatches(commands: readonly Command[], wanted: Command): number {
+  const field = identifyingFields[wanted.type] ?? 'type';
+  const matches = (one: Command) => one.type === wanted.type && Reflect.get(one, field) === Reflect.get(wanted, field);
+  return commands.filter(matches).length;
+}
+
+/**
+ * Whether a command's result already exists. A command without a check of its own is complete once the trainee
+ * has issued it as often as the solution does up to this point.
+ */
+export function isStepComplete(
+  world: World,
+  command: Command,
+  before: readonly Command[],
+  issued: readonly Command[],
+): boolean {
   const test = completionChecks[command.type] as CompletionCheck<CommandType> | undefined;
-  return test?.(world, command as never, before) ?? false;
+  return test?.(world, command as never, before) ?? countMatches(issued, command) >= countMatches(before, command);
+}
+
+const getSwitchedServer = (command: Command): string | null =>
+  command.type === 'pressPowerButton' ? command.device : command.type === 'shutDownComputer' ? command.node : null;
+
+/** Lists the commands that are still needed, in order. */
+export function listOpenSteps(world: World, commands: readonly Command[], issued: readonly Command[]): readonly Command[] {
+  const isOpen = commands.map((one, index) => !isStepComplete(world, one, commands.slice(0, index + 1), issued));
+  const firstOpen = commands.findIndex((one, index) => isOpen[index] && getSwitchedServer(one) === null);
+  const due = firstOpen < 0 ? commands : commands.slice(0, firstOpen);
+  // A solution can turn a server on and off repeatedly. Only the last of those steps that is due still applies.
+  const isSuperseded = (one: Command, index: number) =>
+    getSwitchedServer(one) !== null &&
+    due.slice(index + 1).some((later) => getSwitchedServer(later) === getSwitchedServer(one));
+  return commands.filter((one, index) => isOpen[index] && !isSuperseded(one, index));
 }

@@ -16,25 +16,33 @@ const CaseCoach = lazyView(async () => {
   return code.CaseCoach;
 });
 
-/** The game in which the trainee has asked for the coach. A request does not carry over to other games. */
-const askedIn = createStore<WeakRef<Game> | null>(null);
+/** The trainee's answer for one game. It does not carry over to other games. */
+const request = createStore<{ readonly game: WeakRef<Game>; readonly isOn: boolean } | null>(null);
+
+/** Returns whether the trainee wants the coach in this game, or null if they have not said so, and a setter. */
+function useRequest(game: Game) {
+  const stored = useStore(request);
+  const setRequest = (isOn: boolean) => request.set({ game: new WeakRef(game), isOn });
+  return [stored?.game.deref() === game ? stored.isOn : null, setRequest] as const;
+}
 
 const isCase = ({ session }: Game): boolean => session.level.setup.causes !== undefined;
 
 /**
  * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox, the level
- * editor or a lab without a coach. In a case, the coach ignores the saved setting and appears only on request.
+ * editor or a lab without a coach. In a case and in a level that only offers it, the coach ignores the saved
+ * setting and appears only on request.
  */
 export function useCoachToggle(game: Game) {
   const { session, isTrial } = game;
   const [{ coach }, change] = useSettings();
-  const isAsked = useStore(askedIn)?.deref() === game;
+  const [isAsked, setAsked] = useRequest(game);
   if (!game.aids.coach) return null;
   // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
   if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
-  if (isCase(game)) {
-    const toggle = () => askedIn.set(isAsked ? null : new WeakRef(game));
-    return { isOn: isAsked, label: isAsked ? 'coach:switchOff' : 'coach:ask', toggle } as const;
+  if (isCase(game) || session.level.coach === 'offered') {
+    const isOn = isAsked === true;
+    return { isOn, label: isOn ? 'coach:switchOff' : 'coach:ask', toggle: () => setAsked(!isOn) } as const;
   }
   const isOn = coach === 'on' || (coach === 'level' && session.level.coach === 'on');
   const toggle = () => change({ coach: isOn ? 'off' : 'on' });
@@ -63,17 +71,18 @@ export function LazyCoach(props: {
   );
 }
 
-/** Asks once whether to turn on the coach, in levels that offer it. */
+/** Asks whether to turn on the coach, in levels that offer it. */
 export function CoachOffer({ game }: { readonly game: Game }) {
   const { t } = useTranslation('coach');
-  const [settings, change] = useSettings();
-  const answer = (coach: 'on' | 'off') => {
-    change({ coach });
+  const [settings] = useSettings();
+  const [isAsked, setAsked] = useRequest(game);
+  const answer = (isOn: boolean) => {
+    setAsked(isOn);
     // The focused button is about to be removed, so move focus to the heading.
     document.querySelector('h1')?.focus();
   };
   const isOffered = game.aids.coach && game.session.level.coach === 'offered';
-  if (!isOffered || isCase(game) || settings.coach !== 'level') return null;
+  if (!isOffered || isCase(game) || isAsked !== null || settings.coach === 'off') return null;
   return (
     <p className="coach-offer" role="status">
       {t('offer')}{' '}
@@ -82,11 +91,11 @@ export function CoachOffer({ game }: { readonly game: Game }) {
         className="app-button"
         data-size="small"
         data-kind="primary"
-        onClick={() => answer('on')}
+        onClick={() => answer(true)}
       >
         {t('accept')}
       </button>{' '}
-      <button type="button" className="app-button" data-size="small" onClick={() => answer('off')}>
+      <button type="button" className="app-button" data-size="small" onClick={() => answer(false)}>
         {t('decline')}
       </button>
     </p>

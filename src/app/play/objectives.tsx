@@ -47,7 +47,8 @@ export function ObjectivesPanel({
                 </span>
               </span>
             </p>
-            {view.state === 'open' && (
+            {/* While an earlier objective needs work, a later one must not suggest letting the simulation run. */}
+            {view.state === 'open' && (view.id === director.current()?.id || !view.progress.isAwaited) && (
               <ObjectiveChecklist view={view} names={text?.objectives[view.id]?.steps} />
             )}
             {view.state === 'open' && game.aids.hints && (

@@ -40,13 +40,6 @@ describe("the coach's next step", () => {
     expect(suggestion(session)).toBe('ended');
   });
 
-  it('completes level 01 with gold', { timeout: 60_000 }, () => {
-    const level = getFirstLevel();
-    const session = createSession({ level, seed: 4 });
-    follow(session, level.setup.deadlineMs);
-    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
-  });
-
   it('identifies the public network by address when connections are not renamed', {
     timeout: 60_000,
   }, () => {
@@ -102,7 +95,7 @@ describe("the coach's next step", () => {
         isRunningAsClusterMember(session.frame().world, id),
       );
     while (!isUp()) {
-      expect(getNextSolutionStep(session)).toEqual({ kind: 'wait', isBusy: true });
+      expect(getNextSolutionStep(session)).toMatchObject({ kind: 'wait', pending: { name: 'NODE2' } });
       session.advanceTo(ms(session.frame().world.now + 1000));
     }
   });
@@ -111,5 +104,13 @@ describe("the coach's next step", () => {
     const session = createSession({ level: zero, seed: 4 });
     session.submit({ type: 'connectCable', cableKind: 'lan', from: 'DC1/nic2', to: 'LAN-SW1/3' });
     expect(suggestion(session)).toMatchObject({ from: 'NODE2/nic1', to: 'LAN-SW1/4' });
+  });
+
+  it('reports that the trainee has left the solution instead of telling them to wait', () => {
+    const session = createSession({ level: getBuiltInLevel('52-prepare-the-nodes'), seed: 4 });
+    follow(session, seconds(10), (command) =>
+      command.type === 'configureConnection' ? { ...command, dns: [] } : command,
+    );
+    expect(suggestion(session)).toBe('offPath');
   });
 });

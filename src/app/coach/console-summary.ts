@@ -1,0 +1,53 @@
+import { t } from '#i18n';
+import { type ConsolePath, type GuidedField, startMenuFolders } from './console-paths.ts';
+import type { GuidedValue, Summary } from './guidance.ts';
+
+export const getConsoleTitle = ({ console }: ConsolePath): string =>
+  t(`consoles-cluadmin:desktop.console.${console}`);
+
+export function listStartMenuEntries(path: ConsolePath): readonly string[] {
+  const folder = t(`consoles-cluadmin:desktop.folder.${startMenuFolders[path.console]}`);
+  const isSetup = path.console === 'exchange-setup';
+  return [t('ui:taskbar.start'), folder, isSetup ? t('consoles-cluadmin:desktop.setup') : getConsoleTitle(path)];
+}
+
+/** Removes a trailing colon. Use it for field labels only: the colon in a drive name is significant. */
+export const withoutColon = (label: string): string => label.replace(/:$/, '');
+
+const formatPath = (entries: readonly string[]): string =>
+  entries.map((name) => t('coach:quoted', { name: name.replace(/\.\.\.$/, '') })).join(' > ');
+
+/** Summarizes the way from anywhere in the game to the console. */
+export const summarizeLaunch = (path: ConsolePath): Summary => ({
+  what: t('coach:summary.launch', { node: path.node, path: formatPath(listStartMenuEntries(path)) }),
+});
+
+/** Summarizes the way from the console's window to the command. */
+export const summarizeMenu = ({ select = [], menu = [] }: ConsolePath): Summary => ({
+  what: t('coach:summary.menu', { item: formatPath(select), path: formatPath(menu) }),
+});
+
+function toValue(field: GuidedField): Omit<GuidedValue, 'isCurrent'> | null {
+  if (field.kind === 'open') return null;
+  if (field.kind === 'take') return { label: t('coach:summary.dependency'), value: field.value };
+  const label = withoutColon(field.label);
+  if (field.kind === 'radio') return { label, value: t('coach:summary.selected') };
+  if (field.kind === 'box')
+    return { label, value: t(field.isOn ? 'coach:summary.selected' : 'coach:summary.cleared') };
+  return { label, value: field.value };
+}
+
+/** Summarizes a dialog box or wizard with all of its values. `current` is the highlighted field. */
+export function summarizeDialog(path: ConsolePath, current?: GuidedField): Summary {
+  const { fields = [], valuesReason } = path;
+  if (fields.length === 0) return summarizeMenu(path);
+  const child = fields.find((field) => field.kind === 'open');
+  return {
+    what: child ? t('coach:summary.childValues', { name: child.line }) : t('coach:summary.values'),
+    values: fields.flatMap((field) => {
+      const value = toValue(field);
+      return value === null ? [] : { ...value, isCurrent: field === current };
+    }),
+    ...(valuesReason !== undefined && { why: valuesReason }),
+  };
+}
