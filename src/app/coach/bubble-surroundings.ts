@@ -9,9 +9,10 @@ import {
 
 const CONTAINERS = 'dialog, .c-dialog, .c-window, .c-popover, .wiring-panel, .cluster-view, .top';
 const MENUS = '.c-popover, [role=menu]';
-const OBSTACLES = '.top, .tabs, .keeping > *, .inspector, .play[data-view=room] .room-tools';
-/** The trainee watches or works in these areas while the coach has no target. */
-const DISPLAYS = '.cluster-display, .phase-strip, .c-window, .c-dialog, .c-taskbar, .kvm-switch';
+const OBSTACLES =
+  '.top, .tabs, .keeping > *, .inspector, .cluster-diagram, .c-taskbar, .kvm-switch, .play[data-view=room] .room-tools';
+const WATCHED_AREAS = '.cluster-display, .phase-strip, .side';
+const WORK_AREAS = '.room-canvas, .kvm-panel, .wiring-panel, .c-dialog, .side';
 
 /** Measures the parts of the page that the bubble must avoid. */
 export function measureSurroundings(guidance: Guidance, bubble: Size): BubbleSurroundings {
@@ -23,7 +24,7 @@ export function measureSurroundings(guidance: Guidance, bubble: Size): BubbleSur
     menus: measureAll(MENUS),
     pager: measureAll('.side-pager')[0],
     obstacles: [...measureAll(OBSTACLES), ...measureRoomBar()],
-    displays: target ? [] : measureAll(DISPLAYS),
+    displays: measureAll(guidance.isWatching === true ? WATCHED_AREAS : WORK_AREAS),
     preferred: preferredPositions(guidance, bubble),
   };
 }
@@ -39,15 +40,9 @@ function measureRoomBar(): readonly PageRect[] {
   return room && notices ? [{ ...room, height: notices.top - room.top }] : [];
 }
 
-/**
- * Returns bubble positions in the rack room's corners, or only the top ones while a panel covers the room.
- * Returns none if a control is highlighted.
- */
+/** Returns the corners of the cluster view and the rack room, unless a control is highlighted. */
 function preferredPositions({ element, boxes }: Guidance, bubble: Size): readonly PageRect[] {
-  const [canvas] = measureAll('.room-canvas');
-  if (canvas === undefined || (element !== null && boxes.length > 0)) return [];
-  const top = Math.max(canvas.top, ...measureRoomBar().map((bar) => bar.top + bar.height));
-  const corners = cornerPositions({ ...canvas, top, height: canvas.top + canvas.height - top }, bubble);
-  const isCovered = document.querySelector('.play:is([data-view=kvm], [data-view=wiring])') !== null;
-  return isCovered ? corners.slice(2) : corners;
+  if (element !== null && boxes.length > 0) return [];
+  const areas = [...measureAll('.cluster-display'), ...measureAll('.room-canvas')];
+  return areas.flatMap((area) => cornerPositions(area, bubble)).filter(({ left, top }) => left >= 0 && top >= 0 && left + bubble.width <= innerWidth && top + bubble.height <= innerHeight);
 }

@@ -27,18 +27,16 @@ export function CoachBubble(props: {
       aria-label={t('title')}
       style={place === null ? { visibility: 'hidden' } : { left: place.left, top: place.top }}
     >
+      <span className="coach-tools">
+        <IconButton label={sizeLabel} onClick={() => setMinimizedAt(isMinimized ? null : instruction)}>
+          {isMinimized ? t('title') : '–'}
+        </IconButton>
+        <IconButton label={t('switchOff')} onClick={props.onClose}>
+          ✕
+        </IconButton>
+      </span>
       <GuidanceText guidance={guidance} />
-      <div className="coach-row">
-        {!isMinimized && props.children}
-        <span className="coach-close">
-          <IconButton label={sizeLabel} onClick={() => setMinimizedAt(isMinimized ? null : instruction)}>
-            {isMinimized ? t('title') : '–'}
-          </IconButton>
-          <IconButton label={t('switchOff')} onClick={props.onClose}>
-            ✕
-          </IconButton>
-        </span>
-      </div>
+      <div className="coach-row">{props.children}</div>
     </section>
   );
 }
@@ -64,7 +62,11 @@ function GuidanceText({ guidance }: { readonly guidance: Guidance }) {
   );
 }
 
-function IconButton(props: { readonly label: string; readonly onClick: () => void; readonly children: string }) {
+function IconButton(props: {
+  readonly label: string;
+  readonly onClick: () => void;
+  readonly children: string;
+}) {
   return (
     <button
       type="button"

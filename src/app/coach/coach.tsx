@@ -1,6 +1,9 @@
 import { type CSSProperties, useCallback, useEffect, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+import { hasConsolePath } from './console-paths.ts';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import type { PlayScreenPaneId } from '../rack-room/view.ts';
@@ -19,13 +22,26 @@ const SHOW_MS = 700;
 /** The key that moves focus to the highlighted control. No console or browser uses it within a page. */
 const JUMP_KEY = 'F9';
 
-/** Highlights the next control to use, with a goal, an instruction and a reason. */
-export function Coach(props: {
+interface CoachProps {
   readonly game: Game;
   readonly room: { readonly current: RoomHandle | null };
   readonly onView: (view: PlayScreenPaneId) => void;
   readonly onClose: () => void;
-}) {
+}
+
+/** The coach quotes menus and fields before any server screen has loaded their translations. */
+const ConsoleCoach = lazyView(async () => {
+  await loadTranslations('consoles');
+  return StepCoach;
+});
+
+/** Highlights the next control to use, with a goal, an instruction and a reason. */
+export function Coach(props: CoachProps) {
+  const usesConsoles = props.game.session.level.reference.some(({ command }) => hasConsolePath(command.type));
+  return usesConsoles ? <ConsoleCoach {...props} /> : <StepCoach {...props} />;
+}
+
+function StepCoach(props: CoachProps) {
   const { t, i18n } = useTranslation('coach');
   const { game, room, onView } = props;
   const { language } = i18n;
@@ -75,7 +91,12 @@ export function Coach(props: {
       <CoachBubble guidance={guidance} onClose={props.onClose}>
         <PerformButton guidance={guidance} isShowing={isShowing} onShow={show} />
         {soloObjective !== undefined && (
-          <button type="button" className="app-button coach-guide" data-size="small" onClick={() => setGuidedObjective(soloObjective)}>
+          <button
+            type="button"
+            className="app-button coach-guide"
+            data-size="small"
+            onClick={() => setGuidedObjective(soloObjective)}
+          >
             {t('guide')}
           </button>
         )}
@@ -85,7 +106,13 @@ export function Coach(props: {
           </button>
         )}
         {guidance.summary !== undefined && (
-          <button type="button" className="app-button" data-size="small" data-kind="quiet" onClick={() => setShowsClicks(!showsClicks)}>
+          <button
+            type="button"
+            className="app-button"
+            data-size="small"
+            data-kind="quiet"
+            onClick={() => setShowsClicks(!showsClicks)}
+          >
             {t(showsClicks ? 'showSummary' : 'showClicks')}
           </button>
         )}
@@ -136,8 +163,12 @@ function useGuidance(read: () => Guidance): Guidance {
       const next = read();
       if (next.isVague !== true) vagueSince = null;
       else vagueSince ??= performance.now();
-      if (vagueSince !== null && performance.now() - vagueSince < TARGET_TIMEOUT_MS) return;
-      setGuidance((now) => (isSameGuidance(now, next) ? now : next));
+      const isWaiting = vagueSince !== null && performance.now() - vagueSince < TARGET_TIMEOUT_MS;
+      setGuidance((now) => {
+        // The previous text stays, but its control might be gone.
+        const shown = isWaiting ? { ...now, boxes: [] } : next;
+        return isSameGuidance(now, shown) ? now : shown;
+      });
     };
     look();
     const timer = setInterval(look, POLL_MS);
@@ -200,6 +231,7 @@ const serializeText = ({ goal, what, values, why, isContinuation }: Guidance): s
 
 function isSameGuidance(a: Guidance, b: Guidance): boolean {
   const isSamePlace =
-    a.boxes.length === b.boxes.length && a.boxes.every((box, index) => isSameRect(box, b.boxes[index] ?? box));
+    a.boxes.length === b.boxes.length &&
+    a.boxes.every((box, index) => isSameRect(box, b.boxes[index] ?? box));
   return a.element === b.element && isSamePlace && serializeText(a) === serializeText(b);
 }

@@ -245,10 +245,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     dialogs: [t('consoles-cluadmin:openConnection.title'), t('consoles-cluadmin:newCluster.title')],
     valuesReason: t('coach:values.createCluster'),
     fields: [
-      choice(
-        t('consoles-cluadmin:openConnection.action'),
-        t('consoles-cluadmin:openConnection.create'),
-      ),
+      choice(t('consoles-cluadmin:openConnection.action'), t('consoles-cluadmin:openConnection.create')),
       text(t('consoles-cluadmin:field.clusterName'), cluster, t('coach:field.clusterName')),
       address(t('consoles-cluadmin:field.ipAddress'), ip, t('coach:field.clusterAddress')),
       text(t('consoles-cluadmin:field.userName'), account, t('coach:field.serviceAccount')),
@@ -289,7 +286,10 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   createResource: (command, world) =>
     clusterPath(world, {
       title: t('consoles-cluadmin:newResource.title'),
-      valuesReason: command.dependsOn.length > 0 ? t('coach:values.dependencies', { resource: command.resource }) : undefined,
+      valuesReason:
+        command.dependsOn.length > 0
+          ? t('coach:values.dependencies', { resource: command.resource })
+          : undefined,
       select: [command.group],
       menu: file(t('consoles-cluadmin:menu.new'), t('consoles-cluadmin:menu.newResource')),
       fields: [
@@ -318,12 +318,15 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
       menu: file(t('consoles-cluadmin:menu.bringOnline')),
     });
   },
-  onlineGroup: ({ group }, world) =>
-    groupPath(world, group, t('consoles-cluadmin:menu.bringOnline')),
-  offlineGroup: ({ group }, world) =>
-    groupPath(world, group, t('consoles-cluadmin:menu.takeOffline')),
+  onlineGroup: ({ group }, world) => groupPath(world, group, t('consoles-cluadmin:menu.bringOnline')),
+  offlineGroup: ({ group }, world) => groupPath(world, group, t('consoles-cluadmin:menu.takeOffline')),
   moveGroup: ({ group, to }, world) =>
-    groupPath(world, group, t('consoles-cluadmin:menu.moveGroup'), ...(listClusterNodes(world).length > 2 ? [to] : [])),
+    groupPath(
+      world,
+      group,
+      t('consoles-cluadmin:menu.moveGroup'),
+      ...(listClusterNodes(world).length > 2 ? [to] : []),
+    ),
   upgradeVirtualServer: ({ resource }, world) =>
     clusterPath(world, {
       title: '',
@@ -360,6 +363,8 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
     })),
   }),
 };
+
+export const hasConsolePath = (type: CommandType): boolean => type in paths;
 
 /** Returns the navigation steps for a command, or null if none are defined. */
 export function findConsolePath(world: World, command: CommandOf<CommandType>): ConsolePath | null {

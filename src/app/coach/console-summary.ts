@@ -8,7 +8,11 @@ export const getConsoleTitle = ({ console }: ConsolePath): string =>
 export function listStartMenuEntries(path: ConsolePath): readonly string[] {
   const folder = t(`consoles-cluadmin:desktop.folder.${startMenuFolders[path.console]}`);
   const isSetup = path.console === 'exchange-setup';
-  return [t('ui:taskbar.start'), folder, isSetup ? t('consoles-cluadmin:desktop.setup') : getConsoleTitle(path)];
+  return [
+    t('ui:taskbar.start'),
+    folder,
+    isSetup ? t('consoles-cluadmin:desktop.setup') : getConsoleTitle(path),
+  ];
 }
 
 /** Removes a trailing colon. Use it for field labels only: the colon in a drive name is significant. */

@@ -50,6 +50,7 @@ export function pointAtFailover(game: Game): Guidance | null {
         : explainPhase(world, getClusterSnapshot(world, game.disclosure), step.phase),
     boxes: element === null ? [] : [elementBounds(element)],
     element,
+    isWatching: true,
     ...(canContinue ? { perform: () => game.pacer.setPace(1), isContinuation: true } : {}),
   };
 }

@@ -25,6 +25,8 @@ export interface Guidance {
   readonly why?: string;
   /** Replaces the instruction unless the trainee has asked for single clicks. */
   readonly summary?: Summary;
+  /** Set while the trainee only watches the cluster view. */
+  readonly isWatching?: true;
   /** The objective that the trainee is working on without guidance. */
   readonly soloObjective?: string;
   /** The areas to highlight. Empty if there is no control to use. */
@@ -41,7 +43,11 @@ export interface Guidance {
 
 /** Whether an element is visible and interactive. */
 export function isElementInteractive(element: Element): boolean {
-  return element.getClientRects().length > 0 && element.closest('[inert], [hidden]') === null && getComputedStyle(element).visibility === 'visible';
+  return (
+    element.getClientRects().length > 0 &&
+    element.closest('[inert], [hidden]') === null &&
+    getComputedStyle(element).visibility === 'visible'
+  );
 }
 
 /** Finds the first element that matches the selector and is visible and interactive. */

@@ -5,7 +5,13 @@ import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
 import { pointAtFailover } from './failover-walkthrough.ts';
-import { findUsableElement, type Guidance, keepVisibleBoxes, pointAtControl, textGuidance } from './guidance.ts';
+import {
+  findUsableElement,
+  type Guidance,
+  keepVisibleBoxes,
+  pointAtControl,
+  textGuidance,
+} from './guidance.ts';
 import { getNextSolutionStep } from './next-step.ts';
 import { pointAtTime } from './point-at-time.ts';
 import { pointInConsole } from './point-in-console.ts';
@@ -33,7 +39,9 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   const step = getNextSolutionStep(session);
   if (step.kind === 'ended') {
     const link = findUsableElement('.top-ended a');
-    return link === null ? textGuidance(t('coach:ended')) : { ...pointAtControl(link), goal: t('coach:ended') };
+    return link === null
+      ? textGuidance(t('coach:ended'))
+      : { ...pointAtControl(link), goal: t('coach:ended') };
   }
   if (step.kind === 'wait') return pointAtFailover(game) ?? pointAtTime(game, step.pending);
   const id = director.current()?.id ?? '';

@@ -1,5 +1,5 @@
 import type { World } from '#domain';
-import { chartStatePath, clusterServiceChartId, computerState, isGroupBusy, rows } from '#domain/selectors';
+import { chartStatePath, clusterServiceChartId, computerState, isGroupBusy, resourceState, rows } from '#domain/selectors';
 
 /** The jobs that the coach explains individually. */
 const explainedJobs = ['formatVolume', 'createCluster', 'addNode', 'installExchange'] as const;
@@ -27,6 +27,7 @@ export function findPendingOperation(world: World): PendingOperation | null {
     if (JOINING_STATES.includes(chartStatePath(world, clusterServiceChartId(id))))
       return { kind: 'joining', name };
   }
-  const group = rows(world, 'group').find(({ id }) => isGroupBusy(world, id));
+  const changing = rows(world, 'resource').find(({ id }) => resourceState(world, id).endsWith('Pending'));
+  const group = rows(world, 'group').find(({ id }) => id === changing?.group || isGroupBusy(world, id));
   return group === undefined ? null : { kind: 'group', name: group.name };
 }

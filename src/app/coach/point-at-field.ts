@@ -73,8 +73,7 @@ const pointers: { readonly [K in GuidedField['kind']]: Point<K> } = {
     const opener = findByText(dialog, 'button', button);
     if (opener === null || elementText(dialog).includes(value)) return null;
     const item = findByText(dialog, '[role=option]', line);
-    if (item !== null && item.getAttribute('aria-selected') !== 'true')
-      return pointAtControl(item, line);
+    if (item !== null && item.getAttribute('aria-selected') !== 'true') return pointAtControl(item, line);
     return pointAtControl(opener);
   },
 };

@@ -1,7 +1,13 @@
 import { countAllAffectedUsers } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Game } from '../game/game.ts';
-import { findElementByName, findUsableElement, type Guidance, pointAtControl, textGuidance } from './guidance.ts';
+import {
+  findElementByName,
+  findUsableElement,
+  type Guidance,
+  pointAtControl,
+  textGuidance,
+} from './guidance.ts';
 import type { PendingOperation } from './pending-operation.ts';
 
 /** The selector of the button for the fastest speed at which a failover can still be followed. */
@@ -17,7 +23,7 @@ export function pointAtTime({ pacer, session }: Game, pending: PendingOperation 
   const text = { goal: t(`coach:wait.${kind}.goal`, { name }), why: t(`coach:wait.${kind}.why`, { name }) };
   if (kind !== 'outage') return { ...text, ...pointAtSelector('.top-next') };
   const isSlow = pace === 'paused' || pace === 1;
-  return { ...text, ...(pointAtClusterView() ?? (isSlow ? pointAtSelector(FASTER) : watch())) };
+  return { ...text, isWatching: true, ...(pointAtClusterView() ?? (isSlow ? pointAtSelector(FASTER) : watch())) };
 }
 
 const watch = (): Guidance => textGuidance(t('coach:watch'));
@@ -35,6 +41,10 @@ export function pointAtClusterView(): Guidance | null {
     ? null
     : (findElementByName(document, '.kvm-switch button', t('room:kvm.close')) ??
       findUsableElement('.play:is([data-view=pager], [data-view=wiring]) .tabs .tab') ??
-      findElementByName(document, '.room[data-layout=rack] .room-bar button', t('cluster-view:layout.cluster')));
+      findElementByName(
+        document,
+        '.room[data-layout=rack] .room-bar button',
+        t('cluster-view:layout.cluster'),
+      ));
   return control === null ? null : pointAtControl(control);
 }

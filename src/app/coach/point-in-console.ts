@@ -1,7 +1,13 @@
 import type { Command, World } from '#domain';
 import { t } from '#i18n';
 import { type ConsolePath, findConsolePath } from './console-paths.ts';
-import { getConsoleTitle, listStartMenuEntries, summarizeDialog, summarizeLaunch, summarizeMenu } from './console-summary.ts';
+import {
+  getConsoleTitle,
+  listStartMenuEntries,
+  summarizeDialog,
+  summarizeLaunch,
+  summarizeMenu,
+} from './console-summary.ts';
 import {
   elementBounds,
   elementText,
@@ -31,7 +37,8 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
   const title = getConsoleTitle(path);
   const windows = [...desktop.querySelectorAll<HTMLElement>('.c-window')];
   const window = windows.find((one) => elementText(one.querySelector('.c-titlebar-text')).includes(title));
-  if (window === undefined) return summarized(inMenus(desktop, listStartMenuEntries(path)), summarizeLaunch(path));
+  if (window === undefined)
+    return summarized(inMenus(desktop, listStartMenuEntries(path)), summarizeLaunch(path));
   const task = [...desktop.querySelectorAll<HTMLElement>('.c-taskbar-button')].find((one) =>
     elementText(one).includes(title),
   );
@@ -104,13 +111,18 @@ function inDialog(window: HTMLElement, path: ConsolePath): Guidance | null {
   // A message box may have a single Close button and no default button.
   const main = answer ?? (others.length === 1 ? others[0] : undefined);
   const confirm = (button: HTMLElement | undefined) =>
-    summarized(button === undefined || isDisabled(button) ? null : pointAtControl(button), summarizeDialog(path));
+    summarized(
+      button === undefined || isDisabled(button) ? null : pointAtControl(button),
+      summarizeDialog(path),
+    );
   if (path.question !== undefined && elementText(dialog).includes(path.question))
     return confirm(others.find((one) => elementText(one) === t('ui:button.yes')));
   // An unrelated dialog is open. Close it if it is a message, and cancel it otherwise.
   if (!isExpected) {
     const leave = others.find((one) => one !== main && !isDisabled(one)) ?? main;
-    return leave === undefined ? null : { ...pointAtControl(leave), summary: { what: t('coach:summary.close') } };
+    return leave === undefined
+      ? null
+      : { ...pointAtControl(leave), summary: { what: t('coach:summary.close') } };
   }
   return pointAtField(dialog, path) ?? confirm(main);
 }
@@ -139,8 +151,7 @@ function inWindow(window: HTMLElement, path: ConsolePath): Guidance | null {
   });
   const deepest = found.findLastIndex((line) => line !== undefined);
   const line = found[deepest];
-  if (line !== undefined && !isSelected(line))
-    return pointAtRow(line);
+  if (line !== undefined && !isSelected(line)) return pointAtRow(line);
   const listed = lines.find((one) => !isInTree(one) && isSelected(one));
   const parent = lines.find((one) => isInTree(one) && firstText(one) === path.parentFolder);
   if (line !== undefined && listed !== undefined && listed !== line && parent !== undefined)

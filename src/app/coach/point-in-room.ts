@@ -2,11 +2,23 @@ import type { CommandOf, PortId } from '#domain';
 import { rows } from '#domain/selectors';
 import { t } from '#i18n';
 import type { Session } from '#session';
-import { plugInCable, submitPowerButtonHold, submitPowerButtonPress, unplugCable } from '../rack-room/hardware-commands.ts';
+import {
+  plugInCable,
+  submitPowerButtonHold,
+  submitPowerButtonPress,
+  unplugCable,
+} from '../rack-room/hardware-commands.ts';
 import type { PortOrPowerButton } from '../rack-room/port-or-power-button.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
-import { elementBounds, findElementByName, findUsableElement, type Guidance, pointAtControl, textGuidance } from './guidance.ts';
+import {
+  elementBounds,
+  findElementByName,
+  findUsableElement,
+  type Guidance,
+  pointAtControl,
+  textGuidance,
+} from './guidance.ts';
 import type { PageRect } from './place-bubble.ts';
 
 /** Half the side length of the highlight around a port or button. */
@@ -19,7 +31,10 @@ export interface RoomGuidanceContext {
 }
 
 /** Points at the ports to connect: in the wiring list if it is open, and otherwise in the rack room. */
-export function pointAtCable(context: RoomGuidanceContext, command: CommandOf<'connectCable'>): Guidance | null {
+export function pointAtCable(
+  context: RoomGuidanceContext,
+  command: CommandOf<'connectCable'>,
+): Guidance | null {
   const { session } = context;
   const { world } = session.frame();
   const ports = { from: formatPortName(world, command.from), to: formatPortName(world, command.to) };
@@ -34,10 +49,17 @@ export function pointAtCable(context: RoomGuidanceContext, command: CommandOf<'c
 export function pointAtPlug(context: RoomGuidanceContext, port: PortId): Guidance | null {
   const { session } = context;
   const what = t('coach:unplug', { port: formatPortName(session.frame().world, port) });
-  return inWiringList(`tr[data-port="${port}"] button`) ?? onRack(context, [port], what, () => unplugCable(session, port));
+  return (
+    inWiringList(`tr[data-port="${port}"] button`) ??
+    onRack(context, [port], what, () => unplugCable(session, port))
+  );
 }
 
-export function pointAtPowerButton(context: RoomGuidanceContext, device: string, action: 'press' | 'hold'): Guidance | null {
+export function pointAtPowerButton(
+  context: RoomGuidanceContext,
+  device: string,
+  action: 'press' | 'hold',
+): Guidance | null {
   const { session } = context;
   const row = rows(session.frame().world, 'device').find(({ name }) => name === device);
   if (row === undefined) return null;
@@ -58,8 +80,7 @@ function inConnectDialog({ to }: CommandOf<'connectCable'>): Guidance | null {
   const device = to.replace(/\d+$/, '');
   const option = [...list.options].find(({ value }) => value === to);
   const plug = list.form?.querySelector<HTMLElement>('[type=submit]');
-  if (list.value.startsWith(device) || option === undefined)
-    return plug ? pointAtControl(plug) : null;
+  if (list.value.startsWith(device) || option === undefined) return plug ? pointAtControl(plug) : null;
   return {
     what: t('coach:choose', { value: option.text }),
     boxes: [elementBounds(list)],

@@ -3,6 +3,7 @@ import {
   compareExchangeVersions,
   computerState,
   deviceOperatingStatus,
+  eventsSinceRunStart,
   findCableAtPort,
   findComputerByDevice,
   findGroupByName,
@@ -49,7 +50,12 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
       ),
     );
     const existing = rows(world, 'cable').filter((cable) => pairOf(cable) === pairOf(command));
-    return existing.length >= wanted.size;
+    const isUsed = (port: PortId) => existing.some(({ from, to }) => from === port || to === port);
+    if ([...wanted].every(isUsed)) return true;
+    // The trainee can use other ports, but a cable that was there from the start is not one of the new ones.
+    const isNew = (id: string) =>
+      eventsSinceRunStart(world.events).some(({ type, subject }) => type === 'cable.connected' && subject === id);
+    return existing.filter(({ id }) => isNew(id)).length >= wanted.size;
   },
   pressPowerButton: (world, { device }) => {
     const row = rows(world, 'device').find(({ name }) => name === device);
@@ -119,8 +125,9 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     return exchange !== null && exchange?.version !== '2000';
   },
   // A later outage makes a backup stale, so the objectives decide whether another one is needed.
-  backUpStores: ({ goal }) =>
-    goal.objectives.every(({ predicate, metAt }) => predicate.kind !== 'storesBackedUp' || metAt !== null),
+  backUpStores: (world) =>
+    rows(world, 'job').some(({ jobKind, state }) => jobKind === 'backUpStores' && state === 'running') ||
+    world.goal.objectives.every(({ predicate, metAt }) => predicate.kind !== 'storesBackedUp' || metAt !== null),
   installExchangeServicePack: (world, { node, pack }) => {
     const row = findNodeByName(world, node);
     return row !== undefined && hasExchangeServicePack(row, pack);
@@ -157,7 +164,8 @@ const identifyingFields: { readonly [T in CommandType]?: keyof CommandOf<T> } = 
 
 function countMatches(commands: readonly Command[], wanted: Command): number {
   const field = identifyingFields[wanted.type] ?? 'type';
-  const matches = (one: Command) => one.type === wanted.type && Reflect.get(one, field) === Reflect.get(wanted, field);
+  const matches = (one: Command) =>
+    one.type === wanted.type && Reflect.get(one, field) === Reflect.get(wanted, field);
   return commands.filter(matches).length;
 }
 
@@ -172,15 +180,27 @@ export function isStepComplete(
   issued: readonly Command[],
 ): boolean {
   const test = completionChecks[command.type] as CompletionCheck<CommandType> | undefined;
-  return test?.(world, command as never, before) ?? countMatches(issued, command) >= countMatches(before, command);
+  return (
+    test?.(world, command as never, before) ?? countMatches(issued, command) >= countMatches(before, command)
+  );
 }
 
 const getSwitchedServer = (command: Command): string | null =>
-  command.type === 'pressPowerButton' ? command.device : command.type === 'shutDownComputer' ? command.node : null;
+  command.type === 'pressPowerButton'
+    ? command.device
+    : command.type === 'shutDownComputer'
+      ? command.node
+      : null;
 
 /** Lists the commands that are still needed, in order. */
-export function listOpenSteps(world: World, commands: readonly Command[], issued: readonly Command[]): readonly Command[] {
-  const isOpen = commands.map((one, index) => !isStepComplete(world, one, commands.slice(0, index + 1), issued));
+export function listOpenSteps(
+  world: World,
+  commands: readonly Command[],
+  issued: readonly Command[],
+): readonly Command[] {
+  const isOpen = commands.map(
+    (one, index) => !isStepComplete(world, one, commands.slice(0, index + 1), issued),
+  );
   const firstOpen = commands.findIndex((one, index) => isOpen[index] && getSwitchedServer(one) === null);
   const due = firstOpen < 0 ? commands : commands.slice(0, firstOpen);
   // A solution can turn a server on and off repeatedly. Only the last of those steps that is due still applies.

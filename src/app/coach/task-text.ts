@@ -31,7 +31,8 @@ const resourceTasks: Readonly<Record<string, TaskKey>> = {
   'Local Quorum': 'createLocalQuorum',
 };
 
-const deviceAt = (world: World, port: PortId) => rows(world, 'device').find(({ ports }) => ports.includes(port));
+const deviceAt = (world: World, port: PortId) =>
+  rows(world, 'device').find(({ ports }) => ports.includes(port));
 
 const selectCableTask: TaskSelector<'connectCable'> = ({ from, to, cableKind }, world) => {
   const ends = world.entities.port[from]?.portKind === 'outlet' ? [to, from] : [from, to];
@@ -48,8 +49,11 @@ const selectCableTask: TaskSelector<'connectCable'> = ({ from, to, cableKind }, 
   return [keys[cableKind], values];
 };
 
+const selectPortTask: TaskSelector<'disconnectCable' | 'setScsiId' | 'setTermination'> = ({ type, port }, world) => [type, { port: formatPortName(world, port) }];
+
 const selectPowerTask: TaskSelector<'pressPowerButton'> = ({ device }, world) => {
-  if (rows(world, 'device').find(({ name }) => name === device)?.deviceKind !== 'server') return ['startDevice'];
+  if (rows(world, 'device').find(({ name }) => name === device)?.deviceKind !== 'server')
+    return ['startDevice'];
   if (world.cluster !== null) return ['startStandby'];
   const isFirst = rows(world, 'node').every(({ id }) => computerState(world, id) === 'off');
   return [isFirst ? 'startFirstServer' : 'startSecondServer'];
@@ -66,6 +70,9 @@ const selectGroupTask: TaskSelector<'setGroupProperties'> = (command) => {
 /** Selects the text for commands that have several purposes. Any other command's text has its type as the key. */
 const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
   connectCable: selectCableTask,
+  disconnectCable: selectPortTask,
+  setScsiId: selectPortTask,
+  setTermination: selectPortTask,
   pressPowerButton: selectPowerTask,
   setGroupProperties: selectGroupTask,
   shutDownComputer: (_, world) => [world.cluster === null ? 'shutDownSecondServer' : 'shutDownNode'],
@@ -86,7 +93,8 @@ const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
     { edition: localizeEnumValue('windowsEdition', edition, translate) },
   ],
   configureApplication: ({ virtualServer, application }) => {
-    if (virtualServer === null) return ['configureSystemAttendant', toValues(application, application?.parameters)];
+    if (virtualServer === null)
+      return ['configureSystemAttendant', toValues(application, application?.parameters)];
     const { ipAddress, networkName } = virtualServer;
     return ['configureVirtualServer', toValues(virtualServer, ipAddress.parameters, networkName.parameters)];
   },
@@ -101,7 +109,11 @@ function toValues(...objects: readonly (object | null | undefined)[]): Values {
   const entries = objects.flatMap((one) => Object.entries(one ?? {}));
   return Object.fromEntries(
     entries.flatMap(([key, value]) =>
-      Array.isArray(value) ? [[key, value.join(', ')]] : typeof value === 'object' ? [] : [[key, String(value)]],
+      Array.isArray(value)
+        ? [[key, value.join(', ')]]
+        : typeof value === 'object'
+          ? []
+          : [[key, String(value)]],
     ),
   );
 }
@@ -113,8 +125,7 @@ export function describeTask(world: World, command: Command): TaskText {
   const texts: Readonly<Record<string, TaskText | undefined>> = t('coach:task', { returnObjects: true });
   const found = key === null ? undefined : texts[key];
   if (found === undefined) return { goal: describeCommand(command, translate), how: t('coach:seeHints') };
-  const port = 'port' in command && typeof command.port === 'string' ? command.port : null;
-  const values = { ...toValues(command), ...(port !== null && { port: formatPortName(world, port) }), ...extra };
+  const values = { ...toValues(command), ...extra };
   const fill = (part: keyof TaskText) => translate(`coach:task.${key}.${part}`, values);
   return { goal: fill('goal'), why: fill('why'), ...(found.how !== undefined && { how: fill('how') }) };
 }

@@ -1,0 +1,110 @@
+import type { Page } from 'playwright-core';
+import { POWER_BUTTON_HOLD_MS } from '#rack/model';
+import { waitForCoach } from './wait-for-coach.ts';
+
+/** The run counts as stuck if the coach's text stays the same for this long. */
+const STUCK_MS = 30_000;
+
+/** One instruction that the coach showed. */
+export interface CoachedStep {
+  readonly goal: string;
+  readonly instruction: string;
+  /** The values of a dialog box, as `label: value`. */
+  readonly values: readonly string[];
+  readonly explanation: string;
+  /** Whether the step appeared only because the trainee selected "Guide me" in a solo objective. */
+  readonly isOnRequest: boolean;
+}
+
+export interface FollowOptions {
+  readonly input?: 'mouse' | 'touch';
+  /** Called once for each new step, before it is followed. */
+  readonly onStep?: (step: CoachedStep, index: number) => Promise<unknown>;
+}
+
+/**
+ * Follows the coach in the open level, in English, until the debrief opens. It only presses highlighted
+ * positions and types the values that the coach shows. Throws if the coach covers its target or the pager.
+ */
+export async function followCoachToEnd(page: Page, options: FollowOptions = {}): Promise<readonly CoachedStep[]> {
+  const steps: CoachedStep[] = [];
+  let [changedAt, shown] = [Date.now(), ''];
+  let soloObjective: string | null = null;
+  await page.locator('.coach-bubble').waitFor();
+  while (!page.url().includes('#/debrief/')) {
+    await waitForCoach(page);
+    const view = await readCoach(page);
+    if (view === null) continue;
+    const text = JSON.stringify(view.text);
+    if (text !== shown) {
+      [changedAt, shown] = [Date.now(), text];
+      const step = { ...view.text, isOnRequest: view.objective === soloObjective };
+      steps.push(step);
+      await options.onStep?.(step, steps.length - 1);
+    }
+    if (view.covers !== null) throw new Error(`The coach covers ${view.covers}: ${text}`);
+    if (Date.now() - changedAt > STUCK_MS) throw new Error(`The coach is stuck: ${text}`);
+    if (view.isSolo) soloObjective = view.objective;
+    await act(page, view, options.input ?? 'mouse');
+  }
+  return steps;
+}
+
+type CoachView = NonNullable<Awaited<ReturnType<typeof readCoach>>>;
+
+function readCoach(page: Page) {
+  return page.evaluate(() => {
+    const all = (selector: string) => [...document.querySelectorAll(selector)];
+    const textOf = (selector: string) => document.querySelector(selector)?.textContent ?? '';
+    const boxesOf = (selector: string) => all(selector).map((one) => one.getBoundingClientRect());
+    const [bubble] = boxesOf('.coach-bubble');
+    if (bubble === undefined) return null;
+    const buttons = boxesOf('.coach-continue, .coach-guide');
+    const points = (buttons.length > 0 ? buttons : boxesOf('.coach-mark')).map((box) => ({
+      x: box.x + box.width / 2,
+      y: box.y + box.height / 2,
+    }));
+    const target = points[0] && document.elementFromPoint(points[0].x, points[0].y);
+    const coversPager = boxesOf('.side-pager').some(
+      ({ left, right, top, bottom }) =>
+        bubble.left < right && left < bubble.right && bubble.top < bottom && top < bubble.bottom,
+    );
+    const coversTarget = buttons.length === 0 && target?.closest('.coach-bubble');
+    return {
+      text: {
+        goal: textOf('.coach-goal'),
+        instruction: textOf('.coach-what'),
+        values: all('.coach-values > div').map((row) => [...row.children].map((one) => one.textContent).join(': ')),
+        explanation: textOf('.coach-why'),
+      },
+      objective: textOf('.goal-title'),
+      isSolo: all('.coach-guide').length > 0,
+      covers: coversPager ? 'the pager' : coversTarget ? 'its target' : null,
+      // A highlight in the cluster view only shows where to look.
+      points: target?.closest('.cluster-display, [aria-disabled=true]') ? [] : points,
+      valueToType: target?.matches('input[type=password], input[type=text], input:not([type])')
+        ? textOf('.coach-values > [data-current=true] dd')
+        : '',
+      isPortList: target?.closest('.wiring-targets') != null,
+    };
+  });
+}
+
+async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promise<void> {
+  const { instruction } = view.text;
+  const [first] = view.points;
+  if (first === undefined) return;
+  if (view.isPortList) {
+    await page.locator('.wiring-targets').selectOption({ label: / to (.+), and/.exec(instruction)?.[1] ?? '' });
+  } else if (/^(Hold|Drag the plug)/.test(instruction)) {
+    await page.mouse.move(first.x, first.y);
+    await page.mouse.down();
+    if (instruction.startsWith('Hold')) await page.waitForTimeout(POWER_BUTTON_HOLD_MS + 500);
+    else await page.mouse.move(page.viewportSize()?.width ?? 0, first.y, { steps: 4 });
+    await page.mouse.up();
+  } else
+    for (const { x, y } of view.points) await (input === 'touch' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+  if (view.valueToType === '') return;
+  await page.keyboard.press('Control+a');
+  await page.keyboard.type(view.valueToType);
+}
