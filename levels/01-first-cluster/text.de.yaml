@@ -1,7 +1,6 @@
 title: Den ersten Cluster aufbauen
 summary: >-
-  Verkabeln Sie zwei Server, erstellen Sie einen Cluster mit einem virtuellen Exchange-Server und beheben Sie
-  einen Knotenausfall.
+  Wiederholen Sie den gesamten Aufbau selbstständig, vom ersten Kabel bis zur Behebung eines Knotenausfalls.
 briefing:
   - >-
     Situation: Es ist Mittwoch, 9:00 Uhr. Noch heute sollen 500 Benutzer ihre Postfächer erhalten. Zwei neue

@@ -1,5 +1,5 @@
 title: Build your first cluster
-summary: Cable two servers, build a cluster with an Exchange Virtual Server, and recover from a node failure.
+summary: Repeat the whole build on your own, from the first cable to the recovery from a node failure.
 briefing:
   - >-
     Situation: It is 9:00 AM on Wednesday. The company needs mailboxes for 500 users by the end of the day.

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 04-first-virtual-server
 chapter: foundation
-course: { minutes: 9, difficulty: 1, skills: [exchange, failover], buildsOn: [54-install-exchange] }
+course: { minutes: 10, difficulty: 1, skills: [exchange, failover], buildsOn: [54-install-exchange] }
 examMinutes: 15
 weekday: monday
 starts: "09:00"

@@ -7,6 +7,10 @@ briefing:
     Situation: Es ist Montag, 9:00 Uhr. Der Cluster läuft fehlerfrei, und Exchange ist auf beiden Knoten
     installiert. Es fehlt noch ein virtueller Exchange-Server für die Postfächer.
   - >-
+    Konzept: Die Benutzer verbinden sich mit einem virtuellen Server und nicht mit einem Knoten. Er ist eine
+    Gruppe mit eigener IP-Adresse, eigenem Namen und eigenem Datenträger. Wechselt die Gruppe den Knoten,
+    findet Outlook dort denselben Server vor.
+  - >-
     Aufgabe: Erstellen Sie eine Gruppe für den virtuellen Server. Fügen Sie nacheinander IP-Adresse,
     Netzwerkname, Datenträger und Systemaufsicht hinzu. Im weiteren Verlauf reagiert einer der Knoten nicht
     mehr. Das Failover erfolgt automatisch, den Knoten müssen Sie jedoch selbst neu starten.

@@ -6,11 +6,14 @@ briefing:
     Situation: It is 9:00 AM on Monday. The cluster is healthy, and Exchange is installed on both nodes.
     However, no Exchange Virtual Server has been created yet.
   - >-
+    Concept: Users connect to a virtual server, not to a node. It is a group with its own IP address, name,
+    and disk. When the group moves to another node, Outlook finds the same server there.
+  - >-
     Task: Create a group for the virtual server. Add an IP address, a network name, the data disk, and the
     System Attendant, in that order. Later, one node will stop responding. Failover is automatic, but you must
     restart the unresponsive node manually.
   - >-
-    Advice: Any interruption after that point counts as downtime.
+    Advice: Once the virtual server is online, any interruption counts as downtime.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, nodes NODE1 and NODE2" }
   - { label: Group, value: "EVS1" }

@@ -66,7 +66,7 @@ objectives:
         auf NODE2 und zurück.
       - >-
         Klicken Sie in der Clusterverwaltung mit der rechten Maustaste auf Cluster Group und wählen Sie
-        „Gruppe verschieben“.
+        „Gruppe verschieben“ > NODE1.
 lessons:
   - >-
     Eine Gruppe wechselt als Einheit den Knoten. Dort starten ihre Ressourcen in der Reihenfolge ihrer

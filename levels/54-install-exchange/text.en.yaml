@@ -51,7 +51,7 @@ objectives:
     hints:
       - A move takes a group offline on one node and brings it online on the other.
       - Only a deliberate move counts. If the group is on NODE1 after a failure, move it to NODE2 and back.
-      - In Cluster Administrator, right-click Cluster Group and select “Move Group”.
+      - In Cluster Administrator, right-click Cluster Group and select “Move Group” > NODE1.
 lessons:
   - A group moves as a unit, and its resources start in dependency order on the new node.
   - >-

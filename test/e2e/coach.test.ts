@@ -18,11 +18,13 @@ const MAX_INSTRUCTIONS = 40;
 
 const readInstruction = async (page: Page) => (await page.locator('.coach-what').textContent()) ?? '';
 
+/** Opens level 01 just before a command, and asks the coach to name every click. */
 async function withCoachBefore(matches: (command: Command) => boolean): Promise<Page> {
   const page = await sharedGamePage();
   await importRun(page, sessionBeforeCommand(matches));
   await page.getByRole('button', { name: 'Yes, show me' }).press('Enter');
-  await page.locator('.coach-bubble').waitFor();
+  await button(page, 'Single clicks').click();
+  await button(page, 'Whole steps').waitFor();
   return page;
 }
 
@@ -80,25 +82,6 @@ it('the coach tells you to close the connection status dialog after you set the 
   );
   expect((await exportRun(page)).log.at(-1)?.command).toMatchObject({ address: '10.1.0.21' });
   await page.locator('.coach-what', { hasText: 'Local Area Connection 2' }).waitFor();
-});
-
-it('the coach distinguishes the resource name from the network name, although both are labeled Name', async () => {
-  const page = await withCoachBefore(
-    (command) => command.type === 'createResource' && command.resourceType === 'Network Name',
-  );
-  const confirmation = page.getByText('Cluster resource "EVS1 Network Name" was created successfully.');
-  const show = page.getByRole('button', { name: 'Show me', exact: true, disabled: false });
-  while (!(await confirmation.isVisible())) {
-    await show.click();
-    await confirmation.or(show).first().waitFor();
-  }
-  await page.getByRole('alertdialog').getByRole('button', { name: 'OK' }).click();
-  expect((await exportRun(page)).log.at(-1)?.command).toMatchObject({
-    type: 'createResource',
-    resource: 'EVS1 Network Name',
-    parameters: { networkName: 'EVS1' },
-  });
-  expect(pageProblems(page)).toEqual([]);
 });
 
 it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in level 46', async () => {

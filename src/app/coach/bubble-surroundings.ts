@@ -40,9 +40,12 @@ function measureRoomBar(): readonly PageRect[] {
   return room && notices ? [{ ...room, height: notices.top - room.top }] : [];
 }
 
-/** Returns the corners of the cluster view and the rack room, unless a control is highlighted. */
+/** Returns the cluster view's lower corners, which are usually empty, and the rack room's if no control is highlighted. */
 function preferredPositions({ element, boxes }: Guidance, bubble: Size): readonly PageRect[] {
-  if (element !== null && boxes.length > 0) return [];
-  const areas = [...measureAll('.cluster-display'), ...measureAll('.room-canvas')];
-  return areas.flatMap((area) => cornerPositions(area, bubble)).filter(({ left, top }) => left >= 0 && top >= 0 && left + bubble.width <= innerWidth && top + bubble.height <= innerHeight);
+  const corners = (selector: string) => measureAll(selector).flatMap((area) => cornerPositions(area, bubble));
+  const hasControl = element !== null && boxes.length > 0;
+  return [...corners('.cluster-display').slice(0, 2), ...(hasControl ? [] : corners('.room-canvas'))].filter(
+    ({ left, top }) =>
+      left >= 0 && top >= 0 && left + bubble.width <= innerWidth && top + bubble.height <= innerHeight,
+  );
 }

@@ -3,7 +3,6 @@ import {
   findClusterServiceAccount,
   findNodeByName,
   getExchangeBuild,
-  listClusterNodes,
   listDomainAccounts,
   listGroupResources,
   rows,
@@ -320,13 +319,7 @@ const paths: { readonly [T in CommandType]?: PathBuilder<T> } = {
   },
   onlineGroup: ({ group }, world) => groupPath(world, group, t('consoles-cluadmin:menu.bringOnline')),
   offlineGroup: ({ group }, world) => groupPath(world, group, t('consoles-cluadmin:menu.takeOffline')),
-  moveGroup: ({ group, to }, world) =>
-    groupPath(
-      world,
-      group,
-      t('consoles-cluadmin:menu.moveGroup'),
-      ...(listClusterNodes(world).length > 2 ? [to] : []),
-    ),
+  moveGroup: ({ group, to }, world) => groupPath(world, group, t('consoles-cluadmin:menu.moveGroup'), to),
   upgradeVirtualServer: ({ resource }, world) =>
     clusterPath(world, {
       title: '',

@@ -34,7 +34,9 @@ export const summarizeMenu = ({ select = [], menu = [] }: ConsolePath): Summary 
 function toValue(field: GuidedField): Omit<GuidedValue, 'isCurrent'> | null {
   if (field.kind === 'open') return null;
   if (field.kind === 'take') return { label: t('coach:summary.dependency'), value: field.value };
-  const label = withoutColon(field.label);
+  // Two wizard pages can have a field with the same label.
+  const page = field.kind === 'text' ? field.page : undefined;
+  const label = withoutColon(field.label) + (page === undefined ? '' : ` (${page})`);
   if (field.kind === 'radio') return { label, value: t('coach:summary.selected') };
   if (field.kind === 'box')
     return { label, value: t(field.isOn ? 'coach:summary.selected' : 'coach:summary.cleared') };

@@ -21,8 +21,10 @@ export interface Guidance {
   /** The instruction. */
   readonly what: string;
   readonly values?: readonly GuidedValue[];
-  /** The reason for the instruction. A click that only navigates has none and inherits the goal's. */
+  /** The reason for the goal. */
   readonly why?: string;
+  /** The reason for one field's value, which replaces `why` when the coach names single clicks. */
+  readonly fieldReason?: string | undefined;
   /** Replaces the instruction unless the trainee has asked for single clicks. */
   readonly summary?: Summary;
   /** Set while the trainee only watches the cluster view. */

@@ -30,7 +30,9 @@ export interface CoachPreferences {
 /** Returns the guidance for the trainee's next action. */
 export function nextGuidance(game: Game, room: RoomHandle | null, preferences: CoachPreferences): Guidance {
   const guidance = keepVisibleBoxes(findGuidance(game, room, preferences));
-  return preferences.showsClicks ? guidance : { ...guidance, ...guidance.summary };
+  const { summary, fieldReason } = guidance;
+  if (!preferences.showsClicks) return { ...guidance, ...summary };
+  return fieldReason === undefined ? guidance : { ...guidance, why: fieldReason };
 }
 
 function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPreferences): Guidance {

@@ -1,5 +1,12 @@
 import type { World } from '#domain';
-import { chartStatePath, clusterServiceChartId, computerState, isGroupBusy, resourceState, rows } from '#domain/selectors';
+import {
+  chartStatePath,
+  clusterServiceChartId,
+  computerState,
+  isGroupBusy,
+  resourceState,
+  rows,
+} from '#domain/selectors';
 
 /** The jobs that the coach explains individually. */
 const explainedJobs = ['formatVolume', 'createCluster', 'addNode', 'installExchange'] as const;

@@ -15,7 +15,7 @@ export function pointAtField(dialog: HTMLElement, path: ConsolePath): Guidance |
 /** Adds a field's reason and the summary of its dialog box. */
 export const explainField = (guidance: Guidance, path: ConsolePath, field: GuidedField): Guidance => ({
   ...guidance,
-  ...(field.why !== undefined && { why: field.why }),
+  fieldReason: field.why,
   summary: summarizeDialog(path, field),
 });
 

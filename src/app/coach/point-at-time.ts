@@ -6,6 +6,7 @@ import {
   findUsableElement,
   type Guidance,
   pointAtControl,
+  readControlLabel,
   textGuidance,
 } from './guidance.ts';
 import type { PendingOperation } from './pending-operation.ts';
@@ -23,7 +24,11 @@ export function pointAtTime({ pacer, session }: Game, pending: PendingOperation 
   const text = { goal: t(`coach:wait.${kind}.goal`, { name }), why: t(`coach:wait.${kind}.why`, { name }) };
   if (kind !== 'outage') return { ...text, ...pointAtSelector('.top-next') };
   const isSlow = pace === 'paused' || pace === 1;
-  return { ...text, isWatching: true, ...(pointAtClusterView() ?? (isSlow ? pointAtSelector(FASTER) : watch())) };
+  return {
+    ...text,
+    isWatching: true,
+    ...(pointAtClusterView() ?? (isSlow ? pointAtSelector(FASTER) : watch())),
+  };
 }
 
 const watch = (): Guidance => textGuidance(t('coach:watch'));
@@ -31,7 +36,9 @@ const watch = (): Guidance => textGuidance(t('coach:watch'));
 function pointAtSelector(selector: string): Guidance {
   const element = findUsableElement(selector);
   // The instructor controls the speed in a class.
-  return element === null ? textGuidance(t('coach:waitForClock')) : pointAtControl(element);
+  return element === null
+    ? textGuidance(t('coach:waitForClock'))
+    : { ...pointAtControl(element), what: t('coach:speedUp', { name: readControlLabel(element) }) };
 }
 
 /** Points at the control that uncovers the cluster view, or returns null if there is nothing to uncover. */

@@ -45,7 +45,8 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
   const isBehind =
     !isElementInteractive(window) || windows.some((one) => one !== window && isAbove(one, window));
   // Clicking the taskbar button of the active window would minimize it.
-  if (isBehind && task?.getAttribute('aria-pressed') === 'false') return pointAtControl(task);
+  if (isBehind && task?.getAttribute('aria-pressed') === 'false')
+    return summarized(pointAtControl(task), { what: t('coach:summary.activate', { title }) });
   return inDialog(window, path) ?? summarized(inWindow(window, path), summarizeMenu(path));
 }
 
@@ -103,7 +104,8 @@ function inDialog(window: HTMLElement, path: ConsolePath): Guidance | null {
   if (dialog === null) return null;
   const answer = [...dialog.querySelectorAll<HTMLElement>('button[data-default]')].find(isElementInteractive);
   const title = elementText(dialog.querySelector('.c-titlebar-text'));
-  if (title === path.connectDialog && answer !== undefined) return pointAtControl(answer);
+  if (title === path.connectDialog && answer !== undefined)
+    return summarized(pointAtControl(answer), { what: t('coach:summary.connectCluster') });
   const isExpected = dialogs.length === 0 || path.dialogs.includes(title);
   const others = [...dialog.querySelectorAll<HTMLElement>('.c-dialog-buttons button')].filter(
     isElementInteractive,

@@ -54,7 +54,9 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     if ([...wanted].every(isUsed)) return true;
     // The trainee can use other ports, but a cable that was there from the start is not one of the new ones.
     const isNew = (id: string) =>
-      eventsSinceRunStart(world.events).some(({ type, subject }) => type === 'cable.connected' && subject === id);
+      eventsSinceRunStart(world.events).some(
+        ({ type, subject }) => type === 'cable.connected' && subject === id,
+      );
     return existing.filter(({ id }) => isNew(id)).length >= wanted.size;
   },
   pressPowerButton: (world, { device }) => {
@@ -127,7 +129,9 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   // A later outage makes a backup stale, so the objectives decide whether another one is needed.
   backUpStores: (world) =>
     rows(world, 'job').some(({ jobKind, state }) => jobKind === 'backUpStores' && state === 'running') ||
-    world.goal.objectives.every(({ predicate, metAt }) => predicate.kind !== 'storesBackedUp' || metAt !== null),
+    world.goal.objectives.every(
+      ({ predicate, metAt }) => predicate.kind !== 'storesBackedUp' || metAt !== null,
+    ),
   installExchangeServicePack: (world, { node, pack }) => {
     const row = findNodeByName(world, node);
     return row !== undefined && hasExchangeServicePack(row, pack);

@@ -49,7 +49,10 @@ const selectCableTask: TaskSelector<'connectCable'> = ({ from, to, cableKind }, 
   return [keys[cableKind], values];
 };
 
-const selectPortTask: TaskSelector<'disconnectCable' | 'setScsiId' | 'setTermination'> = ({ type, port }, world) => [type, { port: formatPortName(world, port) }];
+const selectPortTask: TaskSelector<'disconnectCable' | 'setScsiId' | 'setTermination'> = (
+  { type, port },
+  world,
+) => [type, { port: formatPortName(world, port) }];
 
 const selectPowerTask: TaskSelector<'pressPowerButton'> = ({ device }, world) => {
   if (rows(world, 'device').find(({ name }) => name === device)?.deviceKind !== 'server')

@@ -127,14 +127,20 @@ function describeCompleteness(run: JudgedRun): Text {
   return { title: t('debrief:verdict.job.finished'), detail: t(`debrief:verdict.job.${key}`) };
 }
 
-/** Answers the four questions in order. An unmet objective belongs to the last one. */
+/** Whether the run completed a level that ends before any users connect, so that downtime is meaningless. */
+export const endedBeforeService = ({ outcome, served }: ScoreReport): boolean => outcome === 'won' && !served;
+
+/** Answers the questions that apply, in order. An unmet objective belongs to the last one. */
 export function listAnswers(run: JudgedRun): readonly Answer[] {
   const { report } = run;
   const limits = getMedalLimits(report);
   const isServing = report.served && report.assessment?.usersDown === 0;
-  return [
+  const aboutUsers: readonly Answer[] = [
     { question: 'service', limit: isServing ? 'gold' : limits.service, ...describeService(run) },
     { question: 'downtime', limit: limits.downtime, ...describeDowntime(run, limits.downtime) },
+  ];
+  return [
+    ...(endedBeforeService(report) ? [] : aboutUsers),
     { question: 'safety', limit: limits.safety, ...describeSafety(run) },
     {
       question: 'completeness',

@@ -6,6 +6,7 @@ import type { CounterfactualSearchState } from './use-replays.ts';
 import {
   type Advice,
   type Answer,
+  endedBeforeService,
   findAdvice,
   formatUserMinutes,
   type JudgedRun,
@@ -45,7 +46,7 @@ export function Verdict({ run, search, onShow, onRetry }: VerdictProps) {
     <>
       <div className="debrief-pair">
         <AnswersCard answers={listAnswers(run)} />
-        {downtime}
+        {!endedBeforeService(report) && downtime}
       </div>
       {advice !== null && (
         <AdviceCard advice={advice} isCompleted={report.outcome === 'won'}>

@@ -26,7 +26,10 @@ export interface FollowOptions {
  * Follows the coach in the open level, in English, until the debrief opens. It only presses highlighted
  * positions and types the values that the coach shows. Throws if the coach covers its target or the pager.
  */
-export async function followCoachToEnd(page: Page, options: FollowOptions = {}): Promise<readonly CoachedStep[]> {
+export async function followCoachToEnd(
+  page: Page,
+  options: FollowOptions = {},
+): Promise<readonly CoachedStep[]> {
   const steps: CoachedStep[] = [];
   let [changedAt, shown] = [Date.now(), ''];
   let soloObjective: string | null = null;
@@ -74,7 +77,9 @@ function readCoach(page: Page) {
       text: {
         goal: textOf('.coach-goal'),
         instruction: textOf('.coach-what'),
-        values: all('.coach-values > div').map((row) => [...row.children].map((one) => one.textContent).join(': ')),
+        values: all('.coach-values > div').map((row) =>
+          [...row.children].map((one) => one.textContent).join(': '),
+        ),
         explanation: textOf('.coach-why'),
       },
       objective: textOf('.goal-title'),
@@ -95,7 +100,9 @@ async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promi
   const [first] = view.points;
   if (first === undefined) return;
   if (view.isPortList) {
-    await page.locator('.wiring-targets').selectOption({ label: / to (.+), and/.exec(instruction)?.[1] ?? '' });
+    await page
+      .locator('.wiring-targets')
+      .selectOption({ label: / to (.+), and/.exec(instruction)?.[1] ?? '' });
   } else if (/^(Hold|Drag the plug)/.test(instruction)) {
     await page.mouse.move(first.x, first.y);
     await page.mouse.down();
@@ -103,7 +110,8 @@ async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promi
     else await page.mouse.move(page.viewportSize()?.width ?? 0, first.y, { steps: 4 });
     await page.mouse.up();
   } else
-    for (const { x, y } of view.points) await (input === 'touch' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
+    for (const { x, y } of view.points)
+      await (input === 'touch' ? page.touchscreen.tap(x, y) : page.mouse.click(x, y));
   if (view.valueToType === '') return;
   await page.keyboard.press('Control+a');
   await page.keyboard.type(view.valueToType);
