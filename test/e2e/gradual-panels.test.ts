@@ -10,7 +10,9 @@ it('introduces each panel while level 00 is played at 200% zoom', async () => {
   const page = await openLearnerPage(LEARNER_SETUPS.zoom, ROUTE);
   await page.getByRole('figure').waitFor();
   expect((await page.locator('.room-canvas').boundingBox())?.height).toBeGreaterThan(250);
-  const { introductions, problems } = await completeFirstLevel(page, LEARNER_SETUPS.zoom);
+  const { introductions, problems } = await completeFirstLevel(page, LEARNER_SETUPS.zoom, {
+    skipsWaiting: true,
+  });
   expect(introductions.join(' ')).toMatch(/objectives.*speed controls.*cluster view.*pager/);
   expect(problems).toEqual([]);
 });

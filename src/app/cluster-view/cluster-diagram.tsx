@@ -12,14 +12,10 @@ export function ClusterDiagram(props: { readonly session: Session; readonly disc
   const { model } = getClusterSnapshot(world, props.disclosure);
   const nodes = projectOverview(world, model);
   const users = describeUsers(model.users);
-  const active = nodes.find(({ servers }) => servers.length > 0);
+  const [evs] = nodes.flatMap(({ servers }) => servers);
   return (
     <figure className="cluster-diagram">
-      {active !== undefined && (
-        <figcaption>
-          {t('diagram.caption', { evs: active.servers[0]?.name ?? '', node: active.node.name })}
-        </figcaption>
-      )}
+      {evs !== undefined && <figcaption>{t('diagram.caption', { evs: evs.name })}</figcaption>}
       <div className="diagram-layers">
         <p className="diagram-box" data-tone={users.tone}>
           {users.title}

@@ -47,7 +47,7 @@ export function TopBar({
       {visible.speed && <Clock session={session} />}
       {visible.speed && game.isOwn && <SpeedControl game={game} />}
       {visible.outage && <Readings game={game} isBrief={!visible.all} />}
-      {(visible.all || !visible.objectives) && (
+      {visible.all && (
         <p className="top-level" title={title} lang={lang}>
           {title}
         </p>

@@ -7,7 +7,7 @@ import type { LearnerSetup } from './learner-page.ts';
 
 /** Slightly longer than the interval at which the coach updates. */
 const SETTLE_MS = 300;
-const MAX_STEPS = 150;
+const TIMEOUT_MS = 180_000;
 
 export interface FirstLevelRun {
   /** The coach's instructions, in order. */
@@ -21,21 +21,29 @@ export interface FirstLevelRun {
 /**
  * Follows the coach from the first screen of level 00 to the debrief, in any language. Pointer input goes to the
  * highlighted position, so a covered control stops the run. The screen is checked whenever a panel appears.
+ * With `skipsWaiting`, the Next event shortcut is pressed whenever there is only something to watch.
  */
-export async function completeFirstLevel(page: Page, { input }: LearnerSetup): Promise<FirstLevelRun> {
+export async function completeFirstLevel(
+  page: Page,
+  { input }: LearnerSetup,
+  { skipsWaiting = false } = {},
+): Promise<FirstLevelRun> {
   const instructions = new Set<string>();
   const introductions = new Set<string>();
   const problems: string[] = [];
   await page.locator('.coach-bubble').waitFor();
-  for (let step = 0; !page.url().includes('#/debrief/'); step += 1) {
-    if (step === MAX_STEPS) throw new Error(`The level is stuck after: ${[...instructions].join(' | ')}`);
+  const deadline = Date.now() + TIMEOUT_MS;
+  while (!page.url().includes('#/debrief/')) {
+    if (Date.now() > deadline) throw new Error(`The level is stuck after: ${[...instructions].join(' | ')}`);
     const screen = await readSettledScreen(page);
     if (!instructions.has(screen.instruction)) await saveScreenshot(page, input, instructions.size);
     instructions.add(screen.instruction);
     if (!introductions.has(screen.introduction)) {
       introductions.add(screen.introduction);
       problems.push(...(await axeViolations(page)), ...(await findFixedLayoutProblems(page)));
-    } else if (input === 'keyboard') await actByKeyboard(page, screen);
+    } else if (screen.targets.length === 0) {
+      if (skipsWaiting) await page.keyboard.press('n');
+    } else if (input === 'keyboard') await actByKeyboard(page);
     else await actByPointer(page, screen, input);
   }
   return {
@@ -82,8 +90,7 @@ async function readSettledScreen(page: Page): Promise<Screen> {
   return JSON.stringify(before) === JSON.stringify(after) ? after : readSettledScreen(page);
 }
 
-async function actByKeyboard(page: Page, { targets }: Screen): Promise<void> {
-  if (targets.length === 0) return;
+async function actByKeyboard(page: Page): Promise<void> {
   await page.keyboard.press('F9');
   await page.waitForTimeout(2 * SETTLE_MS);
   const isList = await page.evaluate(() => document.activeElement instanceof HTMLSelectElement);
