@@ -15,7 +15,7 @@ briefing:
     Netzwerkname, Datenträger und Systemaufsicht hinzu. Im weiteren Verlauf reagiert einer der Knoten nicht
     mehr. Das Failover erfolgt automatisch, den Knoten müssen Sie jedoch selbst neu starten.
   - >-
-    Hinweise: Ab diesem Zeitpunkt zählt jede Unterbrechung als Ausfallzeit.
+    Hinweise: Sobald der virtuelle Server online ist, zählt jede Unterbrechung als Ausfallzeit.
 plan:
   - { label: Cluster, value: "MAILCLUS, 10.1.0.30, Knoten NODE1 und NODE2" }
   - { label: Gruppe, value: "EVS1" }

@@ -1,23 +1,32 @@
 import { expect, it } from 'vitest';
 import { pageProblems } from '../support/browser.ts';
+import { LEARNER_SETUPS, type LearnerSetup, openLearnerPage } from '../support/learner/learner-page.ts';
 import { followCoachToEnd } from '../support/play/follow-coach-to-end.ts';
-import { sharedGamePage } from '../support/screens/shared-page.ts';
 
 const MAX_STEPS = 40;
+const setups = { ...LEARNER_SETUPS, desktop: { input: 'mouse' } } as const satisfies Record<
+  string,
+  LearnerSetup
+>;
 
 it.each([
-  '51-cable-the-cluster',
-  '52-prepare-the-nodes',
-  '53-create-the-cluster',
-  '54-install-exchange',
-  '04-first-virtual-server',
-])('a new trainee earns gold in %s by following only the coach', { timeout: 180_000 }, async (id) => {
-  const page = await sharedGamePage(`#/play/${id}?seed=1`);
-  const steps = await followCoachToEnd(page);
-  await page.getByText('Gold').first().waitFor();
-  expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
-  // Only the last step, which opens the debrief, needs no reason.
-  expect(steps.slice(0, -1).filter(({ explanation }) => explanation === '')).toEqual([]);
-  expect(steps.some(({ isOnRequest }) => isOnRequest)).toBe(id !== '04-first-virtual-server');
-  expect(pageProblems(page)).toEqual([]);
-});
+  ['51-cable-the-cluster', 'noWebgl'],
+  ['52-prepare-the-nodes', 'zoom'],
+  ['53-create-the-cluster', 'desktop'],
+  ['54-install-exchange', 'touch'],
+  ['04-first-virtual-server', 'desktop'],
+] as const)(
+  'a new trainee earns gold in %s by following only the coach (%s)',
+  { timeout: 180_000 },
+  async (id, name) => {
+    const setup = setups[name];
+    const page = await openLearnerPage(setup, `#/play/${id}?seed=1`);
+    const steps = await followCoachToEnd(page, { input: setup.input });
+    await page.getByText('Gold').first().waitFor();
+    expect(steps.length).toBeLessThanOrEqual(MAX_STEPS);
+    // Only the last step, which opens the debrief, needs no reason.
+    expect(steps.slice(0, -1).filter(({ explanation }) => explanation === '')).toEqual([]);
+    expect(steps.some(({ isOnRequest }) => isOnRequest)).toBe(id !== '04-first-virtual-server');
+    expect(pageProblems(page)).toEqual([]);
+  },
+);

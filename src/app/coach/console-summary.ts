@@ -31,11 +31,12 @@ export const summarizeMenu = ({ select = [], menu = [] }: ConsolePath): Summary 
   what: t('coach:summary.menu', { item: formatPath(select), path: formatPath(menu) }),
 });
 
-function toValue(field: GuidedField): Omit<GuidedValue, 'isCurrent'> | null {
+function toValue(field: GuidedField, fields: readonly GuidedField[]): Omit<GuidedValue, 'isCurrent'> | null {
   if (field.kind === 'open') return null;
   if (field.kind === 'take') return { label: t('coach:summary.dependency'), value: field.value };
   // Two wizard pages can have a field with the same label.
-  const page = field.kind === 'text' ? field.page : undefined;
+  const isRepeated = fields.find((one) => 'label' in one && one.label === field.label) !== field;
+  const page = isRepeated && field.kind === 'text' ? field.page : undefined;
   const label = withoutColon(field.label) + (page === undefined ? '' : ` (${page})`);
   if (field.kind === 'radio') return { label, value: t('coach:summary.selected') };
   if (field.kind === 'box')
@@ -51,7 +52,7 @@ export function summarizeDialog(path: ConsolePath, current?: GuidedField): Summa
   return {
     what: child ? t('coach:summary.childValues', { name: child.line }) : t('coach:summary.values'),
     values: fields.flatMap((field) => {
-      const value = toValue(field);
+      const value = toValue(field, fields);
       return value === null ? [] : { ...value, isCurrent: field === current };
     }),
     ...(valuesReason !== undefined && { why: valuesReason }),

@@ -50,10 +50,10 @@ export function pointInConsole(world: World, command: Command): Guidance | null 
   return inDialog(window, path) ?? summarized(inWindow(window, path), summarizeMenu(path));
 }
 
-/** Adds a summary. If the control was not found, the summary is the only instruction. */
+/** Adds a default summary. If the control was not found, the summary is the only instruction. */
 const summarized = (guidance: Guidance | null, summary: Summary): Guidance => ({
-  ...(guidance ?? { ...textGuidance(summary.what), isVague: true }),
   summary,
+  ...(guidance ?? { ...textGuidance(summary.what), isVague: true }),
 });
 
 /** Points at the option to choose in an open drop-down list, which makes the rest of the page inert. */
@@ -134,10 +134,14 @@ const isDisabled = (button: HTMLElement): boolean =>
 
 const isSelected = (line: HTMLElement): boolean => line.getAttribute('aria-selected') === 'true';
 
-const pointAtRow = (line: HTMLElement): Guidance => ({
-  ...pointAtControl(line, firstText(line)),
-  perform: () => simulateRowSelection(line),
-});
+function pointAtRow(line: HTMLElement): Guidance {
+  const name = firstText(line);
+  const guidance = { ...pointAtControl(line, name), perform: () => simulateRowSelection(line) };
+  // A tap opens a list item instead of selecting it, so touch users need its context menu.
+  if (!matchMedia('(pointer: coarse)').matches || !line.matches('[role=row]:not(.c-tree *)')) return guidance;
+  const what = t('coach:longPress', { name });
+  return { ...guidance, what, summary: { what } };
+}
 
 /** Points at the item to select, and then at the menu command. */
 function inWindow(window: HTMLElement, path: ConsolePath): Guidance | null {

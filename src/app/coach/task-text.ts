@@ -107,6 +107,24 @@ const selectors: { readonly [T in CommandType]?: TaskSelector<T> } = {
   ],
 };
 
+/** The values that a command's text assumes. A custom level can use others, for which the text would be wrong. */
+const assumedValues: { readonly [T in CommandType]?: Partial<CommandOf<T>> } = {
+  setTermination: { terminated: false },
+  convertDisk: { to: 'basic' },
+  startClusterService: { switches: '/forcequorum NODE3' },
+  setServiceStartType: { service: 'POP3Svc', startType: 'manual' },
+  setMonitoring: { watchMta: false },
+  setStoreProperties: { canBeOverwritten: true },
+  backUpNode: { kind: 'asr', media: 'Tape' },
+  backUpStores: { backupType: 'normal' },
+  scheduleBackup: { backupType: 'normal', followsServer: true },
+  restoreStore: { lastRestoreSet: true, mountAfterRestore: true },
+  planMaintenanceJob: { every: 'month' },
+};
+
+const hasAssumedValues = (command: Command): boolean =>
+  Object.entries(assumedValues[command.type] ?? {}).every(([key, value]) => Reflect.get(command, key) === value);
+
 /** Merges the fields of objects into text values. Lists are joined, and nested objects are left out. */
 function toValues(...objects: readonly (object | null | undefined)[]): Values {
   const entries = objects.flatMap((one) => Object.entries(one ?? {}));
@@ -126,7 +144,7 @@ export function describeTask(world: World, command: Command): TaskText {
   const select = selectors[command.type] as TaskSelector<CommandType> | undefined;
   const [key, extra] = select?.(command as never, world) ?? [command.type];
   const texts: Readonly<Record<string, TaskText | undefined>> = t('coach:task', { returnObjects: true });
-  const found = key === null ? undefined : texts[key];
+  const found = key !== null && hasAssumedValues(command) ? texts[key] : undefined;
   if (found === undefined) return { goal: describeCommand(command, translate), how: t('coach:seeHints') };
   const values = { ...toValues(command), ...extra };
   const fill = (part: keyof TaskText) => translate(`coach:task.${key}.${part}`, values);

@@ -1,9 +1,11 @@
 import type { Page } from 'playwright-core';
 import { POWER_BUTTON_HOLD_MS } from '#rack/model';
+import { longPress } from '../learner/learner-page.ts';
 import { waitForCoach } from './wait-for-coach.ts';
 
-/** The run counts as stuck if the coach's text stays the same for this long. */
+/** The run counts as stuck if the coach's text stays the same for this long, or after this many steps. */
 const STUCK_MS = 30_000;
+const STUCK_STEPS = 80;
 
 /** One instruction that the coach showed. */
 export interface CoachedStep {
@@ -46,7 +48,8 @@ export async function followCoachToEnd(
       await options.onStep?.(step, steps.length - 1);
     }
     if (view.covers !== null) throw new Error(`The coach covers ${view.covers}: ${text}`);
-    if (Date.now() - changedAt > STUCK_MS) throw new Error(`The coach is stuck: ${text}`);
+    if (Date.now() - changedAt > STUCK_MS || steps.length > STUCK_STEPS)
+      throw new Error(`The coach is stuck: ${text}`);
     if (view.isSolo) soloObjective = view.objective;
     await act(page, view, options.input ?? 'mouse');
   }
@@ -103,6 +106,8 @@ async function act(page: Page, view: CoachView, input: 'mouse' | 'touch'): Promi
     await page
       .locator('.wiring-targets')
       .selectOption({ label: / to (.+), and/.exec(instruction)?.[1] ?? '' });
+  } else if (instruction.startsWith('Touch and hold')) {
+    await longPress(page, first);
   } else if (/^(Hold|Drag the plug)/.test(instruction)) {
     await page.mouse.move(first.x, first.y);
     await page.mouse.down();

@@ -49,3 +49,11 @@ it('covers a display instead of the top bar if it must cover something', () => {
   const place = placeBubble({ ...nothing, obstacles: [topBar], displays: [display] }, bubble, view);
   expect(overlapArea(place, topBar)).toBe(0);
 });
+
+it('keeps the bubble off the pager, even if it must then cover the window that contains the target', () => {
+  const container = { left: 0, top: 0, width: 1050, height: 768 };
+  const pager = { left: 1050, top: 0, width: 316, height: 768 };
+  const target = { left: 900, top: 300, width: 80, height: 24 };
+  const place = placeBubble({ ...nothing, target, container, pager }, bubble, view);
+  expect(overlapArea(place, pager) + overlapArea(place, target)).toBe(0);
+});

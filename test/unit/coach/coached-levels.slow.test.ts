@@ -74,3 +74,11 @@ describe.each(coachedLevelIds)('level %s', (id) => {
     expect(saysToWait).toBe(getNextSolutionStep(session).kind === 'wait');
   });
 });
+
+it('refers to the hints for a command whose values its text does not fit', () => {
+  const { world } = createSession({ level: getBuiltInLevel('04-first-virtual-server'), seed: 4 }).frame();
+  expect(describeTask(world, { type: 'startClusterService', node: 'NODE1' })).toEqual({
+    goal: expect.stringContaining('NODE1'),
+    how: 'For detailed steps, see the hints for the current objective.',
+  });
+});
