@@ -123,7 +123,9 @@ const assumedValues: { readonly [T in CommandType]?: Partial<CommandOf<T>> } = {
 };
 
 const hasAssumedValues = (command: Command): boolean =>
-  Object.entries(assumedValues[command.type] ?? {}).every(([key, value]) => Reflect.get(command, key) === value);
+  Object.entries(assumedValues[command.type] ?? {}).every(
+    ([key, value]) => Reflect.get(command, key) === value,
+  );
 
 /** Merges the fields of objects into text values. Lists are joined, and nested objects are left out. */
 function toValues(...objects: readonly (object | null | undefined)[]): Values {
