@@ -11,7 +11,7 @@ const OUTPUTS = { game: ['dist'], program: ['program', '.cache/content'] };
 type Target = keyof typeof OUTPUTS;
 
 const inputHash = hashFiles(productRoot, [
-  ...['src', 'scripts', 'public', 'levels', 'items', 'exams'],
+  ...['src', 'scripts', 'public', 'levels', 'learning-path', 'items', 'exams'],
   ...[
     'index.html',
     'vite.config.ts',

@@ -7,7 +7,7 @@ import { listYamlFiles } from '../../src/courseware/folders.ts';
 import { compileTaskLevels, loadLevelOrThrow, toPlayableLevel } from '../../src/courseware/level-json.ts';
 import { levelsRoot, listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { readYamlFile } from '../../src/courseware/yaml-source.ts';
-import { type ChapterId, chapters, defaultChapter } from '../../src/levels/chapters.ts';
+import { type ChapterId, defaultChapter } from '../../src/levels/chapters.ts';
 import { exportJson, lazyModules, type Modules } from './modules.ts';
 
 type LevelText = CompiledLevel['texts'][string];
@@ -15,7 +15,7 @@ type LevelText = CompiledLevel['texts'][string];
 const mapTexts = <T>({ texts }: CompiledLevel, pick: (text: LevelText) => T) =>
   Object.fromEntries(Object.entries(texts).map(([language, text]) => [language, pick(text)]));
 
-/** The chapter only places a level on the course map, so it is not part of the compiled level. */
+/** The chapter selects the levels of the daily challenge. It is not part of the compiled level. */
 function readChapter(id: string): ChapterId {
   const entry = openCacheEntry<ChapterId>(`chapters/${id}`, [`levels/${id}/level.yaml`]);
   const read = () => readYamlFile(join(levelsRoot, id, 'level.yaml')).value as LevelFileInput;
@@ -52,7 +52,7 @@ export function compileLevelModules(): Modules {
       'virtual:levels',
       'loadLevel',
       levels.map((level) => [level.id, toPlayableLevel(level)]),
-      [exportJson('chapters', chapters), exportJson('levelIndex', levelIndex)],
+      [exportJson('levelIndex', levelIndex)],
     ),
     ...lazyModules(
       'virtual:performance-tasks',

@@ -21,7 +21,7 @@ export function lazyModules(
     [index]: `${declarations.join('\n')}
       const imports = new Map([${imports.join(', ')}]);
       export async function ${loader}(key) {
-        if (!imports.has(key)) throw new Error('Unknown level ' + JSON.stringify(key));
+        if (!imports.has(key)) throw new Error('Unknown ID ' + JSON.stringify(key));
         return (await imports.get(key)()).value;
       }`,
   };

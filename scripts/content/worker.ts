@@ -1,11 +1,12 @@
 // Compiles one part of the content and sends its modules to the parent thread.
 import { parentPort, workerData } from 'node:worker_threads';
+import { compileLearningPath } from './learning-path-modules.ts';
 import { compileLevelModules } from './level-modules.ts';
 import { compileQuestionModules } from './question-modules.ts';
 import { compileStatechartModules } from './statechart-modules.ts';
 
 const compilers = {
-  levels: compileLevelModules,
+  levels: () => ({ ...compileLevelModules(), ...compileLearningPath() }),
   questions: compileQuestionModules,
   statecharts: compileStatechartModules,
 };

@@ -7,6 +7,7 @@ import type { ContentPart } from '../content/worker.ts';
 /** The part of the content that provides each `virtual:` module and its submodules. */
 const PARTS: Readonly<Record<string, ContentPart>> = {
   levels: 'levels',
+  'learning-path': 'levels',
   'level-files': 'levels',
   'performance-tasks': 'levels',
   items: 'questions',
@@ -18,7 +19,7 @@ const PARTS: Readonly<Record<string, ContentPart>> = {
 const MODULE_ID = new RegExp(`^\\0?virtual:(${Object.keys(PARTS).join('|')})(?:/|$)`);
 
 /** A change in one of these folders reloads the content in the development server. */
-const CONTENT_FOLDERS = ['levels', 'items', 'exams', 'src/courseware/facts'].map((path) =>
+const CONTENT_FOLDERS = ['levels', 'learning-path', 'items', 'exams', 'src/courseware/facts'].map((path) =>
   join(productRoot, path),
 );
 const STATECHART_LABELS = `${sep}inspector.json`;

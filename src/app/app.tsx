@@ -6,6 +6,7 @@ import { type MouseEvent, type ReactNode, Suspense, useEffect, useMemo, useRef }
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
+import { findModule } from './progress/course-order.ts';
 import { hrefOf, isSameScreen, type Route } from './routes/route.ts';
 import { useRoute } from './routes/use-route.ts';
 import { CourseScreen } from './screens/course/course-screen.tsx';
@@ -31,6 +32,10 @@ const DebriefScreen = lazyWithTexts(async () => (await import('./debrief/debrief
 
 const PracticeScreen = lazyWithTexts(
   async () => (await import('./practice/practice-screen.tsx')).PracticeScreen,
+  'practice',
+);
+const LearnScreen = lazyWithTexts(
+  async () => (await import('./learn/learn-screen.tsx')).LearnScreen,
   'practice',
 );
 const ExamsScreen = lazyWithTexts(
@@ -104,7 +109,7 @@ export function App() {
   );
 }
 
-/** Returns the current route, or the course map if the route refers to an unavailable custom level. */
+/** Returns the current route, or the course map if the route refers to an unavailable module or level. */
 function useValidRoute(): Route {
   const route = useRoute();
   const customLevels = useStore(useServices().ownLevels);
@@ -117,9 +122,10 @@ function useValidRoute(): Route {
     );
   };
   const isLevelMissing = 'levelId' in route && isCustomLevelId(route.levelId) && !isAvailable(route.levelId);
+  const isMissing = isLevelMissing || (route.screen === 'learn' && findModule(route.moduleId) === undefined);
   return useMemo(
-    () => (isLevelMissing ? { screen: 'course', unknown: hrefOf(route) } : route),
-    [route, isLevelMissing],
+    () => (isMissing ? { screen: 'course', unknown: hrefOf(route) } : route),
+    [route, isMissing],
   );
 }
 
@@ -129,6 +135,8 @@ function Screen({ route }: { readonly route: Route }) {
       return <TitleScreen />;
     case 'course':
       return <CourseScreen unknown={route.unknown} />;
+    case 'learn':
+      return <LearnScreen route={route} />;
     case 'settings':
       return <SettingsScreen />;
     case 'practice':

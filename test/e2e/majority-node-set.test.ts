@@ -22,12 +22,12 @@ describe('a majority node set', () => {
     await page.setViewportSize(VIEWPORTS.phone);
     const driver = createPointerDriver(page);
     await page.goto(`${inject('baseUrl')}#/course`);
-    await page.getByRole('region', { name: 'Row C: Cluster design' }).waitFor();
-    // On a phone, the rows are far apart, so a list at the top links to them.
+    await page.getByRole('region', { name: 'Module 6: Quorum' }).waitFor();
+    // On a phone, the modules are far apart, so a list at the top links to them.
     await driver.press(
-      page.getByRole('navigation', { name: 'Chapters' }).getByRole('button', { name: /^Row C/ }),
+      page.getByRole('navigation', { name: 'Modules' }).getByRole('button', { name: /^6\. Quorum/ }),
     );
-    const row = page.getByRole('heading', { name: 'Row C: Cluster design' });
+    const row = page.getByRole('heading', { name: 'Module 6: Quorum' });
     expect(await row.evaluate((element) => element === element.ownerDocument.activeElement)).toBe(true);
     expect((await row.boundingBox())?.y).toBeLessThan(100);
     await page.setViewportSize(VIEWPORTS.laptop);

@@ -24,7 +24,7 @@ async function fastForwardUntil(page: Page, until: Locator): Promise<void> {
   }
 }
 
-test('a trainee sees step progress, the successful failover, the medal and the next level', async () => {
+test('a trainee sees step progress, the successful failover, the medal and the next step', async () => {
   const level = loadLevel('00-first-five-minutes');
   if (!level.ok) throw new Error('the level cannot be loaded');
   const session = createSession({ level: level.value, seed: 7 });
@@ -48,10 +48,10 @@ test('a trainee sees step progress, the successful failover, the medal and the n
   await page.getByText('You completed the level.').waitFor();
 
   await page.getByRole('link', { name: 'View debrief' }).click();
-  await page.getByRole('link', { name: 'Next: Build your first cluster' }).waitFor();
+  await page.getByRole('link', { name: 'Continue to the check' }).click();
   await page.evaluate('location.hash = "#/course"');
   const next = page.getByRole('region', { name: 'Up next' });
-  await next.getByText('This level builds on “Your first failover”, which you have completed.').waitFor();
+  await next.getByText('Check: Why clusters exist').waitFor();
   // Ignore download errors, because the test deliberately blocks the rack room code.
   expect(pageProblems(page).filter((problem) => problem.startsWith('uncaught'))).toEqual([]);
 });

@@ -299,9 +299,13 @@ function overlap(first: VisibleControl, second: VisibleControl): boolean {
   // The selected tab overlaps the borders of adjacent tabs.
   const tolerancePx =
     first.element.matches('[role=tab]') && second.element.matches('[role=tab]') ? 6 : CONFIG.roundingPx;
-  const width = Math.min(first.rect.right, second.rect.right) - Math.max(first.rect.left, second.rect.left);
-  const height = Math.min(first.rect.bottom, second.rect.bottom) - Math.max(first.rect.top, second.rect.top);
-  return width > tolerancePx && height > CONFIG.roundingPx;
+  const intersects = (a: Rect, b: Rect) =>
+    Math.min(a.right, b.right) - Math.max(a.left, b.left) > tolerancePx &&
+    Math.min(a.bottom, b.bottom) - Math.max(a.top, b.top) > CONFIG.roundingPx;
+  if (!intersects(first.rect, second.rect)) return false;
+  // A control that wraps within a paragraph covers only its line boxes.
+  const boxesOf = ({ element }: VisibleControl) => [...element.getClientRects()];
+  return boxesOf(first).some((a) => boxesOf(second).some((b) => intersects(a, b)));
 }
 
 function findLayoutProblems(): readonly string[] {

@@ -2,10 +2,13 @@ import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
+import { findModuleOfLevel } from '../progress/course-order.ts';
 import { hrefOf, MAX_SEED } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
+import { ContinueLink } from '../shell/continue-link.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { formatModuleTitle } from '../shell/module-title.ts';
 import { useLatestRuns } from '../shell/use-latest-runs.ts';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { BriefingContent, BriefingTopologyAndObjectives } from './briefing-sections.tsx';
@@ -19,16 +22,25 @@ interface BriefingProps {
 
 /** Shows the level's briefing and the form that starts or resumes a run. */
 export function BriefingScreen({ levelId, seed }: BriefingProps) {
-  const { i18n } = useTranslation('app');
+  const { t, i18n } = useTranslation('app');
   const { storage } = useServices();
   const level = useResolvedValue(() => loadAnyLevel(storage, levelId), levelId);
   if (level === null) return <LoadingScreen />;
   const text = getLocalizedLevelText(level, i18n.language);
+  const module = findModuleOfLevel(levelId);
   return (
     <div className="app-screen briefing">
       <main className="app-page briefing-page" id="main" tabIndex={-1}>
         <header className="app-page-header">
-          <h1 lang={text?.lang}>{text?.title ?? levelId}</h1>
+          <div>
+            {module !== undefined && <p className="app-eyebrow">{formatModuleTitle(module)}</p>}
+            <h1 lang={text?.lang}>{text?.title ?? levelId}</h1>
+          </div>
+          {module !== undefined && (
+            <ContinueLink afterId={levelId} kind="quiet">
+              {t('next.skipLab')}
+            </ContinueLink>
+          )}
         </header>
         <BriefingContent level={level} explainsTerms />
         <div className="briefing-column">

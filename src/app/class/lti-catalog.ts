@@ -4,6 +4,7 @@ import { selectTranslation } from '#i18n';
 import { titlesSchema } from '../api/response-schemas.ts';
 import { levelsInTeachingOrder } from '../progress/course-order.ts';
 import { getLevelTitleAndSummary } from '../shell/level-title.ts';
+import { formatModuleTitleOfLevel } from '../shell/module-title.ts';
 import { normalizeText } from '../shell/normalize-text.ts';
 
 export const catalogSchema = z.object({
@@ -40,10 +41,10 @@ export function listCatalogEntries(
     selectTranslation(texts, language) ?? Object.values(texts)[0];
   const builtIn = levelsInTeachingOrder.filter(({ id }) => !customLevels.some((custom) => custom.id === id));
   return [
-    ...builtIn.map(({ id, chapter, course }) => ({
+    ...builtIn.map(({ id, course }) => ({
       kind: 'level' as const,
       id,
-      topic: t(`app:course.chapter.${chapter}`),
+      topic: formatModuleTitleOfLevel(id),
       ...getLevelTitleAndSummary(id, language, {}),
       details:
         course === null

@@ -5,6 +5,7 @@ import { hrefOf } from '../routes/route.ts';
 import { LevelMetadataLine } from '../shell/level-metadata-line.tsx';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { formatUtcDate, getDailyChallenge } from './daily-challenge.ts';
+import '../shell/next-card.css';
 
 /** A card that links to the briefing of today's challenge. */
 export function DailyChallengeCard() {

@@ -7,9 +7,9 @@ import { createRandomSeed } from '../game/random-seed.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
+import { ContinueLink } from '../shell/continue-link.tsx';
 import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
-import { useNextLevel } from '../shell/next-level-card.tsx';
 
 interface Props {
   readonly session: Session;
@@ -67,8 +67,6 @@ function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
   const { t } = useTranslation('debrief');
   const services = useServices();
   const levelId = session.level.id;
-  const next = useNextLevel({ levelId, report });
-  const titleOf = useLevelTitleLookup();
   const retry = async (seed: number) => {
     await closeAndArchiveRun(services, levelId);
     navigate({ screen: 'play', levelId, seed });
@@ -81,10 +79,8 @@ function SoloActions({ session, report }: Pick<Props, 'session' | 'report'>) {
       <button type="button" className="app-button" onClick={() => void retry(createRandomSeed())}>
         {t('actions.newSeed')}
       </button>
-      {report.outcome === 'won' && next !== null && next.id !== levelId && (
-        <a className="app-button" data-kind="primary" href={hrefOf({ screen: 'briefing', levelId: next.id })}>
-          {t('actions.next', { level: titleOf(next.id).title })}
-        </a>
+      {report.outcome !== 'running' && (
+        <ContinueLink afterId={levelId} kind={report.outcome === 'won' ? 'primary' : undefined} />
       )}
     </>
   );

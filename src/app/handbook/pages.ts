@@ -39,7 +39,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       id: 'cluster',
       room: 'move',
       see: ['node', 'group', 'quorum', 'cluster-or-balancing'],
-      drawn: ['wiring', 'failover'],
+      drawn: ['takeover', 'wiring', 'failover'],
     },
     // Facts about clustering versus load balancing: L-58, L-59, B-29, B-21, B-133, R-39
     {
@@ -99,6 +99,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       id: 'resource-monitor',
       room: 'monitor',
       see: ['resource', 'restart', 'cluster-service', 'evs-checks'],
+      drawn: ['monitoring'],
     },
   ]),
   ...inSection('tools', [
@@ -151,7 +152,7 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
       id: 'failover-minute',
       room: 'seconds',
       see: ['failover', 'heartbeat', 'arbitration', 'evs-resources'],
-      drawn: ['seconds'],
+      drawn: ['seconds', 'userMinutes'],
     },
     // Facts about resource restarts
     { id: 'restart', room: 'restart', see: ['failover', 'failover-limits', 'resource-states'] },
@@ -242,7 +243,12 @@ export const handbookPages: readonly HandbookPageMetadata[] = [
     // Facts about Exchange resources: E-8 to E-20, E-21, R-25, Z-7, Z-8
     { id: 'evs-resources', room: 'dependency', see: ['evs', 'dependency'], drawn: ['dependencies'] },
     // Facts about Exchange health checks: E-37, E-40 to E-45, A-54, E-47, E-48
-    { id: 'evs-checks', room: 'hang', see: ['resource-monitor', 'restart', 'log-drive'] },
+    {
+      id: 'evs-checks',
+      room: 'hang',
+      see: ['resource-monitor', 'restart', 'log-drive'],
+      drawn: ['monitoring'],
+    },
     // Facts about Exchange Virtual Server settings: E-23, E-72 to E-75
     {
       id: 'evs-settings',

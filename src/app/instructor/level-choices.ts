@@ -1,9 +1,10 @@
-import { levelIndex } from 'virtual:levels';
 import type { CourseCatalog } from '#classroom';
 import { i18n, selectTranslation, t } from '#i18n';
 import type { CourseMetadata } from '#levels';
+import { levelsInTeachingOrder } from '../progress/course-order.ts';
 import { useServices } from '../services/services.ts';
 import { formatLevelNumber } from '../shell/level-title.ts';
+import { formatModuleTitleOfLevel } from '../shell/module-title.ts';
 import { useStore } from '../store/external-store.ts';
 
 /** A level that an instructor can choose for a class or a course. */
@@ -12,7 +13,7 @@ export interface LevelChoice {
   readonly title: string;
   /** The title with the level's number. */
   readonly label: string;
-  /** The chapter, or the place where a custom level is stored. */
+  /** The module, or the place where a custom level is stored. */
   readonly group: string;
   /** The topics, duration and difficulty. */
   readonly facts: readonly string[];
@@ -50,7 +51,7 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
       isLocal: id in ownLevels,
     };
   };
-  const builtIn = levelIndex.filter(({ id }) => !serverLevels.some((level) => level.id === id));
+  const builtIn = levelsInTeachingOrder.filter(({ id }) => !serverLevels.some((level) => level.id === id));
   return [
     ...Object.entries(ownLevels)
       .filter(([, { isReady }]) => isReady)
@@ -60,8 +61,8 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
     ...serverLevels.map(({ id, titles }) =>
       toChoice(id, selectTranslation(titles, i18n.language), t('class:trainer.beside')),
     ),
-    ...builtIn.map(({ id, text, chapter, course }) =>
-      toChoice(id, selectTranslation(text, i18n.language)?.title, t(`app:course.chapter.${chapter}`), course),
+    ...builtIn.map(({ id, text, course }) =>
+      toChoice(id, selectTranslation(text, i18n.language)?.title, formatModuleTitleOfLevel(id), course),
     ),
   ];
 }

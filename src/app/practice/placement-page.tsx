@@ -11,6 +11,7 @@ import { NextSteps } from './next-steps.tsx';
 import { QuizReview, QuizScore } from './quiz-review.tsx';
 import { QuizRunner } from './quiz-runner.tsx';
 import { drawPlacementQuestions } from './select-questions.ts';
+import { StartingModuleCard } from './starting-module.tsx';
 import { useObjectiveName, useReadinessInput, useStudyRecords } from './study-hooks.ts';
 import { StudyPage } from './study-page.tsx';
 import { createStudyPlan, gradeQuiz, type StudyPlan } from './study-plan.ts';
@@ -68,6 +69,7 @@ function PlacementResult(props: {
           </button>
         </div>
       </QuizScore>
+      <StartingModuleCard answers={answers} />
       {(['start', 'untested', 'confirm'] as const).map((group) => (
         <PlanGroup key={group} stores={stores} group={group} objectives={plan[group]} />
       ))}

@@ -1,6 +1,14 @@
-import { chapters, levelIndex } from 'virtual:levels';
+import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
+import { levelIndex } from 'virtual:levels';
 
-/** The built-in levels in teaching order: by chapter, and by level number within a chapter. */
-export const levelsInTeachingOrder = levelIndex.toSorted(
-  (a, b) => chapters.indexOf(a.chapter) - chapters.indexOf(b.chapter),
+/** The built-in levels in the order in which the learning path teaches them. */
+export const levelsInTeachingOrder = moduleIndex.flatMap(({ labs }) =>
+  labs.flatMap((lab) => levelIndex.filter(({ id }) => id === lab)),
 );
+
+export const findModule = (moduleId: string): ModuleIndexEntry | undefined =>
+  moduleIndex.find(({ id }) => id === moduleId);
+
+/** Returns the module that a level belongs to. Custom levels belong to none. */
+export const findModuleOfLevel = (levelId: string): ModuleIndexEntry | undefined =>
+  moduleIndex.find(({ labs }) => labs.includes(levelId));

@@ -3,6 +3,7 @@ import {
   betterMedal,
   getLevelProgress,
   type LevelProgress,
+  mergePathProgress,
   type Progress,
 } from './progress.ts';
 
@@ -20,5 +21,5 @@ export function mergeProgress(mine: Progress, theirs: Progress): Progress {
       ...bestCaseResults(own, their),
     };
   }
-  return { version: 1, levels };
+  return { version: 1, levels, ...mergePathProgress(mine, theirs) };
 }

@@ -16,11 +16,16 @@ export interface LevelProgress {
 
 type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];
 type CaseResults = Pick<LevelProgress, 'diagnosis' | 'realTimeMedal'>;
+type PathProgress = Pick<Progress, 'steps' | 'position'>;
 
-/** The trainee's progress, by level ID. */
+/** The trainee's progress in the levels and on the learning path. */
 export interface Progress {
   readonly version: 1;
   readonly levels: Readonly<Record<string, LevelProgress>>;
+  /** The step IDs of the completed introductions and checks. Absent until there is one. */
+  readonly steps?: readonly string[];
+  /** The ID of the step that the trainee last moved to. Absent until they use the path. */
+  readonly position?: string;
 }
 
 export const emptyProgress: Progress = { version: 1, levels: {} };
@@ -49,7 +54,7 @@ export function addRunToProgress(progress: Progress, levelId: string, report: Sc
       realTimeMedal: won && report.realTime ? report.medal : undefined,
     }),
   };
-  return { version: 1, levels: { ...progress.levels, [levelId]: after } };
+  return { ...progress, levels: { ...progress.levels, [levelId]: after } };
 }
 
 /** Parses stored progress from any release or source, discarding invalid entries. */
@@ -60,7 +65,17 @@ export function parseProgress(value: unknown): Progress {
     const parsed = parseLevelProgress(entry);
     if (parsed !== null) levels[levelId] = parsed;
   }
-  return { version: 1, levels };
+  return { version: 1, levels, ...mergePathProgress(value) };
+}
+
+/** Combines the completed steps and keeps the last position. Empty and invalid fields are omitted. */
+export function mergePathProgress(
+  ...sources: readonly { readonly [K in keyof PathProgress]?: unknown }[]
+): PathProgress {
+  const isStepId = (value: unknown) => typeof value === 'string';
+  const steps = [...new Set(sources.flatMap((source) => source.steps).filter(isStepId))];
+  const position = sources.map((source) => source.position).findLast(isStepId);
+  return { ...(steps.length > 0 && { steps }), ...(position !== undefined && { position }) };
 }
 
 export function betterMedal(a: Medal, b: Medal): Medal {

@@ -128,7 +128,7 @@ export function assessObjective(objective: ExamObjective, input: ReadinessInput)
     weak === undefined || lacksOnlyLab
       ? {
           nextPage: (weak ?? unanswered)?.reference?.handbook ?? null,
-          nextLab: recommendNextLevel(labs, progress)?.id ?? null,
+          nextLab: recommendNextLevel(labs, progress) ?? null,
         }
       : recommendForQuestion(weak);
   const hasUnseen = questions.some(({ item }) => listAnswerEvents(history, item.id).length === 0);

@@ -52,7 +52,7 @@ export function listSkillProgress(
   return skills.map((skill) => {
     const training = levels.filter(({ course }) => course?.skills.includes(skill) === true);
     const again = due.filter((id) => training.some((level) => level.id === id));
-    const next = again[0] ?? recommendNextLevel(training, progress)?.id ?? training[0]?.id ?? '';
+    const next = again[0] ?? recommendNextLevel(training, progress) ?? training[0]?.id ?? '';
     const grades = training.flatMap(({ id }) => getLevelProgress(progress, id).diagnosis ?? []);
     return {
       skill,
@@ -73,5 +73,5 @@ export function recommendLevelForToday(
   schedule: ReviewSchedule,
   now: Date,
 ): string | null {
-  return listLevelsDueForReview(levels, schedule, now)[0] ?? recommendNextLevel(levels, progress)?.id ?? null;
+  return listLevelsDueForReview(levels, schedule, now)[0] ?? recommendNextLevel(levels, progress) ?? null;
 }

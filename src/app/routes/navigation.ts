@@ -27,6 +27,7 @@ export interface NavigationLink {
 const sectionByScreen = {
   title: null,
   course: 'course',
+  learn: 'course',
   skills: 'course',
   briefing: 'course',
   play: 'course',
@@ -71,5 +72,5 @@ export function hasNavigationBar(route: Route): boolean {
   // An instructor often projects the pages of a class or an exam session.
   if (route.screen === 'trainer') return route.classId === null;
   if (route.screen === 'sandbox') return route.design === null;
-  return route.screen !== 'play' && route.screen !== 'try';
+  return !['play', 'try', 'learn'].includes(route.screen);
 }

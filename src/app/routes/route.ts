@@ -1,3 +1,4 @@
+import { type ModuleRoute, moduleHref, parseModuleRoute } from './module-route.ts';
 import { type DesignId, designIds } from './sandbox-designs.ts';
 
 /** A screen and its URL parameters. Every screen has its own URL. */
@@ -5,6 +6,7 @@ export type Route =
   | { readonly screen: 'title' }
   /** `unknown` is an unrecognized URL fragment for the course map to report. */
   | { readonly screen: 'course'; readonly unknown: string | null }
+  | ModuleRoute
   /** `seed` presets the seed of the run that the briefing starts. */
   | { readonly screen: 'briefing'; readonly levelId: string; readonly seed?: number }
   /**
@@ -62,6 +64,7 @@ export function parseRoute(hash: string, levelIds: readonly string[]): Route {
   const parts = path.split('/').filter((part) => part !== '');
   const unknown: Route = { screen: 'course', unknown: hash };
   if (parts[0] === 'trainer') return parseInstructorRoute(parts.slice(1)) ?? unknown;
+  if (parts[0] === 'learn') return parseModuleRoute(parts.slice(1), new URLSearchParams(query)) ?? unknown;
   if (parts[0] === 'practice') return { screen: parts[0], path: parts.slice(1) };
   if (parts[0] === 'handbook' && parts.length < 3) return { screen: parts[0], page: parts[1] ?? null };
   if (parts[0] === 'sandbox') return parseSandboxRoute(parts.slice(1)) ?? unknown;
@@ -98,6 +101,8 @@ export function hrefOf(route: Route): string {
     case 'skills':
     case 'exams':
       return `#/${route.screen}`;
+    case 'learn':
+      return moduleHref(route);
     case 'practice':
       return ['#/practice', ...(route.path ?? [])].join('/');
     case 'handbook':
@@ -182,18 +187,11 @@ export function isSameScreen(a: Route, b: Route): boolean {
   const isQuestion = (route: Route) =>
     route.screen === 'practice' && (route.path?.[0] ?? 'question') === 'question';
   if (isQuestion(a) && isQuestion(b)) return true;
-  const pageKey = (route: Route) =>
-    'levelId' in route
-      ? route.levelId
-      : route.screen === 'trainer' ||
-          route.screen === 'practice' ||
-          route.screen === 'sandbox' ||
-          route.screen === 'try' ||
-          route.screen === 'handbook'
-        ? hrefOf(route)
-        : route.screen === 'class'
-          ? (route.path ?? []).join('/')
-          : '';
+  const pageKey = (route: Route): string => {
+    if ('levelId' in route) return route.levelId;
+    if (route.screen === 'class') return (route.path ?? []).join('/');
+    return route.screen === 'certificate' ? '' : hrefOf(route);
+  };
   return a.screen === b.screen && pageKey(a) === pageKey(b);
 }
 

@@ -13,6 +13,7 @@ import { loadBuiltInQuestion } from '../questions/retired-questions.ts';
 import { createSandboxSession, type SavedSandboxRun } from '../questions/sandbox-session.ts';
 import type { Route } from '../routes/route.ts';
 import type { AppServices } from '../services/services.ts';
+import { readSessionValue, writeSessionValue } from '../store/session-value.ts';
 
 /** An unscored game for experimenting, and the simulation setup from which it was created. */
 export interface Sandbox {
@@ -62,7 +63,7 @@ export async function openSandbox(
       createPacer,
       saveRun: async ({ save }) => {
         const { at, log } = save as SaveFile;
-        if (activeToken === token) writeProgress({ key, at, log });
+        if (activeToken === token) writeSessionValue(KEY, { key, at, log } satisfies StoredProgress);
       },
     },
   );
@@ -74,7 +75,7 @@ export async function openSandbox(
  */
 export function discardSandboxProgress(): void {
   activeToken = null;
-  writeProgress(null);
+  writeSessionValue(KEY, null);
 }
 
 async function buildForPage(name: string) {
@@ -95,19 +96,6 @@ async function buildForQuestion(name: string) {
 }
 
 function readProgress(key: string): StoredProgress | null {
-  try {
-    const stored = JSON.parse(sessionStorage.getItem(KEY) ?? 'null') as StoredProgress | null;
-    return stored?.key === key ? stored : null;
-  } catch {
-    return null;
-  }
-}
-
-function writeProgress(stored: StoredProgress | null): void {
-  try {
-    if (stored === null) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, JSON.stringify(stored));
-  } catch {
-    // The sandbox still works if storage is unavailable.
-  }
+  const stored = readSessionValue(KEY) as StoredProgress | null;
+  return stored?.key === key ? stored : null;
 }

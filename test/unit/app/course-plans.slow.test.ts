@@ -104,6 +104,7 @@ describe('a plan file', () => {
 
   it.each([
     ['{ lab: 01-first-clustr }', 'value.formatMeant'],
+    ['{ lab: 01-first-cluster, introduction: quorom }', 'value.formatMeant'],
     ['{ exam: final }', 'value.notOneOf'],
     ['{ quiz: A, minutes: 10, questions: 5, topics: [quorum] }', 'value.notOneOf'],
     ['{ quiz: A, minutes: 10, topics: [70-284.storage] }', 'key.missing'],

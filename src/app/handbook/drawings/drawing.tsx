@@ -1,6 +1,7 @@
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DrawingId } from '../pages.ts';
+import { basicDrawings } from './basics.ts';
 import { databaseDrawings } from './databases.ts';
 import { diskDrawings } from './disks.ts';
 import { topologyDrawings } from './layouts.ts';
@@ -10,6 +11,7 @@ import { DRAWING_WIDTH, type LabeledShape, type LineShape, type Shapes, TEXT_LIN
 import './drawing.css';
 
 const drawings: Readonly<Record<DrawingId, () => Shapes>> = {
+  ...basicDrawings,
   ...topologyDrawings,
   ...stateAndTimingDrawings,
   ...databaseDrawings,

@@ -1,16 +1,12 @@
-import { useEffect, useMemo, useState } from 'react';
+import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { fullDisclosure } from '#cluster-view';
 import { describeReason } from '#content';
-import { rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
-import { isMotionReduced } from '#ui';
 import { ClusterDisplay } from '../../cluster-view/cluster-display.tsx';
-import { createFrozenSession } from '../../debrief/frozen-session.ts';
-import { getSelectionStore } from '../../game/selection.ts';
-import { formatSimulatedClock } from '../../play/clock-text.ts';
 import { commandLabel } from '../describe-step.ts';
+import { PlaybackControls, usePlayback } from './playback.tsx';
 import { type PlaybackFrame, toPlaybackFrames } from './playback-frames.ts';
 import type { Recording } from './record-trial.ts';
 
@@ -29,56 +25,21 @@ interface RecordingPlayerProps {
 
 /** Plays a recorded trial in the cluster view, with controls to pause and seek. */
 export function RecordingPlayer(props: RecordingPlayerProps) {
-  const { t } = useTranslation('practice');
   const frames = useMemo(() => toPlaybackFrames(props.recording.frames), [props.recording]);
-  const last = frames.length - 1;
-  const [position, setPosition] = useState(0);
-  const [isPaused, setPaused] = useState(isMotionReduced);
-  const [frozen] = useState(() =>
-    createFrozenSession(props.session, frames[0]?.world ?? props.session.frame().world),
-  );
-  const frame = frames[position];
-  const isPlaying = !isPaused && position < last;
-  useEffect(() => frame && frozen.show(frame.world), [frozen, frame]);
-  const groupId = frame && rows(frame.world, 'group').find(({ name }) => name === props.group)?.id;
-  useEffect(() => {
-    getSelectionStore(frozen.session).set(groupId === undefined ? null : { kind: 'group', id: groupId });
-  }, [frozen, groupId]);
-  useEffect(() => {
-    if (!isPlaying) return;
+  const worlds = frames.map(({ world }) => world);
+  const playback = usePlayback(props.session, worlds, props.group, (position) => {
     const [previous, current] = [frames[position - 1], frames[position]];
     const isNewStep = current?.part !== previous?.part || current?.action !== previous?.action;
-    const timer = setTimeout(() => setPosition(position + 1), isNewStep ? NEW_STEP_MS : SAME_STEP_MS);
-    return () => clearTimeout(timer);
-  }, [isPlaying, position, frames]);
-  const toggle = () => {
-    if (position === last) setPosition(0);
-    setPaused(isPlaying);
-  };
-  const clock = frame && formatSimulatedClock(frame.world);
+    return isNewStep ? NEW_STEP_MS : SAME_STEP_MS;
+  });
+  const frame = frames[playback.position];
   return (
     <>
-      <div className="playback-controls">
-        <button type="button" className="app-button" data-kind="primary" data-size="small" onClick={toggle}>
-          {t(isPlaying ? 'review.pause' : position === last ? 'review.replay' : 'review.play')}
-        </button>
-        <input
-          type="range"
-          aria-label={t('review.position')}
-          aria-valuetext={clock}
-          max={last}
-          value={position}
-          onChange={({ target }) => {
-            setPaused(true);
-            setPosition(target.valueAsNumber);
-          }}
-        />
-        <time>{clock}</time>
-      </div>
+      <PlaybackControls playback={playback} />
       <div className="playback-caption" role="status">
-        {position === last ? <Outcome {...props} /> : frame && <Caption {...frame} />}
+        {playback.isAtEnd ? <Outcome {...props} /> : frame && <Caption {...frame} />}
       </div>
-      <ClusterDisplay session={frozen.session} disclosure={fullDisclosure} scene={null} />
+      <ClusterDisplay session={playback.session} disclosure={fullDisclosure} scene={null} />
     </>
   );
 }

@@ -1,21 +1,21 @@
+import { moduleIndex } from 'virtual:learning-path';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { DailyChallengeCard } from '../../daily-challenge/daily-challenge-card.tsx';
 import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
-import { NextLevelCard } from '../../shell/next-level-card.tsx';
-import { ChapterLinks } from './chapter-links.tsx';
-import { ChapterSection } from './chapter-section.tsx';
-import { groupByChapter } from './chapters.ts';
 import { CustomLevelsSection } from './custom-levels-section.tsx';
 import { matchesFilter, NO_FILTER } from './level-filter.ts';
 import { LevelSearch, NoMatchingLevels } from './level-search.tsx';
+import { ModuleLinks } from './module-links.tsx';
+import { ModuleSection } from './module-section.tsx';
+import { NextStepCard } from './next-step-card.tsx';
 import { useArchivedRuns } from './use-archived-runs.ts';
 import { type CourseLevel, useCourseLevels } from './use-course-levels.ts';
 import './course.css';
 import './course-sidebar.css';
 
-/** The course map: the recommended levels, followed by a searchable list of all levels by chapter. */
+/** The course map: the next step, followed by the modules of the learning path and a search for levels. */
 export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
   const { t } = useTranslation('app');
   return (
@@ -39,7 +39,7 @@ export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
           </p>
         )}
         <div className="course-suggestions">
-          <NextLevelCard />
+          <NextStepCard />
           <DailyChallengeCard />
         </div>
         <LevelCatalog />
@@ -56,9 +56,12 @@ function LevelCatalog() {
   const isMatch = (level: CourseLevel) => matchesFilter(level, filter);
   const all = [...builtIn, ...custom];
   const matchCount = all.filter(isMatch).length;
-  const chapters = groupByChapter(builtIn)
-    .map((chapter) => ({ ...chapter, matches: chapter.levels.filter(isMatch) }))
-    .filter(({ matches }) => matches.length > 0);
+  const modules = moduleIndex
+    .map((module) => ({
+      module,
+      levels: builtIn.filter((level) => level.module === module && isMatch(level)),
+    }))
+    .filter(({ levels }) => levels.length > 0);
   const clearFilter = () => {
     setFilter(NO_FILTER);
     searchField.current?.focus();
@@ -74,12 +77,18 @@ function LevelCatalog() {
           levelCount={all.length}
           field={searchField}
         />
-        <ChapterLinks chapters={chapters} />
+        <ModuleLinks modules={modules.map(({ module }) => module)} />
       </div>
-      <div className="course-chapters">
+      <div className="course-modules">
         {matchCount === 0 && <NoMatchingLevels onClear={clearFilter} />}
-        {chapters.map((chapter) => (
-          <ChapterSection key={chapter.id} chapter={chapter} onArchiveChange={reloadArchive} />
+        {modules.map(({ module, levels }) => (
+          <ModuleSection
+            key={module.id}
+            module={module}
+            levels={levels}
+            isFiltered={matchCount < all.length}
+            onArchiveChange={reloadArchive}
+          />
         ))}
         <CustomLevelsSection levels={custom.filter(isMatch)} onArchiveChange={reloadArchive} />
       </div>

@@ -15,8 +15,8 @@ export function CustomLevelsSection(props: {
 }) {
   const { t } = useTranslation('app');
   return (
-    <section className="course-chapter" aria-labelledby={CUSTOM_LEVELS_HEADING_ID}>
-      <div className="course-chapter-head">
+    <section className="course-module" aria-labelledby={CUSTOM_LEVELS_HEADING_ID}>
+      <div className="course-module-head">
         <h2 id={CUSTOM_LEVELS_HEADING_ID} tabIndex={-1}>
           {t('own.title')}
         </h2>

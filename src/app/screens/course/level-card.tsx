@@ -29,8 +29,11 @@ export function LevelCard(props: {
   return (
     <article className="app-card course-card" aria-labelledby={titleId} data-state={state}>
       <div className="course-card-main">
-        <span className="course-card-rack" aria-hidden="true">
-          {props.level.position}
+        <span className="course-card-rack">
+          <span className="u-hidden">
+            {t(custom === undefined ? 'course.level' : 'own.number', { number: '' })}
+          </span>
+          {formatLevelNumber(id)}
         </span>
         <h3 id={titleId} lang={lang}>
           {isBroken ? title : <a href={hrefOf({ screen: 'briefing', levelId: id })}>{title}</a>}
@@ -41,7 +44,6 @@ export function LevelCard(props: {
         <LevelMetadataLine levelId={id} />
         <div className="course-card-result">
           <BestResult level={props.level} />
-          <p>{t(custom === undefined ? 'course.level' : 'own.number', { number: formatLevelNumber(id) })}</p>
         </div>
       </div>
       <div className="course-card-actions">

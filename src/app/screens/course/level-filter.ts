@@ -12,7 +12,7 @@ export const NO_FILTER: LevelFilter = { query: '', skill: null };
 /** The properties of a level that a filter examines. */
 export interface SearchableLevel {
   readonly skills: readonly Skill[];
-  /** The level's number, position, title, summary, chapter and skill names, in the current language. */
+  /** The level's number, title, summary, module and skill names, in the current language. */
   readonly searchText: string;
 }
 

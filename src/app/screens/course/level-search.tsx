@@ -57,7 +57,7 @@ export function LevelSearch(props: {
   );
 }
 
-/** Replaces the chapters when no level matches the filter. */
+/** Replaces the modules when no level matches the filter. */
 export function NoMatchingLevels({ onClear }: { readonly onClear: () => void }) {
   const { t } = useTranslation('app');
   return (

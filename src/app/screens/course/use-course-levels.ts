@@ -1,20 +1,21 @@
-import { levelIndex } from 'virtual:levels';
+import type { ModuleIndexEntry } from 'virtual:learning-path';
 import { useTranslation } from 'react-i18next';
-import type { ChapterId, Skill } from '#levels';
+import type { Skill } from '#levels';
+import { findModuleOfLevel, levelsInTeachingOrder } from '../../progress/course-order.ts';
 import { getLevelProgress, type LevelProgress } from '../../progress/progress.ts';
 import { useServices } from '../../services/services.ts';
 import { formatLevelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
+import { localize } from '../../shell/module-title.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
 import { useStore } from '../../store/external-store.ts';
 import type { ArchivedRun, RunRecord } from '../../store/runs.ts';
-import { getRackPosition, groupByChapter } from './chapters.ts';
 import type { SearchableLevel } from './level-filter.ts';
 
 /** A level with its saved runs and progress. */
 export interface CourseLevel extends SearchableLevel {
   readonly id: string;
-  /** The level's place in the teaching order, such as `B5`. Custom levels have none. */
-  readonly position?: string;
+  /** Undefined for a custom level. */
+  readonly module: ModuleIndexEntry | undefined;
   readonly run: RunRecord | null;
   readonly archivedRuns: readonly ArchivedRun[];
   readonly progress: LevelProgress;
@@ -23,7 +24,7 @@ export interface CourseLevel extends SearchableLevel {
 
 /** Returns the built-in levels in teaching order, and the custom levels sorted by ID. */
 export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
-  readonly builtIn: readonly (CourseLevel & { readonly chapter: ChapterId })[];
+  readonly builtIn: readonly CourseLevel[];
   readonly custom: readonly CourseLevel[];
 } {
   const { t } = useTranslation('app');
@@ -32,7 +33,9 @@ export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
   const allProgress = useStore(services.progress);
   const customLevels = useStore(services.ownLevels);
   const runs = useLatestRuns();
-  const describe = (id: string, location: string, skills: readonly Skill[] = []): CourseLevel => {
+  const describe = (id: string, skills: readonly Skill[] = []): CourseLevel => {
+    const module = findModuleOfLevel(id);
+    const location = module === undefined ? t('own.title') : localize(module.title);
     const progress = getLevelProgress(allProgress, id);
     const run = runs?.find(({ levelId }) => levelId === id) ?? null;
     const { title, summary } = textsOf(id);
@@ -40,6 +43,7 @@ export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
     const skillNames = skills.map((skill) => t(`course.skill.${skill}`));
     return {
       id,
+      module,
       run,
       archivedRuns: archivedRuns.filter((archived) => archived.run.levelId === id),
       progress,
@@ -49,18 +53,9 @@ export function useCourseLevels(archivedRuns: readonly ArchivedRun[]): {
     };
   };
   return {
-    builtIn: groupByChapter(levelIndex).flatMap(({ levels }) =>
-      levels.map(({ id, chapter, course }, index) => {
-        const position = getRackPosition(chapter, index);
-        return {
-          ...describe(id, `${position} ${t(`course.chapter.${chapter}`)}`, course?.skills),
-          chapter,
-          position,
-        };
-      }),
-    ),
+    builtIn: levelsInTeachingOrder.map(({ id, course }) => describe(id, course?.skills)),
     custom: Object.keys(customLevels)
       .sort()
-      .map((id) => describe(id, t('own.title'), customLevels[id]?.course?.skills)),
+      .map((id) => describe(id, customLevels[id]?.course?.skills)),
   };
 }

@@ -1,10 +1,11 @@
-import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
+import { hasMovedPast } from '../../progress/learning-path.ts';
 import { isFromClassServer } from '../../routes/page-host.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
 import { StorageWarning } from '../../saves/storage-warning.tsx';
 import { useServices } from '../../services/services.ts';
+import { StepLink, useNextStep, useStepTitle } from '../../shell/continue-link.tsx';
 import { LanguageSelect } from '../../shell/language-select.tsx';
 import { useLevelTitleLookup } from '../../shell/level-title.ts';
 import { useLatestRuns } from '../../shell/use-latest-runs.ts';
@@ -18,10 +19,12 @@ export function TitleScreen() {
   const { t } = useTranslation('app');
   const textsOf = useLevelTitleLookup();
   const runs = useLatestRuns();
-  const running = runs?.find((run) => run.outcome === 'running');
   const progress = useStore(useServices().progress);
+  const running = runs?.find((run) => run.outcome === 'running' && !hasMovedPast(progress, run.levelId));
+  const step = useNextStep();
+  const titleOf = useStepTitle();
   // Assume a new player while the runs are loading, so that menu items do not shift under the pointer.
-  const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0;
+  const isNew = (runs ?? []).length === 0 && Object.keys(progress.levels).length === 0 && !progress.position;
   const mayBeEvicted = runs !== null && runs.length > 0 && evictsStorageAfterAWeek();
   return (
     <div className="app-screen title-screen">
@@ -49,12 +52,19 @@ export function TitleScreen() {
                 </a>
               </li>
             )}
-            {isNew && <StartHere />}
+            {running === undefined && step !== null && (
+              <li>
+                <StepLink step={step} kind="primary" className="app-button title-choice">
+                  {t(isNew ? 'title.start' : 'title.continue')}
+                  <small>{titleOf(step)}</small>
+                </StepLink>
+              </li>
+            )}
             <SandboxChoice />
             <li>
               <a
                 className="app-button title-choice"
-                data-kind={running === undefined && !isNew ? 'primary' : undefined}
+                data-kind={running === undefined && step === null ? 'primary' : undefined}
                 href={hrefOf({ screen: 'course', unknown: null })}
               >
                 {t('title.newGame')}
@@ -77,26 +87,6 @@ export function TitleScreen() {
         <p className="title-legal">{t('title.legal')}</p>
       </main>
     </div>
-  );
-}
-
-/** Takes a new player directly to the first level, skipping the briefing. */
-function StartHere() {
-  const { t } = useTranslation('app');
-  const textsOf = useLevelTitleLookup();
-  const [first] = levelIndex;
-  if (first === undefined) return null;
-  return (
-    <li>
-      <a
-        className="app-button title-choice"
-        data-kind="primary"
-        href={hrefOf({ screen: 'play', levelId: first.id, seed: null })}
-      >
-        {t('title.start')}
-        <small>{textsOf(first.id).title}</small>
-      </a>
-    </li>
   );
 }
 

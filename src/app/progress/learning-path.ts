@@ -1,0 +1,68 @@
+import { type ModuleIndexEntry, moduleIndex } from 'virtual:learning-path';
+import { type ModulePart, moduleRoute } from '../routes/module-route.ts';
+import type { Route } from '../routes/route.ts';
+import { levelsInTeachingOrder } from './course-order.ts';
+import { findFirstOpenLevel } from './next-level.ts';
+import { getLevelProgress, type Progress } from './progress.ts';
+
+/** An introduction, a lab or a check. The ID of a lab is its level ID. */
+export interface PathStep {
+  readonly id: string;
+  readonly kind: ModulePart | 'lab';
+  readonly module: ModuleIndexEntry;
+}
+
+export const getModuleStep = (module: ModuleIndexEntry, kind: ModulePart): PathStep => ({
+  id: `${module.id}/${kind}`,
+  kind,
+  module,
+});
+
+/** Every step of the learning path, in order. */
+export const pathSteps: readonly PathStep[] = moduleIndex.flatMap((module) => [
+  getModuleStep(module, 'introduction'),
+  ...module.labs.map((id): PathStep => ({ id, kind: 'lab', module })),
+  getModuleStep(module, 'check'),
+]);
+
+export const getStepRoute = ({ id, kind, module }: PathStep): Route =>
+  kind === 'lab' ? { screen: 'briefing', levelId: id } : moduleRoute(module.id, kind);
+
+export function isStepCompleted(progress: Progress, { id, kind }: PathStep): boolean {
+  return kind === 'lab' ? getLevelProgress(progress, id).wins > 0 : (progress.steps?.includes(id) ?? false);
+}
+
+export function completeStep(progress: Progress, step: PathStep): Progress {
+  return isStepCompleted(progress, step)
+    ? progress
+    : { ...progress, steps: [...(progress.steps ?? []), step.id] };
+}
+
+export const moveToStep = (progress: Progress, { id }: PathStep): Progress => ({ ...progress, position: id });
+
+const indexOfStep = (stepId: string | undefined): number => pathSteps.findIndex(({ id }) => id === stepId);
+
+/** Returns the index of the trainee's step. Without a stored position, it follows from the completed levels. */
+function getPosition(progress: Progress): number {
+  const stored = indexOfStep(progress.position);
+  if (stored >= 0) return stored;
+  const lab = indexOfStep(findFirstOpenLevel(levelsInTeachingOrder, progress));
+  return pathSteps[lab - 1]?.kind === 'introduction' ? lab - 1 : Math.max(0, lab);
+}
+
+/**
+ * Returns the first incomplete step from the trainee's position, or after the step `afterId`. Skipped steps come
+ * last. Returns null if no other step remains.
+ */
+export function findNextStep(progress: Progress, afterId?: string): PathStep | null {
+  const after = indexOfStep(afterId);
+  const start = after < 0 ? getPosition(progress) : after + 1;
+  const remaining = [...pathSteps.slice(start), ...pathSteps.slice(0, start)];
+  return remaining.find((step) => step.id !== afterId && !isStepCompleted(progress, step)) ?? null;
+}
+
+/** Whether the trainee has moved past a lab on the path. */
+export function hasMovedPast(progress: Progress, levelId: string): boolean {
+  const lab = indexOfStep(levelId);
+  return lab >= 0 && lab < indexOfStep(progress.position);
+}

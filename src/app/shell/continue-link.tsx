@@ -1,0 +1,62 @@
+import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findNextStep, getStepRoute, moveToStep, type PathStep } from '../progress/learning-path.ts';
+import { canOpenRoute } from '../routes/page-host.ts';
+import { hrefOf } from '../routes/route.ts';
+import { useServices } from '../services/services.ts';
+import { useStore } from '../store/external-store.ts';
+import { useLevelTitleLookup } from './level-title.ts';
+import { localize } from './module-title.ts';
+
+/** Returns the trainee's next step, or the one after `afterId`. Null if there is none that they can open. */
+export function useNextStep(afterId?: string): PathStep | null {
+  const step = findNextStep(useStore(useServices().progress), afterId);
+  return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
+}
+
+interface StepLinkProps {
+  readonly step: PathStep;
+  readonly kind?: 'primary' | 'quiet' | undefined;
+  readonly className?: string;
+  /** Replaces the default label, which names the step. */
+  readonly children?: ReactNode;
+}
+
+/** Returns a function that gives a step's label and URL. `onOpen` makes the step the trainee's position. */
+export function useStepAction() {
+  const { t } = useTranslation('app');
+  const { progress } = useServices();
+  const textsOf = useLevelTitleLookup();
+  return (step: PathStep) => ({
+    label: t(`next.continue.${step.kind}`, { title: textsOf(step.id).title, number: step.module.number }),
+    href: hrefOf(getStepRoute(step)),
+    onOpen: () => void progress.change((current) => moveToStep(current, step)),
+  });
+}
+
+/** Opens a step and makes it the trainee's position on the path. */
+export function StepLink({ step, kind, className = 'app-button', children }: StepLinkProps) {
+  const { label, href, onOpen } = useStepAction()(step);
+  return (
+    <a className={className} data-kind={kind} href={href} onClick={onOpen}>
+      {children ?? label}
+    </a>
+  );
+}
+
+/** Links to the step that follows `afterId`, if there is one. */
+export function ContinueLink({
+  afterId,
+  ...props
+}: Omit<StepLinkProps, 'step'> & { readonly afterId: string }) {
+  const step = useNextStep(afterId);
+  return step && <StepLink step={step} {...props} />;
+}
+
+/** Returns a function that names a step. */
+export function useStepTitle(): (step: PathStep) => string {
+  const { t } = useTranslation('app');
+  const textsOf = useLevelTitleLookup();
+  return ({ id, kind, module }) =>
+    kind === 'lab' ? textsOf(id).title : t(`next.step.${kind}`, { title: localize(module.title) });
+}

@@ -1,0 +1,64 @@
+import { expect, it } from 'vitest';
+import { pageProblems } from '../support/browser.ts';
+import { button } from '../support/play/ui-steps.ts';
+import { waitForPendingWrites } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { sharedGamePage } from '../support/screens/shared-page.ts';
+
+it('a check explains a wrong answer, survives a reload, and is completed by a second try', async () => {
+  const page = await sharedGamePage('#/learn/quorum/check');
+  const answer = async (option: string) => {
+    await page.getByRole('radio', { name: option }).check();
+    await button(page, 'Check answer').click();
+  };
+  const answerTheRest = async () => {
+    for (const option of ['It stops with the whole cluster.', '/resetquorumlog']) {
+      await button(page, 'Continue').click();
+      await answer(option);
+    }
+    await button(page, 'Continue').click();
+  };
+  await answer('Do nothing');
+  await page.reload();
+  await page.getByText('Not quite. The answer is: Move the Cluster Group to NODE1.').waitFor();
+  await page.getByRole('button', { name: /NODE2.*Down/ }).waitFor();
+  const problems = [...(await findScreenProblems(page, 'check question'))];
+  await answerTheRest();
+  await page.getByRole('heading', { name: '2 of 3 correct' }).waitFor();
+  problems.push(...(await findScreenProblems(page, 'check result', 'main')));
+
+  await page.getByRole('link', { name: 'Only one side may keep running' }).click();
+  await page.getByRole('button', { name: 'quorum disk', exact: true }).click();
+  await page.getByRole('dialog', { name: /quorum disk/i }).waitFor();
+  await page.keyboard.press('Escape');
+  await page.getByRole('link', { name: 'Close' }).click();
+  await button(page, 'Try again').click();
+  await answer('Move the Cluster Group');
+  await answerTheRest();
+  await page.getByText('You have passed this check.').waitFor();
+  await button(page, 'Continue').click();
+  await page.getByRole('link', { name: 'Majority node set' }).waitFor();
+  problems.push(...(await findScreenProblems(page, 'current products', 'main')));
+
+  await button(page, 'Continue to module 7').click();
+  await page.getByRole('link', { name: 'Skip', exact: true }).click();
+  await page.getByRole('heading', { level: 1, name: 'Meet the cluster prerequisites' }).waitFor();
+  await page.getByRole('link', { name: 'Skip this lab' }).click();
+  await waitForPendingWrites(page);
+  await page.goto(page.url().replace(/#.*/, '#/course'));
+  await page.reload();
+  await page.getByRole('region', { name: 'Up next' }).getByText('Choose cluster hardware').waitFor();
+  await page.getByRole('region', { name: 'Module 6: Quorum' }).getByText('1 of 7 completed').waitFor();
+  expect([...problems, ...pageProblems(page)]).toEqual([]);
+});
+
+it('an instructor presents an introduction without recording progress', async () => {
+  const page = await sharedGamePage('#/learn/on-call/introduction/3?present&back=%23%2Fcourse');
+  await button(page, 'Show what happens').click();
+  await page.getByText('The answer is: It leaves Files in the Failed state.').waitFor();
+  const problems = await findScreenProblems(page, 'presented introduction');
+  await button(page, 'Finish').click();
+  await page.getByRole('region', { name: 'Up next' }).getByText('Introduction: Why clusters exist').waitFor();
+  await page.getByRole('region', { name: 'Module 13: On call' }).getByText('0 of 7 completed').waitFor();
+  expect([...problems, ...pageProblems(page)]).toEqual([]);
+});

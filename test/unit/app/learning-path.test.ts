@@ -1,0 +1,166 @@
+import { stock } from 'virtual:items';
+import { type ModuleQuestion, moduleIndex } from 'virtual:learning-path';
+import { levelIndex } from 'virtual:levels';
+import { describe, expect, it } from 'vitest';
+import { findModuleOfLevel, levelsInTeachingOrder } from '../../../src/app/progress/course-order.ts';
+import {
+  completeStep,
+  findNextStep,
+  hasMovedPast,
+  isStepCompleted,
+  pathSteps,
+} from '../../../src/app/progress/learning-path.ts';
+import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
+import { recommendNextLevel } from '../../../src/app/progress/next-level.ts';
+import { emptyProgress, type Progress, parseProgress } from '../../../src/app/progress/progress.ts';
+import { suggestStartingModule } from '../../../src/app/progress/starting-module.ts';
+import { findLabForQuestion } from '../../../src/app/progress/topic-labs.ts';
+import { moduleRoute } from '../../../src/app/routes/module-route.ts';
+import { hrefOf, parseRoute } from '../../../src/app/routes/route.ts';
+import { readLearningModules } from '../../../src/courseware/learning-path/read-modules.ts';
+import handbook from '../../../src/i18n/locales/en/handbook.json' with { type: 'json' };
+
+const levelIds = levelsInTeachingOrder.map(({ id }) => id);
+
+const won = (ids: readonly string[], medal: 'gold' | 'silver' = 'gold'): Progress => ({
+  version: 1,
+  levels: Object.fromEntries(ids.map((id) => [id, { medal, bestLostUserMs: 0, runs: 1, wins: 1 }])),
+});
+
+describe('the modules', () => {
+  it('contain every level exactly once', () => {
+    expect(moduleIndex.flatMap(({ labs }) => labs).toSorted()).toEqual(levelIndex.map(({ id }) => id));
+  });
+
+  it('list every level after its prerequisites', () => {
+    for (const [index, { id, course }] of levelsInTeachingOrder.entries())
+      expect(levelIds.slice(0, index), id).toEqual(expect.arrayContaining([...(course?.buildsOn ?? [])]));
+  });
+
+  it.each(moduleIndex)('$id has an introduction of at most five minutes', ({ introductionMinutes }) => {
+    expect(introductionMinutes).toBeLessThanOrEqual(5);
+  });
+
+  it('do not reveal the correct option by its position or its length', () => {
+    const questions = readLearningModules()
+      .flatMap(({ introduction, check }) => [...introduction, ...check])
+      .flatMap(({ question }) => question ?? []);
+    const shareOf = (
+      pick: (options: ModuleQuestion['options']) => { right?: true | undefined } | undefined,
+    ) => questions.filter(({ options }) => pick(options)?.right).length / questions.length;
+    for (const place of [0, 1, 2]) {
+      expect(shareOf((options) => options[place])).toBeLessThan(0.42);
+      expect(
+        shareOf((options) => options.toSorted((a, b) => a.text.en.length - b.text.en.length)[place]),
+      ).toBeLessThan(0.5);
+    }
+  });
+
+  it.each(readLearningModules())('$id refers only to things that exist', (module) => {
+    const screenIds = module.introduction.map(({ id }) => id);
+    expect(new Set([...screenIds, ...module.check.map(({ id }) => id)]).size).toBe(
+      screenIds.length + module.check.length,
+    );
+    for (const { taughtBy } of module.check) expect(screenIds).toContain(taughtBy);
+    for (const page of module.handbook) expect(handbook.page).toHaveProperty(page);
+    for (const figure of module.introduction.flatMap(({ figure }) => figure ?? [])) {
+      if ('diagram' in figure) expect(handbook.drawing).toHaveProperty(figure.diagram);
+      else expect(levelIds).toContain(figure.rack);
+    }
+  });
+});
+
+describe('the next step', () => {
+  it('visits every step in order, and then ends', () => {
+    let progress = emptyProgress;
+    const visited: string[] = [];
+    for (let step = findNextStep(progress); step !== null; step = findNextStep(progress, step.id)) {
+      visited.push(step.id);
+      progress = step.kind === 'lab' ? mergeProgress(progress, won([step.id])) : completeStep(progress, step);
+    }
+    expect(visited).toEqual(pathSteps.map(({ id }) => id));
+    expect(visited.slice(0, 3)).toEqual(['why-clusters/introduction', levelIds[0], 'why-clusters/check']);
+  });
+
+  it('continues from where the trainee skipped to, and returns to skipped steps last', () => {
+    const progress = { ...emptyProgress, position: 'quorum/introduction' };
+    expect(findNextStep(progress)?.id).toBe('quorum/introduction');
+    expect(findNextStep(progress, 'quorum/introduction')?.id).toBe('05-a-log-that-lies');
+    expect(findNextStep(progress, 'on-call/check')?.id).toBe('why-clusters/introduction');
+    expect(
+      ['01-first-cluster', '05-a-log-that-lies', 'own.01-a'].map((id) => hasMovedPast(progress, id)),
+    ).toEqual([true, false, false]);
+  });
+
+  it.each([
+    [['00-first-five-minutes'], 'hardware/introduction'],
+    [['00-first-five-minutes', '01-first-cluster'], 'redundancy/introduction'],
+    [['01-first-cluster', '02-two-of-everything'], '03-one-road-too-few'],
+    [levelIds, 'why-clusters/introduction'],
+  ])('follows from levels that were completed before the path existed (%#)', (ids, next) => {
+    const progress = parseProgress(won(ids));
+    expect(findNextStep(progress)?.id).toBe(next);
+    expect(pathSteps.filter((step) => isStepCompleted(progress, step)).map(({ id }) => id)).toEqual(ids);
+  });
+
+  it('gives way to a level without a gold medal once all levels are completed', () => {
+    const progress = mergeProgress(won(levelIds, 'silver'), won(levelIds.slice(0, 2)));
+    expect(recommendNextLevel(levelsInTeachingOrder, progress)).toBe(levelIds[2]);
+    expect(recommendNextLevel(levelsInTeachingOrder, won(levelIds))).toBeUndefined();
+  });
+});
+
+describe('progress on the path', () => {
+  it('is merged on import without losing a step', () => {
+    const mine = { ...emptyProgress, steps: ['a/check'], position: 'a/check' };
+    const theirs = { ...emptyProgress, steps: ['b/check', 'a/check'], position: 'b/check' };
+    expect(mergeProgress(mine, theirs)).toEqual({ ...theirs, steps: ['a/check', 'b/check'] });
+    expect(mergeProgress(mine, emptyProgress)).toEqual(mine);
+  });
+
+  it('ignores invalid values and an unknown position', () => {
+    expect(parseProgress({ levels: {}, steps: [1, null], position: {} })).toEqual(emptyProgress);
+    expect(findNextStep({ ...emptyProgress, position: 'gone/check' })).toBe(pathSteps[0]);
+  });
+});
+
+describe('a module link', () => {
+  it('keeps its page and options', () => {
+    const route = moduleRoute('quorum', 'check', {
+      page: 2,
+      back: '#/trainer/a/course?x',
+      isPresented: true,
+    });
+    expect(parseRoute(hrefOf(route), [])).toEqual(route);
+    expect(parseRoute('#/learn/quorum?back=https://example.com', [])).toEqual(
+      moduleRoute('quorum', 'introduction'),
+    );
+  });
+
+  it.each(['#/learn', '#/learn/quorum/exam', '#/learn/quorum/check/0'])('%s is unknown', (hash) => {
+    expect(parseRoute(hash, [])).toEqual({ screen: 'course', unknown: hash });
+  });
+});
+
+describe('the placement test', () => {
+  const correct = stock.items.slice(0, 8).map((item) => ({ item, outcome: 'correct' as const }));
+  const missed = (lab: string) =>
+    stock.items
+      .filter((item) => findLabForQuestion(item) === lab)
+      .map((item) => ({ item, outcome: 'skipped' as const }));
+
+  it('starts a trainee with few correct answers at the beginning', () => {
+    expect(suggestStartingModule(correct.slice(0, 2))).toEqual({ module: moduleIndex[0], reason: 'basics' });
+  });
+
+  it('suggests the earliest module with a missed topic', () => {
+    const answers = [...correct, ...missed('20-glass-doors'), ...missed('13-majority-over-two-sites')];
+    expect(suggestStartingModule(answers)).toMatchObject({ module: { id: 'quorum' }, reason: 'firstGap' });
+  });
+
+  it('never skips the troubleshooting modules', () => {
+    const expected = { module: findModuleOfLevel('26-another-colleague'), reason: 'noGap' };
+    expect(suggestStartingModule(correct)).toEqual(expected);
+    expect(suggestStartingModule([...correct, ...missed('49-on-call-shift')])).toEqual(expected);
+  });
+});
