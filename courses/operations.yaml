@@ -5,6 +5,7 @@ rule: best
 activities:
   # Morning: Databases and backups
   - lab: 42-set-up-backups
+    introduction: databases
     start: "09:00"
     minutes: 35
     lesson:
@@ -13,7 +14,7 @@ activities:
         say:
           en: "The Cluster service on NODE2 has failed. Would your scheduled backup still run if this had been the active node?"
           de: "Der Clusterdienst auf NODE2 ist ausgefallen. Liefe Ihre geplante Sicherung auch, wenn es den aktiven Knoten getroffen hätte?"
-  - { lab: 43-log-drive-filling-up, start: "09:45", minutes: 30 }
+  - { lab: 43-log-drive-filling-up, start: "09:45", minutes: 30, introduction: troubleshooting-exchange }
   - { lab: 45-corrupt-database, start: "10:30", minutes: 30 }
   - lab: 44-dial-tone-recovery
     start: "11:10"
@@ -35,4 +36,4 @@ activities:
   - { lab: 47-failover-test, start: "13:40", minutes: 30 }
   - { lab: 48-shared-disk, start: "14:20", minutes: 30 }
   - { lab: 50-webmail-tickets, start: "15:05", minutes: 30 }
-  - { lab: 49-on-call-shift, start: "15:45", minutes: 55, coach: false }
+  - { lab: 49-on-call-shift, start: "15:45", minutes: 55, coach: false, introduction: on-call }

@@ -31,6 +31,8 @@ export interface ActivitySchedule {
   /** The time of day, such as `09:30`. */
   readonly start?: string | undefined;
   readonly minutes?: number | undefined;
+  /** The ID of the module whose introduction precedes the activity. */
+  readonly introduction?: string | undefined;
 }
 
 /** The aids and the pace that the instructor chose for a lab. */

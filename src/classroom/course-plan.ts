@@ -23,6 +23,7 @@ const scheduleFields = {
   day: z.optional(upTo(MAX_COURSE_DAY)),
   start: z.optional(z.string().check(z.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'timeOfDay'))),
   minutes: z.optional(minutes),
+  introduction: z.optional(name),
 };
 
 const labFields = {

@@ -5,6 +5,8 @@ import {
   type GradebookCell,
 } from '#classroom';
 import { i18n, selectTranslation, t } from '#i18n';
+import { findModule } from '../progress/course-order.ts';
+import { localize } from '../shell/module-title.ts';
 
 type Nameable = Pick<CourseActivity, 'kind' | 'levelId' | 'titles'>;
 
@@ -35,10 +37,12 @@ export const formatPercentage = (percent: number): string =>
 /** Describes an activity's schedule, homework limits and any options that differ from the defaults. */
 export function listSettingTexts(settings: ActivitySettings): readonly string[] {
   const { day, start, minutes, dueAt, attempts, hints, coach, clusterView, realTime } = settings;
+  const module = findModule(settings.introduction ?? '');
   return [
     day !== undefined && t('courses:facts.day', { day }),
     start,
     minutes !== undefined && t('courses:facts.minutes', { minutes }),
+    module !== undefined && t('app:next.step.introduction', { title: localize(module.title) }),
     dueAt !== undefined && t('courses:facts.due', { date: formatDateTime(dueAt) }),
     attempts !== undefined && t('courses:facts.attempts', { count: attempts }),
     hints === false && t('courses:facts.noHints'),

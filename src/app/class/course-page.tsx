@@ -18,6 +18,7 @@ import {
 } from './activity-text.ts';
 import { enterActivity, followCourse, signOutOfCourse } from './course-access.ts';
 import { courseProgressSchema } from './course-schemas.ts';
+import { IntroductionLink } from './introduction-link.tsx';
 
 const POLL_MS = 3000;
 
@@ -92,6 +93,7 @@ function TraineeActivity(props: {
   return (
     <ActivityItem name={name} facts={facts} state={state}>
       <ActivityResult activity={activity} cell={cell} />
+      <IntroductionLink moduleId={settings.introduction} />
       {(!isOver || cell !== null) && (
         <RowButton
           label={t(isOver ? 'enter.review' : `enter.${kind}`)}

@@ -11,6 +11,8 @@ import { SegmentedControl } from '#ui';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
 import { validateResponse } from '../api/use-api-query.ts';
+import { IntroductionLink } from '../class/introduction-link.tsx';
+import { findModuleOfLevel } from '../progress/course-order.ts';
 import { hrefOf } from '../routes/route.ts';
 import { InjectFaultDialog } from './inject-fault-dialog.tsx';
 import { useInstructorApi } from './instructor-api.ts';
@@ -155,6 +157,7 @@ function SpeedControls(props: {
 
 function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
+  const { schedule, levelId } = snapshot.class.settings;
   const link = (view: 'debrief' | 'projector' | 'handout' | 'notes') => (
     <a
       className="app-button"
@@ -173,6 +176,11 @@ function ViewLinks({ snapshot }: { readonly snapshot: ClassSnapshot }) {
   };
   return (
     <span className="class-tools-end">
+      <IntroductionLink
+        moduleId={schedule?.introduction ?? findModuleOfLevel(levelId)?.id}
+        isPresented
+        isInToolbar
+      />
       {link('debrief')}
       {link('projector')}
       {link('handout')}

@@ -31,7 +31,7 @@ type CourseFields = Pick<Course, 'title' | 'owner' | 'keptUntil'>;
 /** Replaces an activity's settings. Settings that do not apply to its kind are ignored. */
 export function withActivitySettings<Definition extends ActivityDefinition>(
   activity: Definition,
-  { day, start, minutes, dueAt, attempts, ...chosen }: ActivitySettings,
+  { day, start, minutes, introduction, dueAt, attempts, ...chosen }: ActivitySettings,
 ): Definition {
   const { kind, grading, schedule } = activity;
   const {
@@ -44,7 +44,7 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
   const fixedMinutes = kind === 'quiz' ? schedule?.minutes : undefined;
   return {
     ...activity,
-    schedule: { day, start, minutes: fixedMinutes ?? minutes },
+    schedule: { day, start, minutes: fixedMinutes ?? minutes, introduction },
     grading: { ...grading, dueAt, attemptLimit: kind === 'lab' ? attempts : undefined },
     ...(kind === 'lab' && { options: { hints, coach, clusterView, realTime } }),
   };

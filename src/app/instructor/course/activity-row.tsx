@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { type ActivityUpdate, type Gradebook, isUnfinished } from '#classroom';
 import { ActivityItem, RowButton } from '../../class/activity-item.tsx';
 import { describeOrderProblem, listSettingTexts, type NamedActivity } from '../../class/activity-text.ts';
+import { IntroductionLink } from '../../class/introduction-link.tsx';
 import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import type { SendChange } from '../instructor-api.ts';
@@ -44,6 +45,7 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
         <ArrangeControls {...props} />
       ) : (
         <>
+          <IntroductionLink moduleId={settings.introduction} isPresented />
           {!isLms && <RunControls {...props} />}
           <a
             className="app-button"

@@ -1,3 +1,5 @@
+import { moduleIndex } from 'virtual:learning-path';
+import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import {
   ACTIVITY_MINUTES,
@@ -9,6 +11,7 @@ import {
 } from '#classroom';
 import type { Result } from '#kernel';
 import type { ApiError } from '../../api/api-request.ts';
+import { formatModuleTitle } from '../../shell/module-title.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
 
@@ -20,6 +23,7 @@ function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
     day: readNumber(form, 'day'),
     start: readText(form, 'start'),
     minutes: readNumber(form, 'minutes'),
+    introduction: readText(form, 'introduction'),
     ...(due === undefined ? {} : { dueAt: new Date(due).getTime() }),
     ...(kind === 'lab'
       ? {
@@ -76,6 +80,7 @@ export function ActivitySettingsDialog(props: {
           />
         )}
       </div>
+      <IntroductionField moduleId={settings.introduction} />
       {props.isInCourse && (
         <Field
           label={t('settings.due')}
@@ -87,6 +92,24 @@ export function ActivitySettingsDialog(props: {
       )}
       {kind === 'lab' && <LabFields settings={settings} />}
     </FormDialog>
+  );
+}
+
+function IntroductionField({ moduleId }: { readonly moduleId: string | undefined }) {
+  const { t } = useTranslation('courses');
+  const id = useId();
+  return (
+    <div className="form-field">
+      <label htmlFor={id}>{t('introduction.field')}</label>
+      <select id={id} name="introduction" className="app-select" defaultValue={moduleId}>
+        <option value="">{t('introduction.none')}</option>
+        {moduleIndex.map((module) => (
+          <option key={module.id} value={module.id}>
+            {formatModuleTitle(module)}
+          </option>
+        ))}
+      </select>
+    </div>
   );
 }
 

@@ -1,3 +1,4 @@
+import { moduleIndex } from 'virtual:learning-path';
 import type { CourseCatalog, CoursePlan, PlannedLab } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
 import { err, findClosestMatch, type Result } from '#kernel';
@@ -22,7 +23,7 @@ export interface PlanContext {
 
 const idsOf = (list: readonly { readonly id: string }[]) => list.map(({ id }) => id);
 
-/** Reads a plan file, and checks that its levels, exams, topics and fault targets exist. */
+/** Reads a plan file, and checks that its modules, levels, exams, topics and fault targets exist. */
 export async function importPlan(
   source: File,
   context: PlanContext,
@@ -42,6 +43,8 @@ export async function importPlan(
   };
   for (const [index, activity] of plan.value.activities.entries()) {
     const path: LevelValuePath = ['lesson', 'activities', index];
+    if (activity.introduction !== undefined)
+      requireKnown(activity.introduction, idsOf(moduleIndex), [...path, 'introduction']);
     if ('exam' in activity) requireKnown(activity.exam, idsOf(exams), [...path, 'exam']);
     else if ('quiz' in activity)
       for (const [at, topic] of activity.topics.entries())
