@@ -8,7 +8,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: one-server
-    title: { en: Every server fails eventually, de: Jeder Server fällt irgendwann aus }
+    title: { en: A second server, de: Ein zweiter Server }
     idea:
       en: >-
         If a company has one mail server and it breaks, nobody has email until it is repaired. That can take
@@ -19,7 +19,7 @@ introduction:
     figure: { diagram: takeover }
 
   - id: failover
-    title: { en: "One node works, and the other waits", de: "Ein Knoten arbeitet, der andere wartet" }
+    title: { en: Active and passive nodes, de: Aktive und passive Knoten }
     idea:
       en: >-
         The servers in a cluster are called nodes. The mail server, EVS1, is not tied to either node: it is a
@@ -46,12 +46,14 @@ introduction:
           holds:
             - { expect: { group: EVS1, owner: NODE2, state: Online } }
             - { expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1 } }
-          text: { en: Email stops for about two minutes., de: E-Mail fällt für etwa zwei Minuten aus. }
+          text:
+            en: Email stops for about two minutes.
+            de: Der E-Mail-Dienst fällt für etwa zwei Minuten aus.
         - id: long
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
           text:
             en: Email stops until NODE1 is repaired.
-            de: E-Mail fällt bis zur Reparatur von NODE1 aus.
+            de: Der E-Mail-Dienst fällt bis zur Reparatur von NODE1 aus.
       explanation:
         en: >-
           NODE2 detects the failure and starts EVS1. This is called failover. Starting takes time, so a
@@ -63,7 +65,7 @@ introduction:
           wenn der passive Knoten läuft.
 
   - id: shared-disks
-    title: { en: The mail is stored outside the nodes, de: Die E-Mails liegen außerhalb der Knoten }
+    title: { en: Shared disks, de: Gemeinsame Datenträger }
     idea:
       en: >-
         Both nodes are connected to the same shared disks, where EVS1 stores the mailboxes. Only the active
@@ -103,7 +105,7 @@ introduction:
           die Benutzer müssen keine Einstellungen ändern.
 
   - id: downtime
-    title: { en: Your score is downtime, de: Ihr Ergebnis ist die Ausfallzeit }
+    title: { en: Downtime as your score, de: Die Ausfallzeit als Ihr Ergebnis }
     idea:
       en: >-
         Downtime is measured in user-minutes: the number of users without email, multiplied by the length of
@@ -135,10 +137,14 @@ check:
           holds:
             - { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
             - { expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1 } }
-          text: { en: Email stops for about two minutes., de: E-Mail fällt für etwa zwei Minuten aus. }
+          text:
+            en: Email stops for about two minutes.
+            de: Der E-Mail-Dienst fällt für etwa zwei Minuten aus.
         - id: half
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 50 } }]
-          text: { en: Half of them lose email., de: Die Hälfte hat keine E-Mails mehr. }
+          text:
+            en: Half of them lose mailbox access.
+            de: Die Hälfte kann nicht auf ihr Postfach zugreifen.
       explanation:
         en: >-
           The passive node serves no users. However, the cluster cannot survive another failure until NODE2 is

@@ -8,7 +8,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: rack
-    title: { en: A cluster seen from behind, de: Ein Cluster von hinten }
+    title: { en: The rear of the rack, de: Die Rückseite des Racks }
     idea:
       en: >-
         At the top of this rack, the switch connects the servers to the users. Below it are the two nodes and
@@ -32,13 +32,11 @@ introduction:
         Jeder Knoten hat zwei Netzteile, PSU1 und PSU2, und kommt mit einem davon aus. Schließen Sie ein
         graues Kabel an die PDU an, die Steckdosenleiste des Racks. Das andere gehört an die batteriegestützte
         unterbrechungsfreie Stromversorgung (USV, englisch UPS). Wären beide Kabel am selben Stromkreis, würde
-        eine einzige Sicherung den Knoten lahmlegen.
+        eine einzige durchgebrannte Sicherung den Knoten lahmlegen.
     figure: { rack: 04-first-virtual-server }
 
   - id: networks
-    title:
-      en: One network for users, one for the nodes
-      de: Ein Netzwerk für Benutzer, eines für die Knoten
+    title: { en: Public and private networks, de: Öffentliches und privates Netzwerk }
     idea:
       en: >-
         Each node has two network adapters. The blue cable connects NIC1 to the switch and the users: this is
@@ -72,7 +70,7 @@ introduction:
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
           text:
             en: Email stops until the cable is back.
-            de: E-Mail fällt aus, bis das Kabel wieder steckt.
+            de: Der E-Mail-Dienst fällt aus, bis das Kabel wieder steckt.
       explanation:
         en: >-
           Users cannot use the private network, and they no longer reach NODE1. The cluster therefore moves
@@ -117,21 +115,21 @@ introduction:
             de: EVS1 fällt aus, bis das Kabel ersetzt ist.
       explanation:
         en: >-
-          NODE1 uses its other path, so users notice nothing. A spare component is called redundancy. It is
-          better than a failover, because it avoids the outage altogether.
+          NODE1 uses its other path, so users notice nothing. Having spare components is called redundancy. It
+          is better than a failover, because it avoids the outage altogether.
         de: >-
-          NODE1 nutzt den anderen Pfad, sodass die Benutzer nichts bemerken. Solche doppelten Komponenten
-          nennt man Redundanz. Sie ist besser als ein Failover, weil es gar nicht erst zu einem Ausfall kommt.
+          NODE1 nutzt den anderen Pfad, sodass die Benutzer nichts bemerken. Doppelte Komponenten sorgen für
+          Redundanz. Sie ist besser als ein Failover, weil es gar nicht erst zu einem Ausfall kommt.
 
   - id: single-point
-    title: { en: Some parts exist only once, de: Manche Teile gibt es nur einmal }
+    title: { en: Single points of failure, de: Single Points of Failure }
     idea:
       en: >-
-        A single point of failure is a component that has no spare. In this rack, both nodes depend on the
-        same storage array and the same switch.
+        A single point of failure is a component whose failure stops the whole service. In this rack, both
+        nodes depend on the same storage array and the same switch.
       de: >-
-        Ein Single Point of Failure ist eine Komponente ohne Ersatz. In diesem Rack hängen beide Knoten vom
-        selben Speichersystem und vom selben Switch ab.
+        Ein Single Point of Failure ist eine Komponente, deren Ausfall den gesamten Dienst lahmlegt. In diesem
+        Rack hängen beide Knoten vom selben Speichersystem und vom selben Switch ab.
     question:
       cites: [F-18]
       text:

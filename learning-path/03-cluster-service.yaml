@@ -17,7 +17,7 @@ given:
 
 introduction:
   - id: service
-    title: { en: A Windows service makes a server a node, de: Ein Windows-Dienst macht den Server zum Knoten }
+    title: { en: The role of the Cluster service, de: Die Aufgabe des Clusterdienstes }
     idea:
       en: >-
         The Cluster service runs on every node. It exchanges heartbeats with the other nodes, keeps a copy of
@@ -51,16 +51,18 @@ introduction:
         de: Ohne Clusterdienst gilt ein Knoten als inaktiv und kann nichts hosten, auch wenn der Server läuft.
 
   - id: groups
-    title: { en: Resources move in groups, de: Ressourcen wechseln gruppenweise }
+    title: { en: Resources and groups, de: Ressourcen und Gruppen }
     idea:
       en: >-
         A resource is anything that the cluster starts, stops and monitors, such as a disk, an IP address or a
         name. The resources of one application form a group, which always runs on a single node. The cluster's
-        own name and address are in the Cluster Group.
+        own name and address are in the Cluster Group. You manage groups in Cluster Administrator, where
+        online means started and offline means stopped.
       de: >-
         Eine Ressource ist alles, was der Cluster startet, beendet und überwacht, etwa ein Datenträger, eine
         IP-Adresse oder ein Name. Die Ressourcen einer Anwendung bilden eine Gruppe, die immer auf genau einem
-        Knoten läuft. Name und Adresse des Clusters selbst gehören zur Gruppe „Cluster Group“.
+        Knoten läuft. Name und Adresse des Clusters selbst gehören zur Gruppe „Cluster Group“. Gruppen
+        verwalten Sie in der Clusterverwaltung. Dort bedeutet online gestartet und offline beendet.
     question:
       cites: [G-8, G-22]
       stated: [quorumOwner]
@@ -93,7 +95,7 @@ introduction:
           testet man üblicherweise auch einen neuen Knoten.
 
   - id: dependencies
-    title: { en: Dependencies set the order, de: Abhängigkeiten bestimmen die Reihenfolge }
+    title: { en: Dependencies, de: Abhängigkeiten }
     idea:
       en: >-
         In Files, the name depends on the IP address, and the share depends on the name and the disk. A
@@ -134,7 +136,7 @@ introduction:
           ab und bleibt online.
 
   - id: one-owner
-    title: { en: A shared disk has one owner, de: Ein gemeinsamer Datenträger hat einen Besitzer }
+    title: { en: One owner for each shared disk, de: Ein Besitzer je gemeinsamem Datenträger }
     idea:
       en: >-
         Two servers that write to the same disk corrupt it, so the Cluster service reserves each shared disk

@@ -10,9 +10,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: virtual-server
-    title:
-      en: Programs on the nodes, data on shared disks
-      de: Programme auf den Knoten, Daten auf gemeinsamen Datenträgern
+    title: { en: The Exchange Virtual Server, de: Der virtuelle Exchange-Server }
     idea:
       en: >-
         You install the Exchange program files on every node. Setup first requires an MSDTC resource, a
@@ -30,13 +28,16 @@ introduction:
     title: { en: The components of Exchange, de: Die Komponenten von Exchange }
     idea:
       en: >-
-        The System Attendant connects Exchange to Active Directory, and all other components depend on it. The
-        Information Store manages the mailboxes and serves Outlook. SMTP exchanges mail with other servers,
-        and HTTP serves users who read their mail in a browser.
+        The System Attendant connects Exchange to Active Directory, the database of accounts and settings on
+        the domain controller. It needs the name and disk of the EVS, and all other components depend on it.
+        The Information Store manages the mailboxes and serves Outlook. SMTP exchanges mail with other
+        servers, and HTTP serves users who read their mail in a browser.
       de: >-
-        Die Systemaufsicht verbindet Exchange mit Active Directory. Alle anderen Komponenten hängen von ihr
-        ab. Der Informationsspeicher verwaltet die Postfächer und bedient Outlook. SMTP tauscht E-Mails mit
-        anderen Servern aus, und HTTP bedient Benutzer, die ihre E-Mails im Browser lesen.
+        Die Systemaufsicht verbindet Exchange mit Active Directory, der Datenbank für Konten und Einstellungen
+        auf dem Domänencontroller. Sie benötigt den Namen und den Datenträger des EVS, und alle anderen
+        Komponenten hängen von ihr ab. Der Informationsspeicher verwaltet die Postfächer und bedient Outlook.
+        SMTP tauscht E-Mails mit anderen Servern aus, und HTTP bedient Benutzer, die ihre E-Mails im Browser
+        lesen.
     figure: { diagram: dependencies }
     question:
       cites: [E-21, E-16]
@@ -63,31 +64,31 @@ introduction:
           text: { en: All Exchange components go offline., de: Alle Exchange-Komponenten gehen offline. }
       explanation:
         en: >-
-          Without the store, nobody can open a mailbox. SMTP depends only on the System Attendant, so it keeps
-          accepting mail and queues it.
+          Without the Information Store, nobody can open a mailbox. SMTP depends only on the System Attendant,
+          so it keeps accepting mail and queues it.
         de: >-
           Ohne den Informationsspeicher kann niemand ein Postfach öffnen. SMTP hängt nur von der
           Systemaufsicht ab, nimmt also weiter E-Mails an und stellt sie in die Warteschlange.
 
   - id: monitoring
-    title: { en: How the cluster monitors Exchange, de: So überwacht der Cluster Exchange }
+    title: { en: Health monitoring, de: Zustandsüberwachung }
     idea:
       en: >-
         The Cluster service knows nothing about Exchange. It leaves the details to a separate process, the
         Resource Monitor, which loads one resource DLL for each kind of resource. The Exchange DLL, Exres.dll,
-        starts and stops the Exchange services and answers the LooksAlive and IsAlive health checks. It
-        detects a crash immediately. If a service merely stops responding, the DLL waits three minutes before
-        it reports a failure.
+        starts and stops the Exchange services and answers the regular health check, which is called IsAlive.
+        It detects a crash immediately. If a service merely stops responding, the DLL waits three minutes
+        before it reports a failure.
       de: >-
         Der Clusterdienst weiß nichts über Exchange. Die Einzelheiten überlässt er einem eigenen Prozess, dem
         Ressourcenmonitor, der für jede Art von Ressource eine Ressourcen-DLL lädt. Die Exchange-DLL Exres.dll
-        startet und beendet die Exchange-Dienste und beantwortet die Prüfungen LooksAlive und IsAlive. Einen
-        Absturz erkennt sie sofort. Reagiert ein Dienst lediglich nicht mehr, meldet sie den Fehler erst nach
-        drei Minuten.
+        startet und beendet die Exchange-Dienste und beantwortet die regelmäßige Zustandsprüfung IsAlive.
+        Einen Absturz erkennt sie sofort. Reagiert ein Dienst lediglich nicht mehr, meldet sie den Fehler erst
+        nach drei Minuten.
     figure: { diagram: monitoring }
 
   - id: restart
-    title: { en: Not every failure needs a failover, de: Nicht jeder Fehler erfordert ein Failover }
+    title: { en: Restart or failover, de: Neustart oder Failover }
     idea:
       en: >-
         When a resource fails, the cluster can restart it or move its whole group. A move interrupts every
@@ -105,7 +106,7 @@ introduction:
         - id: restart
           right: true
           holds: [{ expect: { group: EVS1, owner: NODE1, state: Online } }]
-          text: { en: It restarts the store on NODE1., de: Er startet ihn auf NODE1 neu. }
+          text: { en: It restarts the resource on NODE1., de: Er startet ihn auf NODE1 neu. }
         - id: moves
           holds: [{ expect: { group: EVS1, owner: NODE2 } }]
           text: { en: It moves EVS1 to NODE2., de: Er verschiebt EVS1 auf NODE2. }
@@ -140,7 +141,7 @@ check:
             - { expect: { resource: SMTP (EVS1), state: Offline } }
             - { expect: { resource: HTTP (EVS1), state: Offline } }
             - { expect: { resource: Disk (EVS1), state: Online } }
-          text: { en: "The store, SMTP and HTTP", de: "Informationsspeicher, SMTP und HTTP" }
+          text: { en: "Information Store, SMTP and HTTP", de: "Informationsspeicher, SMTP und HTTP" }
         - id: basics
           holds: [{ expect: { resource: Disk (EVS1), state: Offline } }]
           text: { en: "The disk, name and IP address", de: "Datenträger, Name und IP-Adresse" }
@@ -206,7 +207,7 @@ check:
       options:
         - id: restart
           holds: [{ expect: { group: EVS1, owner: NODE1, state: Online } }]
-          text: { en: It restarts the store on NODE1., de: Er startet ihn auf NODE1 neu. }
+          text: { en: It restarts the resource on NODE1., de: Er startet ihn auf NODE1 neu. }
         - id: waits
           holds: [{ expect: { resource: IS (EVS1), state: Failed } }]
           text: { en: It waits for an administrator., de: Er wartet auf einen Administrator. }
@@ -215,7 +216,7 @@ check:
           holds: [{ expect: { group: EVS1, owner: NODE2, state: Online } }]
           text: { en: It moves EVS1 to NODE2., de: Er verschiebt EVS1 auf NODE2. }
       explanation:
-        en: The store has used its three restarts, so the cluster tries the whole group on the other node.
+        en: The resource has used its three restarts, so the cluster tries the whole group on the other node.
         de: >-
           Die drei Neustarts sind aufgebraucht. Der Cluster versucht es deshalb mit der ganzen Gruppe auf dem
           anderen Knoten.

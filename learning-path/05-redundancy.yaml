@@ -8,7 +8,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: heartbeats
-    title: { en: Silence means failure, de: Schweigen gilt als Ausfall }
+    title: { en: Failure detection, de: Ausfallerkennung }
     idea:
       en: >-
         A failed node cannot report its failure. Instead, every node sends a heartbeat every 1.2 seconds.
@@ -47,7 +47,7 @@ introduction:
           nicht kennen.
 
   - id: roles
-    title: { en: Heartbeats need two networks, de: Taktsignale brauchen zwei Netzwerke }
+    title: { en: Network roles, de: Netzwerkfunktionen }
     idea:
       en: >-
         Each network has a role. “Internal cluster communications only” carries heartbeats, “Client access
@@ -93,7 +93,7 @@ introduction:
           einen zweiten Pfad haben.
 
   - id: silent
-    title: { en: Redundancy is lost silently, de: Redundanz geht unbemerkt verloren }
+    title: { en: Hidden loss of redundancy, de: Unbemerkter Verlust der Redundanz }
     idea:
       en: >-
         When a spare cable, power feed or node fails, no user complains. The loss shows only when you need the
@@ -126,11 +126,13 @@ introduction:
           text: { en: It cannot start anywhere., de: EVS1 kann nirgends starten. }
       explanation:
         en: >-
-          NODE2 was Up, but it could not reach the disks. A node is a working spare only if it has power, both
-          networks and a storage path.
+          NODE2 was Up, but it could not reach the disks. A node is a working spare only if it has power, the
+          public network and a storage path. It also needs Exchange, and it must be a possible owner, which
+          means that it is allowed to host each resource.
         de: >-
-          NODE2 war aktiv, konnte die Datenträger aber nicht erreichen. Ein Knoten taugt nur dann als Ersatz,
-          wenn er Strom, beide Netzwerke und einen Speicherpfad hat.
+          NODE2 hatte den Status „Bereit“, konnte die Datenträger aber nicht erreichen. Ein Knoten taugt nur
+          dann als Ersatz, wenn er Strom, das öffentliche Netzwerk und einen Speicherpfad hat. Außerdem
+          benötigt er Exchange und muss für jede Ressource als möglicher Besitzer zugelassen sein.
 
 check:
   - id: detection
@@ -215,8 +217,8 @@ check:
         - id: outage
           holds: [{ expect: { lostUserMinutes: { evs: EVS1 }, atLeast: 1 } }]
           text:
-            en: Users lose email until you reconnect it.
-            de: Die Benutzer haben keine E-Mails, bis Sie es anschließen.
+            en: Users lose access until you reconnect it.
+            de: Die Benutzer haben keinen Zugriff, bis Sie es anschließen.
         - id: risk
           right: true
           holds:
@@ -255,5 +257,6 @@ today:
       Heartbeats are sent every second, and you can adjust how many may be missed. The “Client access only”
       role has been removed, and cluster validation warns you about many weaknesses.
     de: >-
-      Taktsignale werden jede Sekunde gesendet, und die Zahl der tolerierten Ausfälle ist einstellbar. Die
-      Funktion „Nur Clientzugriff“ ist entfallen, und die Clusterüberprüfung warnt vor vielen Schwachstellen.
+      Taktsignale werden jede Sekunde gesendet, und die Zahl der tolerierten fehlenden Taktsignale ist
+      einstellbar. Die Funktion „Nur Clientzugriff“ ist entfallen, und die Clusterüberprüfung warnt vor vielen
+      Schwachstellen.

@@ -13,7 +13,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: arbitration
-    title: { en: Only one side may keep running, de: Nur eine Seite darf weiterlaufen }
+    title: { en: Split brain and arbitration, de: Split-Brain und Arbitrierung }
     idea:
       en: >-
         If the nodes lose contact, each assumes that the other has failed. If both started EVS1, they would
@@ -33,11 +33,11 @@ introduction:
       stated: [quorumOwner]
       text:
         en: >-
-          NODE1 hosts EVS1, and NODE2 owns the quorum disk. The nodes lose contact on both networks. Which one
-          keeps EVS1?
+          NODE1 hosts EVS1, and NODE2 owns the quorum disk. The nodes lose contact on both networks. Which
+          node hosts EVS1 afterward?
         de: >-
           NODE1 hostet EVS1, und NODE2 besitzt den Quorumdatenträger. Die Knoten verlieren in beiden
-          Netzwerken den Kontakt. Welcher behält EVS1?
+          Netzwerken den Kontakt. Welcher Knoten hostet EVS1 danach?
       steps:
         - { fault: { kind: cut, network: private, between: [[NODE1], [NODE2]] } }
         - { fault: { kind: cut, network: public, between: [[NODE1], [NODE2]] } }
@@ -62,7 +62,7 @@ introduction:
           ist. Dieser Wettstreit heißt Arbitrierung, und der Gewinner übernimmt alle Gruppen.
 
   - id: quorum-disk
-    title: { en: The cluster needs its quorum, de: Ohne Quorum kein Cluster }
+    title: { en: The quorum disk, de: Der Quorumdatenträger }
     idea:
       en: >-
         The quorum disk holds no mail. It stores the cluster configuration and the quorum log, which records
@@ -99,7 +99,7 @@ introduction:
           beschädigt, verwenden Sie /resetquorumlog.
 
   - id: majority
-    title: { en: A majority can replace the disk, de: Eine Mehrheit kann den Datenträger ersetzen }
+    title: { en: The majority node set, de: Der Hauptknotensatz }
     idea:
       en: >-
         In a majority node set, each node keeps its own copy of the quorum data and has one vote. Nodes keep
@@ -131,19 +131,24 @@ introduction:
           holds: [{ expect: { group: EVS1, stateNot: Online } }]
           text: { en: On none of the nodes, de: Auf keinem Knoten }
       explanation:
-        en: NODE2 and NODE3 have two of three votes. NODE1 has only one, so it stops.
-        de: NODE2 und NODE3 haben zwei von drei Stimmen. NODE1 hat nur eine und beendet seinen Clusterdienst.
+        en: >-
+          NODE2 and NODE3 have two of three votes. NODE1 has only one, so it stops. If the majority is lost
+          permanently, you can start the remaining nodes with the /forcequorum switch.
+        de: >-
+          NODE2 und NODE3 haben zwei von drei Stimmen. NODE1 hat nur eine und beendet seinen Clusterdienst.
+          Ist die Mehrheit dauerhaft verloren, können Sie die übrigen Knoten mit dem Parameter /forcequorum
+          starten.
 
   - id: local
-    title: { en: A single node needs no tiebreaker, de: Ein einzelner Knoten braucht keinen Schiedsrichter }
+    title: { en: The local quorum, de: Das lokale Quorum }
     idea:
       en: >-
         A single-node cluster can keep a local quorum on its own disk. It restarts failed resources, but it
-        cannot fail over. Before you add a second node, switch to a quorum disk or a majority node set.
+        cannot fail over. Before you add a second node, switch to a quorum disk.
       de: >-
         Ein Einzelknotencluster kann ein lokales Quorum auf seinem eigenen Datenträger führen. Er startet
         ausgefallene Ressourcen neu, ein Failover ist aber nicht möglich. Wechseln Sie zu einem
-        Quorumdatenträger oder einem Hauptknotensatz, bevor Sie einen zweiten Knoten hinzufügen.
+        Quorumdatenträger, bevor Sie einen zweiten Knoten hinzufügen.
     figure: { diagram: singleNode }
 
 check:

@@ -15,7 +15,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: requirements
-    title: { en: Not every server can be a node, de: Nicht jeder Server eignet sich als Knoten }
+    title: { en: Node requirements, de: Anforderungen an einen Knoten }
     idea:
       en: >-
         A node needs Windows Server 2003, Enterprise Edition or Datacenter Edition, and it must be a member of
@@ -56,7 +56,7 @@ introduction:
           installiert haben.
 
   - id: pause
-    title: { en: Pause a node before you work on it, de: Halten Sie einen Knoten vor Wartungsarbeiten an }
+    title: { en: Paused nodes, de: Angehaltene Knoten }
     idea:
       en: >-
         You do not want a group to arrive on a node while you are updating it. A paused node remains a cluster
@@ -90,19 +90,21 @@ introduction:
           verschieben.
 
   - id: rolling
-    title: { en: Update one node at a time, de: Aktualisieren Sie die Knoten nacheinander }
+    title: { en: Rolling upgrades, de: Schrittweise Aktualisierung }
     idea:
       en: >-
         In a rolling upgrade, you update the passive node first, which affects no users. Then you move EVS1 to
-        that node and update the other one. The move is the only interruption.
+        that node and update the other one. Users are interrupted only around the move. For a new Exchange
+        version, you must also upgrade EVS1 after the move, and it cannot fail over until both nodes match.
       de: >-
         Bei einer schrittweisen Aktualisierung beginnen Sie mit dem passiven Knoten, was keinen Benutzer
-        betrifft. Dann verschieben Sie EVS1 auf diesen Knoten und aktualisieren den anderen. Nur das
-        Verschieben unterbricht den Betrieb.
+        betrifft. Dann verschieben Sie EVS1 auf diesen Knoten und aktualisieren den anderen. Nur rund um das
+        Verschieben ist der Betrieb unterbrochen. Bei einer neuen Exchange-Version müssen Sie danach auch EVS1
+        aktualisieren. Ein Failover ist erst wieder möglich, wenn beide Knoten denselben Stand haben.
     figure: { diagram: upgradeMove }
 
   - id: evict
-    title: { en: Remove a node in reverse order, de: Entfernen Sie einen Knoten in umgekehrter Reihenfolge }
+    title: { en: Node removal, de: Entfernen eines Knotens }
     idea:
       en: >-
         To retire a node, move its groups away, uninstall Exchange, stop the Cluster service, and evict the
@@ -186,7 +188,7 @@ check:
   - id: first-update
     taughtBy: rolling
     question:
-      cites: [E-76, A-55]
+      cites: [Y-9, A-55]
       text:
         en: An update requires a restart of both nodes. EVS1 runs on NODE1. Which first step affects no users?
         de: >-

@@ -14,16 +14,17 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: preferred
-    title: { en: Preferred owners set the order, de: Bevorzugte Besitzer bestimmen die Reihenfolge }
+    title: { en: Preferred owners, de: Bevorzugte Besitzer }
     idea:
       en: >-
         A group's preferred owners are an ordered list of nodes. When its node fails, the group moves to the
-        next node in the list, and after the last node it starts again at the top. Without a list, the cluster
-        picks a node at random.
+        next node in the list. Unlisted nodes come last, and then the search starts again at the top. Without
+        a list, the cluster picks a node at random.
       de: >-
         Die bevorzugten Besitzer einer Gruppe sind eine geordnete Liste von Knoten. Fällt ihr Knoten aus,
-        wechselt die Gruppe auf den nächsten Knoten der Liste. Nach dem letzten Eintrag geht es wieder oben
-        weiter. Ohne Liste wählt der Cluster einen Knoten zufällig aus.
+        wechselt die Gruppe auf den nächsten Knoten der Liste. Nach dem letzten Eintrag folgen die nicht
+        aufgeführten Knoten, dann geht es wieder oben weiter. Ohne Liste wählt der Cluster einen Knoten
+        zufällig aus.
     given:
       nodes: [NODE1, NODE2, NODE3, NODE4]
       groups:
@@ -57,7 +58,7 @@ introduction:
         de: Die Suche beginnt hinter dem aktuellen Besitzer, nicht am Anfang der Liste.
 
   - id: possible
-    title: { en: Possible owners set the limits, de: Mögliche Besitzer setzen die Grenzen }
+    title: { en: Possible owners, de: Mögliche Besitzer }
     idea:
       en: >-
         Preferred owners are only a preference: any other node can still host the group. Possible owners are a
@@ -102,17 +103,18 @@ introduction:
           auszuschließen.
 
   - id: spare
-    title: { en: Exchange needs a free node, de: Exchange braucht einen freien Knoten }
+    title: { en: N+1 and anti-affinity, de: N+1 und Antiaffinität }
     idea:
       en: >-
         With three or more nodes, each node can host only one EVS, so at least one node must be passive. This
         design is called N+1. Anti-affinity makes a group avoid nodes that already host a group of the same
-        class. Only a two-node cluster can run two virtual servers on one node.
+        class, which is a label that you assign. Only a two-node cluster can be active/active, with an EVS on
+        each node.
       de: >-
         Ab drei Knoten kann jeder Knoten nur einen EVS hosten, mindestens ein Knoten muss also passiv sein.
         Dieses Design heißt N+1. Durch Antiaffinität meidet eine Gruppe Knoten, die bereits eine Gruppe
-        derselben Klasse hosten. Nur in einem Cluster mit zwei Knoten können zwei virtuelle Server auf einem
-        Knoten laufen.
+        derselben Klasse hosten. Die Klasse ist eine frei gewählte Bezeichnung. Nur ein Cluster mit zwei
+        Knoten kann aktiv/aktiv arbeiten, also mit einem EVS auf jedem Knoten.
     given:
       nodes: [NODE1, NODE2, NODE3]
       evs:
@@ -146,7 +148,7 @@ introduction:
           freien Knoten.
 
   - id: failback
-    title: { en: Moving back costs downtime too, de: Auch der Rückweg kostet Ausfallzeit }
+    title: { en: Failback, de: Failback }
     idea:
       en: >-
         Failback returns a group to its preferred owner when that node rejoins. It is off by default. Here,
@@ -179,7 +181,9 @@ introduction:
           holds:
             - { within: { time: 10m, expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } } }
             - { within: { time: 5m, expect: { group: EVS1, owner: NODE1, state: Online } } }
-          text: { en: Email is interrupted a second time., de: E-Mail wird ein zweites Mal unterbrochen. }
+          text:
+            en: Email is interrupted a second time.
+            de: Der E-Mail-Dienst wird ein zweites Mal unterbrochen.
         - id: stays
           holds: [{ always: { for: 10m, expect: { group: EVS1, owner: NODE2, state: Online } } }]
           text:
@@ -269,7 +273,7 @@ check:
         en: Only the possible owners can rule out a node. The other settings express preferences.
         de: >-
           Nur über die möglichen Besitzer lässt sich ein Knoten ausschließen. Die anderen Einstellungen sind
-          lediglich Vorlieben.
+          nicht verbindlich.
 
   - id: second-failure
     taughtBy: spare
@@ -294,7 +298,7 @@ check:
           holds:
             - { expect: { group: EVS1, owner: NODE3, state: Online } }
             - { expect: { group: EVS2, owner: NODE3, state: Online } }
-          text: { en: NODE3 hosts both virtual servers., de: NODE3 hostet beide virtuellen Server. }
+          text: { en: NODE3 hosts both EVS1 and EVS2., de: NODE3 hostet EVS1 und EVS2. }
         - id: one
           right: true
           holds:
@@ -305,7 +309,7 @@ check:
           holds:
             - { expect: { group: EVS1, stateNot: Online } }
             - { expect: { group: EVS2, stateNot: Online } }
-          text: { en: Both virtual servers are down., de: Beide virtuellen Server fallen aus. }
+          text: { en: Both EVS1 and EVS2 are down., de: EVS1 und EVS2 fallen beide aus. }
       explanation:
         en: Each node can host only one EVS, and no node is free. N+1 covers one failure at a time.
         de: >-

@@ -12,7 +12,7 @@ given:
 
 introduction:
   - id: protocols
-    title: { en: Each client has its own way in, de: Jeder Client hat seinen eigenen Zugang }
+    title: { en: Client protocols, de: Clientprotokolle }
     idea:
       en: >-
         Outlook connects directly to the Information Store. Outlook Web Access (OWA) runs in a browser and
@@ -51,16 +51,18 @@ introduction:
           E-Mail funktioniert.
 
   - id: front-ends
-    title: { en: Front-end servers share the load, de: Front-End-Server teilen sich die Last }
+    title: { en: Front-end servers, de: Front-End-Server }
     idea:
       en: >-
         A front-end server stores no mail. It forwards each OWA request to the EVS, so any front-end server
         can serve any user. With Network Load Balancing (NLB), several of them share one IP address, and all
-        of them are active.
+        of them are active. Port rules select the traffic to balance, and affinity keeps each client on one
+        host.
       de: >-
         Ein Front-End-Server speichert keine E-Mails. Er leitet jede OWA-Anfrage an den EVS weiter, sodass
         jeder Front-End-Server jeden Benutzer bedienen kann. Beim Netzwerklastenausgleich (NLB) teilen sich
-        mehrere dieser Server eine IP-Adresse, und alle sind aktiv.
+        mehrere dieser Server eine IP-Adresse, und alle sind aktiv. Portregeln legen fest, welcher
+        Datenverkehr verteilt wird, und die Affinität bindet jeden Client an einen Host.
     question:
       cites: [B-10, B-8]
       text:
@@ -91,7 +93,7 @@ introduction:
           Konvergenz. Er geht schnell, weil nichts gestartet werden muss.
 
   - id: blind
-    title: { en: NLB monitors only the hosts, de: NLB überwacht nur die Hosts }
+    title: { en: The limits of NLB, de: Die Grenzen von NLB }
     idea:
       en: A server cluster checks each application. NLB hosts only exchange heartbeats with each other.
       de: >-

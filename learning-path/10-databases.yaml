@@ -18,17 +18,18 @@ given:
 
 introduction:
   - id: stores
-    title: { en: The cluster does not watch the databases, de: Der Cluster überwacht die Datenbanken nicht }
+    title: { en: Mailbox stores, de: Postfachspeicher }
     idea:
       en: >-
-        Mailboxes are kept in databases called mailbox stores. Users can open a store only while it is
-        mounted. The cluster monitors the Information Store service, but not the individual stores.
+        Mailboxes are kept in databases called mailbox stores. Users can use a store only while it is mounted,
+        which means that Exchange has opened it. The cluster monitors the Information Store service, but not
+        the individual stores.
       de: >-
         Postfächer liegen in Datenbanken, den Postfachspeichern. Die Benutzer können einen Speicher nur
-        öffnen, solange er bereitgestellt ist. Der Cluster überwacht den Informationsspeicherdienst, aber
-        nicht die einzelnen Speicher.
+        verwenden, solange er bereitgestellt, also von Exchange geöffnet ist. Der Cluster überwacht den
+        Informationsspeicherdienst, aber nicht die einzelnen Speicher.
     question:
-      cites: [E-46, E-111]
+      cites: [D-114, E-46]
       text:
         en: >-
           The database file of the only mailbox store is damaged, and the store dismounts. What does the
@@ -53,30 +54,31 @@ introduction:
       explanation:
         en: >-
           The service is still running, so the cluster sees no problem. A failover would not help, because
-          both nodes use the same file. Only a backup protects the data.
+          both nodes use the same file. Only a backup protects the data. The nodes need backups of their own,
+          which you create with Automated System Recovery (ASR).
         de: >-
           Der Dienst läuft noch, also erkennt der Cluster kein Problem. Ein Failover würde auch nicht helfen,
-          weil beide Knoten dieselbe Datei verwenden. Die Daten schützt nur eine Sicherung.
+          weil beide Knoten dieselbe Datei verwenden. Die Daten schützt nur eine Sicherung. Die Knoten
+          benötigen eigene Sicherungen, die Sie mit der automatischen Systemwiederherstellung (ASR) erstellen.
 
   - id: logs
-    title: { en: Every change goes to a log first, de: Jede Änderung wird zuerst protokolliert }
+    title: { en: Transaction logs, de: Transaktionsprotokolle }
     idea:
       en: >-
         Exchange writes each change to a transaction log before it updates the database. The stores in a
         storage group share their logs. The logs grow every day, until a normal backup deletes the ones that
         it has saved. A copy backup or a differential backup deletes none. If the log disk fills up, the
-        stores dismount.
+        stores dismount. It is a shared disk, so it moves with the group.
       de: >-
         Exchange schreibt jede Änderung in ein Transaktionsprotokoll, bevor es die Datenbank aktualisiert. Die
         Speicher einer Speichergruppe teilen sich ihre Protokolle. Diese wachsen täglich, bis eine normale
         Sicherung die gesicherten Protokolle löscht. Kopiesicherungen und differenzielle Sicherungen löschen
-        keine. Ist der Protokolldatenträger voll, wird die Bereitstellung der Speicher aufgehoben.
+        keine. Ist der Protokolldatenträger voll, wird die Bereitstellung der Speicher aufgehoben. Als
+        gemeinsamer Datenträger wechselt er mit der Gruppe.
     figure: { diagram: logSequence }
 
   - id: restore
-    title:
-      en: A restore uses the backup and the logs
-      de: Zur Wiederherstellung gehören Sicherung und Protokolle
+    title: { en: Restore and log replay, de: Wiederherstellung und Protokollwiedergabe }
     idea:
       en: >-
         This store was backed up two hours ago, and now its database is damaged. The logs that Exchange has
@@ -125,17 +127,19 @@ introduction:
           Deshalb gehören Protokolle auf einen eigenen Datenträger und dürfen nie manuell gelöscht werden.
 
   - id: dial-tone
-    title: { en: "Service first, old mail later", de: "Erst der Betrieb, dann die alten E-Mails" }
+    title: { en: Dial-tone recovery, de: Dial-Tone-Wiederherstellung }
     idea:
       en: >-
         Restoring a large store takes hours. In a dial-tone recovery, you move the damaged files away and
         mount the store, which creates an empty database. Users can send and receive immediately. Meanwhile,
-        you restore their old mail in a recovery storage group and then merge it.
+        you restore their old mail in a recovery storage group. Then you swap the two databases and merge the
+        new mail into the restored one.
       de: >-
         Die Wiederherstellung eines großen Speichers dauert Stunden. Bei einer Dial-Tone-Wiederherstellung
         verschieben Sie die beschädigten Dateien und stellen den Speicher bereit, wodurch eine leere Datenbank
         entsteht. Die Benutzer können sofort senden und empfangen. Währenddessen stellen Sie die alten E-Mails
-        in einer Speichergruppe für die Wiederherstellung wieder her und führen beides zusammen.
+        in einer Speichergruppe für die Wiederherstellung wieder her. Danach tauschen Sie die beiden
+        Datenbanken und übernehmen die neuen E-Mails in die wiederhergestellte.
     figure: { diagram: dialTone }
 
 check:
@@ -228,7 +232,7 @@ check:
           holds: [{ expect: { store: { evs: EVS1 }, mounted: true, mail: none } }]
           text: { en: Working but empty mailboxes, de: "Funktionierende, aber leere Postfächer" }
         - id: backup
-          holds: [{ expect: { store: { evs: EVS1 }, mounted: true, mail: all } }]
+          holds: [{ expect: { store: { evs: EVS1 }, mounted: true, mail: partLost } }]
           text: { en: Their mail from the last backup, de: Ihre E-Mails aus der letzten Sicherung }
         - id: none
           holds: [{ expect: { store: { evs: EVS1 }, mounted: false } }]
@@ -248,7 +252,7 @@ today:
       no substitute for a way to recover deleted or damaged data.
     de: >-
       Transaktionsprotokolle, ihr Abschneiden und die Dial-Tone-Wiederherstellung gibt es in Exchange
-      weiterhin. Hochverfügbarkeit ersetzt auch heute keine Möglichkeit, gelöschte oder beschädigte Daten
+      weiterhin. Hochverfügbarkeit ersetzt auch heute kein Verfahren, um gelöschte oder beschädigte Daten
       zurückzuholen.
   different:
     en: >-

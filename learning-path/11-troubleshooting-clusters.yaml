@@ -16,7 +16,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: evidence
-    title: { en: Read the logs first, de: Lesen Sie zuerst die Protokolle }
+    title: { en: Evidence before action, de: "Erst Belege, dann Eingriffe" }
     idea:
       en: >-
         In the next labs, the cause is hidden and varies from run to run. Find out who is affected, and then
@@ -30,7 +30,7 @@ introduction:
     before: [{ fault: { kind: power, node: NODE1 } }, { wait: 4m }]
 
   - id: lowest
-    title: { en: Start at the bottom of the tree, de: Beginnen Sie unten im Baum }
+    title: { en: The lowest failed resource, de: Die unterste fehlgeschlagene Ressource }
     idea:
       en: >-
         When a group does not come online, most of its resources are only waiting. The cause is at the lowest
@@ -82,7 +82,7 @@ introduction:
           Clusters. Sie müssen sie beseitigen und die Gruppe danach online schalten.
 
   - id: latent
-    title: { en: The cause can be weeks old, de: Die Ursache kann Wochen alt sein }
+    title: { en: Latent faults, de: Verborgene Fehler }
     idea:
       en: >-
         A service logs on only when it starts, so a running service can hide a broken logon. In this cluster,
@@ -194,11 +194,11 @@ check:
             de: Beide Knoten neu starten und EVS1 online gehen lassen
       explanation:
         en: >-
-          Everything else depends on the IP address, and it cannot come online on any node while the conflict
-          lasts.
+          All Exchange resources depend on the IP address, and it cannot come online on any node while the
+          conflict lasts.
         de: >-
-          Alles andere hängt von der IP-Adresse ab, und sie kann auf keinem Knoten online gehen, solange der
-          Konflikt besteht.
+          Alle Exchange-Ressourcen hängen von der IP-Adresse ab, und diese kann auf keinem Knoten online
+          gehen, solange der Konflikt besteht.
 
   - id: disabled-account
     taughtBy: latent
@@ -228,12 +228,10 @@ check:
           holds: [{ reboot: NODE2 }, { wait: 8m }, { expect: { node: NODE2, state: Up } }]
           text: { en: "Never, even after a restart", de: "Nie, auch nicht nach einem Neustart" }
       explanation:
-        en: >-
-          The running services have already logged on. The account is needed again only when a Cluster service
-          starts.
+        en: The running services have already logged on. The next logon, when a Cluster service starts, fails.
         de: >-
-          Die laufenden Dienste sind bereits angemeldet. Das Konto wird erst wieder benötigt, wenn ein
-          Clusterdienst startet.
+          Die laufenden Dienste sind bereits angemeldet. Erst die Anmeldung beim nächsten Start eines
+          Clusterdienstes schlägt fehl.
 
 today:
   same:

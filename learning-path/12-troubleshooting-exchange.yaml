@@ -1,7 +1,9 @@
 title: { en: Troubleshooting Exchange, de: Fehlersuche in Exchange }
 summary:
   en: Solve problems in stores, disks and Active Directory, where a failover does not help.
-  de: Lösen Sie Probleme mit Speichern, Datenträgern und Active Directory, bei denen kein Failover hilft.
+  de: >-
+    Lösen Sie Probleme mit Postfachspeichern, Datenträgern und Active Directory, bei denen kein Failover
+    hilft.
 labs:
   - 31-half-the-house
   - 32-every-second-click
@@ -16,7 +18,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: scope
-    title: { en: The affected users point to the cause, de: Die Betroffenen weisen auf die Ursache hin }
+    title: { en: The scope of an outage, de: Der Umfang eines Ausfalls }
     idea:
       en: >-
         If only some users are affected, look for what they have in common: a mailbox store, a kind of client
@@ -49,10 +51,10 @@ introduction:
           interrupt the other users too.
         de: >-
           Jedes Postfach liegt in genau einem Speicher. Kümmern Sie sich um diesen Speicher, denn ein
-          Verschieben oder Neustarten des EVS würde auch die anderen Benutzer unterbrechen.
+          Verschieben oder Neustarten des EVS würde auch die anderen Benutzer treffen.
 
   - id: directory
-    title: { en: Exchange depends on Active Directory, de: Exchange hängt von Active Directory ab }
+    title: { en: Dependence on Active Directory, de: Abhängigkeit von Active Directory }
     idea:
       en: >-
         Exchange reads its configuration and its users from a domain controller. Both nodes rely on the same
@@ -93,14 +95,16 @@ introduction:
           verschlimmert. Reparieren Sie zuerst den Domänencontroller.
 
   - id: chkdsk
-    title: { en: Slow is not the same as stuck, de: Langsam heißt nicht blockiert }
+    title: { en: Disk checks, de: Datenträgerprüfung }
     idea:
       en: >-
-        After a crash, a volume can be marked as dirty. Windows then runs Chkdsk before the disk comes online.
-        If the check is interrupted, it starts again from the beginning.
+        After a crash, a volume can be marked as dirty, which means that its file system might be
+        inconsistent. Windows then runs Chkdsk before the disk comes online. If the check is interrupted, it
+        starts again from the beginning.
       de: >-
-        Nach einem Absturz kann ein Volume als fehlerhaft markiert sein. Windows führt dann Chkdsk aus, bevor
-        der Datenträger online geht. Wird die Prüfung unterbrochen, beginnt sie von vorn.
+        Nach einem Absturz kann ein Volume als fehlerhaft markiert sein, weil sein Dateisystem möglicherweise
+        inkonsistent ist. Windows führt dann Chkdsk aus, bevor der Datenträger online geht. Wird die Prüfung
+        unterbrochen, beginnt sie von vorn.
     before: [{ fault: { kind: dirty, resource: Disk (EVS1), takes: 12m } }]
     question:
       cites: [H-4, H-3]
@@ -128,13 +132,15 @@ introduction:
       explanation:
         en: >-
           The disk remains Online Pending, which looks like a hang. Event 1066 shows that a check is running,
-          so let it finish.
+          so let it finish. A disk that fails immediately has a different problem, such as a changed
+          signature, by which the cluster identifies it.
         de: >-
           Der Datenträger bleibt im Status „Online ausstehend“, was wie ein Stillstand aussieht. Ereignis 1066
-          zeigt, dass eine Prüfung läuft. Lassen Sie sie zu Ende laufen.
+          zeigt, dass eine Prüfung läuft. Lassen Sie sie zu Ende laufen. Schlägt ein Datenträger sofort fehl,
+          hat er ein anderes Problem, etwa eine geänderte Signatur, an der ihn der Cluster erkennt.
 
   - id: repair
-    title: { en: Repair a database only as a last resort, de: Reparieren Sie eine Datenbank nur im Notfall }
+    title: { en: Database repair as a last resort, de: Datenbankreparatur als letztes Mittel }
     idea:
       en: >-
         The eseutil /p command makes a damaged database usable by discarding whatever it cannot read, so mail
@@ -157,10 +163,7 @@ check:
         de: >-
           Der einzige Domänencontroller ist ausgefallen, und Outlook-Benutzer melden Fehler. Wie stellen Sie
           den Betrieb wieder her?
-      goal:
-        - { wait: 20m }
-        - { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }
-        - { expect: { group: EVS1, owner: NODE1, state: Online } }
+      goal: [{ wait: 20m }, { expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }]
       options:
         - id: controller
           right: true

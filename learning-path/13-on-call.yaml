@@ -10,7 +10,7 @@ given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 
 introduction:
   - id: priorities
-    title: { en: "Service first, then redundancy", de: "Erst der Betrieb, dann die Redundanz" }
+    title: { en: Priorities in an incident, de: Prioritäten bei einem Vorfall }
     idea:
       en: >-
         When the pager goes off, work in this order: restore service, restore redundancy, and then record the
@@ -47,11 +47,11 @@ introduction:
       explanation:
         en: Either node can be the passive one. Moving EVS1 back would interrupt users again and gain nothing.
         de: >-
-          Jeder der beiden Knoten kann der passive sein. Ein Zurückverschieben würde die Benutzer erneut
+          Jeder der beiden Knoten kann der passive sein. Ein Zurückverschieben würde den Betrieb erneut
           unterbrechen und nichts bringen.
 
   - id: alerts
-    title: { en: Not every alert needs action, de: Nicht jeder Alarm erfordert ein Eingreifen }
+    title: { en: Alerts that need no action, de: Alarme ohne Handlungsbedarf }
     idea:
       en: >-
         Windows and the cluster recover from many faults automatically. Before you act on an alert, check
@@ -62,7 +62,7 @@ introduction:
         Benutzer betroffen sind und ob die Wiederherstellung bereits läuft. Um eine Störung, die immer
         wiederkehrt, müssen Sie sich dagegen kümmern.
     question:
-      cites: [N-21, N-14]
+      cites: [W-25, N-21]
       text:
         en: >-
           The Cluster service on the passive node crashes, and you do nothing. What is the situation four
@@ -93,7 +93,7 @@ introduction:
           nach, wenn es sich wiederholt.
 
   - id: threshold
-    title: { en: Automatic recovery has a limit, de: Die automatische Wiederherstellung hat Grenzen }
+    title: { en: The failover threshold, de: Der Failoverschwellenwert }
     idea:
       en: >-
         If an application fails on every node, moving it back and forth achieves nothing. A group's failover
@@ -115,7 +115,7 @@ introduction:
       cites: [P-7, F-36]
       text:
         en: Files fails once more and has no restarts left. What does the cluster do?
-        de: Files fällt erneut aus und hat keine Neustarts mehr übrig. Wie reagiert der Cluster?
+        de: Files fällt erneut aus, und die Neustarts sind aufgebraucht. Wie reagiert der Cluster?
       steps: [{ fail: Share }, { wait: 30s }]
       options:
         - id: moves
@@ -152,9 +152,11 @@ check:
         - id: back
           holds: [{ expect: { group: EVS1, owner: NODE1, state: Online } }]
           text: { en: EVS1 fails back to NODE1., de: EVS1 kehrt auf NODE1 zurück. }
-        - id: restart
-          holds: [{ expect: { group: EVS1, owner: NODE2, state: Online } }]
-          text: { en: EVS1 restarts on NODE2., de: EVS1 startet auf NODE2 neu. }
+        - id: disks
+          holds: [{ expect: { usersWithMail: { evs: EVS1 }, atLeast: 100 } }]
+          text:
+            en: Outlook reads mail from the shared disks.
+            de: Outlook liest die E-Mails von den gemeinsamen Datenträgern.
         - id: down
           right: true
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
@@ -184,7 +186,7 @@ check:
         - id: wait
           right: true
           do: [{ wait: 1s }]
-          text: { en: Let the store finish starting., de: Den Start des Speichers abwarten }
+          text: { en: Let Exchange finish starting., de: Den Start von Exchange abwarten }
         - id: reboot
           do: [{ reboot: NODE2 }]
           text: { en: Restart Windows on NODE2., de: Windows auf NODE2 neu starten }

@@ -27,7 +27,7 @@ it('a check explains a wrong answer, survives a reload, and is completed by a se
   await page.getByRole('heading', { name: '2 of 3 correct' }).waitFor();
   problems.push(...(await findScreenProblems(page, 'check result', 'main')));
 
-  await page.getByRole('link', { name: 'Only one side may keep running' }).click();
+  await page.getByRole('link', { name: 'Split brain and arbitration' }).click();
   await page.getByRole('button', { name: 'quorum disk', exact: true }).click();
   await page.getByRole('dialog', { name: /quorum disk/i }).waitFor();
   await page.keyboard.press('Escape');

@@ -27,8 +27,7 @@ export const basicDrawings = {
       monitor,
       arrow(service, monitor, 2),
       ...services.flatMap((one) => [one, arrow(monitor, one)]),
-      note(150, 133, { name: 'LooksAlive' }),
-      note(150, 149, { name: 'IsAlive' }),
+      note(150, 140, { name: 'IsAlive' }),
     ];
   },
 } satisfies Record<string, () => Shapes>;
