@@ -57,6 +57,7 @@ it('explains a starting resource, loads on first use and links to the console an
     await inspector.getByRole('list', { name: 'Transitions from the current state' }).textContent(),
   ).toContain('to Failed: Pending timeout expired');
 
+  await inspector.getByText(/is the core service of/).waitFor();
   await inspector.getByRole('button', { name: 'Enlarge statechart' }).press('Enter');
   await page.getByRole('dialog').getByRole('img').getByText('[Restart allowed]').waitFor();
   await page.keyboard.press('Escape');
@@ -133,6 +134,7 @@ it('keeps the exam timer in view while the inspector is open', async () => {
   await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
   await objectIn(page, 'node:').press('Enter');
   await inspectorOf(page).getByText('available in the debrief').waitFor();
+  expect(await page.locator('.inspector-purpose, .glossary-term').count()).toBe(0);
   expect(await axeViolations(page)).toEqual([]);
   for (const size of [...Object.values(VIEWPORTS), { width: 768, height: 666 }]) {
     await page.setViewportSize(size);

@@ -20,9 +20,9 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
       <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
-        <BriefingContent level={level} isPlanFirst />
+        <BriefingContent level={level} explainsTerms={!game.isExam} isPlanFirst />
         <div className="briefing-column">
-          <BriefingTopologyAndObjectives level={level} />
+          <BriefingTopologyAndObjectives level={level} explainsTerms={!game.isExam} />
         </div>
       </section>
       <div className="app-row app-dialog-actions">

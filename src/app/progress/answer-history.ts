@@ -53,17 +53,14 @@ export const openAnswerHistory = (storage: KeyValueStore): Promise<CrossTabStore
 /** Parses a stored or imported history, discarding invalid entries. */
 export function parseAnswerHistory(value: unknown): AnswerHistory {
   const { questions, exams } = isRecord(value) ? value : {};
-  const summaries = sortDistinct(parseList(examSummarySchema, exams), ({ finishedAt }) => finishedAt);
-  // Earlier releases stored a blank exam question as skipped, even if it had never been opened.
-  const upgrade = (event: AnswerEvent): AnswerEvent =>
-    event.outcome === 'skipped' && summaries.some(({ finishedAt }) => finishedAt === event.at)
-      ? { ...event, outcome: 'revealed' }
-      : event;
   const entries = Object.entries(isRecord(questions) ? questions : {}).map(
-    ([id, events]) =>
-      [id, sortDistinct(parseList(eventSchema, events).map(upgrade), ({ at }) => at)] as const,
+    ([id, events]) => [id, sortDistinct(parseList(eventSchema, events), ({ at }) => at)] as const,
   );
-  return { version: 1, questions: Object.fromEntries(entries), exams: summaries };
+  return {
+    version: 1,
+    questions: Object.fromEntries(entries),
+    exams: sortDistinct(parseList(examSummarySchema, exams), ({ finishedAt }) => finishedAt),
+  };
 }
 
 const parseList = <T>(schema: z.ZodType<T>, value: unknown): readonly T[] =>
@@ -73,8 +70,13 @@ const parseList = <T>(schema: z.ZodType<T>, value: unknown): readonly T[] =>
 const sortDistinct = <T>(entries: readonly T[], timeOf: (entry: T) => number): readonly T[] =>
   [...new Map(entries.map((entry) => [timeOf(entry), entry])).values()].sort((a, b) => timeOf(a) - timeOf(b));
 
-export const listAnswerEvents = ({ questions }: AnswerHistory, id: string): readonly AnswerEvent[] =>
-  (Object.hasOwn(questions, id) && questions[id]) || [];
+/** Returns a question's events. Earlier releases stored a blank exam question as skipped, even if it was never opened. */
+export function listAnswerEvents({ questions, exams }: AnswerHistory, id: string): readonly AnswerEvent[] {
+  const isBlankExamQuestion = ({ outcome, at }: AnswerEvent) =>
+    outcome === 'skipped' && exams.some(({ finishedAt }) => finishedAt === at);
+  const events = (Object.hasOwn(questions, id) && questions[id]) || [];
+  return events.map((event) => (isBlankExamQuestion(event) ? { ...event, outcome: 'revealed' } : event));
+}
 
 /** Clocks on different computers can disagree by this much. */
 const CLOCK_TOLERANCE_MS = 86_400_000;
