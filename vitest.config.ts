@@ -20,6 +20,7 @@ const SOAK_SIZES = {
   CLUSTER_VIEW_RUNS: '8',
   DEBRIEF_RUNS: '16',
   EXTRA_WAYS: '40',
+  FIRST_HOUR: 'all',
   LAW_VARIANTS: 'all',
   GRADEBOOK_KILLS: '20',
   LEVEL_SEEDS: '50',
@@ -37,7 +38,7 @@ const SOAK_TESTS = [
   'test/unit/exam/items.slow.test.ts',
   'test/unit/lms/learners*.test.ts',
 ];
-const SOAK_BROWSER_TESTS = ['test/e2e/classroom.test.ts'];
+const SOAK_BROWSER_TESTS = ['test/e2e/{classroom,first-hour}.test.ts'];
 
 /** Groups run sequentially, so that the slow tier's browser tests do not compete with Node.js tests. */
 const GROUP = { node: 0, browser: 1, canvas: 2 };

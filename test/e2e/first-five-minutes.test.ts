@@ -1,7 +1,9 @@
 import { beforeAll, expect, inject, it } from 'vitest';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { hasBrowser } from '../support/find-chromium.ts';
+import { activate, completeModulePart } from '../support/learner/complete-module-part.ts';
 import { listScreenContents } from '../support/learner/count-screen.ts';
+import { LEARNER_SETUPS } from '../support/learner/learner-page.ts';
 import { followCoach } from '../support/play/follow-coach.ts';
 
 // The server responds once the build has ended.
@@ -12,18 +14,17 @@ beforeAll(async () => {
 });
 
 it.runIf(hasBrowser())(
-  'a new player follows the coach by keyboard from the title screen to a medal',
+  'a new player gets from the title screen to a medal by keyboard',
   {
     timeout: 240_000,
   },
   async () => {
     const page = await newPage(await workerBrowser());
     await page.goto(inject('baseUrl'));
-    const start = page.getByRole('link', { name: 'Start now' });
-    await start.waitFor();
-    while (!(await start.evaluate((link) => link === document.activeElement)))
-      await page.keyboard.press('Tab');
-    await page.keyboard.press('Enter');
+    const setup = LEARNER_SETUPS.keyboard;
+    await activate(page.getByRole('link', { name: 'Start now' }), setup);
+    await completeModulePart(page, setup);
+    await activate(page.getByRole('button', { name: 'Enter the rack room' }), setup);
     await page.getByRole('region', { name: 'Coach' }).waitFor();
     // Screen readers announce both the instruction and the shortcut key.
     await page

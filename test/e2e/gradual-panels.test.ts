@@ -1,21 +1,9 @@
 import { expect, it } from 'vitest';
 import { isInView } from '../support/layout.ts';
-import { completeFirstLevel } from '../support/learner/complete-first-level.ts';
 import { LEARNER_SETUPS, openLearnerPage } from '../support/learner/learner-page.ts';
 import { waitForPendingWrites } from '../support/screens/game-page.ts';
 
 const ROUTE = '#/play/00-first-five-minutes?seed=1';
-
-it('introduces each panel while level 00 is played at 200% zoom', async () => {
-  const page = await openLearnerPage(LEARNER_SETUPS.zoom, ROUTE);
-  await page.getByRole('figure').waitFor();
-  expect((await page.locator('.room-canvas').boundingBox())?.height).toBeGreaterThan(250);
-  const { introductions, problems } = await completeFirstLevel(page, LEARNER_SETUPS.zoom, {
-    skipsWaiting: true,
-  });
-  expect(introductions.join(' ')).toMatch(/objectives.*speed controls.*cluster view.*pager/);
-  expect(problems).toEqual([]);
-});
 
 it('keeps the panels in step with reloads and undo, and the cluster view uncovered without WebGL', async () => {
   const page = await openLearnerPage(LEARNER_SETUPS.noWebgl, ROUTE);

@@ -18,6 +18,8 @@ import { findFreePort } from '../support/serve-built-app.ts';
 async function expectPlayableAt(address: string): Promise<void> {
   const page = await openGamePage(await workerBrowser(), address);
   await page.getByRole('link', { name: 'Start now' }).click();
+  await page.getByRole('link', { name: 'Skip', exact: true }).click();
+  await page.getByRole('button', { name: 'Enter the rack room' }).click();
   await page.waitForFunction(() => performance.getEntriesByName('room-playable').length > 0);
   await playLevelZero(page);
   expect(pageProblems(page)).toEqual([]);
