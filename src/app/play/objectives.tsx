@@ -5,6 +5,7 @@ import type { ObjectiveView } from '#session';
 import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
+import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import './objectives.css';
 
@@ -100,15 +101,17 @@ function Hints(props: {
             className="hint-list"
             aria-label={t('objectives.hintsFor', { objective: props.title })}
           >
-            {hints.map((hint, index) => (
-              <Hint
-                key={String(hint)}
-                lang={props.lang}
-                stage={index + 1}
-                stageCount={hints.length}
-                text={index < shownCount ? hint : null}
-              />
-            ))}
+            <GlossaryScope texts={hints.flat()}>
+              {hints.map((hint, index) => (
+                <Hint
+                  key={String(hint)}
+                  lang={props.lang}
+                  stage={index + 1}
+                  stageCount={hints.length}
+                  text={index < shownCount ? hint : null}
+                />
+              ))}
+            </GlossaryScope>
           </ol>
         )}
       </div>
@@ -146,12 +149,16 @@ function Hint(props: {
         {t(`objectives.stage.${stageNames[stage - 1] ?? 'steps'}`)}
       </strong>
       {text === null || typeof text === 'string' ? (
-        <span lang={text === null ? undefined : props.lang}>{text ?? t('objectives.hintNotShown')}</span>
+        <span lang={text === null ? undefined : props.lang}>
+          {text === null ? t('objectives.hintNotShown') : <GlossaryText text={text} />}
+        </span>
       ) : (
         <ol className="hint-steps" lang={props.lang}>
           {text.map((step, index) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: two causes can have the same fix
-            <li key={index}>{step}</li>
+            <li key={index}>
+              <GlossaryText text={step} />
+            </li>
           ))}
         </ol>
       )}
