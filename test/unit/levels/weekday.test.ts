@@ -28,7 +28,7 @@ describe('starting weekday', () => {
     expect(without.errors).toMatchObject([{ code: 'key.missing', params: { key: 'weekday' } }]);
     const wrong = compileWithFile('level', text.replace('wednesday', 'wensday'));
     expect(wrong.errors).toMatchObject([
-      { path: 'weekday', line: 5, code: 'value.notOneOfMeant', params: { meant: 'wednesday' } },
+      { path: 'weekday', line: 6, code: 'value.notOneOfMeant', params: { meant: 'wednesday' } },
     ]);
   });
 });

@@ -37,8 +37,8 @@ describe('level modules', () => {
       },
     });
     const load = loadLevel as (id: string) => Promise<unknown>;
-    await expect(load('03-third')).rejects.toThrow('Unknown level "03-third"');
-    await expect(load('constructor')).rejects.toThrow('Unknown level "constructor"');
+    await expect(load('03-third')).rejects.toThrow('Unknown ID "03-third"');
+    await expect(load('constructor')).rejects.toThrow('Unknown ID "constructor"');
   });
 
   it('export the compiled level without its validation-only data or the metadata that the index has', async () => {
