@@ -7,7 +7,7 @@ briefing:
     E-Mail-Cluster auf. Die Server sind im Rack montiert, aber noch nicht verkabelt.
   - >-
     Konzept: Ein Single Point of Failure ist eine Komponente, deren Ausfall den gesamten Dienst stilllegt. Um
-    das zu vermeiden, verbinden Sie jeden Server doppelt mit allem, was er benötigt: Strom, Netzwerk und
+    das zu vermeiden, verbinden Sie jeden Server doppelt. Das gilt für den Strom, die Verbindung zum anderen Server und
     gemeinsame Datenträger. Die beiden Kabel müssen zu verschiedenen Zielen führen. Zwei Netzkabel an
     derselben Steckdosenleiste fallen gemeinsam aus.
   - >-
@@ -76,7 +76,7 @@ objectives:
       - Verbinden Sie PSU1 von NODE1 mit einer freien Steckdose von PDU-A.
 lessons:
   - >-
-    Ein zweites Kabel schafft nur dann Redundanz, wenn es zu einem anderen Stromkreis, Netzwerk oder
+    Ein zweites Kabel schafft nur dann volle Redundanz, wenn es zu einem anderen Stromkreis, Netzwerk oder
     Speichercontroller führt.
   - >-
     Testen Sie die Redundanz, bevor Benutzer auf den Server angewiesen sind, und stellen Sie sie nach jedem

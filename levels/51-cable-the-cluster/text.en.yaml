@@ -6,7 +6,7 @@ briefing:
     They are mounted in the rack but have no cables.
   - >-
     Concept: A single point of failure is a component whose failure stops the whole service. To avoid one,
-    connect each server twice to everything that it needs: power, the network, and the shared disks. The two
+    connect each server twice to power, to the other server, and to the shared disks. The two
     cables must lead to different places. Two cords in the same power strip fail together.
   - >-
     Task: Cable NODE1 with the coach, and then cable NODE2 on your own. Test your work by unplugging a power
@@ -71,5 +71,5 @@ objectives:
       - Use the feed that the other power supply does not use.
       - Connect PSU1 on NODE1 to a free outlet on PDU-A.
 lessons:
-  - A second cable adds redundancy only if it leads to a different power feed, network, or array controller.
+  - A second cable gives full redundancy only if it leads to a different power feed, network, or array controller.
   - Test redundancy before users depend on the server, and restore it after every test.

@@ -41,7 +41,7 @@ objectives:
       - >-
         Erstellen Sie einen Domänenbenutzer, dessen Kennwort nie abläuft und bei der nächsten Anmeldung nicht
         geändert werden muss.
-      - - Erstellen Sie in „Active Directory-Benutzer und -Computer“ den Benutzer svc-cluster.
+      - - Erstellen Sie in „Active Directory-Benutzer und -Computer“ im Container Users den Benutzer svc-cluster.
         - >-
           Deaktivieren Sie die Kennwortänderung bei der nächsten Anmeldung und aktivieren Sie „Kennwort läuft
           nie ab“. Beide Optionen können Sie auch später in den Kontoeigenschaften ändern.
@@ -78,12 +78,12 @@ objectives:
   restore:
     title: Netzwerkkabel wieder anschließen
     why: >-
-      NODE1 ist von den Benutzern getrennt, Taktsignale würden ihn aber noch erreichen. Zur Probe können Sie
-      zuvor auf NODE2 ping 10.1.0.21 und ping 192.168.10.1 ausführen. Nur die private Adresse antwortet.
+      NODE1 hat ein Netzwerk verloren, Taktsignale würden ihn aber über das andere erreichen. Zur Probe können
+      Sie zuvor auf NODE2 ping 10.1.0.21 und ping 192.168.10.1 ausführen. Eine der Adressen antwortet noch.
     hints:
       - NODE1 hat jetzt nur noch ein Netzwerk.
       - Benutzer und Domänencontroller erreichen NODE1 über LAN-SW1.
-      - Verbinden Sie NIC1 von NODE1 mit einem freien Anschluss von LAN-SW1.
+      - An NODE1 muss NIC1 mit LAN-SW1 und NIC2 mit NIC2 von NODE2 verbunden sein.
 lessons:
   - Mit zwei Netzwerken können die Knoten ein defektes Kabel von einem ausgefallenen Server unterscheiden.
   - Das private Netzwerk hat ein eigenes Subnetz und benötigt weder Gateway noch DNS-Server.

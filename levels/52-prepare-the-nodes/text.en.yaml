@@ -71,12 +71,12 @@ objectives:
   restore:
     title: Reconnect the network cable
     why: >-
-      NODE1 is cut off from the users, but heartbeats would still reach it. To see for yourself, first run
-      ping 10.1.0.21 and ping 192.168.10.1 on NODE2. Only the private address replies.
+      NODE1 has lost one network, but heartbeats would still reach it over the other. To see for yourself,
+      first run ping 10.1.0.21 and ping 192.168.10.1 on NODE2. One of the addresses still replies.
     hints:
       - NODE1 now has only one network.
       - Users and the domain controller reach NODE1 through LAN-SW1.
-      - Connect NIC1 on NODE1 to a free port on LAN-SW1.
+      - On NODE1, NIC1 must be connected to LAN-SW1, and NIC2 to NIC2 on NODE2.
 lessons:
   - With two networks, the nodes can distinguish a failed cable from a failed server.
   - The private network has its own subnet and needs neither a gateway nor a DNS server.

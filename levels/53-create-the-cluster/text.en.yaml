@@ -8,7 +8,7 @@ briefing:
     Concept: If two servers write to the same disk, they corrupt it. A cluster therefore gives each shared
     disk one owner at a time. One small disk, the quorum disk, stores the cluster configuration. If the nodes
     lose contact, only the node that holds this disk keeps the cluster running. Until the cluster exists,
-    nothing protects the disks, so keep NODE2 turned off.
+    nothing protects the disks, so shut down NODE2 first.
   - >-
     Task: With the coach, format the disks and create the cluster on NODE1. Add NODE2 on your own, and then
     shut down NODE1 as a test.
