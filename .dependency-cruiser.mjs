@@ -112,6 +112,7 @@ export const FOLDERS = {
     types: [],
     npm: [],
     node: true,
+    packages: ['zod'],
   },
   cli: {
     imports: [
@@ -362,7 +363,7 @@ const generalRules = [
     {
       couldNotResolve: true,
       pathNot:
-        '^virtual:(?:facts|items|retired-items|levels|level-files|performance-tasks|rooms|statecharts|texts)$',
+        '^virtual:(?:facts|items|retired-items|learning-path|levels|level-files|performance-tasks|rooms|statecharts|texts)$',
     },
   ),
 ];

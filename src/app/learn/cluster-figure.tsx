@@ -3,7 +3,7 @@ import { fullDisclosure } from '#cluster-view';
 import type { World } from '#domain';
 import { ClusterDisplay } from '../cluster-view/cluster-display.tsx';
 import { PlaybackControls, usePlayback } from '../questions/review/playback.tsx';
-import type { FigureProps } from './screen-figure.tsx';
+import type { FigureProps } from './figure-props.ts';
 import { simulateScreen } from './screen-simulation.ts';
 
 /** The time for a whole simulation. A short one takes less, because no state is shown for longer than a second. */

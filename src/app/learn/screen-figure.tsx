@@ -1,11 +1,10 @@
-import type { LearningModule, ModuleScreen } from 'virtual:learning-path';
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import type { DrawingId } from '../handbook/pages.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import type { ScreenPhase } from './screen-page.tsx';
+import type { FigureProps } from './figure-props.ts';
 
 const Diagram = lazyView(async () => {
   const [code] = await Promise.all([
@@ -16,14 +15,6 @@ const Diagram = lazyView(async () => {
 });
 const RackFigure = lazyView(async () => (await import('./rack-figure.tsx')).RackFigure);
 const ClusterFigure = lazyView(async () => (await import('./cluster-figure.tsx')).ClusterFigure);
-
-export interface FigureProps {
-  readonly module: LearningModule;
-  readonly screen: ModuleScreen;
-  readonly phase: ScreenPhase;
-  /** Called when the simulation of the answer has ended. */
-  readonly onEnd: () => void;
-}
 
 /** Shows a screen's diagram or rack until its question is answered, and otherwise the cluster view. */
 export function ScreenFigure(props: FigureProps) {

@@ -5,6 +5,7 @@ import { isMotionReduced } from '#ui';
 import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
 import type { ModuleRoute } from '../routes/module-route.ts';
 import { localize } from '../shell/module-title.ts';
+import type { ScreenPhase } from './figure-props.ts';
 import { type PageAction, PageButtons } from './module-frame.tsx';
 import { ScreenFigure } from './screen-figure.tsx';
 import '../questions/question.css';
@@ -81,8 +82,6 @@ export function ScreenPage({ module, screen, title, route, answer, onAnswer, nex
     </GlossaryScope>
   );
 }
-
-export type ScreenPhase = 'asking' | 'watching' | 'explained';
 
 /** Scrolls to the simulation and then to the result, and moves the focus off the options as they are locked. */
 function useAttention(phase: ScreenPhase) {
