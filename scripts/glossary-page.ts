@@ -10,9 +10,9 @@ const INTRODUCTION = `# Glossary
 
 The handbook in the game contains this glossary in English and German. In a briefing, select an underlined
 term to read its definition. On this page, the German term follows each definition in italics. Contributors
-can find additional terms in [Terminology](terminology.md).`;
+can find additional terms in [Terminology](../terminology.md).`;
 
-/** Renders the game's glossary as the contents of `docs/glossary.md`. */
+/** Renders the game's glossary as the contents of `docs/reference/glossary.md`. */
 export function renderGlossaryPage(): string {
   const glossary = createGlossary(en);
   const germanNames = new Map(createGlossary(de).terms.map(({ id, name }) => [id, name]));

@@ -6,6 +6,7 @@ import type { z } from 'zod';
 import { type FaultKind, faultSpecs } from '#domain';
 import { examSchema, questionFileSchema, syllabusSchema } from '#exam';
 import { requiredFaultFields } from '#scenarios';
+import { readLearningModules } from '../../src/courseware/learning-path/read-modules.ts';
 import { consoleIds } from '../../src/levels/console-ids.ts';
 import { levelSchema } from '../../src/levels/level-schema.ts';
 import { faultyRunsSchema, solutionSchema } from '../../src/levels/script-schema.ts';
@@ -106,10 +107,9 @@ describe('README and docs', () => {
 
   it('mention only existing files and folders', () => {
     const named = pages.flatMap(({ path, text }) =>
-      [...text.matchAll(/`((?:src|test|scripts|levels|public)\/[^`\s<*]*)`/g)].map(([, file = '']) => [
-        path,
-        file,
-      ]),
+      [...text.matchAll(/`((?:src|test|scripts|levels|learning-path|docs|public)\/[^`\s<*]*)`/g)].map(
+        ([, file = '']) => [path, file],
+      ),
     );
     expect(named.length).toBeGreaterThan(15);
     expect(named.filter(([, file = '']) => !existsSync(file))).toEqual([]);
@@ -144,13 +144,29 @@ describe('README and docs', () => {
     }
   });
 
-  it('list every level of the course by its title', () => {
-    const listed = readFileSync('docs/course.md', 'utf8').matchAll(/^\| (\d\d) \| (.+?) \|/gm);
-    const levels = readdirSync('levels')
-      .filter((name) => /^\d\d-/.test(name))
-      .map((name) => [name.slice(0, 2), parse(readFileSync(`levels/${name}/text.en.yaml`, 'utf8')).title]);
-    expect([...listed].map(([, number, title]) => [number, title])).toEqual(levels);
-    expect(readFileSync('README.md', 'utf8')).toContain(`**${levels.length} levels**`);
+  it('list every module of the course with its levels', () => {
+    const rows = section('docs/reference/course.md', 'Modules').matchAll(
+      /^\| (\d+) \| `(.+)` \| (.+) \| (.+) \|$/gm,
+    );
+    const modules = readLearningModules();
+    expect([...rows].map((row) => row.slice(1))).toEqual(
+      modules.map(({ id, title, labs }, index) => [
+        String(index + 1),
+        id,
+        title.en,
+        labs.map((lab) => lab.slice(0, 2)).join(', '),
+      ]),
+    );
+    expect(readFileSync('README.md', 'utf8')).toContain(
+      `${modules.length} modules with **${modules.flatMap(({ labs }) => labs).length} levels**`,
+    );
+  });
+
+  it('have at most five pages for learners, each with a picture', () => {
+    const learnerPages = pages.filter(({ path }) => dirname(path) === join('docs', 'learn'));
+    expect(learnerPages.length).toBeGreaterThan(0);
+    expect(learnerPages.length).toBeLessThanOrEqual(5);
+    for (const { path, text } of learnerPages) expect(text, path).toContain('](../pictures/');
   });
 
   it('credit every package with its license, and no others', () => {

@@ -5,7 +5,7 @@ import { z } from 'zod';
 import { commandSpecs } from '#domain';
 
 const FOLDER = 'test/procedures';
-const MANUAL = 'docs/procedures.md';
+const MANUAL = 'docs/reference/procedures.md';
 
 /** The expected step count for each procedure, by file. Guards against accidentally deleted steps. */
 const PROCEDURES: Readonly<Record<string, Readonly<Record<string, number>>>> = {

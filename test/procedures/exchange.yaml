@@ -1,4 +1,4 @@
-# Maps each procedure step to the tests that cover it. For the user guide, see docs/procedures.md.
+# Maps each procedure step to the tests that cover it. For the user guide, see docs/reference/procedures.md.
 - procedure: Install Exchange on cluster nodes
   steps:
     - do: Log on with an account that has the required permissions

@@ -10,7 +10,7 @@ import { recommendNextLevel } from './next-level.ts';
 import { getLevelProgress, type Progress } from './progress.ts';
 import { findLabForQuestion } from './topic-labs.ts';
 
-/** The thresholds of the method that docs/study-plan.md describes. */
+/** The thresholds of the method that docs/reference/study-plan.md describes. */
 export const READINESS_RULES = {
   /** The days without seeing a question's answer key after which a correct answer earns credit again. */
   recallDays: 3,

@@ -83,6 +83,6 @@ describe.each(['en', 'de'] as const)('the glossary in %s', (language) => {
   });
 });
 
-it('docs/glossary.md is up to date (run scripts/make-glossary.ts)', () => {
-  expect(readFileSync('docs/glossary.md', 'utf8')).toBe(renderGlossaryPage());
+it('docs/reference/glossary.md is up to date (run scripts/make-glossary.ts)', () => {
+  expect(readFileSync('docs/reference/glossary.md', 'utf8')).toBe(renderGlossaryPage());
 });

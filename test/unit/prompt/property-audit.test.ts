@@ -37,7 +37,7 @@ const listProperties = (matches: (spec: PropertySpec<never, unknown>) => boolean
 
 /** Returns the properties in the table under a heading of the manual. */
 function listDocumented(heading: string): readonly string[] {
-  const section = readFileSync('docs/command-prompt.md', 'utf8')
+  const section = readFileSync('docs/reference/command-prompt.md', 'utf8')
     .split(`### ${heading}\n`)[1]
     ?.split('\n#')[0];
   return [...(section ?? '').matchAll(/^\| (.+?) \| (`.+) \|$/gm)].flatMap(([, object, cell = '']) =>
