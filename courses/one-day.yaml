@@ -35,5 +35,10 @@ activities:
           en: "The Cluster service on NODE4 has failed. Check the System log to see how it recovers."
           de: "Der Clusterdienst auf NODE4 ist ausgefallen. Prüfen Sie im Systemprotokoll, wie er wiederhergestellt wird."
   - { lab: 27-not-arrived, start: "14:35", minutes: 30, introduction: troubleshooting-clusters }
-  - { lab: 36-fifteen-minutes, start: "15:20", minutes: 20, coach: false, realTime: true, introduction: on-call }
+  - lab: 36-fifteen-minutes
+    start: "15:20"
+    minutes: 20
+    coach: false
+    realTime: true
+    introduction: on-call
   - { exam: clusters-in-brief, start: "16:00" }

@@ -82,7 +82,11 @@ activities:
   - { lab: 28-the-red-light, day: 3, start: "09:30", minutes: 25 }
   - { lab: 29-after-the-alarm, day: 3, start: "10:00", minutes: 30, coach: false }
   - { lab: 33-all-lamps-green, day: 3, start: "10:40", minutes: 25, coach: false, hints: false }
-  - { lab: 43-log-drive-filling-up, day: 3, start: "11:10", minutes: 30, introduction: troubleshooting-exchange }
+  - lab: 43-log-drive-filling-up
+    day: 3
+    start: "11:10"
+    minutes: 30
+    introduction: troubleshooting-exchange
   - { lab: 47-failover-test, day: 3, start: "11:45", minutes: 30 }
   - { lab: 45-corrupt-database, day: 3, start: "12:55", minutes: 30 }
   - { lab: 48-shared-disk, day: 3, start: "13:25", minutes: 30 }

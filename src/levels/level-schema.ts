@@ -126,7 +126,7 @@ export const levelSchema = z.strictObject({
   chapter: z
     .enum(chapters)
     .default(defaultChapter)
-    .describe('The course map chapter that contains the level.'),
+    .describe('The kind of level. "cases" and "call" mark a troubleshooting level.'),
   course: z
     .strictObject({
       minutes: z.int().min(1).max(240).describe('The estimated duration of a first attempt, in minutes.'),

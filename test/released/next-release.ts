@@ -14,7 +14,7 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { simVersion } from '#domain';
 
-const SOURCES = ['src', 'scripts', 'levels', 'items', 'exams', 'public', 'test', 'docs'];
+const SOURCES = ['src', 'scripts', 'levels', 'learning-path', 'items', 'exams', 'public', 'test', 'docs'];
 const SHARED_CACHE = resolve('.cache/next-release');
 
 /**
