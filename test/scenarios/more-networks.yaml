@@ -423,3 +423,15 @@ cases:
       - always: { for: 1m, expect: { network: private, state: Up } }
       - expect: { group: G1, owner: A, state: Online }
       - refused: { step: { run: cluster network nowhere /prop Description=x }, code: 5045 }
+
+  - id: F-4-a-node-that-users-cannot-reach-is-no-failover-target
+    cites: [F-4]
+    given:
+      nodes: [A, B]
+      evs: [{ name: EVS1, owner: A, users: 100 }]
+    steps:
+      - expect: { risk: node, is: false }
+      - fault: { kind: cable, node: B, network: public }
+      - within: { time: 1m, expect: { risk: node } }
+      - heal: { kind: cable, node: B, network: public }
+      - within: { time: 1m, expect: { risk: node, is: false } }

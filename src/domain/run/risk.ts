@@ -16,6 +16,7 @@ import { MAX_STORAGE_GROUPS } from '../exchange/stores.ts';
 import { canRunExchangeVersion } from '../exchange/versions.ts';
 import type { ExchangeVirtualServer } from '../exchange/world.ts';
 import { isWindowsRunning } from '../windows/computers.ts';
+import { isNicReachableByUsers } from '../windows/network.ts';
 import { getNicSegmentId } from '../windows/nic-teams.ts';
 import { fcAndScsiPorts, hasStoragePath, storagePathCount } from '../windows/storage.ts';
 import { isLetterTakenLocally } from '../windows/volumes.ts';
@@ -72,7 +73,7 @@ function isOverloaded(world: World): boolean {
 
 /**
  * Whether the EVS has no failover target. A target must be Up, be a possible owner, run the same Exchange
- * version, have capacity, and reach the EVS's disks (P-20, E-60, E-66, E-77, L-5).
+ * version, have capacity, be reachable by users, and reach the EVS's disks (P-20, E-60, E-66, E-77, F-4, L-5).
  */
 function lacksFailoverTarget(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
@@ -86,6 +87,7 @@ function lacksFailoverTarget(world: World, evs: ExchangeVirtualServer): boolean 
       isUp(world, node) &&
       owners.includes(node.id) &&
       !lacksCapacity(world, node, evs) &&
+      rows(world, 'nic').some((nic) => nic.node === node.id && isNicReachableByUsers(world, nic)) &&
       disks.every(
         (disk) =>
           hasStoragePath(world, node.id, disk) &&
