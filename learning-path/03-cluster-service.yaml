@@ -141,13 +141,14 @@ introduction:
       en: >-
         Two servers that write to the same disk corrupt it, so the Cluster service reserves each shared disk
         for one node at a time. One small disk, the quorum disk, stores the cluster configuration. Until the
-        cluster exists, nothing protects the disks. Therefore, leave NODE2 off until you have created the
-        cluster on NODE1.
+        cluster exists, nothing protects the disks. Therefore, turn off NODE2 before you format them, and
+        leave it off until you have created the cluster on NODE1.
       de: >-
         Schreiben zwei Server auf denselben Datenträger, beschädigen sie ihn. Der Clusterdienst reserviert
         deshalb jeden gemeinsamen Datenträger für jeweils einen Knoten. Ein kleiner Datenträger, der
         Quorumdatenträger, speichert die Clusterkonfiguration. Solange es den Cluster nicht gibt, fehlt dieser
-        Schutz. Lassen Sie NODE2 daher ausgeschaltet, bis Sie den Cluster auf NODE1 erstellt haben.
+        Schutz. Schalten Sie NODE2 daher aus, bevor Sie die Datenträger formatieren, und lassen Sie ihn
+        ausgeschaltet, bis Sie den Cluster auf NODE1 erstellt haben.
     figure: { diagram: quorumDevice }
 
 check:

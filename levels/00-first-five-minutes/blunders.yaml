@@ -5,6 +5,15 @@ blunders:
     leaveOut: [cable]
     expect: { outcome: lost, unmet: [ready, survive] }
 
+  # NODE2 has a link, but users cannot reach it through the domain controller's spare port.
+  - id: cables-the-wrong-device
+    leaveOut: [cable]
+    insert:
+      - after: cable
+        steps:
+          - { do: { type: connectCable, cableKind: crossover, from: NODE2/nic1, to: DC1/nic2 } }
+    expect: { outcome: lost, unmet: [ready, survive] }
+
   # The active node's network cable is unplugged for 20 seconds.
   - id: pulls-the-wrong-cable
     insert:

@@ -74,7 +74,7 @@ objectives:
   - id: ready
     need: { kind: redundancyRestored }
     steps:
-      - { id: cable, need: { kind: cabled, cables: network, each: 2, devices: 2 } }
+      - { id: cable, need: { kind: nodeCabled, node: NODE2, cables: network } }
       - { id: button, need: { kind: clusterFormed, nodes: 2 } }
   - id: survive
     need: { kind: faultSurvived, fault: server-dies }

@@ -16,7 +16,7 @@ objectives:
   ready:
     title: NODE2 für das Failover vorbereiten
     steps:
-      cable: Beide Knoten mit dem Netzwerk verbinden
+      cable: NODE2 mit dem Switch verbinden
       button: Beide Clusterknoten starten
     hints:
       - Prüfen Sie, ob NODE2 mit dem Netzwerk verbunden und eingeschaltet ist.
@@ -34,7 +34,7 @@ objectives:
       - Sie müssen nicht eingreifen. Beobachten Sie die Anzahl der betroffenen Benutzer in der oberen Leiste.
       - >-
         Der Standbyserver erkennt den Ausfall, übernimmt die gemeinsamen Datenträger und startet Exchange.
-        Dieser Vorgang dauert etwa eine Minute.
+        Dieser Vorgang dauert etwa zwei Minuten.
       - >-
         Wählen Sie in der oberen Leiste 1× oder „Nächstes Ereignis“. Warten Sie, bis alle Benutzer wieder auf
         ihre Postfächer zugreifen können.

@@ -14,7 +14,7 @@ objectives:
   ready:
     title: Prepare NODE2 for failover
     steps:
-      cable: Connect both nodes to the network
+      cable: Connect NODE2 to the switch
       button: Start both cluster nodes
     hints:
       - Check whether NODE2 is connected to the network and turned on.
@@ -32,7 +32,7 @@ objectives:
       - No action is required. Watch the number of affected users in the top bar.
       - >-
         The standby server detects the failure, takes over the shared disks, and starts Exchange. This process
-        takes about a minute.
+        takes about two minutes.
       - In the top bar, select 1× or “Next event”. Wait until all users can access their mailboxes again.
 lessons:
   - >-

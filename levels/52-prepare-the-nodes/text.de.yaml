@@ -52,7 +52,7 @@ objectives:
       und 192.168.10.2. Alle übrigen Werte entsprechen denen von NODE1 und stehen unter „Namen und Adressen“.
     steps:
       start: NODE2 starten
-      addresses: NODE2 mit der Domäne und über beide Netzwerke mit NODE1 verbinden
+      addresses: NODE2 dieselben beiden Subnetze und denselben DNS-Server wie NODE1 zuweisen
     hints:
       - Wiederholen Sie die Netzwerkeinstellungen von NODE1 mit den Adressen von NODE2.
       - >-
@@ -79,7 +79,7 @@ objectives:
     title: Netzwerkkabel wieder anschließen
     why: >-
       NODE1 hat ein Netzwerk verloren, Taktsignale würden ihn aber über das andere erreichen. Zur Probe können
-      Sie zuvor auf NODE2 ping 10.1.0.21 und ping 192.168.10.1 ausführen. Eine der Adressen antwortet noch.
+      Sie zuvor von NODE2 aus beide Adressen mit ping testen. Eine davon antwortet noch.
     hints:
       - NODE1 hat jetzt nur noch ein Netzwerk.
       - Benutzer und Domänencontroller erreichen NODE1 über LAN-SW1.

@@ -47,7 +47,7 @@ objectives:
       All other values are the same as on NODE1 and are listed under “Names and addresses”.
     steps:
       start: Start NODE2
-      addresses: Connect NODE2 to the domain and to NODE1 over both networks
+      addresses: Put NODE2 in the same two subnets as NODE1, with the same DNS server
     hints:
       - Repeat the network settings of NODE1 with the addresses of NODE2.
       - To check your work, run ping 10.1.0.21 and ping 192.168.10.1 at a command prompt on NODE2.
@@ -72,7 +72,7 @@ objectives:
     title: Reconnect the network cable
     why: >-
       NODE1 has lost one network, but heartbeats would still reach it over the other. To see for yourself,
-      first run ping 10.1.0.21 and ping 192.168.10.1 on NODE2. One of the addresses still replies.
+      first ping both of its addresses from NODE2. One of them still replies.
     hints:
       - NODE1 now has only one network.
       - Users and the domain controller reach NODE1 through LAN-SW1.

@@ -42,7 +42,8 @@ objectives:
     title: NODE2 starten und dem Cluster hinzufügen
     why: >-
       Der Cluster schützt jetzt die Datenträger, hat aber noch keinen Knoten für ein Failover. Knoten fügen
-      Sie in der Clusterverwaltung hinzu. Das Kennwort des Dienstkontos lautet Heart-8eat.
+      Sie in der Clusterverwaltung hinzu. Das Kennwort des Dienstkontos lautet Heart-8eat. Bis NODE2
+      beigetreten ist, meldet der Pager das private Netzwerk als ausgefallen.
     hints:
       - Ein Server muss laufen, damit er dem Cluster beitreten kann.
       - Verwenden Sie in der Clusterverwaltung auf NODE1 den Assistenten zum Hinzufügen von Knoten.

@@ -37,7 +37,8 @@ objectives:
     title: Start NODE2 and add it to the cluster
     why: >-
       The cluster now protects the disks, but it has no node to fail over to. You add a node in Cluster
-      Administrator, with the service account password Heart-8eat.
+      Administrator, with the service account password Heart-8eat. Until NODE2 has joined, the pager reports
+      that the private network is down.
     hints:
       - A server must be running before it can join the cluster.
       - Use the Add Nodes Wizard in Cluster Administrator on NODE1.

@@ -47,7 +47,7 @@ function toValue(field: GuidedField, fields: readonly GuidedField[]): Omit<Guide
 /** Summarizes a dialog box or wizard with all of its values. `current` is the highlighted field. */
 export function summarizeDialog(path: ConsolePath, current?: GuidedField): Summary {
   const { fields = [], valuesReason } = path;
-  if (fields.length === 0) return summarizeMenu(path);
+  if (fields.length === 0) return { what: t('coach:summary.confirm') };
   const child = fields.find((field) => field.kind === 'open');
   return {
     what: child ? t('coach:summary.childValues', { name: child.line }) : t('coach:summary.values'),

@@ -54,10 +54,11 @@ function findGuidance(game: Game, room: RoomHandle | null, preferences: CoachPre
   const isSolo = session.level.objectives.some((one) => one.id === id && one.isSolo === true);
   if (isSolo && preferences.guidedObjective !== id)
     return { ...textGuidance(t('coach:solo')), goal, ...reason, soloObjective: id };
-  const { how, ...task } = describeTask(world, step.command);
+  const { how, ...task } = describeTask(world, step.clearsPortFor ?? step.command);
   const pointer = pointAtCommand({ session, room }, step.command);
   const fallback: Guidance = how === undefined ? { ...textGuidance(''), isVague: true } : textGuidance(how);
-  return { ...task, ...(isSolo ? {} : reason), ...(pointer ?? fallback) };
+  const correction = step.clearsPortFor && { goal: t('coach:wrongCable', { goal: task.goal }) };
+  return { ...task, ...(isSolo ? {} : reason), ...correction, ...(pointer ?? fallback) };
 }
 
 function pointAtCommand(context: RoomGuidanceContext, command: Command): Guidance | null {

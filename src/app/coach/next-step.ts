@@ -9,11 +9,12 @@ import {
 } from '#domain/selectors';
 import { hasUnresolvedPlaceholders, resolvePlaceholders, type Session } from '#session';
 import { findPendingOperation, type PendingOperation } from './pending-operation.ts';
-import { isStepComplete, listOpenSteps } from './step-completion.ts';
+import { hasMisplacedCable, isStepComplete, listOpenSteps } from './step-completion.ts';
 
 /** The trainee's next action. */
 export type NextSolutionStep =
-  | { readonly kind: 'give'; readonly command: Command }
+  /** `clearsPortFor` is set if the command only unplugs a cable that is in the way of another step. */
+  | { readonly kind: 'give'; readonly command: Command; readonly clearsPortFor?: Command }
   /** The trainee must wait for an operation or, if none is pending, for a fault or a recovery. */
   | { readonly kind: 'wait'; readonly pending: PendingOperation | null }
   /** The solution has no step for this situation, and waiting would change nothing. */
@@ -41,8 +42,15 @@ export function getNextSolutionStep(session: Session): NextSolutionStep {
   const pending = findPendingOperation(world);
   const { commands, since } = findCurrentStage(world, session.level.reference);
   const issued = session.deeds().flatMap(({ at, command }) => (at >= since ? [command] : []));
+  const solution = session.level.reference.map(({ command }) => resolvePlaceholders(world, command));
   for (const command of listOpenSteps(world, commands, issued)) {
     if (pending !== null && NEEDS_IDLE_CLUSTER.includes(command.type)) break;
+    if (command.type === 'connectCable' && hasMisplacedCable(world, command.from, solution))
+      return {
+        kind: 'give',
+        command: { type: 'disconnectCable', port: command.from },
+        clearsPortFor: command,
+      };
     const adapted = adaptCommand(world, command);
     if (session.query(adapted).ok) return { kind: 'give', command: adapted };
     // A rejected command may become valid when the current operation finishes.

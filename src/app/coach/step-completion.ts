@@ -33,6 +33,28 @@ const deviceOf = (port: PortId): string => port.slice(0, port.indexOf('/'));
 const pairOf = ({ from, to }: { readonly from: PortId; readonly to: PortId }): string =>
   [deviceOf(from), deviceOf(to)].sort().join(' ');
 
+function isConnectedInThisRun(world: World, cableId: string): boolean {
+  return eventsSinceRunStart(world.events).some(
+    ({ type, subject }) => type === 'cable.connected' && subject === cableId,
+  );
+}
+
+/** Counts the cables that a solution has between the same two devices as `cable`. */
+function countWantedCables(solution: readonly Command[], cable: Parameters<typeof pairOf>[0]): number {
+  const ports = solution.flatMap((one) =>
+    one.type === 'connectCable' && pairOf(one) === pairOf(cable) ? [one.from] : [],
+  );
+  return new Set(ports).size;
+}
+
+/** Whether the trainee has plugged a cable into this port that is one too many between its two devices. */
+export function hasMisplacedCable(world: World, port: PortId, solution: readonly Command[]): boolean {
+  const cable = findCableAtPort(world, port);
+  if (cable === undefined || !isConnectedInThisRun(world, cable.id)) return false;
+  const existing = rows(world, 'cable').filter((other) => pairOf(other) === pairOf(cable));
+  return existing.length > countWantedCables(solution, cable);
+}
+
 const sameType =
   (type: string) =>
   (command: Command): boolean =>
@@ -53,11 +75,7 @@ const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
     const isUsed = (port: PortId) => existing.some(({ from, to }) => from === port || to === port);
     if ([...wanted].every(isUsed)) return true;
     // The trainee can use other ports, but a cable that was there from the start is not one of the new ones.
-    const isNew = (id: string) =>
-      eventsSinceRunStart(world.events).some(
-        ({ type, subject }) => type === 'cable.connected' && subject === id,
-      );
-    return existing.filter(({ id }) => isNew(id)).length >= wanted.size;
+    return existing.filter(({ id }) => isConnectedInThisRun(world, id)).length >= wanted.size;
   },
   pressPowerButton: (world, { device }) => {
     const row = rows(world, 'device').find(({ name }) => name === device);

@@ -106,6 +106,25 @@ describe("the coach's next step", () => {
     expect(suggestion(session)).toMatchObject({ from: 'NODE2/nic1', to: 'LAN-SW1/4' });
   });
 
+  it.each([
+    ['00-first-five-minutes', [['crossover', 'NODE2/nic1', 'DC1/nic2']]],
+    [
+      '51-cable-the-cluster',
+      [
+        ['power', 'NODE1/psu1', 'PDU-A/out1'],
+        ['power', 'NODE1/psu2', 'PDU-A/out2'],
+      ],
+    ],
+    ['51-cable-the-cluster', [['crossover', 'NODE1/nic1', 'DC1/nic2']]],
+  ] as const)('corrects a cable to the wrong device in %s (%#)', (id, cables) => {
+    const level = getBuiltInLevel(id);
+    const session = createSession({ level, seed: 4 });
+    for (const [cableKind, from, to] of cables)
+      expect(session.submit({ type: 'connectCable', cableKind, from, to })).toMatchObject({ ok: true });
+    expect(follow(session, level.setup.deadlineMs).slice(0, 3)).toContain('disconnectCable');
+    expect(session.report()).toMatchObject({ outcome: 'won', medal: 'gold' });
+  });
+
   it('reports that the trainee has left the solution instead of telling them to wait', () => {
     const session = createSession({ level: getBuiltInLevel('52-prepare-the-nodes'), seed: 4 });
     follow(session, seconds(10), (command) =>
