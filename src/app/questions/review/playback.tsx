@@ -35,7 +35,9 @@ export function usePlayback(
   }, [frozen, groupId]);
   useEffect(() => {
     if (!isPlaying) return;
-    const timer = setTimeout(() => setPosition(position + 1), durationMs);
+    // The timer can fire between a seek and the render that cancels it.
+    const advance = () => setPosition((current) => (current === position ? position + 1 : current));
+    const timer = setTimeout(advance, durationMs);
     return () => clearTimeout(timer);
   }, [isPlaying, position, durationMs]);
   const seek = useCallback((target: number) => {
