@@ -35,6 +35,7 @@ const SOAK_SIZES = {
 const SOAK_TESTS = [
   'test/{properties,server}/**/*.slow.test.ts',
   'test/levels/validate-levels.slow.test.ts',
+  'test/unit/app/sandbox-session.slow.test.ts',
   'test/unit/exam/items.slow.test.ts',
   'test/unit/lms/learners*.test.ts',
 ];

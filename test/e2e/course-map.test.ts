@@ -11,9 +11,9 @@ it('the course map lists levels in teaching order and filters them by text and s
   const maintenance = all.indexOf('Schedule database maintenance');
   expect([all[maintenance - 1], all[maintenance + 1]]).toEqual([
     'Add storage and move mailboxes',
-    'Majority node set across two sites',
+    'Back up and restore Exchange stores',
   ]);
-  await tiles.nth(maintenance).getByText('B5', { exact: true }).waitFor();
+  await tiles.nth(maintenance).getByText('39', { exact: true }).waitFor();
 
   const skill = page.getByRole('combobox', { name: 'Skill' });
   await skill.selectOption({ label: 'Load balancing' });
@@ -23,7 +23,7 @@ it('the course map lists levels in teaching order and filters them by text and s
   expect(await count()).toBe(`Levels shown: ${balancing.length} of ${all.length}`);
 
   const search = page.getByRole('searchbox', { name: 'Search levels' });
-  await search.fill('B5');
+  await search.fill('39');
   await page.getByRole('heading', { name: 'No matching levels' }).waitFor();
   expect(await count()).toBe(`Levels shown: 0 of ${all.length}`);
   await page.getByRole('button', { name: 'Show all levels' }).press('Enter');
@@ -31,8 +31,6 @@ it('the course map lists levels in teaching order and filters them by text and s
 
   // Clearing the filter moves the focus to the search box.
   await page.keyboard.type('level 31');
-  expect(await titles()).toEqual(['Email is down on one floor']);
-  await search.fill('E6');
   expect(await titles()).toEqual(['Email is down on one floor']);
   await tiles.click();
   await page.getByRole('img', { name: /500 email users/ }).waitFor();

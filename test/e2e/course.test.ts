@@ -58,8 +58,13 @@ async function createCourse(): Promise<Page> {
   await press(page, /^Settings: Lab 2/);
   await type(page, 'Attempt limit', '2');
   await page.getByLabel('Due date').fill('2099-03-01T18:00');
+  await page.getByLabel('Introduction before this activity').selectOption('quorum');
   await expectClean(page, 'lab settings', 'dialog');
   await press(page, 'Save');
+  await tabAndPress(page.getByRole('link', { name: /^Present introduction: / }));
+  await page.locator('.learn[data-presented=true] h1').waitFor();
+  await expectClean(page, 'presented introduction');
+  await tabAndPress(page.getByRole('link', { name: 'Close' }));
   return page;
 }
 
@@ -109,6 +114,9 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   await home.getByText('100 points').waitFor();
   await home.getByText(/Due Mar 1, 2099.*1 graded attempt left/).waitFor();
   await expectClean(home, 'course of a trainee');
+  await tabAndPress(home.getByRole('link', { name: /^Introduction: / }));
+  await home.waitForURL(/#\/learn\/quorum\/introduction/);
+  await tabAndPress(home.getByRole('link', { name: 'Close' }));
   await press(home, 'Sign out');
   await pressInDialog(home, 'Sign out');
   await home.getByLabel('Your name').waitFor();

@@ -1,13 +1,14 @@
 import { createContext, type ReactNode, use, useEffect, useSyncExternalStore } from 'react';
 import { loadTranslations } from '#i18n';
 import { createStore } from '../store/external-store.ts';
+import type { MarkedText } from './marked-text.tsx';
 
 const ScopeContext = createContext<{ readonly texts: readonly string[]; readonly isDisabled: boolean }>({
   texts: [],
   isDisabled: false,
 });
 
-const markedText = createStore<typeof import('./marked-text.tsx') | null>(null);
+const markedText = createStore<{ readonly MarkedText: typeof MarkedText } | null>(null);
 
 /** Loads the glossary and the code that marks its terms. */
 export async function loadGlossary(): Promise<void> {

@@ -18,6 +18,9 @@ import {
   readQuestionBank,
 } from '../../../src/courseware/questions/read-question-bank.ts';
 
+/** Comparing all answers takes minutes, so CI checks only every nth question. */
+const SAMPLE_INTERVAL = Number(process.env['VARIED_QUESTION_INTERVAL'] ?? 12);
+
 const questions = readQuestionBank().items;
 // Serialize the data as it would be for the browser.
 const rooms = JSON.parse(JSON.stringify(readCompiledQuestions().simulations)) as Record<
@@ -59,10 +62,13 @@ describe('question sandbox', () => {
     ]);
   });
 
-  it.each(questions)('$id offers the playbacks that the simulation finds', async ({ id }) => {
-    const remedy = 'Run `npx tsx scripts/make-contrasts.ts`';
-    expect(await loadContrasts(id), remedy).toEqual(listContrasts(simulationOf(id)));
-  });
+  it.each(questions.filter((_, index) => index % SAMPLE_INTERVAL === 0))(
+    '$id offers the playbacks that the simulation finds',
+    async ({ id }) => {
+      const remedy = 'Run `npx tsx scripts/make-contrasts.ts`';
+      expect(await loadContrasts(id), remedy).toEqual(listContrasts(simulationOf(id)));
+    },
+  );
 
   it('resumes after a reload, and restarts if the stored log is invalid', () => {
     const { lab, session } = enter('past-the-threshold');

@@ -163,7 +163,7 @@ describe('levels', { timeout: 180_000 }, () => {
     const { code, errors } = await sim('levels', level);
     expect(code).toBe(2);
     expect(errors).toMatch(
-      /level\.yaml:9:1: mailUser: The key "mailUser" is not valid here\.\n {2}Did you mean "mailUsers"\?/,
+      /level\.yaml:10:1: mailUser: The key "mailUser" is not valid here\.\n {2}Did you mean "mailUsers"\?/,
     );
     expect(errors).not.toMatch(/\bat .*\.ts:\d+/);
   });

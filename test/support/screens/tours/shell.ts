@@ -69,7 +69,7 @@ const savedRuns = pageTour(
     await page.getByRole('link', { name: 'Continue' }).waitFor();
     await check('title, with a run');
     await openRoute(page, baseUrl, '#/course');
-    await page.getByRole('link', { name: 'Continue' }).waitFor();
+    await page.getByRole('link', { name: 'Continue (seed' }).waitFor();
     await seedBrowserStore(page, 'progress', { version: 1, levels: progressWithMedal });
     await seedBrowserStore(page, `run:${DEFAULT_LEVEL_ID}`, runRecord(saveFileFor(wonSession()), 'won'));
     await page.reload();
