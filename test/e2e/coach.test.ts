@@ -118,6 +118,19 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
   expect(pageProblems(page)).toEqual([]);
 });
 
+it('a term in the coach’s reason opens its definition by keyboard, in front of the coach', async () => {
+  const page = await sharedGamePage('#/play/51-cable-the-cluster?seed=1');
+  await page.locator('.coach-why .glossary-term').first().press('Space');
+  const definition = page.locator('.glossary-popover');
+  // A click fails if another element covers its target.
+  await definition.locator('p').click();
+  expect(await findScreenProblems(page, 'coach definition', '.glossary-popover')).toEqual([]);
+  await page.keyboard.press('Escape');
+  await definition.waitFor({ state: 'detached' });
+  expect(await page.getByRole('region', { name: 'Coach' }).isVisible()).toBe(true);
+  expect(pageProblems(page)).toEqual([]);
+});
+
 it('the coach asks guiding questions in a case, and only on request', async () => {
   const page = await sharedGamePage('#/play/01-first-cluster?seed=1');
   await page.getByRole('button', { name: 'Yes, show me' }).click();

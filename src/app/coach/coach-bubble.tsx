@@ -1,5 +1,6 @@
 import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { GlossaryText } from '../glossary/glossary-text.tsx';
 import { measureSurroundings } from './bubble-surroundings.ts';
 import { elementBounds, type Guidance, POLL_MS } from './guidance.ts';
 import { isSameRect, type PageRect, placeBubble } from './place-bubble.ts';
@@ -57,7 +58,11 @@ function GuidanceText({ guidance }: { readonly guidance: Guidance }) {
           ))}
         </dl>
       )}
-      {why !== undefined && <p className="coach-why">{why}</p>}
+      {why !== undefined && (
+        <p className="coach-why">
+          <GlossaryText text={why} />
+        </p>
+      )}
     </div>
   );
 }

@@ -5,6 +5,9 @@ import { AriaLocaleProvider } from '#ui';
 import type { GlossaryTerm } from './glossary.ts';
 import './term-popover.css';
 
+/** The popover library sets the stacking order inline, so a style sheet cannot change it. */
+const ABOVE_COACH = { zIndex: 100_003 };
+
 /** Makes a term in running text open its definition when it is clicked, tapped or activated with a key. */
 export function TermPopover({ term, children }: { readonly term: GlossaryTerm; readonly children: string }) {
   const [modal, setModal] = useState<Element | null>(null);
@@ -42,6 +45,7 @@ function Definition({ term, container }: { readonly term: GlossaryTerm; readonly
   return (
     <Popover
       className="glossary-popover"
+      style={ABOVE_COACH}
       aria-labelledby={`${id}-name`}
       render={(props) => <div {...props} aria-describedby={`${id}-definition`} />}
       {...(container && { UNSTABLE_portalContainer: container })}
