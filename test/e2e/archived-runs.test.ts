@@ -38,11 +38,11 @@ it('a restart archives the run, which can be reopened, exported and deleted', as
   await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
   await list().waitFor({ state: 'detached' });
   await page.reload();
-  await page.getByRole('link', { name: 'Continue' }).waitFor();
+  await page.getByRole('link', { name: 'Continue (seed' }).waitFor();
   expect(await list().count()).toBe(0);
 
   // Navigating back pauses the current run.
-  await page.getByRole('link', { name: 'Continue' }).click();
+  await page.getByRole('link', { name: 'Continue (seed' }).click();
   await page.getByRole('radio', { name: '60×' }).click();
   await page.goBack();
   await page.getByRole('heading', { name: 'Course map' }).waitFor();

@@ -4,6 +4,7 @@ import type { Command } from '#domain';
 import { minutes } from '#kernel';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
+import { axeViolations } from '../support/axe.ts';
 import { pageProblems } from '../support/browser.ts';
 import { findSeedWithVariant } from '../support/cases.ts';
 import { button } from '../support/play/ui-steps.ts';
@@ -124,7 +125,7 @@ it('a term in the coach’s reason opens its definition by keyboard, in front of
   const definition = page.locator('.glossary-popover');
   // A click fails if another element covers its target.
   await definition.locator('p').click();
-  expect(await findScreenProblems(page, 'coach definition', '.glossary-popover')).toEqual([]);
+  expect(await axeViolations(page, '.glossary-popover')).toEqual([]);
   await page.keyboard.press('Escape');
   await definition.waitFor({ state: 'detached' });
   expect(await page.getByRole('region', { name: 'Coach' }).isVisible()).toBe(true);

@@ -13,7 +13,7 @@ it('the course map lists levels in teaching order and filters them by text and s
     'Add storage and move mailboxes',
     'Back up and restore Exchange stores',
   ]);
-  await tiles.nth(maintenance).getByText('39', { exact: true }).waitFor();
+  await tiles.nth(maintenance).getByText('Level 39', { exact: true }).waitFor();
 
   const skill = page.getByRole('combobox', { name: 'Skill' });
   await skill.selectOption({ label: 'Load balancing' });

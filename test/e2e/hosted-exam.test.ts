@@ -57,6 +57,7 @@ async function answerOne(page: Page): Promise<void> {
   const options = page.locator('.question input');
   while ((await options.count()) === 0) await button(page, 'Next').press('Enter');
   await options.first().press('Space');
+  await expect.poll(() => options.first().isChecked()).toBe(true);
 }
 
 /** Answers all questions but one. The first candidate also solves a lab. */

@@ -36,6 +36,15 @@ describe('interface edge cases', () => {
 
   it('the Start menu opens at 200% zoom and every item is reachable', async () => {
     const page = await screenOfNode({ viewport: ZOOMED });
+    // The desktop is taller than the window, and scrolling closes a menu.
+    const panel = page.locator('.kvm-panel');
+    await panel.evaluate(
+      (element) =>
+        new Promise((resolve) => {
+          element.addEventListener('scrollend', resolve, { once: true });
+          element.scrollTo({ top: element.scrollHeight });
+        }),
+    );
     await page.getByRole('button', { name: 'Start', exact: true }).click();
     const entries = page.getByRole('menu').last().getByRole('menuitem');
     await entries.first().waitFor();

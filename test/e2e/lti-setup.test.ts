@@ -38,7 +38,7 @@ it('an administrator registers an LMS, an instructor adds a lab and an exam, and
   const logIn = `${server.url}/lti/login?${new URLSearchParams({ iss: platform.url, login_hint: 't' })}`;
   platform.browserLaunch = platform.deepLinking();
   await page.goto(logIn);
-  for (const query of ['01 fundamentals medium', 'exams in brief']) {
+  for (const query of ['01 module 4 medium', 'exams in brief']) {
     await page.getByRole('searchbox').fill(query);
     await page.getByText(/^1 of \d+ activities$/).waitFor();
     await page.keyboard.press('Tab');

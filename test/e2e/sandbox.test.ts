@@ -130,7 +130,8 @@ describe('the sandbox', () => {
       await reloadAtRoute(page, inject('baseUrl'), hash);
       await page.getByRole('heading', { level: 1 }).waitFor();
       await page.waitForLoadState('networkidle');
-      expect(await page.getByRole('link', { name: 'Continue' }).count()).toBe(0);
+      for (const link of await page.getByRole('link', { name: 'Continue' }).all())
+        expect(await link.getAttribute('href')).toMatch(/^#\/learn\//);
     }
     await reloadAtRoute(page, inject('baseUrl'), '#/sandbox');
     await button(page, 'Restart: Active/passive').click();

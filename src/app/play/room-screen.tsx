@@ -41,7 +41,7 @@ interface GameLayoutProps {
 export function GameLayout(props: GameLayoutProps) {
   return (
     <HandbookProvider game={props.game}>
-      <VisiblePanelsContext value={useVisiblePanels(props.game)}>
+      <VisiblePanelsContext value={useVisiblePanels(props.game, props.aside !== undefined)}>
         <Room {...props} />
       </VisiblePanelsContext>
     </HandbookProvider>

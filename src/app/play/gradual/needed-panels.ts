@@ -12,6 +12,8 @@ export interface RunState {
   readonly hasActed: boolean;
   /** Whether the coach is giving instructions. */
   readonly isCoached: boolean;
+  /** Whether the sidebar also holds the class panel, where a trainee can ask the instructor for help. */
+  readonly hasClassPanel?: boolean;
 }
 
 const hasMetObjective = ({ goal }: World): boolean => goal.objectives.some(({ metAt }) => metAt !== null);
@@ -20,7 +22,8 @@ const hasHadOutage = (world: World): boolean => countAllAffectedUsers(world) > 0
 
 /** Each condition stays true as time advances, so a panel disappears again only after an undo. */
 const isNeeded: Readonly<Record<IntroducedPanel, (run: RunState) => boolean>> = {
-  objectives: ({ world, hasActed, isCoached }) => !isCoached || hasActed || world.now > 0,
+  objectives: ({ world, hasActed, isCoached, hasClassPanel = false }) =>
+    hasClassPanel || !isCoached || hasActed || world.now > 0,
   speed: ({ world }) =>
     world.now > 0 ||
     hasMetObjective(world) ||

@@ -25,14 +25,16 @@ export function hasGradualPanels({ session: { level }, isOwn, isExam }: Game): b
 }
 
 /** Derives the visible panels from the run, so that they are correct after a reload or an undo. */
-export function useVisiblePanels(game: Game): VisiblePanels {
+export function useVisiblePanels(game: Game, hasClassPanel: boolean): VisiblePanels {
   const { session, aids } = game;
   const [{ showsAllPanels }] = useSettings();
   const isCoached = useCoachToggle(game)?.isOn === true;
   const isGradual = hasGradualPanels(game) && !showsAllPanels;
   // A string keeps its identity between frames.
   const needed = useSessionValue(session, (world) =>
-    isGradual ? listNeededPanels({ world, isCoached, hasActed: session.log().length > 0 }).join() : null,
+    isGradual
+      ? listNeededPanels({ world, isCoached, hasClassPanel, hasActed: session.log().length > 0 }).join()
+      : null,
   );
   return useMemo(() => {
     if (needed === null) return ALL_PANELS;
