@@ -119,16 +119,24 @@ it('the coach demonstrates the upgrade of EVS1 and Setup on the second node in l
   expect(pageProblems(page)).toEqual([]);
 });
 
-it('a term in the coach’s reason opens its definition by keyboard, in front of the coach', async () => {
-  const page = await sharedGamePage('#/play/51-cable-the-cluster?seed=1');
-  await page.locator('.coach-why .glossary-term').first().press('Space');
+it('a term in the coach’s reason opens its definition by mouse and keyboard, and the coach stays in place', async () => {
+  const page = await sharedGamePage('#/play/00-first-five-minutes?seed=1');
+  const coach = page.locator('.coach-bubble');
+  const term = coach.locator('.glossary-term').first();
   const definition = page.locator('.glossary-popover');
-  // A click fails if another element covers its target.
-  await definition.locator('p').click();
-  expect(await axeViolations(page, '.glossary-popover')).toEqual([]);
-  await page.keyboard.press('Escape');
-  await definition.waitFor({ state: 'detached' });
-  expect(await page.getByRole('region', { name: 'Coach' }).isVisible()).toBe(true);
+  await page.locator('.coach-mark').first().waitFor();
+  for (const open of [() => term.click(), () => term.press('Space')]) {
+    await open();
+    const place = await coach.boundingBox();
+    // A click fails if another element covers its target.
+    await definition.locator('p').click();
+    expect(await axeViolations(page, '.glossary-popover')).toEqual([]);
+    await waitForCoach(page);
+    expect(await coach.boundingBox()).toEqual(place);
+    expect(await page.locator('.coach-mark').count()).toBeGreaterThan(0);
+    await page.keyboard.press('Escape');
+    await definition.waitFor({ state: 'detached' });
+  }
   expect(pageProblems(page)).toEqual([]);
 });
 

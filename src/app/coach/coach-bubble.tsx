@@ -2,7 +2,7 @@ import { type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { GlossaryText } from '../glossary/glossary-text.tsx';
 import { measureSurroundings } from './bubble-surroundings.ts';
-import { elementBounds, type Guidance, POLL_MS } from './guidance.ts';
+import { elementBounds, type Guidance, isDefinitionOpen, POLL_MS } from './guidance.ts';
 import { isSameRect, type PageRect, placeBubble } from './place-bubble.ts';
 
 /** Shows the goal, the instruction, its values and its reason, in the position that covers the least. */
@@ -91,7 +91,7 @@ function usePlacement(box: { readonly current: HTMLElement | null }, guidance: G
   const [place, setPlace] = useState<PageRect | null>(null);
   useLayoutEffect(() => {
     const update = () => {
-      if (box.current === null) return;
+      if (box.current === null || isDefinitionOpen()) return;
       const { width, height } = elementBounds(box.current);
       const size = { width, height };
       const view = { width: innerWidth, height: innerHeight };

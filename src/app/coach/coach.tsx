@@ -10,7 +10,7 @@ import { announce } from '../shell/announcements.ts';
 import { CoachBubble } from './coach-bubble.tsx';
 import { hasConsolePath } from './console-paths.ts';
 import { useWalkthroughPauses } from './failover-walkthrough.ts';
-import { type Guidance, POLL_MS } from './guidance.ts';
+import { type Guidance, isDefinitionOpen, POLL_MS } from './guidance.ts';
 import { nextGuidance } from './next-guidance.ts';
 import { isSameRect, type PageRect } from './place-bubble.ts';
 import './coach.css';
@@ -160,6 +160,7 @@ function useGuidance(read: () => Guidance): Guidance {
   useEffect(() => {
     let vagueSince: number | null = null;
     const look = () => {
+      if (isDefinitionOpen()) return;
       const next = read();
       if (next.isVague !== true) vagueSince = null;
       else vagueSince ??= performance.now();
@@ -196,6 +197,8 @@ function usePreserveFocus(): void {
     const kinds = ['pointerdown', 'mousedown', 'touchstart'] as const;
     const onPress = (event: Event) => {
       if (!(event.target instanceof Element) || event.target.closest('.coach') === null) return;
+      // A glossary term needs these events to open its definition.
+      if (event.target.closest('.glossary-term') !== null) return;
       event.stopPropagation();
       if (event.type === 'mousedown') event.preventDefault();
     };

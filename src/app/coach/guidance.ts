@@ -115,6 +115,9 @@ export function pointAtControl(element: HTMLElement, name = readControlLabel(ele
   };
 }
 
+/** An open definition makes the rest of the page inert. The coach then waits, so that it keeps its target. */
+export const isDefinitionOpen = (): boolean => document.querySelector('.glossary-popover') !== null;
+
 /** Guidance that highlights nothing. */
 export const textGuidance = (what: string): Guidance => ({ what, boxes: [], element: null });
 
