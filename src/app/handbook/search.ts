@@ -147,11 +147,16 @@ function findSymptom(page: IndexedPage, keywords: readonly string[], share: numb
   return { passage, distance: 1 / score };
 }
 
-/** Counts the words that occur in the text. A word can match part of a longer word, but a number cannot. */
+/** Counts the words that occur in the text. */
 function countMatches(text: string, words: readonly string[]): number {
-  return words.filter((word) =>
-    /^\d+$/.test(word) ? ` ${text} `.includes(` ${word} `) : text.includes(word),
-  ).length;
+  const padded = ` ${text} `;
+  return words.filter((word) => padded.includes(withWordBoundaries(word))).length;
+}
+
+/** A number must match a whole word, and a short word such as LUN the start of one. Others match anywhere. */
+function withWordBoundaries(word: string): string {
+  if (/^\d+$/.test(word)) return ` ${word} `;
+  return word.length <= 3 ? ` ${word}` : word;
 }
 
 function bestPassage(passages: readonly Passage[], words: readonly string[]): Passage | undefined {

@@ -36,6 +36,11 @@ const findMisrankedTerms = (terms: typeof germanSearchTerms, language: Language 
   );
 
 describe('handbook search', () => {
+  it.each(['HBA', 'LUN'])('does not find %s inside longer German words', (term) => {
+    const sentences = find(term, 'de').map(({ sentence }) => sentence);
+    expect(sentences.filter((sentence) => !sentence.includes(term))).toEqual([]);
+  });
+
   it.each(Object.entries(englishSearchTerms))(
     'ranks the correct page first for each term from %s',
     (_, terms) => {
