@@ -115,11 +115,11 @@ introduction:
             de: EVS1 fällt aus, bis das Kabel ersetzt ist.
       explanation:
         en: >-
-          NODE1 uses its other path, so users notice nothing. Having spare components is called redundancy. It
-          is better than a failover, because it avoids the outage altogether.
+          NODE1 uses its other path, so its purple line stays solid and users notice nothing. Having spare
+          components is called redundancy. Unlike a failover, it avoids the outage.
         de: >-
-          NODE1 nutzt den anderen Pfad, sodass die Benutzer nichts bemerken. Doppelte Komponenten sorgen für
-          Redundanz. Sie ist besser als ein Failover, weil es gar nicht erst zu einem Ausfall kommt.
+          NODE1 nutzt den anderen Pfad. Seine violette Linie bleibt durchgezogen, und die Benutzer bemerken
+          nichts. Doppelte Komponenten sorgen für Redundanz. Anders als ein Failover verhindert sie den Ausfall.
 
   - id: single-point
     title: { en: Single points of failure, de: Single Points of Failure }

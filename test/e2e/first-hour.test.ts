@@ -29,7 +29,8 @@ async function completeFirstModule(page: Page, setup: LearnerSetup): Promise<rea
     expect((await page.locator('.room-canvas').boundingBox())?.height).toBeGreaterThan(250);
   const lab = await completeFirstLevel(page, setup, { skipsWaiting: setup.input !== 'touch' });
   expect(lab.introductions).toHaveLength(4);
-  await page.locator('.verdict-disc[data-medal=gold]').waitFor();
+  // A phone shows the medal's name without the disc.
+  await page.locator('.verdict-disc[data-medal=gold]').waitFor({ state: 'attached' });
   await proceed(page, setup);
   await completeModulePart(page, setup, checkPage);
   expect(page.url()).toContain('#/learn/hardware/introduction');
