@@ -110,9 +110,8 @@ export const FOLDERS = {
       'i18n/english',
     ],
     types: [],
-    npm: [],
+    npm: ['zod'],
     node: true,
-    packages: ['zod'],
   },
   cli: {
     imports: [
