@@ -1,4 +1,4 @@
-import type { Page } from 'playwright-core';
+import type { Locator, Page } from 'playwright-core';
 import { expect, inject, it } from 'vitest';
 import type { Command } from '#domain';
 import { minutes } from '#kernel';
@@ -42,6 +42,14 @@ async function followInstruction(page: Page): Promise<string> {
   return what;
 }
 
+/** Moving the focus can scroll the list, and scrolling closes a menu, so the key press waits. */
+async function openContextMenu(item: Locator): Promise<void> {
+  await waitForCoach(item.page());
+  await item.focus();
+  await waitForCoach(item.page());
+  await item.press('Shift+F10');
+}
+
 it('following the coach by keyboard brings a resource online', async () => {
   const [says, next] = ['the space bar to select “MSDTC”', '“Start”'];
   const page = await withCoachBefore(({ type }) => type === 'onlineResource');
@@ -58,10 +66,10 @@ it('the coach continues in the correct context menu and tells you to close any o
   const page = await withCoachBefore(({ type }) => type === 'formatVolume');
   const system = page.getByRole('option', { name: /Disk 0/ });
   while (!(await system.isVisible())) await followInstruction(page);
-  await system.press('Shift+F10');
+  await openContextMenu(system);
   await page.locator('.coach-what', { hasText: 'Press Esc.' }).waitFor();
   await page.keyboard.press('Escape');
-  await page.getByRole('option', { name: /Disk 1/ }).press('Shift+F10');
+  await openContextMenu(page.getByRole('option', { name: /Disk 1/ }));
   await page.locator('.coach-what', { hasText: 'Select “New Partition...”.' }).waitFor();
   await followInstruction(page);
   await page.getByRole('dialog', { name: 'New Partition Wizard' }).waitFor();
