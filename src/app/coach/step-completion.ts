@@ -39,20 +39,19 @@ function isConnectedInThisRun(world: World, cableId: string): boolean {
   );
 }
 
-/** Counts the cables that a solution has between the same two devices as `cable`. */
-function countWantedCables(solution: readonly Command[], cable: Parameters<typeof pairOf>[0]): number {
-  const ports = solution.flatMap((one) =>
-    one.type === 'connectCable' && pairOf(one) === pairOf(cable) ? [one.from] : [],
-  );
-  return new Set(ports).size;
-}
+/** Returns the first port of each cable that the commands connect between a pair of devices. */
+const listWantedPorts = (commands: readonly Command[], pair: string): ReadonlySet<PortId> =>
+  new Set(commands.flatMap((one) => (one.type === 'connectCable' && pairOf(one) === pair ? [one.from] : [])));
+
+const listCablesBetween = (world: World, pair: string) =>
+  rows(world, 'cable').filter((cable) => pairOf(cable) === pair);
 
 /** Whether the trainee has plugged a cable into this port that is one too many between its two devices. */
 export function hasMisplacedCable(world: World, port: PortId, solution: readonly Command[]): boolean {
   const cable = findCableAtPort(world, port);
   if (cable === undefined || !isConnectedInThisRun(world, cable.id)) return false;
-  const existing = rows(world, 'cable').filter((other) => pairOf(other) === pairOf(cable));
-  return existing.length > countWantedCables(solution, cable);
+  const pair = pairOf(cable);
+  return listCablesBetween(world, pair).length > listWantedPorts(solution, pair).size;
 }
 
 const sameType =
@@ -66,12 +65,9 @@ const hasNodes = (world: World, ids: readonly NodeId[], wanted: readonly string[
 
 const completionChecks: { readonly [T in CommandType]?: CompletionCheck<T> } = {
   connectCable: (world, command, before) => {
-    const wanted = new Set(
-      before.flatMap((one) =>
-        one.type === 'connectCable' && pairOf(one) === pairOf(command) ? [one.from] : [],
-      ),
-    );
-    const existing = rows(world, 'cable').filter((cable) => pairOf(cable) === pairOf(command));
+    const pair = pairOf(command);
+    const wanted = listWantedPorts(before, pair);
+    const existing = listCablesBetween(world, pair);
     const isUsed = (port: PortId) => existing.some(({ from, to }) => from === port || to === port);
     if ([...wanted].every(isUsed)) return true;
     // The trainee can use other ports, but a cable that was there from the start is not one of the new ones.

@@ -145,7 +145,7 @@ export function recordExamReview(
   const answers = sitting.tasks.flatMap((task) => {
     const item = items.find(({ id }) => id === task.id);
     if (task.kind !== 'item' || item === undefined) return [];
-    // A blank question may never have been opened, so it is no evidence of what the candidate knows.
+    // The candidate might not have opened a blank question, so it does not count toward readiness.
     const isCounted = task.answer.length > 0 && !withdrawn.includes(task.id);
     const outcome = isCounted ? getAnswerOutcome(item, task.answer) : 'revealed';
     return [[task.id, [{ at: finishedAt, outcome }]] as const];
