@@ -84,6 +84,7 @@ export const FOLDERS = {
       'i18next',
       'idb',
       'papaparse',
+      'read-excel-file',
       'swr',
       'write-excel-file',
       'fflate',

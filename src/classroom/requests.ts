@@ -22,6 +22,8 @@ export const joinRequestSchema = z.strictObject({
   name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH),
   /** The password of a protected exam session, or the personal code of a trainee who returns to a course. */
   password: z.optional(z.string().check(z.maxLength(100))),
+  /** Asks a course to respond with the error `similarName` if it has another spelling of the name. */
+  suggestName: z.optional(z.boolean()),
 });
 
 /** Validates the name chosen by a trainee who joined without one. */

@@ -39,7 +39,7 @@ export function createClassCliCommand(invocation: CliInvocation): Command {
     .addOption(
       new Option(
         '--trust-proxy [proxies]',
-        'trust the X-Forwarded-For header from reverse proxies (specify a proxy count or an address list)',
+        'trust the X-Forwarded-For header from these reverse proxies (addresses, subnets or "loopback"; a proxy count is less safe)',
       )
         .preset('1')
         .argParser(parseProxies),

@@ -3,13 +3,14 @@ import {
   ClassStore,
   createBackup,
   type Database,
+  DiskFullError,
   InstructorAccounts,
   restoreBackup,
 } from '#server';
 import { dataFolderOf, openDatabaseAndRun, type StorageOptions } from './class-storage.ts';
 import { exitCodes, type Output } from './output.ts';
 
-/** Runs a task, closes the database and prints the task's message. */
+/** Runs a task, prints its message and closes the database. */
 function runTask(
   options: StorageOptions,
   access: 'exclusive' | 'shared',
@@ -17,9 +18,11 @@ function runTask(
   task: (database: Database) => Promise<string>,
 ): Promise<number> {
   return openDatabaseAndRun(options, access, output, async (database) => {
-    const message = await task(database);
-    await database.close();
-    output.line(message);
+    output.line(await task(database));
+    // On a full disk, SQLite cannot merge its write-ahead log. The log stays valid, so the task has succeeded.
+    await database.close().catch((error: unknown) => {
+      if (!(error instanceof DiskFullError)) throw error;
+    });
     return exitCodes.ok;
   });
 }

@@ -1,6 +1,12 @@
 import { homedir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { type Database, openDataFolderDatabase, openPostgres, StorageError } from '#server';
+import {
+  type Database,
+  findEncodingError,
+  openDataFolderDatabase,
+  openPostgres,
+  StorageError,
+} from '#server';
 import { exitCodes, type Output } from './output.ts';
 
 export interface StorageOptions {
@@ -26,10 +32,15 @@ export async function openDatabaseAndRun(
     database = await (options.postgres === undefined
       ? openDataFolderDatabase(dataFolderOf(options), access)
       : openPostgres(options.postgres));
-    if (access === 'shared' && !(await database.tables()).includes('classes'))
+    const hasData = (await database.tables()).includes('classes');
+    if (access === 'shared' && !hasData)
       throw new StorageError(
         "This database has no Cluster Room data. Specify the server's --data folder or --postgres address.",
       );
+    const encodingError = options.postgres === undefined ? null : await findEncodingError(database);
+    if (encodingError !== null && !hasData) throw encodingError;
+    // An existing installation keeps working, so that its classes can continue and be backed up.
+    if (encodingError !== null) output.error(`Warning: ${encodingError.message}`);
     return await work(database);
   } catch (error) {
     await database?.close().catch(() => {});

@@ -22,6 +22,10 @@ import { exitCodes, type Output, reportUsageError } from './output.ts';
 /** The default address to listen on, because every computer in the classroom must be able to connect. */
 const ALL_INTERFACES = '0.0.0.0';
 const SHUTDOWN_TIMEOUT_MS = 20_000;
+/** On Windows, SIGBREAK is Ctrl+Break and SIGHUP is closing the console window. */
+const STOP_SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGBREAK'] as const;
+const PROXY_COUNT_WARNING =
+  'Warning: Without an address, --trust-proxy trusts every computer that can connect to this server, so a client that bypasses the proxy can avoid the rate limits. Specify the address of your proxy, as in "--trust-proxy 10.0.0.5", or "--trust-proxy loopback" for a proxy on this computer.';
 
 export interface ClassCommandOptions extends StorageOptions, Pick<HttpOptions, 'trustProxy' | 'logLevel'> {
   readonly port: number;
@@ -92,7 +96,7 @@ function closeOnSignals(server: ClassServer): void {
     setTimeout(() => fail(new Error('Timed out')), SHUTDOWN_TIMEOUT_MS);
     server.close().then(() => process.exit(), fail);
   };
-  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, close);
+  for (const signal of STOP_SIGNALS) process.on(signal, close);
 }
 
 function signInText({ password }: ClassServer): string {
@@ -130,6 +134,7 @@ export async function serveClass(options: ClassCommandOptions, output: Output): 
       return reportUsageError(output, problem);
     }
     closeOnSignals(server);
+    if (typeof trustProxy === 'number' && trustProxy > 0) output.error(PROXY_COUNT_WARNING);
     const addresses = listServerUrls(host, port);
     const instructorPage = `${addresses[0]}#/trainer`;
     output.line(`For trainees:    ${addresses.join('  or  ')}

@@ -1,6 +1,9 @@
 import type { FastifyInstance } from 'fastify';
 import type { Database } from './store/database.ts';
 
+/** Checking for free space writes to the disk, so requests within this interval share one result. */
+const SPACE_CHECK_INTERVAL_MS = 1000;
+
 /** Adds the health check route for load balancers, and logs when the database disconnects or reconnects. */
 export function addHealthRoute(app: FastifyInstance, database: Database): void {
   database.subscribe((message) => {
@@ -8,17 +11,18 @@ export function addHealthRoute(app: FastifyInstance, database: Database): void {
     if (message === 'reconnected') app.log.warn('The database connection was restored');
   });
 
+  let spaceCheck: { readonly time: number; readonly isFull: Promise<boolean> } | undefined;
+  const getStatus = async () => {
+    await database.queries.selectFrom('classes').select('id').limit(1).execute();
+    const time = performance.now();
+    if (spaceCheck === undefined || time - spaceCheck.time >= SPACE_CHECK_INTERVAL_MS)
+      spaceCheck = { time, isFull: database.isDiskFull() };
+    return (await spaceCheck.isFull) ? 'diskFull' : 'ok';
+  };
+
   app.get('/class/health', async (_request, reply) => {
-    const isHealthy = await database.queries
-      .selectFrom('classes')
-      .select('id')
-      .limit(1)
-      .execute()
-      .then(
-        () => true,
-        () => false,
-      );
-    reply.header('cache-control', 'no-store').code(isHealthy ? 200 : 503);
-    return { status: isHealthy ? 'ok' : 'unavailable' };
+    const status = await getStatus().catch(() => 'unavailable');
+    reply.header('cache-control', 'no-store').code(status === 'ok' ? 200 : 503);
+    return { status };
   });
 }

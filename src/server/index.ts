@@ -16,7 +16,7 @@ export { INVITATION_HOURS, RegistrationStore } from './lti/registration-store.ts
 export { ClassStore } from './store/class-store.ts';
 export { openDataFolderDatabase } from './store/data-folder.ts';
 export type { Database } from './store/database.ts';
-export { openPostgres } from './store/postgres.ts';
+export { findEncodingError, openPostgres } from './store/postgres.ts';
 export { openSqlite } from './store/sqlite.ts';
-export { StorageError } from './store/storage-error.ts';
+export { DiskFullError, StorageError } from './store/storage-error.ts';
 export { VerifierProcess } from './verifier/verifier-process.ts';

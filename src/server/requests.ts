@@ -1,5 +1,6 @@
 import type { FastifyReply, FastifyRequest } from 'fastify';
 import type { z } from 'zod/mini';
+import { StorageError } from './store/storage-error.ts';
 
 /**
  * Rejects a request with an HTTP status and an error code. The client has a localized message for each code.
@@ -44,6 +45,7 @@ export function createErrorHandler(report?: (error: Error) => void) {
       request.log.error({ err: error, req: request }, 'A request failed');
       report?.(error);
     }
-    return reply.code(status).send({ code: status === 413 ? 'tooLong' : 'failed', detail: '' });
+    const code = error instanceof StorageError ? error.code : 'failed';
+    return reply.code(status).send({ code: status === 413 ? 'tooLong' : code, detail: '' });
   };
 }

@@ -88,6 +88,14 @@ it('a running server locks its data folder against other servers but allows a pa
   expect(await outcomeOf(instructor.signIn(password))).toBe('ok');
 });
 
+it.each([
+  [[], true],
+  [['loopback'], false],
+])('--trust-proxy %j warns at startup: %s', async (proxies, hasWarning) => {
+  const { server } = await serve(['--data', newFolder(), '--trust-proxy', ...proxies]);
+  expect(server.log.includes('"--trust-proxy 10.0.0.5"')).toBe(hasWarning);
+});
+
 it('reports storage problems in one line', async () => {
   const truncated = readFixture('10/classes.db').subarray(0, 200_000);
   for (const content of ['not a database, but long enough to look like one', truncated])

@@ -4,6 +4,8 @@ import { err, ok, type Result } from '#kernel';
 export interface ApiError {
   readonly code: string;
   readonly detail: string | number;
+  /** The reason for `noServer`, if the server reported one. */
+  readonly cause?: 'diskFull';
 }
 
 interface RequestOptions {
@@ -13,6 +15,7 @@ interface RequestOptions {
 }
 
 const DEFAULT_TIMEOUT_MS = 60_000;
+const INSUFFICIENT_STORAGE = 507;
 
 /** Sends a request to the class server that served this page. */
 export async function apiRequest<T>(
@@ -33,6 +36,8 @@ export async function apiRequest<T>(
       ...sent,
     });
     // The server or its database is temporarily unavailable, which callers treat as being offline.
+    if (response.status === INSUFFICIENT_STORAGE)
+      return err({ code: 'noServer', detail: '', cause: 'diskFull' });
     if (response.status > 500) return err({ code: 'noServer', detail: '' });
     const data = (await response.json()) as T & ApiError;
     return response.ok ? ok(data) : err(data);

@@ -7,6 +7,8 @@ const codes = [
   'notTrainer',
   'tooManyTries',
   'noServer',
+  'diskFull',
+  'databaseEncoding',
   'malformed',
   'needsPassword',
   'examNotOpen',
@@ -41,7 +43,7 @@ const codes = [
 ] as const;
 
 /** Returns the localized message for an API error. */
-export function formatApiError({ code, detail }: ApiError, t: TFunction<'class'>): string {
-  const known = codes.find((one) => one === code);
+export function formatApiError({ code, detail, cause }: ApiError, t: TFunction<'class'>): string {
+  const known = codes.find((one) => one === (cause ?? code));
   return t(`error.${known ?? 'failed'}`, { detail });
 }

@@ -100,7 +100,7 @@ function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) 
           </p>
           {problem !== null && (
             <p className="app-notice" data-kind="error" role="alert">
-              {problem.code === 'noServer'
+              {problem.code === 'noServer' && problem.cause === undefined
                 ? t('trainer.noServer')
                 : problem.code === 'wrongPassword'
                   ? t('courses:accounts.wrongSignIn')

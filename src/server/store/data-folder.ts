@@ -1,6 +1,7 @@
 import { accessSync, chmodSync, closeSync, constants, existsSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Database } from './database.ts';
+import { explainDiskError } from './disk-space.ts';
 import { openSqlite } from './sqlite.ts';
 import { connectSqlite } from './sqlite-driver.ts';
 import { StorageError } from './storage-error.ts';
@@ -30,7 +31,8 @@ export async function openDataFolderDatabase(
     return { ...database, close: () => database.close().finally(unlock) };
   } catch (error) {
     unlock();
-    throw error instanceof StorageError ? error : new StorageError(explain(error as Error, folder, file));
+    const cause = explainDiskError(error as Error, file);
+    throw cause instanceof StorageError ? cause : new StorageError(explain(cause, folder, file));
   }
 }
 

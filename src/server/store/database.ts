@@ -17,6 +17,8 @@ export interface Database {
   /** The PostgreSQL schema that holds the tables, or null for SQLite. */
   readonly schema: string | null;
   tables(): Promise<readonly string[]>;
+  /** Checks whether the database has run out of room to grow. The check writes temporary data. */
+  isDiskFull(): Promise<boolean>;
   /** Streams the rows of these tables as of one point in time, while other processes keep writing. */
   snapshot(tables: readonly string[]): AsyncIterable<readonly [table: string, row: SqlRow]>;
   /** Runs SQL that the query builder cannot express, such as a pragma. Placeholders are `$1`, `$2` and so on. */

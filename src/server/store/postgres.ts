@@ -3,7 +3,7 @@ import pg from 'pg';
 import { batchCalls } from './batch-calls.ts';
 import type { Database, SqlRow, SqlValue } from './database.ts';
 import { CHANNEL, listen } from './postgres-listener.ts';
-import { DatabaseUnavailableError } from './storage-error.ts';
+import { DatabaseEncodingError, DatabaseUnavailableError, DiskFullError } from './storage-error.ts';
 
 const TIMEOUTS = {
   connectionTimeoutMillis: 10_000,
@@ -15,6 +15,10 @@ const TIMEOUTS = {
  * database, insufficient resources and shutdown.
  */
 const UNAVAILABLE = /^(?:08|28|3D|53|57P)/;
+const DISK_FULL = '53100';
+const UNTRANSLATABLE_CHARACTER = '22P05';
+/** Fills a new file of about 250 kB. A row in an existing table could still fit on a full disk. */
+const SPACE_PROBE = 'create temporary table space_probe on commit drop as select generate_series(1, 7000)';
 
 // Read bigint columns as numbers. Counts and timestamps are far below Number.MAX_SAFE_INTEGER.
 pg.types.setTypeParser(pg.types.builtins.INT8, Number);
@@ -45,6 +49,11 @@ export async function openPostgres(address: string): Promise<Database> {
       (await all('select tablename from pg_tables where schemaname = $1', schema)).map((row) =>
         String(row['tablename']),
       ),
+    isDiskFull: () =>
+      all(SPACE_PROBE).then(
+        () => false,
+        (error: unknown) => error instanceof DiskFullError,
+      ),
     snapshot: (tables) => snapshot(pool, tables),
     publish: batchCalls(async (messages) => {
       await pool
@@ -61,7 +70,16 @@ export async function openPostgres(address: string): Promise<Database> {
   };
 }
 
+/** Returns an error if a PostgreSQL database does not use UTF8, or null. */
+export async function findEncodingError(database: Database): Promise<DatabaseEncodingError | null> {
+  const [row] = await database.all('show server_encoding');
+  const encoding = String(row?.['server_encoding']);
+  return encoding === 'UTF8' ? null : new DatabaseEncodingError(`the encoding ${encoding}`);
+}
+
 function rethrow(error: NodeJS.ErrnoException): never {
+  if (error.code === DISK_FULL) throw new DiskFullError('the PostgreSQL database');
+  if (error.code === UNTRANSLATABLE_CHARACTER) throw new DatabaseEncodingError('a legacy encoding');
   if (error instanceof pg.DatabaseError && !UNAVAILABLE.test(error.code ?? '')) throw error;
   throw new DatabaseUnavailableError(
     `PostgreSQL is unavailable: ${error.message || error.code}. Check that it is running and that the --postgres address is correct.`,

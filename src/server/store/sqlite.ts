@@ -9,6 +9,7 @@ import {
   SqliteQueryCompiler,
 } from 'kysely';
 import type { Database, Queries, SqlRow, SqlValue } from './database.ts';
+import { explainDiskError, isDiskFull } from './disk-space.ts';
 import { connectSqlite, type SqliteConnection, type SqliteStatement } from './sqlite-driver.ts';
 
 const SNAPSHOT_BATCH = 100;
@@ -25,7 +26,7 @@ export function openSqlite(file: string): Database {
   const queries: Queries = new Kysely({
     dialect: {
       createAdapter: () => new TransactionalDdlAdapter(),
-      createDriver: () => new SharedFileDriver({ database: withStatementCache(connection) }),
+      createDriver: () => new SharedFileDriver({ database: withStatementCache(connection, file) }),
       createIntrospector: (db) => new SqliteIntrospector(db),
       createQueryCompiler: () => new NumberedParameterCompiler(),
     },
@@ -39,6 +40,7 @@ export function openSqlite(file: string): Database {
     all,
     tables: async () =>
       (await all("select name from sqlite_master where type = 'table'")).map((row) => String(row['name'])),
+    isDiskFull: async () => file !== ':memory:' && isDiskFull(file),
     async *snapshot(tables) {
       await all('begin');
       try {
@@ -71,19 +73,25 @@ async function* rowsOf(all: Database['all'], table: string): AsyncGenerator<read
 }
 
 /** Adapts a connection to the interface that Kysely expects, and prepares each statement only once. */
-function withStatementCache(connection: SqliteConnection): SqliteDatabase {
+function withStatementCache(connection: SqliteConnection, file: string): SqliteDatabase {
   const prepared = new Map<string, SqliteStatement>();
-  const byNumber = (values: readonly unknown[]) =>
-    Object.fromEntries(values.map((value, index) => [index + 1, value]));
+  const execute = <T>(values: readonly unknown[], method: (parameters: object) => T): T => {
+    try {
+      return method(Object.fromEntries(values.map((value, index) => [index + 1, value])));
+    } catch (error) {
+      throw explainDiskError(error as Error, file);
+    }
+  };
   return {
     prepare(text) {
       const statement = prepared.get(text) ?? connection.prepare(text);
       prepared.set(text, statement);
+      const all = (values: readonly unknown[]) => execute(values, (parameters) => statement.all(parameters));
       return {
         reader: statement.reader ?? READER_PATTERN.test(text),
-        all: (values) => statement.all(byNumber(values)),
-        run: (values) => statement.run(byNumber(values)),
-        iterate: (values) => statement.all(byNumber(values)).values(),
+        all,
+        run: (values) => execute(values, (parameters) => statement.run(parameters)),
+        iterate: (values) => all(values).values(),
       };
     },
     close: () => connection.close(),
