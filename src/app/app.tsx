@@ -7,6 +7,7 @@ import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { findModule } from './progress/course-order.ts';
+import { isLockedDuringExams } from './routes/locked-routes.ts';
 import { hrefOf, isSameScreen, type Route } from './routes/route.ts';
 import { useRoute } from './routes/use-route.ts';
 import { CourseScreen } from './screens/course/course-screen.tsx';
@@ -76,6 +77,10 @@ const CertificateScreen = lazyWithTexts(
   async () => (await import('./class/certificate-screen.tsx')).VerifyCertificateScreen,
   'class',
 );
+const ExamLockPage = lazyWithTexts(
+  async () => (await import('./hosted-exam/exam-lock-page.tsx')).ExamLockPage,
+  'class',
+);
 const EditorScreen = lazyWithTexts(
   async () => (await import('./editor/editor-screen.tsx')).EditorScreen,
   'editor',
@@ -88,6 +93,7 @@ export const preloadPlayScreen = (): Promise<void> => PlayScreen.preload();
 export function App() {
   const route = useValidRoute();
   const { t } = useTranslation('app');
+  const isLocked = isLockedDuringExams(route, useStore(useServices().examLocks));
   useDocumentTitle(route);
   useFocusOnNavigation(route);
   return (
@@ -99,7 +105,7 @@ export function App() {
       <NavigationBar route={route} />
       <ErrorBoundary key={getScreenKey(route)} name={t('shell.thisScreen')} isPage>
         <Suspense fallback={<LoadingScreen />}>
-          <Screen route={route} />
+          {isLocked ? <ExamLockPage /> : <Screen route={route} />}
         </Suspense>
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}

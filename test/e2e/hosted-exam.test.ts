@@ -41,21 +41,21 @@ afterAll(async () => {
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 
-async function joinAndStartExam(pin: string, name: string): Promise<Page> {
-  const page = await newPage(browser);
+async function joinAndStartExam(page: Page, pin: string, name: string): Promise<void> {
   await page.goto(`${server.url}/#/class/${pin}`);
   await page.getByLabel('Your name').fill(name);
   await page.keyboard.press('Enter');
   await button(page, 'Start exam').press('Enter');
   await page.getByText(/^Task 1 of \d+$/).waitFor();
   expect(await page.getByRole('navigation', { name: 'Main navigation' }).count()).toBe(0);
-  return page;
 }
 
-/** Selects an option in the first question that has check boxes or radio buttons. */
+/** Selects an option in the first question that has check boxes or radio buttons outside its exhibit. */
 async function answerOne(page: Page): Promise<void> {
-  const options = page.locator('.question input');
+  const options = page.locator('.question-option input');
   while ((await options.count()) === 0) await button(page, 'Next').press('Enter');
+  // An exhibit opens real menus while it is drawn, which takes the keyboard focus.
+  await page.locator('.hot-picture[data-drawn=false]').waitFor({ state: 'detached' });
   await options.first().press('Space');
   await expect.poll(() => options.first().isChecked()).toBe(true);
 }
@@ -108,7 +108,14 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   const now = Date.now();
   const { id, pin } = await createExamSession(api, now);
   await desk.goto(`${server.url}/#/trainer/${id}/exam`);
-  const [anna, bert] = await Promise.all([joinAndStartExam(pin, 'Anna'), joinAndStartExam(pin, 'Bert')]);
+  const [anna, bert] = await Promise.all([newPage(browser), newPage(browser)]);
+  const practice = await bert.context().newPage();
+  await practice.goto(`${server.url}/#/practice`);
+  const practiceHeading = practice.getByRole('heading', { level: 1, name: /^Practice/ });
+  await practiceHeading.waitFor();
+  await Promise.all([joinAndStartExam(anna, pin, 'Anna'), joinAndStartExam(bert, pin, 'Bert')]);
+  await practice.getByRole('heading', { name: 'This page is locked during your exam' }).waitFor();
+  expect(await findScreenProblems(practice, 'exam lock')).toEqual([]);
   await button(desk, 'Extend time: Bert').press('Enter');
   await desk.keyboard.press('Enter');
   await desk.getByRole('cell', { name: '+15' }).waitFor();
@@ -122,7 +129,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   await crashed;
   const reopened = await anna.context().newPage();
   await reopened.goto(`${server.url}/#/class/${pin}`);
-  await reopened.locator('.question input:checked').waitFor();
+  await reopened.locator('.question-option input:checked').waitFor();
   const until = Date.now() + 2000;
   await api.request('POST', `trainer/exams/${id}/reopen`, { until });
   // Time has expired for everyone except Bert, whose answers still count.
@@ -131,6 +138,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   await button(bert, 'End exam').press('Enter');
   await bert.getByRole('dialog').getByRole('button', { name: 'End exam' }).press('Enter');
   await bert.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
+  await practiceHeading.waitFor();
   const { candidates } = await api.request<ExamSessionOverview>('GET', `trainer/exams/${id}`);
   expect(candidates).toHaveLength(10);
   const seat = candidates.find(({ name }) => name === 'Bert')?.id;

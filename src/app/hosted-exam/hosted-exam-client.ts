@@ -6,6 +6,7 @@ import {
   type ExamResultAmendments,
   type ExamScore,
   type HostedExamResult,
+  isQuiz,
   type LabRun,
   type OpenExamResponse,
 } from '#exam';
@@ -28,6 +29,7 @@ import {
   openHostedExamRecord,
   readCachedExamPaper,
 } from './hosted-exam-record.ts';
+import { releaseExamLock, updateExamLock } from './update-exam-locks.ts';
 
 /** How often the exam timer is updated. */
 const TICK_MS = 1000;
@@ -55,6 +57,7 @@ export class HostedExamClient {
   readonly clock: Store<number>;
   private readonly services: AppServices;
   private readonly pin: string;
+  private readonly token: string;
   private readonly onOver: () => void;
   private readonly timer: ReturnType<typeof setInterval>;
   private base: { readonly clock: number; readonly at: number };
@@ -72,6 +75,7 @@ export class HostedExamClient {
   constructor(services: AppServices, pin: string, { record, paper, runs }: StoredExam, onOver: () => void) {
     this.services = services;
     this.pin = pin;
+    this.token = record.get().token;
     this.record = record;
     this.paper = createStore(paper);
     this.onOver = onOver;
@@ -188,6 +192,9 @@ export class HostedExamClient {
       now,
       aheadMs: now.clock - Date.now(),
     }));
+    const { exam, coursePin } = this.record.get().facts;
+    const seat = { pin: this.pin, token: this.token, coursePin, isQuiz: isQuiz(exam) };
+    await updateExamLock(this.services.examLocks, seat, now);
   }
 
   private readClock(): number {
@@ -249,9 +256,8 @@ export class HostedExamClient {
     path: string,
     body?: unknown,
   ): Promise<Result<T, ApiError>> {
-    const { token } = this.record.get();
     const response = await apiRequest<T>(method, path, {
-      token,
+      token: this.token,
       body,
       ...(path === 'exam/news' ? { timeoutMs: SYNC_TIMEOUT_MS } : {}),
     });
@@ -259,6 +265,7 @@ export class HostedExamClient {
     if (!response.ok && response.error.code === 'noSeat') {
       this.close();
       this.onOver();
+      await releaseExamLock(this.services.examLocks, this.token);
     }
     return response;
   }

@@ -4,6 +4,7 @@ import { applyAppearance } from '#ui';
 import { type Progress, parseProgress } from '../progress/progress.ts';
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import { type CustomLevelIndex, parseCustomLevelIndex } from '../store/custom-level-index.ts';
+import { EXAM_LOCKS_KEY, type ExamLock, parseExamLocks } from '../store/exam-locks.ts';
 import { useStore } from '../store/external-store.ts';
 import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
 import { parseSettings, type Settings } from '../store/settings.ts';
@@ -14,17 +15,19 @@ export interface AppServices {
   readonly settings: CrossTabStore<Settings>;
   readonly progress: CrossTabStore<Progress>;
   readonly ownLevels: CrossTabStore<CustomLevelIndex>;
+  readonly examLocks: CrossTabStore<readonly ExamLock[]>;
 }
 
-/** Opens browser storage and loads the settings, progress and custom level index from it. */
+/** Opens browser storage and loads the settings, progress, custom level index and exam locks from it. */
 export async function openServices(): Promise<AppServices> {
   const storage = await (window.clusterRoomKeeper ?? openKeyValueStore());
-  const [settings, progress, ownLevels] = await Promise.all([
+  const [settings, progress, ownLevels, examLocks] = await Promise.all([
     openCrossTabStore(storage, 'settings', parseSettings),
     openCrossTabStore(storage, 'progress', parseProgress),
     openCrossTabStore(storage, 'own-levels', parseCustomLevelIndex),
+    openCrossTabStore(storage, EXAM_LOCKS_KEY, parseExamLocks),
   ]);
-  return { storage, settings, progress, ownLevels };
+  return { storage, settings, progress, ownLevels, examLocks };
 }
 
 /** Returns the selected language, or the best match for the browser's languages if none is selected. */

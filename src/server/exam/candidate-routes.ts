@@ -35,6 +35,7 @@ export function addCandidateRoutes(
     return { points, isPassed };
   });
   app.get('/class/exam', async (request) => exams.seat(await seatOf(request)));
+  app.get('/class/exam/status', async (request) => (await exams.getProgress(await seatOf(request))).now);
   app.post('/class/exam/begin', async (request) => exams.begin(await seatOf(request)));
   app.post('/class/exam/news', { bodyLimit: MAX_UPDATE_BYTES }, async (request) =>
     exams.receiveUpdate(await seatOf(request), parseRequest(progressUpdateSchema, request.body)),

@@ -1,11 +1,16 @@
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { createSession } from '#session';
 import {
   type HostedExamClient,
   openHostedExamClient,
 } from '../../../src/app/hosted-exam/hosted-exam-client.ts';
 import { labRunStorageKey } from '../../../src/app/hosted-exam/hosted-exam-record.ts';
+import { refreshExamLocks } from '../../../src/app/hosted-exam/update-exam-locks.ts';
+import { isLockedDuringExams } from '../../../src/app/routes/locked-routes.ts';
+import { parseRoute } from '../../../src/app/routes/route.ts';
 import type { AppServices } from '../../../src/app/services/services.ts';
+import { openCrossTabStore } from '../../../src/app/store/cross-tab-store.ts';
+import { EXAM_LOCKS_KEY, parseExamLocks } from '../../../src/app/store/exam-locks.ts';
 import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';
@@ -14,8 +19,8 @@ import { startTestServer } from '../../support/class/test-server.ts';
 const POLL = { timeout: 30_000 };
 
 async function startExam() {
-  const server = await startTestServer();
-  const { pin } = await server.trainer.createExamSession({ examId: 'exchange-clusters' });
+  const server = await startTestServer({ now: () => Date.now() });
+  const { id, pin } = await server.trainer.createExamSession({ examId: 'exchange-clusters' });
   const { token } = await server.trainer.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
   await server.store.database.all('update exam_seats set seed = 7');
   const network = { isOnline: true };
@@ -25,11 +30,18 @@ async function startExam() {
   );
   onTestFinished(async () => {
     vi.unstubAllGlobals();
+    vi.useRealTimers();
     await server.close();
   });
   const store = createInMemoryStore();
+  const examLocks = await openCrossTabStore(store, EXAM_LOCKS_KEY, parseExamLocks);
   const open = async () => {
-    const opened = await openHostedExamClient({ storage: store } as AppServices, pin, token, () => {});
+    const opened = await openHostedExamClient(
+      { storage: store, examLocks } as AppServices,
+      pin,
+      token,
+      () => {},
+    );
     const page = opened.ok ? opened.value : expect.fail();
     onTestFinished(() => page.close());
     return page;
@@ -58,7 +70,7 @@ async function startExam() {
     exam.dispatch({ act: 'finish' });
     await expect.poll(() => exam.attempt()?.finishedAt, POLL).not.toBeNull();
   };
-  return { server, network, exam, open, solveLabs };
+  return { id, pin, examLocks, server, network, exam, open, solveLabs };
 }
 
 async function labGrades(exam: HostedExamClient) {
@@ -86,4 +98,53 @@ it('finished labs are resent to a server that was restored from an earlier backu
   await expect.poll(() => exam.record.get().now.isOver, POLL).toBe(true);
   for (const table of ['exam_acts', 'exam_runs']) await server.store.database.all(`delete from ${table}`);
   await expect.poll(() => labGrades(exam), POLL).toEqual([100, 100, 100, 100, 100]);
+});
+
+describe('the exam lock', () => {
+  /** Starts an exam and closes its tab. `isLockedAt` checks the lock some minutes after the deadline. */
+  async function abandonExam() {
+    const started = await startExam();
+    const { exam, examLocks } = started;
+    exam.close();
+    const isLockedAt = async (minutes: number) => {
+      vi.useFakeTimers({ toFake: ['Date'], now: (exam.record.get().now.endsAt ?? 0) + minutes * 60_000 });
+      await refreshExamLocks(examLocks);
+      return examLocks.get().length > 0;
+    };
+    return { ...started, isLockedAt };
+  }
+
+  it('covers every page with answers until the candidate submits', async () => {
+    const { pin, exam, examLocks } = await startExam();
+    const level = '28-the-red-light';
+    const locked = [
+      ...['practice', 'practice/question/any', 'practice/tasks', 'practice/availability', 'exams', 'try/any'],
+      ...['learn/any/check', 'handbook', 'sandbox', `play/${level}`, `debrief/${level}`, 'class/000000'],
+    ];
+    const listLocked = () =>
+      [...locked, '', 'settings', 'class', `class/${pin}/room`].filter((path) =>
+        isLockedDuringExams(parseRoute(`#/${path}`, [level]), examLocks.get()),
+      );
+    expect(listLocked()).toEqual(locked);
+    exam.dispatch({ act: 'finish' });
+    await expect.poll(listLocked, POLL).toEqual([]);
+  });
+
+  it('follows extra time that is granted after the tab is closed', async () => {
+    const { id, server, isLockedAt } = await abandonExam();
+    await server.trainer.request('POST', `trainer/exams/${id}/extra`, { minutes: 10 });
+    expect([await isLockedAt(9), await isLockedAt(11)]).toEqual([true, false]);
+  });
+
+  it('ends at the deadline if the server cannot be reached', async () => {
+    const { network, isLockedAt } = await abandonExam();
+    network.isOnline = false;
+    expect([await isLockedAt(-1), await isLockedAt(1)]).toEqual([true, false]);
+  });
+
+  it('ends when the session is deleted', async () => {
+    const { id, server, isLockedAt } = await abandonExam();
+    await server.trainer.request('DELETE', `trainer/classes/${id}`);
+    expect(await isLockedAt(-1)).toBe(false);
+  });
 });
