@@ -22,6 +22,9 @@ export interface Mistake {
   readonly id: string;
 }
 
+/** Why an attempt that ends at a certain time is not graded. */
+export type UngradedReason = 'closed' | 'overdue' | 'attemptLimit';
+
 /** The server's verification of one attempt. */
 export interface AttemptResult {
   readonly attempt: number;
@@ -30,8 +33,19 @@ export interface AttemptResult {
   /** The progress that the replay reached, or null if it could not start. */
   readonly row: DeskProgress | null;
   readonly doubt: VerificationFailure | null;
-  /** The points (0 to 100) and the medal. Null, rather than 0, if verification failed. */
-  readonly score: { readonly points: number; readonly medal: Medal } | null;
+  /**
+   * The points (0 to 100) and the medal. Null, rather than 0, if verification failed. In a case with grading
+   * version 2, `diagnosis` is the part of the points that the diagnosis earned.
+   */
+  readonly score: { readonly points: number; readonly medal: Medal; readonly diagnosis?: number } | null;
+  /** Present if the run was not played to the end and is graded as it stood. */
+  readonly ending?: 'restarted' | 'unfinished';
+  /** Present if an unfinished run was played to the end after its cutoff. */
+  readonly isFinishedLate?: true;
+  /** Present if the trainee opened the hint that gives the answer, after a warning. */
+  readonly hasSeenAnswer?: true;
+  /** Present in a gradebook if the grading policy excludes the attempt. */
+  readonly ungraded?: UngradedReason;
   /** The number of faults that the instructor injected. */
   readonly faults: number;
   readonly hints: number;

@@ -8,20 +8,28 @@ export interface CourseSettings {
   /** The activity to which the instructor last moved everyone, and when, in wall-clock ms. */
   readonly current: { readonly id: string; readonly since: number } | null;
   readonly rule: GradingRule;
+  /** The grading version of activities that are added. Absent for version 1. */
+  readonly gradingVersion?: 2;
   /** Present if an LMS controls the course's activities and trainees. */
   readonly isLms?: true;
 }
 
 /** Determines which attempts at an activity are graded. Times are in wall-clock ms. */
 export interface GradingPolicy {
+  /** Absent for version 1, which activities from earlier releases keep until the instructor switches them. */
+  readonly version?: 2;
+  /** See `getWeight`. */
+  readonly weight?: number | undefined;
   /** Overrides the course's rule. */
   readonly rule?: GradingRule | undefined;
   readonly dueAt?: number | undefined;
-  /** When the instructor first opened the activity. From then on, it counts toward the total. */
+  /** When the instructor first opened the activity. */
   readonly openedAt?: number | undefined;
   /** When the instructor closed the activity. Absent while it is open, and before it is first opened. */
   readonly closedAt?: number | undefined;
-  /** The number of finished attempts that can be graded. */
+  /** Present if nobody had started the activity when it was closed. */
+  readonly isUnused?: true | undefined;
+  /** The number of attempts that can be graded. */
   readonly attemptLimit?: number | undefined;
 }
 
@@ -42,13 +50,19 @@ export interface LabOptions {
   readonly clusterView: boolean;
   /** Whether a case runs in real-time mode. It has no effect on other levels. */
   readonly realTime: boolean;
+  /** Whether a case offers the hint that gives the answer. Absent in labs from earlier releases. */
+  readonly answerHint?: boolean;
+  /** Whether a restart keeps the seed under grading version 2. Absent in labs from earlier releases. */
+  readonly fixedSeed?: boolean;
 }
 
-export const DEFAULT_LAB_OPTIONS: LabOptions = {
+export const DEFAULT_LAB_OPTIONS: Required<LabOptions> = {
   hints: true,
   coach: true,
   clusterView: true,
   realTime: false,
+  answerHint: true,
+  fixedSeed: false,
 };
 
 /** The stored and wire format of the settings of a lab, quiz, exam or course. */
@@ -65,6 +79,8 @@ export interface ClassSettings {
   readonly levelDigest?: string;
   /** The rules version when the class was created. No run may claim an older one. */
   readonly simVersion?: number;
+  /** Present if the level is a case. A lab with grading version 1 may omit it. */
+  readonly isCase?: true;
   /** The level's title, by language. */
   readonly levelTitles: Readonly<Record<string, string>>;
   /** Whether all trainees share one seed or each has a different one. */

@@ -7,6 +7,7 @@ import { retentionDaysSchema } from './retention.ts';
 export const MAX_COURSE_ACTIVITIES = 50;
 export const MAX_QUIZ_QUESTIONS = 60;
 export const MAX_ATTEMPT_LIMIT = 100;
+export const MAX_WEIGHT = 100;
 export const MAX_COURSE_DAY = 365;
 /** The range of an activity's duration, which is also the time limit of a quiz. */
 export const ACTIVITY_MINUTES = { min: 5, max: 300 } as const;
@@ -26,11 +27,15 @@ const scheduleFields = {
   introduction: z.optional(name),
 };
 
+const weightField = { weight: z.optional(z.number().check(z.nonnegative(), z.maximum(MAX_WEIGHT))) };
+
 const labFields = {
   hints: z.optional(z.boolean()),
   coach: z.optional(z.boolean()),
   clusterView: z.optional(z.boolean()),
   realTime: z.optional(z.boolean()),
+  answerHint: z.optional(z.boolean()),
+  fixedSeed: z.optional(z.boolean()),
   /** The attempt limit. */
   attempts: z.optional(upTo(MAX_ATTEMPT_LIMIT)),
 };
@@ -52,6 +57,7 @@ export const plannedActivitySchemas = {
     lesson: z.optional(z.array(lessonStepSchema).check(z.maxLength(MAX_LESSON_STEPS))),
     ...labFields,
     ...scheduleFields,
+    ...weightField,
   }),
   quiz: z.strictObject({
     /** The quiz's title. */
@@ -60,9 +66,10 @@ export const plannedActivitySchemas = {
     topics: z.array(name).check(z.minLength(1), z.maxLength(50)),
     questions: upTo(MAX_QUIZ_QUESTIONS),
     ...scheduleFields,
+    ...weightField,
     minutes,
   }),
-  exam: z.strictObject({ exam: name, ...scheduleFields }),
+  exam: z.strictObject({ exam: name, ...scheduleFields, ...weightField }),
 };
 export type ActivityKind = keyof typeof plannedActivitySchemas;
 export const plannedActivitySchema = z.union(Object.values(plannedActivitySchemas));
@@ -89,6 +96,8 @@ export const courseUpdateSchema = z.strictObject({
   rule: z.optional(z.enum(gradingRules)),
 });
 
+export const gradingUpgradeSchema = z.strictObject({ version: z.literal(2) });
+
 export const rosterRequestSchema = z.strictObject({
   names: z.array(title).check(z.maxLength(MAX_ROSTER_SIZE)),
 });
@@ -97,7 +106,12 @@ export const rosterRequestSchema = z.strictObject({
 export const activityStates = ['closed', 'open', 'current'] as const;
 export type ActivityState = (typeof activityStates)[number];
 
-const activitySettingsSchema = z.strictObject({ ...scheduleFields, ...labFields, dueAt: z.optional(count) });
+const activitySettingsSchema = z.strictObject({
+  ...scheduleFields,
+  ...weightField,
+  ...labFields,
+  dueAt: z.optional(count),
+});
 export type ActivitySettings = z.infer<typeof activitySettingsSchema>;
 
 /** Validates a change to an activity. `settings` replaces all previous settings, and `position` starts at 0. */

@@ -54,7 +54,9 @@ export function rankDesks<Ranked extends Pick<DeskOverview, 'row'>>(
   );
 }
 
-export function attemptStatus({ attempt, row, doubt }: AttemptResult, desk: Pick<DeskOverview, 'attempt'>) {
+export function attemptStatus(result: AttemptResult, desk: Pick<DeskOverview, 'attempt'>) {
+  const { attempt, row, doubt, ending } = result;
   if (doubt !== null || row === null) return 'unverified';
+  if (ending !== undefined) return ending;
   return row.outcome === 'running' && attempt < desk.attempt ? 'abandoned' : row.outcome;
 }

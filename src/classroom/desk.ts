@@ -2,6 +2,7 @@ import { simVersion } from '#domain';
 import {
   FIRST_RECORDED_RULES_VERSION,
   fullLog,
+  getStage,
   type RecordedRun,
   type Session,
   sessionToRecordedRun,
@@ -19,19 +20,25 @@ import {
   MAX_CLIENT_MESSAGE_LENGTH,
   type ServerMessage,
 } from './messages.ts';
+import type { Round } from './round.ts';
 
 /** The desk state that is saved together with the run. */
-export interface SavedDeskState {
+export interface SavedDeskState extends Round {
   /** The instructor commands received for this seat. `have` is the number of the last one in the class. */
   readonly orders: readonly InstructorCommand[];
   readonly have: number;
   /** The number of attempts that had ended as of the last restart. */
   readonly restarts: number;
+  /** Whether the trainee has opened the hint that gives the answer for the current seed. */
+  readonly hasSeenAnswer?: boolean | undefined;
   /** Earlier attempts that the server has not fully acknowledged, oldest first. */
   readonly unsent?: readonly AttemptLog[];
   /** The legacy form of `unsent`: release 8a3d0fce stored only one unsent attempt. */
   readonly ended?: LogUploadMessage;
 }
+
+/** What a restart does. A `free` one is not graded. The others use an attempt, with the same seed or a new one. */
+export type RestartKind = 'free' | 'sameSeed' | 'newSeed';
 
 type AttemptLog = LogUploadMessage & RecordedRun;
 
@@ -66,7 +73,7 @@ export class Desk {
   isAsked = false;
   hints = 0;
   view: DeskView | undefined;
-  private saved: Required<Omit<SavedDeskState, 'ended'>>;
+  private saved: Omit<SavedDeskState, 'ended'> & { readonly unsent: readonly AttemptLog[] };
   private aheadMs = 0;
   private readonly onCommands: (orders: readonly InstructorCommand[]) => void;
   private readonly now: () => number;
@@ -82,10 +89,10 @@ export class Desk {
     now: () => number,
   ) {
     this.session = session;
-    const { orders, have, restarts, ended } = saved;
+    const { orders, have, restarts, ended, round, seedRound, hasSeenAnswer } = saved;
     const unsent =
       saved.unsent ?? (ended === undefined ? [] : [{ ...ended, simVersion: FIRST_RECORDED_RULES_VERSION }]);
-    this.saved = { orders, have, restarts, unsent };
+    this.saved = { orders, have, restarts, unsent, round, seedRound, hasSeenAnswer };
     this.onCommands = onCommands;
     this.now = now;
     this.timed = new InstructorCommandRunner(session, () => this.saved.orders);
@@ -129,8 +136,20 @@ export class Desk {
    * Returns the state for the next attempt. The current attempt is queued so that an offline restart cannot
    * erase it.
    */
-  getRestartState(): SavedDeskState {
-    return { ...this.saved, restarts: this.attempt(), unsent: [...this.saved.unsent, this.currentLog()] };
+  getRestartState(kind: RestartKind = 'sameSeed'): SavedDeskState {
+    const round = (this.saved.round ?? 1) + 1;
+    return {
+      ...this.saved,
+      restarts: this.attempt(),
+      unsent: [...this.saved.unsent, this.currentLog()],
+      ...(kind !== 'free' && { round }),
+      ...(kind === 'newSeed' && { seedRound: round, hasSeenAnswer: false }),
+    };
+  }
+
+  /** Records that the trainee has opened the hint that gives the answer. Only a new seed clears this. */
+  markAnswerSeen(): void {
+    this.saved = { ...this.saved, hasSeenAnswer: true };
   }
 
   /** Drops the queued earlier attempts that the server has now stored in full. */
@@ -159,13 +178,19 @@ export class Desk {
 
   /** Returns the current attempt's whole log and the desk's status, before it is split into chunks. */
   private currentLog(): AttemptLog {
+    const { world } = this.session.frame();
+    const { have, round, seedRound, hasSeenAnswer } = this.saved;
     return {
       t: 'log',
       attempt: this.attempt(),
       from: 1,
       ...sessionToRecordedRun(this.session),
-      isFinished: this.session.frame().world.goal.outcome !== 'running',
-      have: this.saved.have,
+      isFinished: world.goal.outcome !== 'running',
+      have,
+      round,
+      seedRound,
+      hasSeenAnswer,
+      stage: getStage(world),
       hints: this.hints,
       isHandRaised: this.isHandRaised,
       isLent: this.isLent,

@@ -1,3 +1,4 @@
+import type { AdjustmentRecord } from './adjustment.ts';
 import type { AttemptResult, Mistake } from './attempt-result.ts';
 import type { ClassRecord, GradingPolicy, GradingRule } from './class-record.ts';
 import type { ActivityKind, ActivitySettings, ActivityState } from './course-plan.ts';
@@ -15,6 +16,8 @@ export interface CourseActivity {
   readonly levelId: string;
   /** The title, by language. */
   readonly titles: Titles;
+  /** Present if the activity is a lab whose points include a diagnosis. */
+  readonly isCase?: true;
   readonly state: ActivityState;
   readonly grading: GradingPolicy & { readonly rule: GradingRule };
   readonly settings: ActivitySettings;
@@ -31,7 +34,7 @@ export interface ExamOutcome {
 export interface GradebookCell {
   /** The trainee's seat in the activity's class. */
   readonly seat: string;
-  /** The attempts at a lab that have ended, oldest first. */
+  /** The attempts at a lab that have ended or were cut off, oldest first. */
   readonly attempts: readonly AttemptResult[];
   /** The number of the latest attempt, which may be in progress. */
   readonly attempt: number;
@@ -41,8 +44,33 @@ export interface GradebookCell {
   readonly counted: number | null;
   /** The result of a quiz or exam. `unverified` means that a lab in it awaits the instructor's decision. */
   readonly exam?: ExamOutcome | 'running' | 'unverified';
-  /** The grade from 0 to 100, or null if there is none yet. */
+  /** The calculated grade from 0 to 100, or null if there is none yet. */
   readonly percent: number | null;
+}
+
+/**
+ * How an activity counts toward a trainee's total. The first three count, `missing` as 0. An `unused` activity was
+ * closed before anybody started it, and a `pending` one can still earn a grade.
+ */
+export const gradeStatuses = [
+  'graded',
+  'overridden',
+  'missing',
+  'pending',
+  'excused',
+  'ungraded',
+  'unused',
+  'notAssigned',
+] as const;
+export type GradeStatus = (typeof gradeStatuses)[number];
+
+/** A trainee's final grade in one activity. */
+export interface Grade {
+  readonly status: GradeStatus;
+  /** The override or else the calculated grade, from 0 to 100. Null if there is neither. */
+  readonly percent: number | null;
+  /** The trainee's adjustments, oldest first. Absent if there are none. */
+  readonly history?: readonly AdjustmentRecord[];
 }
 
 /** A trainee and their results, in activity order. A cell is null if the trainee has not started. */
@@ -54,6 +82,7 @@ export interface GradebookRow {
   /** False for a name on the roster that nobody has joined with yet. */
   readonly hasJoined: boolean;
   readonly cells: readonly (GradebookCell | null)[];
+  readonly grades: readonly Grade[];
   /** See `computeTotal`. */
   readonly total: number | null;
 }

@@ -1,32 +1,33 @@
-import type { AttemptResult } from './attempt-result.ts';
+import type { AttemptResult, UngradedReason } from './attempt-result.ts';
 import type { GradingPolicy, GradingRule } from './class-record.ts';
 import type { CourseActivity, GradebookCell } from './gradebook.ts';
-
-/** Why an attempt that ends at a certain time is not graded. */
-export type UngradedReason = 'closed' | 'overdue' | 'attemptLimit';
 
 /** Whether an attempt was played to the end and verified, as opposed to restarted or undone. */
 export const isFinishedAttempt = ({ score, row }: AttemptResult): boolean =>
   score !== null && row?.outcome !== 'running';
 
-/** @param finishedBefore the number of earlier attempts that were finished */
+/** Whether an attempt has a grade and counts toward the attempt limit. */
+export const isGradableAttempt = (result: AttemptResult): boolean =>
+  isFinishedAttempt(result) || (result.score !== null && result.ending !== undefined);
+
+/** @param used the number of earlier attempts that count toward the limit */
 export function findUngradedReason(
   { closedAt, dueAt, attemptLimit }: GradingPolicy,
   endedAt: number,
-  finishedBefore: number,
+  used: number,
 ): UngradedReason | null {
   if (dueAt !== undefined && endedAt > dueAt) return 'overdue';
   if (closedAt !== undefined && endedAt > closedAt) return 'closed';
-  return attemptLimit !== undefined && finishedBefore >= attemptLimit ? 'attemptLimit' : null;
+  return attemptLimit !== undefined && used >= attemptLimit ? 'attemptLimit' : null;
 }
 
-/** Returns the reason for each finished attempt that the policy excludes, by attempt number. */
+/** Returns the reason for each gradable attempt that the policy excludes, by attempt number. */
 export function findUngradedAttempts(
   attempts: readonly AttemptResult[],
   policy: GradingPolicy,
 ): ReadonlyMap<number, UngradedReason> {
   return new Map(
-    attempts.filter(isFinishedAttempt).flatMap(({ attempt, endedAt = 0 }, index) => {
+    attempts.filter(isGradableAttempt).flatMap(({ attempt, endedAt = 0 }, index) => {
       const reason = findUngradedReason(policy, endedAt, index);
       return reason === null ? [] : [[attempt, reason] as const];
     }),
@@ -39,14 +40,14 @@ export function getGradingOutlook(
   policy: GradingPolicy,
   now: number,
 ): { readonly notice?: UngradedReason; readonly attemptsLeft?: number } {
-  const finished = attempts.filter(isFinishedAttempt).length;
-  const notice = findUngradedReason(policy, now, finished);
+  const used = attempts.filter(isGradableAttempt).length;
+  const notice = findUngradedReason(policy, now, used);
   if (notice !== null) return { notice };
-  return policy.attemptLimit === undefined ? {} : { attemptsLeft: policy.attemptLimit - finished };
+  return policy.attemptLimit === undefined ? {} : { attemptsLeft: policy.attemptLimit - used };
 }
 
 /**
- * Selects the attempt that is graded among the finished attempts that the policy admits. Among attempts with
+ * Selects the attempt that is graded among those that the policy admits. Among attempts with
  * equal points, the best is the one with the least downtime.
  */
 export function selectCountedAttempt(
@@ -55,7 +56,7 @@ export function selectCountedAttempt(
   policy: GradingPolicy = {},
 ): AttemptResult | null {
   const ungraded = findUngradedAttempts(attempts, policy);
-  const eligible = attempts.filter((one) => isFinishedAttempt(one) && !ungraded.has(one.attempt));
+  const eligible = attempts.filter((one) => isGradableAttempt(one) && !ungraded.has(one.attempt));
   if (rule !== 'best') return eligible.at(rule === 'first' ? 0 : -1) ?? null;
   const [best = null] = eligible.toSorted(
     (a, b) =>
@@ -75,16 +76,3 @@ export const isUnfinished = (cell: GradebookCell | null | undefined): boolean =>
 /** Whether the instructor has opened the activity at some point. */
 export const isAssigned = ({ state, grading }: CourseActivity): boolean =>
   state !== 'closed' || grading.openedAt !== undefined;
-
-/**
- * Returns a trainee's average over the assigned activities, with one decimal place. A missing grade counts as
- * 0. Returns null if no activity has been assigned.
- */
-export function computeTotal(
-  activities: readonly CourseActivity[],
-  cells: readonly (GradebookCell | null)[],
-): number | null {
-  const grades = activities.flatMap((one, index) => (isAssigned(one) ? [cells[index]?.percent ?? 0] : []));
-  const sum = grades.reduce((total, grade) => total + grade, 0);
-  return grades.length === 0 ? null : Math.round((sum / grades.length) * 10) / 10;
-}

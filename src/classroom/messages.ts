@@ -104,6 +104,13 @@ const stateFields = {
   isAsked: z._default(z.boolean(), false),
   /** The screen that the trainee has open. Older clients do not report it. */
   view: z.optional(deskViewSchema),
+  /** See `Round`. */
+  round: z.optional(z.int32().check(z.positive())),
+  seedRound: z.optional(z.int32().check(z.positive())),
+  /** See `getStage`. */
+  stage: z.optional(shortText),
+  /** Whether the trainee has opened the hint that gives the answer for this seed. */
+  hasSeenAnswer: z.optional(z.boolean()),
 };
 
 /** Validates a message from a desk to the server. */

@@ -11,6 +11,7 @@ export * from './hosted/hosted-time.ts';
 export * from './hosted/hosted-types.ts';
 export * from './hosted/mask-question.ts';
 export * from './hosted/question-analysis.ts';
+export * from './lab-grade.ts';
 export * from './performance-task.ts';
 export type * from './question-bank.ts';
 export * from './question-schema.ts';

@@ -26,6 +26,7 @@ import type events from './locales/en/events.json';
 import type exam from './locales/en/exam.json';
 import type examSession from './locales/en/exam-session.json';
 import type glossary from './locales/en/glossary.json';
+import type grading from './locales/en/grading.json';
 import type handbook from './locales/en/handbook.json';
 import type handout from './locales/en/handout.json';
 import type incident from './locales/en/incident.json';
@@ -92,6 +93,7 @@ export interface Resources {
   coach: typeof coach;
   class: typeof classTexts;
   courses: typeof courses;
+  grading: typeof grading;
   'exam-session': typeof examSession;
   handout: typeof handout;
   lti: typeof lti;

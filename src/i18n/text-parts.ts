@@ -38,6 +38,7 @@ export const chunkByNamespace = {
   class: 'class',
   courses: 'class',
   'exam-session': 'class',
+  grading: 'class',
   handout: 'class',
   lti: 'class',
   lesson: 'class',

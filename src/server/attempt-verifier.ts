@@ -1,5 +1,5 @@
 import type { FastifyBaseLogger } from 'fastify';
-import { type AttemptResult, getLevelStorageKey } from '#classroom';
+import { type AttemptResult, getLevelStorageKey, getRoundSeed } from '#classroom';
 import { simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
@@ -21,6 +21,8 @@ interface SeatCache {
   readonly ended: Map<number, AttemptResult>;
   /** The desk state that the verifier process last replayed, and its result. */
   latest: { readonly state: ReportedDeskState; readonly result: AttemptResult } | null;
+  /** The unfinished run that was last graded, by the arrival time of its state. */
+  unfinished?: { readonly heard: number; readonly result: Promise<AttemptResult> } | undefined;
   /** Serializes verification, because the verifier follows one attempt per seat. */
   queue: Promise<unknown>;
   usedAt: number;
@@ -53,6 +55,18 @@ export class AttemptVerifier {
       () => {},
     );
     return results;
+  }
+
+  /** Grades an unfinished run as it stood in `state`. Simultaneous requests share one replay. */
+  gradeUnfinished(seat: SeatIn<Lab>, state: ReportedDeskState): Promise<AttemptResult> {
+    const cache = this.cacheOf(seat);
+    if (cache.unfinished?.heard === state.heard) return cache.unfinished.result;
+    const result = this.gradeAsItStands(seat, state, 'unfinished');
+    cache.unfinished = { heard: state.heard, result };
+    result.catch(() => {
+      cache.unfinished = undefined;
+    });
+    return result;
   }
 
   /** The results of the last completed verification, without waiting for one that is in progress. */
@@ -101,8 +115,15 @@ export class AttemptVerifier {
     const { ended } = cache;
     if (cache.latest?.state.attempt !== state.attempt && !ended.has(state.attempt)) {
       for (const result of await this.store.results.ofSeat(seat.id)) ended.set(result.attempt, result);
-      for (const past of await this.store.pastStates(seat.id, 1, state.attempt))
-        if (!ended.has(past.attempt)) await this.finalize(seat, await this.verify(seat, past, cache), cache);
+      const earlier = await this.store.pastStates(seat.id, 1, state.attempt);
+      for (const [index, past] of earlier.entries()) {
+        if (ended.has(past.attempt)) continue;
+        const isRestarted = !past.isFinished && (earlier[index + 1] ?? state).round !== past.round;
+        const result = isRestarted
+          ? this.gradeAsItStands(seat, past, 'restarted')
+          : this.verify(seat, past, cache);
+        await this.finalize(seat, await result, cache);
+      }
     }
     const current = ended.get(state.attempt) ?? (await this.verify(seat, state, cache));
     const isFinished = current.doubt === null && current.row?.outcome !== 'running';
@@ -129,21 +150,29 @@ export class AttemptVerifier {
       previous.state.isFinished === state.isFinished &&
       (previous.result.doubt !== null ||
         (previous.state.now === state.now && previous.state.hash === state.hash));
-    if (isUnchanged) return { ...previous.result, hints: state.hints };
+    if (isUnchanged) return { ...previous.result, ...describeHints(state) };
     cache.latest = null;
     const canContinue =
       previous?.result.doubt === null && previous.state.seq <= state.seq && state.simVersion === simVersion;
-    const continued = canContinue ? await this.replay(seat, state, previous.state.seq) : null;
+    const continued = canContinue ? await this.replay('verify', seat, state, previous.state.seq) : null;
     // Fall back to a full replay: a reloaded page resumes from its autosave, which can be an earlier state.
-    const finding = continued?.doubt === null ? continued : await this.replay(seat, state, null);
-    const { attempt, hints, finished, heard } = state;
-    const result = { ...finding, attempt, simVersion: state.simVersion, hints, endedAt: finished ?? heard };
+    const finding = continued?.doubt === null ? continued : await this.replay('verify', seat, state, null);
+    const result = toResult(finding, state);
     cache.latest = { state, result };
     return result;
   }
 
+  private async gradeAsItStands(
+    seat: SeatIn<Lab>,
+    state: ReportedDeskState,
+    ending: NonNullable<AttemptResult['ending']>,
+  ): Promise<AttemptResult> {
+    return { ...toResult(await this.replay('grade', seat, state, null), state), ending };
+  }
+
   /** Replays the entries after number `after`, or the whole attempt if it is null. */
   private async replay(
+    t: 'verify' | 'grade',
     seat: SeatIn<Lab>,
     state: ReportedDeskState,
     after: number | null,
@@ -155,14 +184,14 @@ export class AttemptVerifier {
     const orders = needsOrders ? await this.store.commandsAfter(seat.classId, 0) : [];
     const update = {
       seat: seat.id,
-      seed: seat.seed,
+      seed: getRoundSeed(seat.seed, state),
       levelKey,
       oldestRules: seat.class.simVersion ?? FIRST_RECORDED_RULES_VERSION,
       orders: orders.filter(({ to }) => to === 'all' || to.includes(seat.id)),
       isWhole: after === null,
       run,
     };
-    return this.verifier.request<VerificationSummary>({ t: 'verify', update }).catch((error: unknown) => {
+    return this.verifier.request<VerificationSummary>({ t, update }).catch((error: unknown) => {
       if (!(error instanceof ReplayError)) throw error;
       this.log.error({ err: error, seat: seat.id }, 'A class run could not be replayed');
       return { row: null, doubt: UNSUPPORTED_RULES_FAILURE, score: null, faults: 0 };
@@ -180,6 +209,19 @@ export class AttemptVerifier {
     return loading;
   }
 }
+
+const describeHints = ({ hints, hasSeenAnswer }: ReportedDeskState) => ({
+  hints,
+  ...(hasSeenAnswer && { hasSeenAnswer }),
+});
+
+const toResult = (summary: VerificationSummary, state: ReportedDeskState): AttemptResult => ({
+  ...summary,
+  attempt: state.attempt,
+  simVersion: state.simVersion,
+  ...describeHints(state),
+  endedAt: state.finished ?? state.heard,
+});
 
 const isSameSegment = (a: ReportedDeskState, b: ReportedDeskState): boolean =>
   a.attempt === b.attempt &&

@@ -41,8 +41,9 @@ function toClassSettings(definition: ClassDefinition): ClassSettings {
       return { ...toClassSettings({ ...session, kind: 'exam' }), quiz: { topics, questions } };
     }
     case 'course': {
-      const { kind: _, activities, current, rule, isLms, ...common } = definition;
-      return { ...PLACEHOLDERS, ...common, course: { activities, current, rule, ...(isLms && { isLms }) } };
+      const { kind: _, activities, current, rule, isLms, gradingVersion, ...common } = definition;
+      const optional = { ...(isLms && { isLms }), ...(gradingVersion && { gradingVersion }) };
+      return { ...PLACEHOLDERS, ...common, course: { activities, current, rule, ...optional } };
     }
   }
 }

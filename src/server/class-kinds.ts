@@ -17,7 +17,7 @@ interface ExamSessionFields extends ActivityFields {
 
 export interface LabDefinition
   extends ActivityFields,
-    Pick<ClassSettings, 'levelId' | 'levelHash' | 'levelDigest' | 'simVersion' | 'clock'> {
+    Pick<ClassSettings, 'levelId' | 'levelHash' | 'levelDigest' | 'simVersion' | 'isCase' | 'clock'> {
   readonly kind: 'lab';
   readonly options?: LabOptions;
 }

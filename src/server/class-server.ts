@@ -10,6 +10,7 @@ import { AttemptVerifier } from './attempt-verifier.ts';
 import { addCommandRoutes } from './command-routes.ts';
 import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.ts';
 import { CourseService } from './course/course-service.ts';
+import { addGradingRoutes } from './course/grading-routes.ts';
 import { DeskSocketServer } from './desk-socket-server.ts';
 import { addCandidateRoutes } from './exam/candidate-routes.ts';
 import { addCertificateRoutes } from './exam/certificate-routes.ts';
@@ -139,6 +140,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
       addClassRoutes(instructor, services);
       addSeatManagementRoutes(instructor, store);
       addCourseRoutes(instructor, services);
+      addGradingRoutes(instructor, services);
       addRetentionRoutes(instructor, services);
       addExamSessionRoutes(instructor, store, exams, grader, examSource);
     },

@@ -10,8 +10,10 @@ import {
 } from '#classroom';
 import { simVersion } from '#domain';
 import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
+import { nextDeskState } from './desk-state.ts';
 import { hashToken, newId } from './secrets.ts';
 import { batchCalls } from './store/batch-calls.ts';
+import { getStanding } from './store/checkpoints.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { LogChunk } from './store/log-chunks.ts';
 import type { ReportedDeskState } from './store/tables.ts';
@@ -31,8 +33,8 @@ interface Client {
   kept: LogAck;
   heard: number;
   acted: number;
-  /** When the end of the current attempt first arrived. It is the time of submission for homework. */
-  finished?: number | undefined;
+  /** The state that was last queued for storage. */
+  state: ReportedDeskState | null;
 }
 
 /**
@@ -77,6 +79,7 @@ export class DeskSocketServer {
       kept: { attempt: 1, seq: 0 },
       heard: Date.now(),
       acted: Date.now(),
+      state: null,
     };
     // Handle messages in order, so that `hello` identifies the seat before its log is processed.
     let last = Promise.resolve();
@@ -128,14 +131,14 @@ export class DeskSocketServer {
     hello: { readonly token: string; readonly have: number; readonly simVersion: number },
   ) {
     const token = hashToken(hello.token);
-    const { seat = null, state } = (await this.findDesks(token)).get(token) ?? {};
+    const { seat = null, state = null } = (await this.findDesks(token)).get(token) ?? {};
     if (!isLabSeat(seat)) return send(client, { t: 'over', why: 'unknown' });
     if (hello.simVersion !== simVersion) return send(client, { t: 'over', why: 'reload' });
     client.seat = seat;
     client.sent = hello.have;
-    const { attempt = 1, seq = 0, finished } = state ?? {};
+    const { attempt = 1, seq = 0 } = state ?? {};
     client.kept = { attempt, seq };
-    client.finished = finished;
+    client.state = state;
     if (client.socket.readyState !== client.socket.OPEN) return;
     // The seat may have an older connection to this server or to another one.
     this.dropSuperseded(seat.id, client.id);
@@ -162,21 +165,11 @@ export class DeskSocketServer {
     const seq = before.seq + newer.length;
     client.kept = { attempt: state.attempt, seq };
     if (newer.some(({ actor }) => actor !== 'instructor')) client.acted = client.heard;
-    if (isNewAttempt || newer.length > 0 || !state.isFinished) client.finished = undefined;
-    if (state.isFinished) client.finished ??= client.heard;
-    const { heard, acted, finished } = client;
-    const piece = {
-      simVersion,
-      ...state,
-      seat: seat.id,
-      classId: seat.classId,
-      entries: newer,
-      seq,
-      heard,
-      acted,
-      finished,
-      isNewAttempt,
-    };
+    const { heard, acted, state: previous } = client;
+    client.state = nextDeskState(previous, { simVersion, ...state, seq, heard, acted }, newer);
+    const isCheckpoint = previous === null || getStanding(previous) !== getStanding(client.state);
+    const { id, classId } = seat;
+    const piece = { ...client.state, seat: id, classId, entries: newer, isNewAttempt, isCheckpoint };
     this.waiting.push({ line: client, piece });
     this.writing ??= this.write();
   }

@@ -1,9 +1,15 @@
 import type { FastifyInstance } from 'fastify';
-import { classLockRequestSchema, newClassSchema, seatSelectionSchema } from '#classroom';
+import {
+  classLockRequestSchema,
+  getRoundSeed,
+  newClassSchema,
+  type Round,
+  seatSelectionSchema,
+} from '#classroom';
 import { canAccess, ownedBy } from './accounts/access-control.ts';
 import { ADMINISTRATOR } from './accounts/instructor-accounts.ts';
 import { toClassRecord, toSeatRecord } from './class-format.ts';
-import { hasParentCourse, listClassIds } from './class-kinds.ts';
+import { hasParentCourse, listClassIds, type SeatIn } from './class-kinds.ts';
 import { disconnectClass, listActivitySeats } from './course/activity-seats.ts';
 import { loadLevelOrThrow } from './level-provider.ts';
 import { deriveClassId, draftLab, getOrCreateClass } from './new-class.ts';
@@ -39,6 +45,7 @@ export function addClassRoutes(
     const draft = draftLab(deriveClassId('lab', ownership.owner, requestId), level, {
       ...options,
       ...ownership,
+      grading: { version: 2 },
     });
     return toClassRecord(await getOrCreateClass(store, draft));
   });
@@ -75,6 +82,10 @@ export function addClassRoutes(
   }));
 }
 
+/** Returns a seat with the seed that replays one of its runs. */
+const withRunSeed = (seat: SeatIn, round: Round) =>
+  toSeatRecord({ ...seat, seed: getRoundSeed(seat.seed, round) });
+
 /** Adds the instructor's routes for managing individual seats. */
 export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore): void {
   app.post<ById>('/seats/:id/deny', async ({ params }) => {
@@ -104,7 +115,7 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
       const state = await store.state(seat.id);
       const after = Number(query.attempt) === state?.attempt ? Number(query.seq) || 0 : 0;
       const entries = state === null ? [] : (await store.run(seat.id, state, after)).entries;
-      return { seat: toSeatRecord(seat), state, entries };
+      return { seat: withRunSeed(seat, state ?? {}), state, entries };
     },
   );
 
@@ -116,7 +127,7 @@ export function addSeatManagementRoutes(app: FastifyInstance, store: ClassStore)
       const states = [...(await store.pastStates(seat.id, 1, current.attempt)), current];
       const state = states.find(({ attempt }) => attempt === Number(params.attempt));
       if (state === undefined) throw new HttpError(404, 'noSeat');
-      return { seat: toSeatRecord(seat), state, entries: (await store.run(seat.id, state)).entries };
+      return { seat: withRunSeed(seat, state), state, entries: (await store.run(seat.id, state)).entries };
     },
   );
 }

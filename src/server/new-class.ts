@@ -2,6 +2,7 @@ import { createHash } from 'node:crypto';
 import type { InstructorCommandBody } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
+import { isCase } from '#session';
 import type { ActivityDefinition, AnyClass, ClassDefinition, LabDefinition } from './class-kinds.ts';
 import { hashToken, newId, newPin } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
@@ -35,7 +36,7 @@ export interface ClassDraft<Definition extends ClassDefinition = ClassDefinition
 export function draftLab(
   id: string,
   level: CompiledLevel,
-  options: Pick<LabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
+  options: Pick<LabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil' | 'grading'>,
 ): ClassDraft<LabDefinition> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = toJson({ ...level, blunders: undefined });
@@ -43,7 +44,15 @@ export function draftLab(
   const titles = getTitlesByLanguage(level.texts);
   return {
     id,
-    definition: { kind: 'lab', ...options, levelHash: level.hash, levelDigest, simVersion, titles },
+    definition: {
+      kind: 'lab',
+      ...options,
+      levelHash: level.hash,
+      levelDigest,
+      simVersion,
+      titles,
+      ...(isCase(level) && { isCase: true }),
+    },
     level: { hash: levelDigest, body },
   };
 }

@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { AttemptResult, DeskOverview, InjectableFault } from '#classroom';
+import { type AttemptResult, type DeskOverview, getRoundSeed, type InjectableFault } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type SeatIn } from './class-kinds.ts';
+import { scoreAttempt } from './lab-grades.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ReportedDeskState } from './store/tables.ts';
 import type { VerifierProcess } from './verifier/verifier-process.ts';
@@ -34,7 +35,10 @@ export class ClassOverviewService {
       const isAskedFor = requested.has(seat.id);
       if (state === undefined || !isLabSeat(seat)) return { ...deskOf(seat, state, []), isAskedFor };
       const verified = await Promise.race([this.attempts.verifyThrough(seat, state), ...deadline]);
-      const desk = { ...deskOf(seat, state, verified ?? this.attempts.lastKnown(seat)), isAskedFor };
+      const attempts = (verified ?? this.attempts.lastKnown(seat)).map((one) =>
+        scoreAttempt(seat.class, one),
+      );
+      const desk = { ...deskOf(seat, state, attempts), isAskedFor };
       return verified === null ? { ...desk, isVerifying: true } : desk;
     });
     return Promise.all(desks);
@@ -57,7 +61,7 @@ function deskOf(
   return {
     id: seat.id,
     name: seat.name,
-    seed: seat.seed,
+    seed: getRoundSeed(seat.seed, state),
     heard: state?.heard ?? null,
     acted: state?.acted ?? null,
     hints: state?.hints ?? 0,

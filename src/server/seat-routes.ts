@@ -1,18 +1,11 @@
 import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
-import {
-  getGradingOutlook,
-  getLevelStorageKey,
-  isPlaceholderName,
-  joinRequestSchema,
-  seatNameRequestSchema,
-} from '#classroom';
-import { simVersion } from '#domain';
-import { toSeatRecord } from './class-format.ts';
+import { isPlaceholderName, joinRequestSchema, seatNameRequestSchema } from '#classroom';
 import { hasParentCourse, isExamSession } from './class-kinds.ts';
 import { createCourseAdmission } from './course/course-admission.ts';
 import { createEnrollment } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
+import { openLabSeat } from './lab-seat.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
 import type { ServerServices } from './services.ts';
@@ -99,19 +92,6 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
     // Course and exam seats are loaded through separate routes.
     if (seat.class.kind === 'course') return { isCourse: true };
     if (seat.class.kind !== 'lab') return { isExam: true, coursePin: seat.class.parent?.coursePin };
-    const state = await store.state(seat.id);
-    const run =
-      state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
-    const level = await store.level(getLevelStorageKey(seat.class));
-    const attempt = state?.attempt ?? 1;
-    const results = await store.results.ofSeat(seat.id);
-    const outlook = getGradingOutlook(results, seat.class.grading ?? {}, Date.now());
-    return {
-      seat: toSeatRecord(seat),
-      level,
-      kept: { attempt, seq: run.entries.length },
-      ...run,
-      ...outlook,
-    };
+    return openLabSeat(services, { ...seat, class: seat.class });
   });
 }

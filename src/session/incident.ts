@@ -1,5 +1,5 @@
-import type { World } from '#domain';
-import { isWrappingUp } from '#domain/selectors';
+import type { ScoreReport, World } from '#domain';
+import { isWrappingUp, listUnfixedCauses } from '#domain/selectors';
 import { restoreSessionFromLog } from './create-session.ts';
 import type { Session } from './session-types.ts';
 
@@ -13,6 +13,24 @@ export function closeOpenIncident(session: Session): boolean {
   return (
     (isWrappingUp(session.frame().world) && session.submit({ type: 'closeIncident' }).ok) || closesBy !== null
   );
+}
+
+/** Returns the report that a run would have if it were closed now. The session does not change. */
+export function reportAsItStands(session: Session): ScoreReport {
+  const { now, goal } = session.frame().world;
+  if (goal.outcome !== 'running') return session.report();
+  const fork = session.fork(now);
+  closeOpenIncident(fork);
+  return fork.report();
+}
+
+/**
+ * Returns a short text that changes whenever the grade from `reportAsItStands` can change. Until the last objective
+ * is met, only the number of open objectives matters.
+ */
+export function getStage(world: World): string {
+  const open = world.goal.objectives.filter(({ metAt }) => metAt === null).length;
+  return open > 0 ? String(open) : `0 ${world.events.length} ${listUnfixedCauses(world).length}`;
 }
 
 /**

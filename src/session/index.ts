@@ -1,3 +1,4 @@
+export { type AnswerHints, findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,
@@ -31,7 +32,7 @@ export { continueSession, createSession, restoreSessionFromLog } from './create-
 export * from './deprecated.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
-export { closeOpenIncident, isRealTime, withoutRealTime } from './incident.ts';
+export { closeOpenIncident, getStage, isRealTime, reportAsItStands, withoutRealTime } from './incident.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';
 export { filterByVariants, instantiateLevel, listEncounteredVariants } from './instantiate-level.ts';
 export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';

@@ -36,7 +36,7 @@ export interface StepView {
   readonly progress: ConditionProgress;
 }
 
-/** Tracks objective progress and reveals hints one at a time. Hints do not affect the score. */
+/** Tracks objective progress and reveals hints one at a time. Hints do not affect the medal. */
 export interface ObjectiveTracker {
   objectives(): readonly ObjectiveView[];
   /** Returns the first open objective, or null if all are met. */

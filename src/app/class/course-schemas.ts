@@ -4,6 +4,7 @@ import {
   type CourseActivity,
   type CourseProgress,
   type GradebookRow,
+  gradeStatuses,
   gradingRules,
 } from '#classroom';
 import { attemptResultSchema, titlesSchema } from '../api/response-schemas.ts';
@@ -42,6 +43,7 @@ export const gradebookRowSchema: ResponseSchema<GradebookRow> = z.object({
   code: z.string(),
   hasJoined: z.boolean(),
   cells: z.array(z.nullable(cellSchema)),
+  grades: z.array(z.object({ status: z.enum(gradeStatuses), percent: z.nullable(z.number()) })),
   total: z.nullable(z.number()),
 });
 

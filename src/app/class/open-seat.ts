@@ -185,7 +185,7 @@ async function activateSeat(
   const { storage } = services;
   const receipts = await readMessageReceipts(storage, pin);
   const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
-  const { realTime, ...aids } = seat.settings.options ?? DEFAULT_LAB_OPTIONS;
+  const { realTime, ...aids } = { ...DEFAULT_LAB_OPTIONS, ...seat.settings.options };
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
   if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
   const state = createStore<DeskSyncState>({ isUp: false, waitsSince: null });

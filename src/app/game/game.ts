@@ -14,9 +14,15 @@ import { getRunDisclosure } from './run-disclosure.ts';
 import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
 
 /** The aids that an instructor can turn off. */
-type Aids = Omit<LabOptions, 'realTime'>;
+export type Aids = Omit<Required<LabOptions>, 'realTime' | 'fixedSeed'>;
 
-const ALL_AIDS: Aids = { hints: true, coach: true, clusterView: true };
+const ALL_AIDS: Aids = { hints: true, coach: true, clusterView: true, answerHint: true };
+
+/** The circumstances of a run that is graded under grading version 2. */
+export interface RunGrading {
+  /** Whether the hint that gives the answer was opened for this seed in an earlier run or another browser. */
+  readonly hasSeenAnswer: boolean;
+}
 
 /** A session with its pacer, hints and undo history. It lives outside React, so it survives a view crash. */
 export interface Game {
@@ -39,6 +45,8 @@ export interface Game {
   /** The route to the run's debrief. */
   readonly debrief: Route;
   readonly aids: Aids;
+  /** Null unless the run is graded in a class or an LMS. */
+  readonly grading: RunGrading | null;
   /** The screen that the user has open. */
   readonly view: Store<DeskView>;
   readonly director: ReturnType<typeof createObjectiveTracker>;
@@ -63,6 +71,7 @@ export interface GameModeContext {
   readonly debrief?: Route;
   /** Defaults to all aids. */
   readonly aids?: Aids;
+  readonly grading?: RunGrading | null;
 }
 
 const alwaysFalse = createStore(false);
@@ -128,6 +137,7 @@ export function startGame(
     tasks: context.tasks ?? null,
     debrief: context.debrief ?? { screen: 'debrief', levelId: session.level.id },
     aids,
+    grading: context.grading ?? null,
     view: createStore<DeskView>({ kind: 'room' }),
     director,
     undoHistory,

@@ -1,3 +1,5 @@
+import type { Activity } from '../class-kinds.ts';
+import { isStarted } from '../store/checkpoints.ts';
 import type { ClassStore } from '../store/class-store.ts';
 import type { Queries } from '../store/database.ts';
 
@@ -19,6 +21,18 @@ export const listActivitySeats = (
     .select(['seat', 'class as classId', 'trainee'])
     .where(column, '=', value)
     .execute();
+
+/** Whether nobody has started an activity. Reading a lab's briefing does not start it. */
+export async function isUnused(store: ClassStore, { id, kind }: Activity): Promise<boolean> {
+  if (kind === 'lab')
+    return [...(await store.states(id)).values()].every((state) => state.attempt === 1 && !isStarted(state));
+  const begun = store.db
+    .selectFrom('exam_seats')
+    .select('seat')
+    .where('class', '=', id)
+    .where('begun', 'is not', null);
+  return (await begun.limit(1).executeTakeFirst()) === undefined;
+}
 
 /** Tells all servers to close the connections to a class that is being deleted. */
 export async function disconnectClass(store: ClassStore, classId: string): Promise<void> {

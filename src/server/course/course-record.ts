@@ -23,8 +23,15 @@ export function describeActivity(activity: Activity, course: Course | null): Cou
     pin,
     levelId: kind === 'lab' ? activity.levelId : activity.examId,
     titles,
+    ...(kind === 'lab' && grading.version === 2 && activity.isCase && { isCase: true }),
     state: isClosed(activity) ? 'closed' : openState,
     grading: { ...grading, rule: grading.rule ?? course?.rule ?? 'best' },
-    settings: { ...schedule, ...options, attempts: grading.attemptLimit, dueAt: grading.dueAt },
+    settings: {
+      ...schedule,
+      ...options,
+      weight: grading.weight,
+      attempts: grading.attemptLimit,
+      dueAt: grading.dueAt,
+    },
   };
 }

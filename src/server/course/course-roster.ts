@@ -1,5 +1,11 @@
 import { randomInt } from 'node:crypto';
-import { isPlaceholderName, MAX_DISPLAY_NAME_LENGTH, placeholderName, toNameKey } from '#classroom';
+import {
+  adjustActivity,
+  isPlaceholderName,
+  MAX_DISPLAY_NAME_LENGTH,
+  placeholderName,
+  toNameKey,
+} from '#classroom';
 import { type Course, isExamSession, type SeatIn } from '../class-kinds.ts';
 import { createEnrollment, type HostedExamService } from '../exam/hosted-exam-service.ts';
 import { HttpError } from '../requests.ts';
@@ -8,7 +14,8 @@ import { type ClassStore, type SeatLinks, toNameColumns } from '../store/class-s
 import { inBatches } from '../store/database.ts';
 import { insertForSeat } from '../store/insert-for-seat.ts';
 import { listActivitySeats } from './activity-seats.ts';
-import { isClosed } from './course-record.ts';
+import type { AdjustmentStore } from './adjustment-store.ts';
+import { describeActivity } from './course-record.ts';
 
 /** The join time of a trainee who is on the roster but has not joined yet. */
 const NOT_JOINED = 0;
@@ -29,11 +36,13 @@ function numberName(name: string, number: number): string {
 export class CourseRoster {
   private readonly store: ClassStore;
   private readonly exams: HostedExamService;
+  private readonly adjustments: AdjustmentStore;
   private readonly secret: string;
 
-  constructor(store: ClassStore, exams: HostedExamService, secret: string) {
+  constructor(store: ClassStore, exams: HostedExamService, adjustments: AdjustmentStore, secret: string) {
     this.store = store;
     this.exams = exams;
+    this.adjustments = adjustments;
     this.secret = secret;
   }
 
@@ -130,7 +139,13 @@ export class CourseRoster {
     if (activity?.parent?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
     const id = hashToken(`${activityId} ${trainee.id}`);
     if ((await this.store.seatBy('id', id)) === null) {
-      if (isClosed(activity) || activity.isLocked) throw new HttpError(403, 'labClosed');
+      const adjustment = await this.adjustments.current(trainee.id, activityId);
+      const { state } = adjustActivity(
+        describeActivity(activity, trainee.class),
+        adjustment,
+        this.exams.now(),
+      );
+      if (state === 'closed' || activity.isLocked) throw new HttpError(403, 'labClosed');
       const links = {
         trainee: trainee.id,
         enrollment: isExamSession(activity) ? createEnrollment() : undefined,

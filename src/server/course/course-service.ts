@@ -13,7 +13,8 @@ import { HttpError } from '../requests.ts';
 import { newId } from '../secrets.ts';
 import { updateActivity, updateClass, updateCourse } from '../store/class-rows.ts';
 import type { ClassStore } from '../store/class-store.ts';
-import { disconnectClass } from './activity-seats.ts';
+import { disconnectClass, isUnused } from './activity-seats.ts';
+import { AdjustmentStore } from './adjustment-store.ts';
 import { isClosed } from './course-record.ts';
 import { CourseRoster } from './course-roster.ts';
 import { type ActivitySources, draftActivity, withActivitySettings } from './create-activity.ts';
@@ -24,13 +25,15 @@ const LMS_RETENTION_AFTER_LAUNCH_MS = 30 * DAY_MS;
 /** Manages courses and their activities. */
 export class CourseService {
   readonly roster: CourseRoster;
+  readonly adjustments: AdjustmentStore;
   private readonly sources: ActivitySources;
   private readonly store: ClassStore;
 
   private constructor(sources: ActivitySources, secret: string) {
     this.sources = sources;
     this.store = sources.store;
-    this.roster = new CourseRoster(sources.store, sources.exams, secret);
+    this.adjustments = new AdjustmentStore(sources.store.db);
+    this.roster = new CourseRoster(sources.store, sources.exams, this.adjustments, secret);
   }
 
   static async open(sources: ActivitySources): Promise<CourseService> {
@@ -49,7 +52,12 @@ export class CourseService {
     const existing = await this.store.classBy('id', id);
     if (existing !== null) return existing;
     const created = Date.now();
-    const course = { ...ownership, title, keptUntil: created + keptDays * DAY_MS };
+    const course = {
+      ...ownership,
+      title,
+      keptUntil: created + keptDays * DAY_MS,
+      gradingVersion: 2,
+    } as const;
     const drafts = activities.map((planned) => draftActivity(this.sources, course, planned));
     const ids = drafts.map((draft) => draft.id);
     const definition = { kind: 'course', ...course, activities: ids, current: null, rule } as const;
@@ -85,17 +93,20 @@ export class CourseService {
     id: string,
     { state, settings, position }: ActivityUpdate,
   ): Promise<void> {
-    const wasClosed = isClosed(await this.getActivity(course, id));
     const { store, sources } = this;
+    const activity = await this.getActivity(course, id);
+    const wasClosed = isClosed(activity);
+    const closesUnused = state === 'closed' && (await isUnused(store, activity));
     const now = sources.exams.now();
     await updateActivity(store.db, id, (stored) => {
       const updated = settings === undefined ? stored : withActivitySettings(stored, settings);
       if (state === undefined || (state === 'closed' && wasClosed)) return updated;
-      const times = {
+      const changes = {
         openedAt: stored.grading?.openedAt ?? now,
         closedAt: state === 'closed' ? now : undefined,
+        isUnused: closesUnused || undefined,
       };
-      return { ...updated, grading: { ...updated.grading, ...times } };
+      return { ...updated, grading: { ...updated.grading, ...changes } };
     });
     if (state !== undefined || settings !== undefined) await this.syncExamWindow(course, id);
     // Releasing an exam's review locks admission until the exam is closed and opened again.
@@ -111,6 +122,7 @@ export class CourseService {
     await this.getActivity(course, id);
     await disconnectClass(this.store, id);
     await this.store.removeClass(id);
+    await this.adjustments.removeActivity(id);
     await updateCourse(this.store.db, course.id, ({ activities, current }) => ({
       activities: without(activities, id),
       current: current?.id === id ? null : current,
@@ -133,6 +145,7 @@ export class CourseService {
         current: null,
         rule: 'latest',
         isLms: true,
+        gradingVersion: 2,
       },
     });
     const minimum = Date.now() + LMS_RETENTION_AFTER_LAUNCH_MS;

@@ -26,12 +26,12 @@ export interface ActivitySources {
   readonly levels: LevelProvider;
 }
 
-type CourseFields = Pick<Course, 'title' | 'owner' | 'keptUntil'>;
+type CourseFields = Pick<Course, 'title' | 'owner' | 'keptUntil' | 'gradingVersion'>;
 
 /** Replaces an activity's settings. Settings that do not apply to its kind are ignored. */
 export function withActivitySettings<Definition extends ActivityDefinition>(
   activity: Definition,
-  { day, start, minutes, introduction, dueAt, attempts, ...chosen }: ActivitySettings,
+  { day, start, minutes, introduction, dueAt, attempts, weight, ...chosen }: ActivitySettings,
 ): Definition {
   const { kind, grading, schedule } = activity;
   const {
@@ -39,14 +39,16 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
     coach = DEFAULT_LAB_OPTIONS.coach,
     clusterView = DEFAULT_LAB_OPTIONS.clusterView,
     realTime = DEFAULT_LAB_OPTIONS.realTime,
+    answerHint = DEFAULT_LAB_OPTIONS.answerHint,
+    fixedSeed = DEFAULT_LAB_OPTIONS.fixedSeed,
   } = chosen;
   // A quiz's duration is its time limit, which cannot change.
   const fixedMinutes = kind === 'quiz' ? schedule?.minutes : undefined;
   return {
     ...activity,
     schedule: { day, start, minutes: fixedMinutes ?? minutes, introduction },
-    grading: { ...grading, dueAt, attemptLimit: kind === 'lab' ? attempts : undefined },
-    ...(kind === 'lab' && { options: { hints, coach, clusterView, realTime } }),
+    grading: { ...grading, weight, dueAt, attemptLimit: kind === 'lab' ? attempts : undefined },
+    ...(kind === 'lab' && { options: { hints, coach, clusterView, realTime, answerHint, fixedSeed } }),
   };
 }
 
@@ -57,7 +59,8 @@ export function draftActivity(
   planned: PlannedActivity,
 ): ClassDraft<ActivityDefinition> {
   const draft = draftContent(sources, course, planned);
-  return { ...draft, definition: withActivitySettings(draft.definition, planned) };
+  const grading = course.gradingVersion === undefined ? {} : { version: course.gradingVersion };
+  return { ...draft, definition: withActivitySettings({ ...draft.definition, grading }, planned) };
 }
 
 function draftContent(

@@ -15,7 +15,7 @@ export async function exportPlan(store: ClassStore, course: Course): Promise<Cou
 }
 
 async function toPlannedActivity(store: ClassStore, activity: Activity): Promise<PlannedActivity> {
-  const { schedule } = activity;
+  const schedule = { ...activity.schedule, weight: activity.grading?.weight };
   switch (activity.kind) {
     case 'lab': {
       const lesson = await readLesson(store, activity.id);
@@ -30,7 +30,7 @@ async function toPlannedActivity(store: ClassStore, activity: Activity): Promise
     case 'quiz': {
       const { examId, titles, topics, questions } = activity;
       const [title = examId] = Object.values(titles);
-      return { quiz: title, ...schedule, minutes: schedule?.minutes ?? 0, topics: [...topics], questions };
+      return { quiz: title, ...schedule, minutes: schedule.minutes ?? 0, topics: [...topics], questions };
     }
     case 'exam':
       return { exam: activity.examId, ...schedule };

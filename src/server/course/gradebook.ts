@@ -1,117 +1,148 @@
 import {
+  adjustActivity,
+  adjustPolicy,
   type CourseActivity,
   type CourseProgress,
   computeTotal,
+  determineGrade,
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
   selectCountedAttempt,
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
-import type { AnyClass, Course, SeatIn } from '../class-kinds.ts';
+import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
+import { gradeLabWork } from '../lab-grades.ts';
 import type { ServerServices } from '../services.ts';
 import { type ActivitySeat, listActivitySeats } from './activity-seats.ts';
+import type { AdjustmentHistories } from './adjustment-store.ts';
 import { describeActivity, loadActivities } from './course-record.ts';
 import type { Trainee } from './course-roster.ts';
-import { type LabRecord, readLabRecords } from './lab-records.ts';
+import { readExamCell } from './exam-cell.ts';
+import { readLabRecords } from './lab-records.ts';
 
-/** An activity's cells, by trainee ID. */
-type Column = ReadonlyMap<string, GradebookCell | null>;
+/** An activity and its cells, by trainee ID. */
+interface Column {
+  readonly activity: CourseActivity;
+  readonly cells: ReadonlyMap<string, GradebookCell | null>;
+}
 
-/** Builds the gradebook of a course, class or exam session from stored results. */
-export async function buildGradebook(services: ServerServices, record: AnyClass): Promise<Gradebook> {
-  const { store, courses } = services;
+interface GradebookContext {
+  readonly services: ServerServices;
+  readonly course: Course | null;
+  readonly historyOf: AdjustmentHistories;
+  readonly now: number;
+}
+
+/**
+ * Builds the gradebook of a course, class or exam session from stored results.
+ *
+ * @param changed activities to use instead of the stored ones, for a preview
+ */
+export async function buildGradebook(
+  services: ServerServices,
+  record: AnyClass,
+  changed?: readonly Activity[],
+): Promise<Gradebook> {
+  const { store, courses, exams } = services;
   const course = record.kind === 'course' ? record : null;
-  const activities = (await loadActivities(store, record)).map((one) => describeActivity(one, course));
+  const historyOf = await courses.adjustments.read('class', record.id);
+  const context = { services, course, historyOf, now: exams.now() };
   const trainees = await courses.roster.list(record.id);
   const columns: Column[] = [];
-  for (const activity of activities) {
+  for (const activity of changed ?? (await loadActivities(store, record))) {
     const seats =
       course !== null
         ? await listActivitySeats(store.db, 'class', activity.id)
         : trainees.map(({ id }) => ({ seat: id, classId: record.id, trainee: id }));
-    columns.push(await readColumn(services, activity, seats));
+    columns.push(await readColumn(context, activity, seats));
   }
-  const rows = trainees.map((trainee) => buildRow(services, course, trainee, activities, columns));
-  return { course: toClassRecord(record), activities, rows };
+  return {
+    course: toClassRecord(record),
+    activities: columns.map(({ activity }) => activity),
+    rows: trainees.map((trainee) => buildRow(context, trainee, columns)),
+  };
 }
 
-/** Builds one trainee's view of their course. */
+/** Builds one trainee's view of their course, with their own deadlines and limits. */
 export async function buildCourseProgress(
   services: ServerServices,
   { id, name, class: course }: SeatIn<Course>,
 ): Promise<CourseProgress> {
-  const activities = (await loadActivities(services.store, course)).map((one) =>
-    describeActivity(one, course),
-  );
-  const seats = await listActivitySeats(services.store.db, 'trainee', id);
+  const { store, courses, exams } = services;
+  const historyOf = await courses.adjustments.read('seat', id);
+  const context = { services, course, historyOf, now: exams.now() };
+  const seats = await listActivitySeats(store.db, 'trainee', id);
   const columns = await Promise.all(
-    activities.map((one) =>
+    (await loadActivities(store, course)).map((one) =>
       readColumn(
-        services,
+        context,
         one,
         seats.filter(({ classId }) => classId === one.id),
       ),
     ),
   );
-  const trainee = buildRow(services, course, { id, name, hasJoined: true }, activities, columns);
-  const { title, rule } = course;
-  return { title, rule, activities, trainee, clock: services.exams.now() };
+  return {
+    title: course.title,
+    rule: course.rule,
+    activities: columns.map(({ activity }) =>
+      adjustActivity(activity, historyOf(id, activity.id).at(-1), context.now),
+    ),
+    trainee: buildRow(context, { id, name, hasJoined: true }, columns),
+    clock: context.now,
+  };
 }
 
 function buildRow(
-  { courses }: ServerServices,
-  course: Course | null,
+  { services, course, historyOf, now }: GradebookContext,
   trainee: Trainee,
-  activities: readonly CourseActivity[],
   columns: readonly Column[],
 ): GradebookRow {
-  const cells = columns.map((column) => column.get(trainee.id) ?? null);
-  const code = course === null || course.isLms ? '' : courses.roster.personalCodeOf(trainee.id);
-  return { ...trainee, code, cells, total: computeTotal(activities, cells) };
+  const cells = columns.map((column) => column.cells.get(trainee.id) ?? null);
+  const grades = columns.map(({ activity }, index) => {
+    const history = historyOf(trainee.id, activity.id);
+    return determineGrade(adjustActivity(activity, history.at(-1), now), cells[index] ?? null, history, now);
+  });
+  const code = course === null || course.isLms ? '' : services.courses.roster.personalCodeOf(trainee.id);
+  const activities = columns.map(({ activity }) => activity);
+  return { ...trainee, code, cells, grades, total: computeTotal(activities, grades) };
 }
 
 async function readColumn(
-  services: ServerServices,
-  activity: CourseActivity,
+  context: GradebookContext,
+  stored: Activity,
   seats: readonly ActivitySeat[],
 ): Promise<Column> {
-  const column = new Map<string, GradebookCell | null>();
-  const [first, second] = seats;
-  if (first === undefined) return column;
-  if (activity.kind === 'lab') {
-    const records = await (second === undefined
-      ? readLabRecords(services, 'seat', first.seat)
-      : readLabRecords(services, 'class', activity.id));
-    for (const { seat, trainee } of seats) column.set(trainee, toLabCell(activity, seat, records.get(seat)));
-  } else for (const { seat, trainee } of seats) column.set(trainee, await readExamCell(services, seat));
-  return column;
+  const activity = describeActivity(stored, context.course);
+  if (stored.kind === 'lab') return { activity, cells: await readLabCells(context, stored, activity, seats) };
+  const cells = new Map<string, GradebookCell | null>();
+  for (const { seat, trainee } of seats) cells.set(trainee, await readExamCell(context.services, seat));
+  return { activity, cells };
 }
 
-function toLabCell(
+async function readLabCells(
+  { services, historyOf, now }: GradebookContext,
+  lab: Lab,
   { grading }: CourseActivity,
-  seat: string,
-  record: LabRecord | undefined,
-): GradebookCell | null {
-  if (record === undefined) return null;
-  const counted = selectCountedAttempt(record.attempts, grading.rule, grading);
-  return { seat, ...record, counted: counted?.attempt ?? null, percent: counted?.score?.points ?? null };
-}
-
-async function readExamCell(
-  { store, exams, grader }: ServerServices,
-  seatId: string,
-): Promise<GradebookCell | null> {
-  const hasBegun = (await exams.store.candidate(seatId))?.begunAt != null;
-  const seat = hasBegun ? await store.seatBy('id', seatId) : null;
-  if (seat === null) return null;
-  const { result, unverified } = await grader.gradingOf(seat);
-  const cell = { seat: seat.id, attempts: [], attempt: 1, counted: null };
-  if (result === null)
-    return { ...cell, exam: unverified.length > 0 ? 'unverified' : 'running', percent: null };
-  const {
-    finishedAt: endedAt,
-    result: { points, isPassed },
-  } = result.evidence;
-  return { ...cell, exam: { points, isPassed, endedAt }, percent: points / 10 };
+  seats: readonly ActivitySeat[],
+): Promise<Column['cells']> {
+  const [first, second] = seats;
+  if (first === undefined) return new Map();
+  const records = await (second === undefined
+    ? readLabRecords(services, 'seat', first.seat)
+    : readLabRecords(services, 'class', lab.id));
+  const work = seats.flatMap(({ seat, trainee }) => {
+    const record = records.get(seat);
+    const policy = adjustPolicy(grading, historyOf(trainee, lab.id).at(-1));
+    return record === undefined ? [] : [{ seat, trainee, policy, ...record }];
+  });
+  const graded = await gradeLabWork(services, lab, work, now);
+  return new Map(
+    work.map(({ trainee, policy, ...cell }) => {
+      const attempts = graded.get(cell.seat) ?? [];
+      const counted = selectCountedAttempt(attempts, policy.rule, policy);
+      const percent = counted?.score?.points ?? null;
+      return [trainee, { ...cell, attempts, counted: counted?.attempt ?? null, percent }];
+    }),
+  );
 }

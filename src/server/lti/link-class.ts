@@ -45,7 +45,11 @@ export async function getOrCreateLinkClass(context: LtiContext, launch: LinkLaun
   const existing = await store.activityById(id);
   if (existing !== null) return existing;
   const draft = isExam ? draftLinkExam(context, id, exam, launch) : draftLinkLab(context, id, level, launch);
-  const created = await getOrCreateClass(store, draft);
+  const course = courseId === null ? null : await store.classBy('id', courseId);
+  // A new link in an existing course is graded like the course's other links.
+  const version = course?.kind === 'course' ? course.gradingVersion : 2;
+  const grading = version === undefined ? {} : { version };
+  const created = await getOrCreateClass(store, { ...draft, definition: { ...draft.definition, grading } });
   if (created.kind === 'course') throw new Error(`The ID of a link's class belongs to a course: ${id}`);
   return created;
 }

@@ -16,7 +16,7 @@ export function parseStoredScore(text: string): LtiScore {
 
 /**
  * Returns the serialized score for a lab and the time at which it was earned, or null if the score `before` still
- * applies. Partial credit is reported only until an attempt has finished. An unverified attempt has no effect.
+ * applies. The score of an unfinished run is reported as in progress. An unverified attempt has no effect.
  */
 export function computeLabScore(
   before: string,
@@ -27,6 +27,8 @@ export function computeLabScore(
   if (counted === null && before.endsWith('Completed')) return null;
   const source = counted ?? attempts.findLast(({ score }) => score !== null && score.points > 0);
   if (!source?.score) return null;
-  const result = serializeScore({ ...source.score, progress: counted ? 'Completed' : 'InProgress' });
+  const isFinal = counted !== null && counted.ending !== 'unfinished';
+  if (!isFinal && source.score.points === 0 && before === '') return null;
+  const result = serializeScore({ ...source.score, progress: isFinal ? 'Completed' : 'InProgress' });
   return result === before ? null : { result, endedAt: source.endedAt };
 }

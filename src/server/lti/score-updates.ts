@@ -1,4 +1,5 @@
 import { isLabSeat, type Lab, type SeatIn } from '../class-kinds.ts';
+import { gradeLabWork } from '../lab-grades.ts';
 import type { ReportedDeskState } from '../store/tables.ts';
 import type { LtiContext } from './lti-context.ts';
 import type { LtiSeat } from './lti-store.ts';
@@ -24,7 +25,10 @@ export async function updateScore(context: LtiContext, stored: LtiSeat): Promise
 async function scoreLab({ services }: LtiContext, seat: SeatIn<Lab>, stored: LtiSeat): Promise<Score> {
   const newest = JSON.parse(stored.state) as ReportedDeskState;
   const attempts = await services.attempts.verifyThrough(seat, newest);
-  const score = computeLabScore(stored.result, attempts, seat.class.grading);
+  const { grading: policy = {} } = seat.class;
+  const work = { seat: seat.id, attempt: newest.attempt, attempts, policy };
+  const graded = await gradeLabWork(services, seat.class, [work], newest.heard);
+  const score = computeLabScore(stored.result, graded.get(seat.id) ?? [], policy);
   if (score === null) return { result: stored.result, submittedAt: stored.submittedAt || newest.heard };
   return { result: score.result, submittedAt: score.endedAt ?? newest.heard };
 }

@@ -16,7 +16,7 @@ import { type ClassRow, fromClassRow, toSettingsColumn } from './class-rows.ts';
 import type { Database, Queries } from './database.ts';
 import { insertForSeat } from './insert-for-seat.ts';
 import { fromJson, toJson } from './json.ts';
-import { archiveState, type LogChunk, saveEntries, saveStates } from './log-chunks.ts';
+import { archiveState, type LogChunk, saveCheckpoints, saveEntries, saveStates } from './log-chunks.ts';
 import { migrate } from './migrate.ts';
 import { CLASS_TABLES, type ReportedDeskState, SEAT_TABLES } from './tables.ts';
 
@@ -279,6 +279,7 @@ export class ClassStore {
       for (const chunk of batch) if (chunk.isNewAttempt) await archiveState(db, chunk);
       await saveEntries(db, batch);
       await saveStates(db, batch);
+      await saveCheckpoints(db, batch);
     });
   }
 

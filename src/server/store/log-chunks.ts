@@ -10,6 +10,13 @@ export interface LogChunk extends ReportedDeskState {
   readonly entries: readonly LogEntry[];
   /** Whether this chunk starts a new attempt. */
   readonly isNewAttempt?: boolean;
+  /** Whether the run's standing has changed with this chunk. */
+  readonly isCheckpoint?: boolean;
+}
+
+function toStateRow(chunk: LogChunk) {
+  const { seat, classId, entries: _, isNewAttempt: __, isCheckpoint: ___, ...state } = chunk;
+  return { seat, class: classId, body: toJson(state) };
 }
 
 /** Keeps the final state of the attempt that precedes a chunk's attempt. */
@@ -54,11 +61,7 @@ export async function saveEntries(db: Queries, chunks: readonly LogChunk[]): Pro
 /** Stores the newest state of each desk. */
 export async function saveStates(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
   const newest = new Map(chunks.map((chunk) => [chunk.seat, chunk]));
-  const rows = [...newest.values()].map(({ seat, classId, entries: _, isNewAttempt: __, ...state }) => ({
-    seat,
-    class: classId,
-    body: toJson(state),
-  }));
+  const rows = [...newest.values()].map(toStateRow);
   for (const batch of inBatches(rows))
     await db
       .insertInto('states')
@@ -66,5 +69,16 @@ export async function saveStates(db: Queries, chunks: readonly LogChunk[]): Prom
       .onConflict((conflict) =>
         conflict.column('seat').doUpdateSet(({ ref }) => ({ body: ref('excluded.body') })),
       )
+      .execute();
+}
+
+export async function saveCheckpoints(db: Queries, chunks: readonly LogChunk[]): Promise<void> {
+  const changed = chunks.filter(({ isCheckpoint }) => isCheckpoint);
+  const newest = new Map(changed.map((chunk) => [`${chunk.seat} ${chunk.heard}`, chunk]));
+  for (const batch of inBatches([...newest.values()]))
+    await db
+      .insertInto('checkpoints')
+      .values(batch.map((chunk) => ({ ...toStateRow(chunk), heard: chunk.heard })))
+      .onConflict((conflict) => conflict.doNothing())
       .execute();
 }

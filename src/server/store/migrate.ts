@@ -5,6 +5,7 @@ import { verifiedResultsMigration } from './migrations/002-verified-results.ts';
 import { accessControlMigration } from './migrations/003-access-control.ts';
 import { ltiGradesMigration } from './migrations/004-lti-grades.ts';
 import { coursesMigration } from './migrations/005-courses.ts';
+import { gradingMigration } from './migrations/006-grading.ts';
 import { StorageError } from './storage-error.ts';
 
 /** SQL statements by migration name. They must work in both SQLite and PostgreSQL. */
@@ -20,6 +21,7 @@ export const MIGRATIONS: Migrations = {
   '003-access-control': accessControlMigration,
   '004-lti-grades': ltiGradesMigration,
   '005-courses': coursesMigration,
+  '006-grading': gradingMigration,
 };
 
 const toMigration = (statements: readonly string[]): Migration => ({

@@ -1,5 +1,6 @@
 import type { Generated } from 'kysely';
 import type {
+  AdjustmentRecord,
   AttemptResult,
   ClassSettings,
   InstructorCommandBody,
@@ -20,6 +21,8 @@ export type ReportedDeskState = Omit<LogUploadMessage, 't' | 'from' | 'entries'>
   readonly acted: number;
   /** The wall-clock time at which the end of the run first arrived. */
   readonly finished?: number | undefined;
+  /** See `isStarted`. */
+  readonly isStarted?: boolean;
 };
 
 /** A Boolean that is stored as 0 or 1. */
@@ -57,6 +60,8 @@ export interface Tables {
   states: OfSeat & { body: Json<ReportedDeskState> };
   past_states: OfSeat & { next: number; body: Json<ReportedDeskState> };
   attempt_results: OfSeat & { attempt: number; body: Json<AttemptResult> };
+  checkpoints: OfSeat & { heard: number; body: Json<ReportedDeskState>; result: Json<AttemptResult> | null };
+  adjustments: OfSeat & { activity: string; n: number; body: Json<AdjustmentRecord> };
 
   exams: { class: string; settings: Json<StoredExamSettings>; paper: Json<ExamSessionContent> };
   exam_seats: OfSeat & {
@@ -106,6 +111,8 @@ export const SEAT_TABLES = [
   'states',
   'past_states',
   'attempt_results',
+  'checkpoints',
+  'adjustments',
   'exam_seats',
   'exam_acts',
   'exam_runs',

@@ -9,7 +9,7 @@ import { listInjectableFaults, type ScoreReport } from '#domain';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { fullLog, listNlbHostFaults, listScopedFaults, type RecordedRun } from '#session';
+import { fullLog, listNlbHostFaults, listScopedFaults, type RecordedRun, reportAsItStands } from '#session';
 import {
   continueVerification,
   type ExpectedRunParameters,
@@ -38,10 +38,9 @@ export class RunVerifier {
 
   async verify(update: LogUpdate): Promise<VerificationSummary> {
     const { seat, levelKey, orders, run } = update;
-    const level = this.levels.get(levelKey);
     const known = this.replayers.get(seat);
     this.replayers.delete(seat);
-    if (level === undefined) throw new Error(`Level ${levelKey} has not been loaded`);
+    const level = this.getLevel(levelKey);
     const verification =
       update.isWhole || known === undefined
         ? await verifyFromStart({ ...update, level }, run)
@@ -50,6 +49,24 @@ export class RunVerifier {
     if (verification.doubt === null && summary.row?.outcome === 'running')
       this.replayers.set(seat, verification.follower);
     return summary;
+  }
+
+  /** Verifies a whole run, and scores it as if it were closed now. */
+  async gradeAsItStands(update: LogUpdate): Promise<VerificationSummary> {
+    const verification = await verifyFromStart(
+      { ...update, level: this.getLevel(update.levelKey) },
+      update.run,
+    );
+    const summary = summarize(verification);
+    return verification.doubt === null
+      ? { ...summary, score: toScore(reportAsItStands(verification.follower.session)) }
+      : summary;
+  }
+
+  private getLevel(key: string): CompiledLevel {
+    const level = this.levels.get(key);
+    if (level === undefined) throw new Error(`Level ${key} has not been loaded`);
+    return level;
   }
 
   /** The faults that could be injected now, and the number of these seats that each applies to. */
@@ -76,6 +93,8 @@ export class RunVerifier {
   }
 }
 
+const toScore = (report: ScoreReport) => ({ points: gradeRun(report), medal: report.medal });
+
 function summarize({ follower, doubt }: VerificationOutcome): VerificationSummary {
   if (follower === null) return { row: null, doubt, score: null, faults: 0 };
   const { session } = follower;
@@ -83,7 +102,7 @@ function summarize({ follower, doubt }: VerificationOutcome): VerificationSummar
   return {
     row: getDeskProgress(session),
     doubt,
-    score: doubt === null ? { points: gradeRun(report), medal: report.medal } : null,
+    score: doubt === null ? toScore(report) : null,
     faults: fullLog(session).filter(
       ({ actor, command }) => actor === 'instructor' && command.type === 'injectFault',
     ).length,

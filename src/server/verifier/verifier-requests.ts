@@ -5,7 +5,7 @@ import type { LogUpdate, RunVerifier } from './run-verifier.ts';
 
 export type VerifierRequest =
   | { readonly t: 'loadLevel'; readonly key: string; readonly level: CompiledLevel }
-  | { readonly t: 'verify'; readonly update: LogUpdate }
+  | { readonly t: 'verify' | 'grade'; readonly update: LogUpdate }
   | { readonly t: 'faults'; readonly seats: readonly string[] }
   | { readonly t: 'forget'; readonly key: string }
   | {
@@ -22,6 +22,8 @@ export function handleVerifierRequest(verifier: RunVerifier, request: VerifierRe
       return verifier.loadLevel(request.key, request.level);
     case 'verify':
       return verifier.verify(request.update);
+    case 'grade':
+      return verifier.gradeAsItStands(request.update);
     case 'faults':
       return verifier.faults(request.seats);
     case 'forget':

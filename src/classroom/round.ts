@@ -1,0 +1,21 @@
+import { hashOf } from '#kernel';
+
+/**
+ * Identifies a start of the level. A restart begins a new round, whereas an undo begins only a new log. An absent
+ * field means 1.
+ */
+export interface Round {
+  readonly round?: number | undefined;
+  /** The round in which the current seed was drawn. */
+  readonly seedRound?: number | undefined;
+}
+
+/** Keeps derived seeds in the range of the seeds that the server draws. */
+const SEED_COUNT = 1_000_000;
+
+/** Returns the seed of a round. The first is the seat's own, and later ones are derived from it. */
+export function getRoundSeed(seatSeed: number, { seedRound = 1 }: Round = {}): number {
+  return seedRound === 1
+    ? seatSeed
+    : Number.parseInt(hashOf([seatSeed, seedRound]).slice(0, 8), 16) % SEED_COUNT;
+}

@@ -1,0 +1,39 @@
+import type { FastifyInstance } from 'fastify';
+import { ADMINISTRATOR_NAME, adjustmentSchema, gradingUpgradeSchema } from '#classroom';
+import { isCourseSeat } from '../class-kinds.ts';
+import { type ById, HttpError, parseRequest } from '../requests.ts';
+import type { ServerServices } from '../services.ts';
+import { buildGradebook } from './gradebook.ts';
+import { previewGradingUpgrade, upgradeGrading } from './grading-version.ts';
+
+interface ByTraineeAndActivity {
+  readonly Params: { readonly id: string; readonly activity: string };
+}
+
+/** Adds the instructor's routes for adjusting grades and for switching a course to the current grading rules. */
+export function addGradingRoutes(app: FastifyInstance, services: ServerServices): void {
+  const { store, courses, accounts, exams } = services;
+
+  app.post<ByTraineeAndActivity>('/seats/:id/adjustments/:activity', async ({ params, body, instructor }) => {
+    const trainee = await store.seatBy('id', params.id);
+    if (!isCourseSeat(trainee)) throw new HttpError(404, 'noSeat');
+    const { id, isLms, activities } = trainee.class;
+    if (isLms) throw new HttpError(409, 'managedByLms');
+    if (!activities.includes(params.activity)) throw new HttpError(404, 'noClass');
+    const adjustment = parseRequest(adjustmentSchema, body);
+    const by = (await accounts.list()).find((one) => one.id === instructor)?.name ?? ADMINISTRATOR_NAME;
+    await courses.adjustments.add(id, trainee.id, params.activity, { ...adjustment, at: exams.now(), by });
+    return {};
+  });
+
+  app.get<ById>('/courses/:id/grading/preview', async ({ params }) => {
+    const course = await courses.get(params.id);
+    return buildGradebook(services, course, await previewGradingUpgrade(store, course));
+  });
+
+  app.post<ById>('/courses/:id/grading', async ({ params, body }) => {
+    parseRequest(gradingUpgradeSchema, body);
+    await upgradeGrading(store, await courses.get(params.id));
+    return {};
+  });
+}

@@ -1,0 +1,29 @@
+import type { LogEntry } from '#classroom';
+import { isStarted } from './store/checkpoints.ts';
+import type { ReportedDeskState } from './store/tables.ts';
+
+/** The browser starts real-time mode before the briefing, so that command is not the trainee's doing. */
+const isTraineeAction = ({ actor, command }: LogEntry): boolean =>
+  actor !== 'instructor' && command.type !== 'startRealTime';
+
+/**
+ * Completes a desk's report with what must outlast an undo or a change of browser.
+ *
+ * @param entries the new log entries that came with the report
+ */
+export function nextDeskState(
+  previous: ReportedDeskState | null,
+  reported: ReportedDeskState,
+  entries: readonly LogEntry[],
+): ReportedDeskState {
+  const isSameLog = previous?.attempt === reported.attempt && entries.length === 0;
+  const isSameRound = previous !== null && previous.round === reported.round;
+  const isSameSeed = previous !== null && previous.seedRound === reported.seedRound;
+  const firstFinished = isSameLog ? previous.finished : undefined;
+  return {
+    ...reported,
+    finished: reported.isFinished ? (firstFinished ?? reported.heard) : undefined,
+    isStarted: reported.now > 0 || entries.some(isTraineeAction) || (isSameRound && isStarted(previous)),
+    hasSeenAnswer: reported.hasSeenAnswer || (isSameSeed && previous.hasSeenAnswer) || undefined,
+  };
+}

@@ -1,0 +1,98 @@
+import {
+  type AttemptResult,
+  findUngradedAttempts,
+  type GradingPolicy,
+  getCutoff,
+  isGradableAttempt,
+} from '#classroom';
+import { getDiagnosisPoints, getMedalPoints } from '#exam';
+import { isLabSeat, type Lab } from './class-kinds.ts';
+import type { ServerServices } from './services.ts';
+import { type Checkpoint, findCheckpoints, isStarted, saveCheckpointResult } from './store/checkpoints.ts';
+
+/** A seat's verified attempts, and the policy that applies to its trainee. */
+export interface LabWork {
+  readonly seat: string;
+  /** The number of the latest attempt, which may be in progress. */
+  readonly attempt: number;
+  readonly attempts: readonly AttemptResult[];
+  readonly policy: GradingPolicy;
+}
+
+type Services = Pick<ServerServices, 'store' | 'attempts'>;
+
+/** Converts a verified result, whose points depend on the medal alone, to the lab's grading version. */
+export function scoreAttempt({ grading, isCase }: Lab, result: AttemptResult): AttemptResult {
+  const { score, row, hasSeenAnswer = false } = result;
+  if (grading?.version !== 2 || !isCase || score === null) return result;
+  const diagnosis = getDiagnosisPoints({ medal: score.medal, diagnosis: row?.diagnosis }, hasSeenAnswer);
+  return { ...result, score: { ...score, points: getMedalPoints(score.points) + diagnosis, diagnosis } };
+}
+
+/**
+ * Returns each seat's attempts with their points, including a run that was unfinished at the seat's cutoff, and
+ * with the reason for any attempt that the policy excludes.
+ */
+export async function gradeLabWork(
+  services: Services,
+  lab: Lab,
+  work: readonly LabWork[],
+  now: number,
+): Promise<ReadonlyMap<string, readonly AttemptResult[]>> {
+  const unfinished = await gradeUnfinishedRuns(services, lab, work, now);
+  return new Map(
+    work.map(({ seat, attempts, policy }) => {
+      const all = withUnfinishedRun(attempts, unfinished.get(seat)).map((one) => scoreAttempt(lab, one));
+      const reasons = findUngradedAttempts(all, policy);
+      const explain = (one: AttemptResult) => {
+        const ungraded = reasons.get(one.attempt);
+        return ungraded === undefined ? one : { ...one, ungraded };
+      };
+      return [seat, all.map(explain)];
+    }),
+  );
+}
+
+/** The unfinished run takes the place of whatever became of it later. */
+function withUnfinishedRun(attempts: readonly AttemptResult[], run: AttemptResult | undefined) {
+  if (run === undefined) return attempts;
+  const later = attempts.find(({ attempt }) => attempt === run.attempt);
+  const isFinishedLate = later?.score != null && later.row?.outcome !== 'running';
+  return [
+    ...attempts.filter((one) => one !== later),
+    { ...run, ...(isFinishedLate && { isFinishedLate }) },
+  ].sort((a, b) => a.attempt - b.attempt);
+}
+
+async function gradeUnfinishedRuns(services: Services, lab: Lab, work: readonly LabWork[], now: number) {
+  const runs = new Map<string, AttemptResult>();
+  if (lab.grading?.version !== 2) return runs;
+  const byCutoff = new Map<number, Map<string, LabWork>>();
+  for (const one of work) {
+    // A lab outside a course is never closed, so a trainee can leave it for good at any time.
+    const cutoff = lab.parent === undefined ? now : getCutoff(one.policy);
+    if (cutoff === undefined || cutoff > now || hasEndedBy(one, one.attempt, cutoff)) continue;
+    byCutoff.set(cutoff, (byCutoff.get(cutoff) ?? new Map()).set(one.seat, one));
+  }
+  for (const [cutoff, seats] of byCutoff)
+    for (const checkpoint of await findCheckpoints(services.store.db, [...seats.keys()], cutoff)) {
+      const { seat, state } = checkpoint;
+      if (!isStarted(state) || hasEndedBy(seats.get(seat), state.attempt, cutoff)) continue;
+      const result = checkpoint.result ?? (await gradeCheckpoint(services, checkpoint));
+      if (result !== null) runs.set(seat, { ...result, endedAt: Math.min(state.heard, cutoff) });
+    }
+  return runs;
+}
+
+const hasEndedBy = (work: LabWork | undefined, attempt: number, time: number): boolean =>
+  work?.attempts.some(
+    (one) => one.attempt === attempt && isGradableAttempt(one) && (one.endedAt ?? 0) <= time,
+  ) ?? false;
+
+async function gradeCheckpoint({ store, attempts }: Services, checkpoint: Checkpoint) {
+  const seat = await store.seatBy('id', checkpoint.seat);
+  if (!isLabSeat(seat)) return null;
+  const result = await attempts.gradeUnfinished(seat, checkpoint.state);
+  if (result.doubt === null) await saveCheckpointResult(store.db, checkpoint, result);
+  return result;
+}

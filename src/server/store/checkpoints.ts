@@ -1,0 +1,65 @@
+import type { AttemptResult } from '#classroom';
+import { inBatches, type Queries } from './database.ts';
+import { fromJson, toJson } from './json.ts';
+import type { ReportedDeskState } from './tables.ts';
+
+/** A desk state from which a run can be graded as it stood at that time. */
+export interface Checkpoint {
+  readonly seat: string;
+  /** The row's key, which is the state's arrival time. It is 0 for a state from an earlier release. */
+  readonly heard: number;
+  readonly state: ReportedDeskState;
+  readonly result: AttemptResult | null;
+}
+
+/** Whether the trainee has acted or run the clock. States from earlier releases do not record it. */
+export const isStarted = (state: ReportedDeskState): boolean =>
+  state.isStarted ?? (state.now > 0 || state.seq > 0);
+
+/** Returns a value that changes whenever the grade of an unfinished run can change. */
+export function getStanding(state: ReportedDeskState): string {
+  const { attempt, stage, seq, now, hash } = state;
+  // Without a hash, more chunks follow, and `stage` describes the last of them.
+  return JSON.stringify([
+    attempt,
+    isStarted(state),
+    hash === null || stage === undefined ? [seq, now] : stage,
+  ]);
+}
+
+/** Returns each seat's last checkpoint at or before a wall-clock time. */
+export async function findCheckpoints(
+  db: Queries,
+  seats: readonly string[],
+  time: number,
+): Promise<readonly Checkpoint[]> {
+  const found: Checkpoint[] = [];
+  for (const batch of inBatches(seats)) {
+    const latest = db
+      .selectFrom('checkpoints')
+      .select(({ fn }) => ['seat', fn.max('heard').as('heard')])
+      .where('seat', 'in', batch)
+      .where('heard', '<=', time)
+      .groupBy('seat')
+      .as('latest');
+    const rows = await db
+      .selectFrom(latest)
+      .innerJoin('checkpoints as c', (join) =>
+        join.onRef('c.seat', '=', 'latest.seat').onRef('c.heard', '=', 'latest.heard'),
+      )
+      .select(['c.seat', 'c.heard', 'c.body', 'c.result'])
+      .execute();
+    for (const { seat, heard, body, result } of rows)
+      found.push({ seat, heard, state: fromJson(body), result: result === null ? null : fromJson(result) });
+  }
+  return found.filter(({ state }) => state.acted <= time);
+}
+
+export async function saveCheckpointResult(db: Queries, { seat, heard }: Checkpoint, result: AttemptResult) {
+  await db
+    .updateTable('checkpoints')
+    .set({ result: toJson(result) })
+    .where('seat', '=', seat)
+    .where('heard', '=', heard)
+    .execute();
+}
