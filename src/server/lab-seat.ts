@@ -22,15 +22,22 @@ async function personalize(
   };
 }
 
+async function getOutlook(services: ServerServices, seat: string, { parent, grading = {} }: Lab) {
+  const record = parent && (await readLabRecords(services, 'seat', seat)).get(seat);
+  return getGradingOutlook(record?.attempts ?? [], grading, services.exams.now());
+}
+
+/** Returns whether a trainee's current attempt can be graded, and how many attempts they have left. */
+export const getSeatOutlook = async (services: ServerServices, seat: SeatIn<Lab>) =>
+  getOutlook(services, seat.id, await personalize(services, seat));
+
 /** Returns everything that a browser needs to continue a trainee's lab, and whether the attempt can be graded. */
 export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
-  const { store, exams } = services;
+  const { store } = services;
   const lab = await personalize(services, seat);
   const state = await store.state(seat.id);
   const run =
     state === null ? { simVersion, entries: [], now: 0, hash: null } : await store.run(seat.id, state);
-  const { attempts = [] } =
-    (lab.parent && (await readLabRecords(services, 'seat', seat.id)).get(seat.id)) ?? {};
   const { attempt = 1, round, seedRound, hasSeenAnswer } = state ?? {};
   return {
     seat: toSeatRecord({ ...seat, class: lab }),
@@ -40,6 +47,6 @@ export async function openLabSeat(services: ServerServices, seat: SeatIn<Lab>) {
     seedRound,
     hasSeenAnswer,
     ...run,
-    ...getGradingOutlook(attempts, lab.grading ?? {}, exams.now()),
+    ...(await getOutlook(services, seat.id, lab)),
   };
 }

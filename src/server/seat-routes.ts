@@ -1,11 +1,11 @@
 import { randomInt } from 'node:crypto';
 import type { FastifyInstance, FastifyRequest } from 'fastify';
 import { isPlaceholderName, joinRequestSchema, seatNameRequestSchema } from '#classroom';
-import { hasParentCourse, isExamSession } from './class-kinds.ts';
+import { hasParentCourse, isExamSession, isLabSeat } from './class-kinds.ts';
 import { createCourseAdmission } from './course/course-admission.ts';
 import { createEnrollment } from './exam/hosted-exam-service.ts';
 import { GuessRateLimiter } from './guess-rate-limiter.ts';
-import { openLabSeat } from './lab-seat.ts';
+import { getSeatOutlook, openLabSeat } from './lab-seat.ts';
 import { getBearerToken, HttpError, parseRequest } from './requests.ts';
 import { constantTimeEquals, hashToken, newId, SEED_UPPER_BOUND } from './secrets.ts';
 import type { ServerServices } from './services.ts';
@@ -80,6 +80,12 @@ export function addTraineeSeatRoutes(app: FastifyInstance, services: ServerServi
       throw new HttpError(409, 'nameTaken');
     await services.courses.roster.adoptLmsName(seat.id, name);
     return {};
+  });
+
+  app.get('/class/seat/grading', async (request) => {
+    const seat = await store.seatBy('token', hashToken(getBearerToken(request)));
+    if (!isLabSeat(seat)) throw new HttpError(404, 'noSeat');
+    return getSeatOutlook(services, seat);
   });
 
   app.get('/class/seat', async (request) => {

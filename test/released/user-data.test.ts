@@ -4,7 +4,7 @@ import { parseYaml } from '#authoring';
 import type { ExamEvidence } from '#exam';
 import { replayRun } from '#released';
 import { type SaveFile, saveToRecordedRun } from '#session';
-import { readSeat } from '../../src/app/class/stored-seat.ts';
+import { readSeat } from '../../src/app/store/stored-seat.ts';
 import { parseExamRecord } from '../../src/app/exam/exam-record.ts';
 import { hashQuestionBank, loadBankForRunningExam } from '../../src/app/exam/question-bank.ts';
 import { readPlan } from '../../src/app/instructor/course/plan-file.ts';

@@ -30,7 +30,7 @@ export function TraineeClassPanel({ activeSeat: open }: { readonly activeSeat: A
       <p className="class-line" data-state={state} role="status">
         {t(`strip.${state}`)}
       </p>
-      {open.seat.settings.parent !== undefined && <LabGradingStatus activeSeat={open} />}
+      <LabGradingStatus activeSeat={open} />
       <DisabledAids activeSeat={open} />
       <button
         type="button"

@@ -2,7 +2,7 @@ import type { CourseSettings } from '#classroom';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { currentRoute, navigate } from '../routes/use-route.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import { deleteStoredSeat, readSeat, storeSeatToken } from './stored-seat.ts';
+import { deleteStoredSeat, readSeat, storeSeatToken } from '../store/stored-seat.ts';
 
 const LAST_COURSE_KEY = 'last-course';
 const FOLLOW_POLL_MS = 3000;

@@ -1,7 +1,7 @@
 import { apiRequest } from '../api/api-request.ts';
 import type { AppServices } from '../services/services.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import { readSeat, storeSeatToken } from './stored-seat.ts';
+import { readSeat, storeSeatToken } from '../store/stored-seat.ts';
 
 /**
  * The storage key for a request to take over a seat. It is separate from the seat's key, so that a request

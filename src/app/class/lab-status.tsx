@@ -1,36 +1,90 @@
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
+import { getDiagnosisPoints, gradeLab } from '#exam';
+import { ok } from '#kernel';
+import { hasSeenAnswerHint, isCase } from '#session';
 import { apiRequest } from '../api/api-request.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
+import type { Game } from '../game/game.ts';
+import { getRestartKind } from '../game/lab-rules.ts';
 import { useSessionValue } from '../game/use-frame.ts';
+import { describePoints } from './grade-text.ts';
 import type { ActiveSeat } from './open-seat.ts';
 
-const POLL_MS = 30_000;
+const POLL_MS = 5000;
 
-const gradingSchema = z.object({
+const outlookSchema = z.object({
   /** Why an attempt that ends now would not be graded. */
   notice: z.optional(z.enum(['closed', 'overdue', 'attemptLimit'])),
-  /** The number of finished attempts that can still be graded. */
+  /** The number of attempts that can still be graded, including one that is in progress. */
   attemptsLeft: z.optional(z.number()),
 });
 
-/** In a lab, shows how many graded attempts remain, or why further attempts are not graded. */
-export function LabGradingStatus({ activeSeat: { token, game } }: { readonly activeSeat: ActiveSeat }) {
-  const { t } = useTranslation('class');
+/** Loads the prospects of a course's lab. Other labs have no deadline or limit. */
+function useGradingOutlook({ token, game, seat }: ActiveSeat): z.infer<typeof outlookSchema> {
   const outcome = useSessionValue(game.session, ({ goal }) => goal.outcome);
+  const isInCourse = seat.settings.parent !== undefined;
   // Finishing uses up an attempt, so a new outcome reloads the status. The panel already reports being offline.
   const { data } = useApiQuery(
     ['grading', token, outcome],
-    () => apiRequest('GET', 'seat', { token }),
-    gradingSchema,
-    POLL_MS,
+    async () => (isInCourse ? apiRequest('GET', 'seat/grading', { token }) : ok({})),
+    outlookSchema,
+    isInCourse ? POLL_MS : 0,
   );
-  const { notice, attemptsLeft } = data ?? {};
-  if (notice !== undefined)
-    return (
-      <p className="app-notice" role="status">
-        {t(`strip.notGraded.${notice}`)}
-      </p>
-    );
-  return attemptsLeft === undefined ? null : <p>{t('strip.attemptsLeft', { count: attemptsLeft })}</p>;
+  return data ?? {};
+}
+
+/** Returns the warning that precedes a restart, or undefined if a restart costs nothing. */
+export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
+  const { t } = useTranslation('grading');
+  const { notice, attemptsLeft } = useGradingOutlook(activeSeat);
+  const isRunning = useSessionValue(activeSeat.game.session, ({ goal }) => goal.outcome === 'running');
+  const { settings } = activeSeat.seat;
+  const kind = getRestartKind(settings);
+  if (kind === 'free') return undefined;
+  const left = attemptsLeft === undefined ? undefined : attemptsLeft - Number(isRunning);
+  const describeNext = () => {
+    if (notice !== undefined || left === 0) return t('restart.notGraded');
+    const limit = left === undefined ? '' : t('restart.left', { count: left });
+    return `${limit} ${t(`rule.${settings.grading?.rule ?? 'best'}`)}`.trim();
+  };
+  const current = isRunning && notice !== 'attemptLimit' ? [t('restart.usesAttempt')] : [];
+  return [...current, describeNext(), t(`restart.${kind}`)].join(' ');
+}
+
+/** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
+export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
+  const { t } = useTranslation(['class', 'grading']);
+  const { notice, attemptsLeft } = useGradingOutlook(activeSeat);
+  const { game, seat } = activeSeat;
+  const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
+  const rule = seat.settings.grading?.rule;
+  return (
+    <>
+      {game.grading !== null && isRunning && notice === undefined && (
+        <p className="class-quiet">
+          {t(isCase(game.session.level) ? 'grading:lab.case' : 'grading:lab.graded')}
+        </p>
+      )}
+      {game.grading !== null && !isRunning && <p>{t('grading:lab.result', { points: describeRun(game) })}</p>}
+      {game.grading !== null && !isRunning && notice === undefined && rule !== undefined && (
+        <p className="class-quiet">{t(`grading:rule.${rule}`)}</p>
+      )}
+      {notice !== undefined && (
+        <p className="app-notice" role="status">
+          {t(`strip.notGraded.${notice}`)}
+        </p>
+      )}
+      {attemptsLeft !== undefined && <p>{t('strip.attemptsLeft', { count: attemptsLeft })}</p>}
+    </>
+  );
+}
+
+function describeRun({ session, director, grading }: Game): string {
+  const { level } = session;
+  const report = session.report();
+  const hasSeenAnswer = grading?.hasSeenAnswer === true || hasSeenAnswerHint(level, director.shown());
+  const points = gradeLab(report, { isCase: isCase(level), hasSeenAnswer });
+  const diagnosis = isCase(level) ? { diagnosis: getDiagnosisPoints(report, hasSeenAnswer) } : {};
+  return describePoints({ points, medal: report.medal, ...diagnosis }, hasSeenAnswer);
 }

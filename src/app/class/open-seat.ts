@@ -1,53 +1,43 @@
 import { levelIndex } from 'virtual:levels';
 import {
-  DEFAULT_LAB_OPTIONS,
   Desk,
   DeskConnection,
   type DeskSyncState,
   type DisconnectReason,
   getAttemptNumber,
-  type SavedDeskState,
   type Seat,
 } from '#classroom';
 import type { Result } from '#kernel';
-import type { CompiledLevel } from '#levels';
-import { openAnySave, replayRun } from '#released';
-import { createSession, fullLog, type RecordedRun, type Session } from '#session';
+import { fullLog, hasSeenAnswerHint, isRealTime, type Session } from '#session';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { browserSocketHost } from '../api/browser-socket-host.ts';
 import { activateSessionWithContext, closeActiveGame } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
+import { getLabOptions, getRestartKind, isGradedLab } from '../game/lab-rules.ts';
 import { hasHostedExamRecord } from '../hosted-exam/hosted-exam-record.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { archiveRun, type RunRecord, writeCurrentRun } from '../store/runs.ts';
-import { followCourse } from './course-access.ts';
-import { createInstructorChannel, type InstructorChannel } from './instructor-channel.ts';
-import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
-import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
-import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
 import {
   deleteStoredSeat,
-  INITIAL_DESK_STATE,
   readMessageReceipts,
   readSeat,
   type StoredSeat,
   storeSeatToken,
   writeMessageReceipts,
   writeSeat,
-} from './stored-seat.ts';
+} from '../store/stored-seat.ts';
+import { followCourse } from './course-access.ts';
+import { createInstructorChannel, type InstructorChannel } from './instructor-channel.ts';
+import { InstructorControlledPacer } from './instructor-controlled-pacer.ts';
+import { cancelSeatRequest, fetchSeatRequestStatus } from './join-class.ts';
+import { createMessageInbox, type MessageInbox } from './message-inbox.ts';
+import { type RestoredRun, restoreLatestRun, type SeatResponse, startRun } from './restore-seat-run.ts';
 
 const START_REAL_TIME = { type: 'startRealTime' } as const;
 
 /** The subroute of a class that shows the trainee's debrief. */
 export const DEBRIEF_PAGE = 'debrief';
-
-/** The server's copy of a seat and its run. */
-interface SeatResponse extends RecordedRun {
-  readonly seat: Seat;
-  readonly level: CompiledLevel;
-  readonly kept: { readonly attempt: number; readonly seq: number };
-}
 
 /** The seat that a trainee is using, with its game and its connection to the class server. */
 export interface ActiveSeat {
@@ -80,51 +70,6 @@ export type OpenSeatResult =
   | { readonly kind: 'noServer' }
   | { readonly kind: 'over'; readonly why: DisconnectReason };
 
-interface RestoredRun {
-  readonly session: Session;
-  readonly memory: SavedDeskState;
-  readonly run: StoredSeat['run'];
-}
-
-/** Drops the local run if the instructor removed the seat and it was then created again with a new seed. */
-const withoutRemovedRun = (stored: StoredSeat, response: SeatResponse | null): StoredSeat =>
-  response === null || (stored.seat ?? response.seat).seed === response.seat.seed
-    ? stored
-    : { ...stored, ...INITIAL_DESK_STATE, run: null };
-
-/**
- * Restores the local run, or the server's copy if it is further along because the trainee used another
- * browser.
- */
-async function restoreLatestRun(
-  stored: StoredSeat,
-  response: SeatResponse | null,
-): Promise<RestoredRun | null> {
-  const opened =
-    stored.run === null ? null : await openAnySave(stored.run.save, () => response?.level ?? null);
-  const local = opened?.ok === true ? opened.value : null;
-  if (response === null) return local === null ? null : { session: local, memory: stored, run: stored.run };
-  const { seat, level, entries } = response;
-  // The trainee restarted in this browser, so the server's run is out of date.
-  if (local === null && stored.restarts >= response.kept.attempt)
-    return { session: createSession({ level, seed: seat.seed }), memory: stored, run: null };
-  const attempt = local === null ? 0 : getAttemptNumber(stored, local);
-  const isBehind =
-    response.kept.attempt > attempt ||
-    (response.kept.attempt === attempt && entries.length > (local === null ? 0 : fullLog(local).length));
-  if (local !== null && !isBehind) return { session: local, memory: stored, run: stored.run };
-  const memory = local === null ? INITIAL_DESK_STATE : stored;
-  const replayed = await replayRun(level, seat.seed, { ...response, hash: null });
-  // A run that cannot be replayed stays on the server, flagged, and the trainee starts the next attempt.
-  return replayed.ok
-    ? { session: replayed.value, memory: { ...memory, restarts: response.kept.attempt - 1 }, run: null }
-    : {
-        session: createSession({ level, seed: seat.seed }),
-        memory: { ...memory, restarts: response.kept.attempt },
-        run: null,
-      };
-}
-
 /**
  * Opens this browser's seat in a class. If the server cannot be reached, the game resumes from local data.
  */
@@ -156,13 +101,14 @@ export async function openSeat(
     return { kind: 'exam', token };
   }
   if (known !== null && 'isCourse' in known) return { kind: 'course', token };
-  const found = await restoreLatestRun(withoutRemovedRun(stored, known), known);
+  const found = await restoreLatestRun(stored, known);
   const seat = known?.seat ?? stored.seat;
   if (found === null || seat === null) return { kind: 'noServer' };
   // Store the current lab options, so that they also apply if the next visit is offline.
   if (known !== null) await writeSeat(services.storage, pin, { ...stored, seat });
   const needsBriefing = isUnstarted(found.session, stored.seat === null);
-  const open = await activateSeat(services, pin, { ...stored, seat }, found, onOver);
+  const run = needsBriefing && known !== null ? withCurrentMode(found, known) : found;
+  const open = await activateSeat(services, pin, { ...stored, seat }, run, onOver);
   return { kind: 'seat', open: { ...open, needsBriefing } };
 }
 
@@ -175,6 +121,13 @@ function isUnstarted(session: Session, isFirstVisit: boolean): boolean {
   return goal.outcome === 'running' && !hasActed && (now === 0 || isFirstVisit);
 }
 
+/** Replaces an unstarted real-time run if the trainee has since been exempted from that mode. */
+function withCurrentMode(found: RestoredRun, response: SeatResponse): RestoredRun {
+  const { session, memory } = found;
+  if (!isRealTime(session.frame().world) || getLabOptions(response.seat.settings).realTime) return found;
+  return startRun(response, { ...memory, restarts: getAttemptNumber(memory, session) });
+}
+
 async function activateSeat(
   services: AppServices,
   pin: string,
@@ -185,7 +138,7 @@ async function activateSeat(
   const { storage } = services;
   const receipts = await readMessageReceipts(storage, pin);
   const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
-  const { realTime, ...aids } = { ...DEFAULT_LAB_OPTIONS, ...seat.settings.options };
+  const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
   // Real-time mode must be the first command of a run, so it precedes the desk's scheduled faults.
   if (realTime && session.query(START_REAL_TIME).ok) session.submit(START_REAL_TIME);
   const state = createStore<DeskSyncState>({ isUp: false, waitsSince: null });
@@ -209,6 +162,7 @@ async function activateSeat(
     home: { screen: 'class', pin },
     debrief: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
     aids,
+    grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
     createPacer: (_session, host) =>
       new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
     saveRun: withPersonalCopy(services, (record) => save({ run: record })),
@@ -237,7 +191,7 @@ async function activateSeat(
     async restart() {
       close();
       await closeActiveGame();
-      await save({ ...desk.getRestartState(), run: null });
+      await save({ ...desk.getRestartState(getRestartKind(seat.settings)), run: null });
     },
     close,
   };
@@ -264,12 +218,14 @@ function withPersonalCopy({ storage, ownLevels }: AppServices, save: (run: RunRe
 }
 
 /**
- * Syncs immediately after each command and at the end of the run, and keeps the hint count and the open screen
- * current. Returns a function that unsubscribes.
+ * Syncs immediately after each command, at each objective and at the end of the run, and keeps the hints and the
+ * open screen current. Returns a function that unsubscribes.
  */
-function syncOnChange({ session, director, view }: Game, desk: Desk, connection: DeskConnection): () => void {
+function syncOnChange(game: Game, desk: Desk, connection: DeskConnection): () => void {
+  const { session, director, view, grading } = game;
   const countHints = () => {
     desk.hints = Object.values(director.shown()).reduce((sum, stages) => sum + stages, 0);
+    if (grading !== null && hasSeenAnswerHint(session.level, director.shown())) desk.markAnswerSeen();
   };
   const reportView = () => {
     desk.view = view.get();
@@ -280,9 +236,11 @@ function syncOnChange({ session, director, view }: Game, desk: Desk, connection:
   const stops = [
     director.subscribe(countHints),
     view.subscribe(reportView),
-    session.subscribe(() => {
+    session.subscribe(({ world, events }) => {
       const { length } = session.log();
-      if (length !== logged || session.frame().world.goal.outcome !== 'running') connection.sync();
+      const hasProgressed =
+        world.goal.outcome !== 'running' || events.some(({ type }) => type === 'objective.met');
+      if (length !== logged || hasProgressed) connection.sync();
       logged = length;
     }),
   ];

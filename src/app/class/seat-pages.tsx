@@ -2,12 +2,16 @@ import { Suspense, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { lazyView } from '#ui';
 import { getResumeRoute } from '../game/active-game.ts';
+import { isSealed } from '../game/sealed-run.ts';
+import { useSessionValue } from '../game/use-frame.ts';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
+import { navigate } from '../routes/use-route.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
 import { InstructorBanner } from './instructor-banner.tsx';
+import { useRestartWarning } from './lab-status.tsx';
 import type { ActiveSeat } from './open-seat.ts';
 
 const DebriefView = lazyView(async () => (await import('../debrief/debrief-view.tsx')).DebriefView);
@@ -19,7 +23,14 @@ export function SeatPages(props: {
   /** Called when the next attempt can be opened. */
   readonly onRestarted: () => void;
 }) {
-  const { activeSeat, showsDebrief } = props;
+  const { activeSeat } = props;
+  const { game } = activeSeat;
+  const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
+  const showsDebrief = props.showsDebrief && !isWithheld;
+  useEffect(() => {
+    if (props.showsDebrief && isWithheld) navigate(getResumeRoute(game.session), 'replace');
+  }, [props.showsDebrief, isWithheld, game]);
+  const restartWarning = useRestartWarning(activeSeat);
   const [needsBriefing, setNeedsBriefing] = useState(activeSeat.needsBriefing);
   if (showsDebrief && needsBriefing) setNeedsBriefing(false);
   const restart = () => void activeSeat.restart().then(props.onRestarted);
@@ -30,7 +41,8 @@ export function SeatPages(props: {
           <SeatDebriefPage activeSeat={activeSeat} onRestart={restart} />
         ) : (
           <GameLayout
-            game={activeSeat.game}
+            game={game}
+            restartWarning={restartWarning}
             onRestart={restart}
             aside={<TraineeClassPanel activeSeat={activeSeat} />}
             showsBriefing={needsBriefing}

@@ -11,6 +11,7 @@ import { archiveRun, getRunSeed, type RunExtras, readCurrentRun } from '../store
 import { type Game, type GameModeContext, startGame } from './game.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { createRandomSeed } from './random-seed.ts';
+import { findRestrictedAttempt } from './restricted-attempt.ts';
 import {
   acquireRunLock,
   forceAcquireRunLock,
@@ -26,6 +27,8 @@ export type OpenGameResult =
   | { readonly kind: 'conflict'; readonly running: number; readonly wanted: number }
   /** The level's run is open in another tab. */
   | { readonly kind: 'otherTab' }
+  /** The level is being played for a grade, without hints, in the lab that has this PIN. */
+  | { readonly kind: 'restricted'; readonly pin: string }
   | { readonly kind: 'saveProblem'; readonly error: SaveError; readonly save: unknown };
 
 let current: Game | null = null;
@@ -74,7 +77,12 @@ export function openGame(
   levelId: string,
   seed: number | null,
 ): Promise<OpenGameResult> {
-  return enqueue(async () => resumeOrStart(services, await loadAnyLevel(services.storage, levelId), seed));
+  return enqueue(async () => {
+    const pin = await findRestrictedAttempt(services.storage, levelId);
+    if (pin === null) return resumeOrStart(services, await loadAnyLevel(services.storage, levelId), seed);
+    await closeActiveGame();
+    return { kind: 'restricted', pin };
+  });
 }
 
 /** Resumes the saved run of a sandbox design, or starts a new run with `seed`. */

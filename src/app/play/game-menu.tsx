@@ -1,6 +1,8 @@
 import { type RefObject, use, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Game } from '../game/game.ts';
+import { isSealed } from '../game/sealed-run.ts';
+import { useSessionValue } from '../game/use-frame.ts';
 import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { useSettings } from '../services/services.ts';
@@ -36,7 +38,8 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
   const [isOpen, setIsOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
   const levelId = game.session.level.id;
-  const hasDebrief = !game.isExam && !game.isTrial;
+  const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
+  const hasDebrief = !game.isExam && !game.isTrial && !isWithheld;
   const isSandbox = game.home?.screen === 'sandbox';
   const close = () => setIsOpen(false);
   useCloseOnOutsideClick(root, isOpen, setIsOpen);

@@ -6,6 +6,7 @@ import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
+import { NextHint } from './next-hint.tsx';
 import { ObjectiveChecklist } from './objectives/objective-checklist.tsx';
 import './objectives.css';
 
@@ -58,7 +59,7 @@ export function ObjectivesPanel({
                 hints={text?.objectives[view.id]?.hints ?? []}
                 title={text?.objectives[view.id]?.title ?? view.id}
                 lang={text?.lang}
-                onMore={() => director.revealHint(view.id)}
+                game={game}
               />
             )}
           </li>
@@ -78,7 +79,7 @@ function Hints(props: {
   readonly hints: LevelText['objectives'][string]['hints'];
   readonly title: string;
   readonly lang: string | undefined;
-  readonly onMore: () => void;
+  readonly game: Game;
 }) {
   const { t } = useTranslation('room');
   const { view, hints } = props;
@@ -115,20 +116,7 @@ function Hints(props: {
           </ol>
         )}
       </div>
-      {shownCount < view.hints && (
-        <button
-          type="button"
-          className="app-button"
-          data-size="small"
-          aria-label={t(isFirst ? 'objectives.hintFor' : 'objectives.moreHintFor', {
-            objective: props.title,
-          })}
-          onClick={props.onMore}
-        >
-          {t(isFirst ? 'objectives.hint' : 'objectives.moreHint')}
-        </button>
-      )}
-      {view.hints > 0 && <p className="hint-cost">{t('objectives.hintCost')}</p>}
+      {view.hints > 0 && <NextHint game={props.game} view={view} title={props.title} />}
     </div>
   );
 }

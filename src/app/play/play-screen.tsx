@@ -7,6 +7,7 @@ import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useStore } from '../store/external-store.ts';
 import { OpenInOtherTabNotice } from './other-tab.tsx';
+import { RestrictedLevelNotice } from './restricted-level.tsx';
 import { GameLayout } from './room-screen.tsx';
 import { SeedConflictPrompt } from './seed-conflict.tsx';
 
@@ -43,6 +44,7 @@ export function PlayScreen({ levelId, seed, realTime }: PlayScreenProps) {
     await closeAndArchiveRun(services, levelId);
     reopen();
   };
+  if (entry?.kind === 'restricted') return <RestrictedLevelNotice pin={entry.pin} />;
   if (game !== null) return <GameLayout key={attempt} game={game} onRestart={() => void restart()} />;
   if (entry === null || entry.kind === 'game') return <LoadingScreen />;
   if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;

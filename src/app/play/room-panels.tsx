@@ -41,6 +41,7 @@ interface DialogsProps {
   readonly game: Game;
   readonly onClose: () => void;
   readonly onRestart: () => void;
+  readonly restartWarning: string | undefined;
 }
 
 /** Renders the open modal dialog, if any. */
@@ -73,7 +74,7 @@ function Dialog(props: DialogsProps) {
   return (
     <ConfirmDialog
       title={t(isSandbox ? 'play.restartSandboxTitle' : 'play.restartTitle')}
-      body={t(isSandbox ? 'play.restartSandboxBody' : 'play.restartBody')}
+      body={props.restartWarning ?? t(isSandbox ? 'play.restartSandboxBody' : 'play.restartBody')}
       confirm={t('play.restartConfirm')}
       onCancel={onClose}
       onConfirm={props.onRestart}

@@ -27,6 +27,8 @@ import './sidebar.css';
 interface GameLayoutProps {
   readonly game: Game;
   readonly onRestart: () => void;
+  /** Replaces the text of the confirmation before a restart. */
+  readonly restartWarning?: string | undefined;
   /** Extra sidebar content, shown above the objectives. */
   readonly aside?: ReactNode;
   /** Extra sidebar content, shown below the inspector. */
@@ -48,7 +50,8 @@ export function GameLayout(props: GameLayoutProps) {
   );
 }
 
-function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = false }: GameLayoutProps) {
+function Room(props: GameLayoutProps) {
+  const { game, onRestart, restartWarning, aside, afterInspector, goal, showsBriefing = false } = props;
   const { session } = game;
   const visible = use(VisiblePanelsContext);
   const panes = usePanes(game, visible);
@@ -120,7 +123,13 @@ function Room({ game, onRestart, aside, afterInspector, goal, showsBriefing = fa
       {visible.objectives && <MobileTabBar game={game} view={view} onView={show} />}
       {Panels !== null && dialog === 'none' && <LazyCoach game={game} room={room} onView={show} />}
       {Panels !== null && (
-        <Panels.Dialogs open={dialog} game={game} onClose={() => setDialog('none')} onRestart={onRestart} />
+        <Panels.Dialogs
+          open={dialog}
+          game={game}
+          onClose={() => setDialog('none')}
+          onRestart={onRestart}
+          restartWarning={restartWarning}
+        />
       )}
     </div>
   );

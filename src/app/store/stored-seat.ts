@@ -1,7 +1,7 @@
 import type { SavedDeskState, Seat } from '#classroom';
-import type { KeyValueStore } from '../store/key-value-store.ts';
-import { isRecord } from '../store/parse.ts';
-import type { RunRecord } from '../store/runs.ts';
+import type { KeyValueStore } from './key-value-store.ts';
+import { isRecord } from './parse.ts';
+import type { RunRecord } from './runs.ts';
 
 /**
  * A seat as stored in the browser. The run and the instructor commands are written together so that they stay
@@ -16,13 +16,25 @@ export interface StoredSeat extends SavedDeskState {
   readonly run: RunRecord | null;
 }
 
-const keyOf = (pin: string): string => `seat:${pin}`;
+const SEAT_PREFIX = 'seat:';
+const keyOf = (pin: string): string => SEAT_PREFIX + pin;
 const messagesKeyOf = (pin: string): string => `seat-messages:${pin}`;
 
 /** Returns this browser's seat in the class with the given PIN, or null if it has none. */
 export async function readSeat(store: KeyValueStore, pin: string): Promise<StoredSeat | null> {
   const found = await store.read(keyOf(pin));
   return isRecord(found) && found['version'] === 1 ? (found as unknown as StoredSeat) : null;
+}
+
+/** Returns this browser's seats, by PIN. */
+export async function listSeats(store: KeyValueStore): Promise<ReadonlyMap<string, StoredSeat>> {
+  const seats = new Map<string, StoredSeat>();
+  for (const key of await store.keys()) {
+    const pin = key.slice(SEAT_PREFIX.length);
+    const seat = key.startsWith(SEAT_PREFIX) ? await readSeat(store, pin) : null;
+    if (seat !== null) seats.set(pin, seat);
+  }
+  return seats;
 }
 
 export async function writeSeat(store: KeyValueStore, pin: string, seat: StoredSeat): Promise<void> {

@@ -1,0 +1,62 @@
+import { useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { findAnswerHints, hasSeenAnswerHint, type ObjectiveView } from '#session';
+import type { Game } from '../game/game.ts';
+import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
+
+/** The button that reveals an objective's next hint. In a graded case, it warns before it gives the answer. */
+export function NextHint(props: {
+  readonly game: Game;
+  readonly view: ObjectiveView;
+  readonly title: string;
+}) {
+  const { t } = useTranslation('room');
+  const { game, view, title: objective } = props;
+  const { director, grading, aids, session } = game;
+  const [isConfirming, setConfirming] = useState(false);
+  const answerHint = useMemo(() => findAnswerHints(session.level)[view.id], [session, view.id]);
+  const isAnswerNext = view.hintsShown + 1 === answerHint;
+  if (isAnswerNext && !aids.answerHint) return <p className="hint-cost">{t('objectives.answer.off')}</p>;
+  const hasForfeited =
+    grading !== null && (grading.hasSeenAnswer || hasSeenAnswerHint(session.level, director.shown()));
+  const hasCost = grading !== null && answerHint !== undefined && aids.answerHint;
+  const warns = hasCost && isAnswerNext && !hasForfeited;
+  const label = view.hintsShown === 0 ? 'hint' : 'moreHint';
+  const reveal = () => {
+    setConfirming(false);
+    director.revealHint(view.id);
+  };
+  return (
+    <>
+      {view.hintsShown < view.hints && (
+        <button
+          type="button"
+          className="app-button"
+          data-size="small"
+          aria-label={t(`objectives.${label}For`, { objective })}
+          onClick={warns ? () => setConfirming(true) : reveal}
+        >
+          {t(`objectives.${label}`)}
+        </button>
+      )}
+      <p className="hint-cost">
+        {t(
+          hasForfeited
+            ? 'objectives.answer.forfeited'
+            : hasCost
+              ? 'objectives.answer.cost'
+              : 'objectives.hintCost',
+        )}
+      </p>
+      {isConfirming && (
+        <ConfirmDialog
+          title={t('objectives.answer.title')}
+          body={t('objectives.answer.body')}
+          confirm={t('objectives.answer.confirm')}
+          onConfirm={reveal}
+          onCancel={() => setConfirming(false)}
+        />
+      )}
+    </>
+  );
+}
