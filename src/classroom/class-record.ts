@@ -2,6 +2,23 @@
 export const gradingRules = ['best', 'first', 'latest'] as const;
 export type GradingRule = (typeof gradingRules)[number];
 
+/** When a quiz shows its answer review: as soon as a trainee finishes, or after the quiz has closed. */
+export const quizReviewTimes = ['immediate', 'afterClose'] as const;
+export type QuizReviewTime = (typeof quizReviewTimes)[number];
+
+/** Which of a topic's questions a quiz draws from. Custom questions are in the server's data folder. */
+export const questionSources = ['builtIn', 'custom', 'all'] as const;
+
+/** A quiz draws its `questions` from a pool that consists of the `topics` and the `questionIds`. */
+export interface QuizSelection {
+  /** Exam objective IDs. */
+  readonly topics: readonly string[];
+  /** By default, a topic provides its custom questions only if it has no built-in ones. */
+  readonly source?: (typeof questionSources)[number] | undefined;
+  readonly questionIds?: readonly string[] | undefined;
+  readonly questions: number;
+}
+
 export interface CourseSettings {
   /** The IDs of the classes that hold the labs, quizzes and exams, in teaching order. */
   readonly activities: readonly string[];
@@ -31,6 +48,8 @@ export interface GradingPolicy {
   readonly isUnused?: true | undefined;
   /** The number of attempts that can be graded. */
   readonly attemptLimit?: number | undefined;
+  /** See `getQuizReviewTime`. */
+  readonly review?: QuizReviewTime | undefined;
 }
 
 /** An activity's place in the timetable. It is only displayed. */
@@ -99,8 +118,8 @@ export interface ClassSettings {
   readonly options?: LabOptions;
   readonly grading?: GradingPolicy;
   readonly schedule?: ActivitySchedule;
-  /** Present if the exam session is a quiz. `topics` are exam objective IDs. */
-  readonly quiz?: { readonly topics: readonly string[]; readonly questions: number };
+  /** Present if the exam session is a quiz. */
+  readonly quiz?: QuizSelection;
   /** When the class expires, in wall-clock ms, unless it is an exam session or has the default retention. */
   readonly keptUntil?: number;
   /** When the owner was first warned that the class is about to be deleted, in wall-clock ms. */

@@ -1,5 +1,5 @@
 import { z } from 'zod/mini';
-import { gradingRules } from './class-record.ts';
+import { gradingRules, questionSources, quizReviewTimes } from './class-record.ts';
 import { count, createTextLineSchema, hash, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LENGTH } from './fields.ts';
 import { requestIdSchema } from './requests.ts';
 import { retentionDaysSchema } from './retention.ts';
@@ -14,6 +14,7 @@ export const ACTIVITY_MINUTES = { min: 5, max: 300 } as const;
 /** The maximum number of names in one roster import. */
 export const MAX_ROSTER_SIZE = 1000;
 const MAX_LESSON_STEPS = 500;
+const MAX_QUESTION_IDS = 500;
 
 const name = z.string().check(z.minLength(1), z.maxLength(80));
 const title = createTextLineSchema(MAX_DISPLAY_NAME_LENGTH);
@@ -40,6 +41,8 @@ const labFields = {
   attempts: z.optional(upTo(MAX_ATTEMPT_LIMIT)),
 };
 
+const quizFields = { review: z.optional(z.enum(quizReviewTimes)) };
+
 const lessonStepSchema = z.strictObject({
   minute: z.number().check(z.nonnegative(), z.maximum(43_200)),
   say: z.optional(createTextLineSchema(MAX_TEXT_LENGTH)),
@@ -63,8 +66,11 @@ export const plannedActivitySchemas = {
     /** The quiz's title. */
     quiz: title,
     /** Exam objective IDs. */
-    topics: z.array(name).check(z.minLength(1), z.maxLength(50)),
+    topics: z._default(z.array(name).check(z.maxLength(50)), []),
+    source: z.optional(z.enum(questionSources)),
+    questionIds: z.optional(z.array(name).check(z.maxLength(MAX_QUESTION_IDS))),
     questions: upTo(MAX_QUIZ_QUESTIONS),
+    ...quizFields,
     ...scheduleFields,
     ...weightField,
     minutes,
@@ -110,6 +116,7 @@ const activitySettingsSchema = z.strictObject({
   ...scheduleFields,
   ...weightField,
   ...labFields,
+  ...quizFields,
   dueAt: z.optional(count),
 });
 export type ActivitySettings = z.infer<typeof activitySettingsSchema>;
@@ -123,4 +130,8 @@ export const activityUpdateSchema = z.strictObject({
 export type ActivityUpdate = z.infer<typeof activityUpdateSchema>;
 
 /** `isFollowing` marks a request that the instructor caused by starting the activity. */
-export const enterActivitySchema = z.strictObject({ isFollowing: z.optional(z.boolean()) });
+export const enterActivitySchema = z.strictObject({
+  isFollowing: z.optional(z.boolean()),
+  /** The attempt at a quiz or exam to open or start. The default is the latest one. */
+  attempt: z.optional(z.int().check(z.minimum(1))),
+});

@@ -30,6 +30,12 @@ export interface ExamOutcome {
   readonly endedAt: number;
 }
 
+/** An attempt at a quiz or exam. Each one has its own seat. */
+export interface ExamSitting {
+  readonly seat: string;
+  readonly exam: NonNullable<GradebookCell['exam']>;
+}
+
 /** One trainee's work in one activity. */
 export interface GradebookCell {
   /** The trainee's seat in the activity's class. */
@@ -44,6 +50,10 @@ export interface GradebookCell {
   readonly counted: number | null;
   /** The result of a quiz or exam. `unverified` means that a lab in it awaits the instructor's decision. */
   readonly exam?: ExamOutcome | 'running' | 'unverified';
+  /** Every attempt at a quiz or exam, oldest first, if there are several. `seat` and `exam` are the graded one. */
+  readonly sittings?: readonly ExamSitting[];
+  /** The number of extra attempts at a quiz or exam that the trainee has not started. Absent if there are none. */
+  readonly sittingsLeft?: number;
   /** The calculated grade from 0 to 100, or null if there is none yet. */
   readonly percent: number | null;
 }
@@ -127,5 +137,12 @@ export interface CourseCatalog {
   /** The custom levels in the server's data folder. */
   readonly levels: readonly { readonly id: string; readonly titles: Titles }[];
   readonly exams: readonly { readonly id: string; readonly titles: Titles; readonly minutes: number }[];
+  /** `questions` is the number of built-in questions. */
   readonly topics: readonly { readonly id: string; readonly titles: Titles; readonly questions: number }[];
+  /** The questions in the server's data folder that a quiz can ask. */
+  readonly customQuestions: readonly {
+    readonly id: string;
+    readonly topic: string;
+    readonly titles: Titles;
+  }[];
 }

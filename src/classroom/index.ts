@@ -20,6 +20,7 @@ export * from './grading.ts';
 export { LogReplayer } from './log-replayer.ts';
 export * from './messages.ts';
 export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
+export { getQuizReviewTime } from './quiz-review.ts';
 export * from './requests.ts';
 export * from './retention.ts';
 export { getRoundSeed, type Round } from './round.ts';

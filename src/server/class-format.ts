@@ -37,8 +37,9 @@ function toClassSettings(definition: ClassDefinition): ClassSettings {
       return { ...PLACEHOLDERS, ...common, levelId: examId, levelTitles: titles, exam: { keptUntil } };
     }
     case 'quiz': {
-      const { topics, questions, ...session } = definition;
-      return { ...toClassSettings({ ...session, kind: 'exam' }), quiz: { topics, questions } };
+      const { topics, source, questionIds, questions, ...session } = definition;
+      const quiz = { topics, questions, ...(source && { source }), ...(questionIds && { questionIds }) };
+      return { ...toClassSettings({ ...session, kind: 'exam' }), quiz };
     }
     case 'course': {
       const { kind: _, activities, current, rule, isLms, gradingVersion, ...common } = definition;

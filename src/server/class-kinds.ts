@@ -1,4 +1,11 @@
-import type { ActivitySchedule, ClassSettings, CourseSettings, GradingPolicy, LabOptions } from '#classroom';
+import type {
+  ActivitySchedule,
+  ClassSettings,
+  CourseSettings,
+  GradingPolicy,
+  LabOptions,
+  QuizSelection,
+} from '#classroom';
 
 type CommonFields = Pick<ClassSettings, 'title' | 'owner' | 'keptUntil' | 'warnedAt'>;
 
@@ -26,11 +33,8 @@ export interface ExamDefinition extends ExamSessionFields {
   readonly kind: 'exam';
 }
 
-interface QuizDefinition extends ExamSessionFields {
+interface QuizDefinition extends ExamSessionFields, QuizSelection {
   readonly kind: 'quiz';
-  /** Exam objective IDs. */
-  readonly topics: readonly string[];
-  readonly questions: number;
 }
 
 interface CourseDefinition extends CommonFields, CourseSettings {

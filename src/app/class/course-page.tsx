@@ -18,6 +18,7 @@ import {
 } from './activity-text.ts';
 import { enterActivity, followCourse, signOutOfCourse } from './course-access.ts';
 import { courseProgressSchema } from './course-schemas.ts';
+import { describeSittings, SittingButtons } from './exam-sittings.tsx';
 import { IntroductionLink } from './introduction-link.tsx';
 
 const POLL_MS = 3000;
@@ -61,7 +62,9 @@ export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
                   activity={activity}
                   cell={data.trainee.cells[index] ?? null}
                   clock={data.clock}
-                  onEnter={() => void enterActivity(storage, token, activity.id).then(setFailure)}
+                  onEnter={(attempt) =>
+                    void enterActivity(storage, token, activity.id, { attempt }).then(setFailure)
+                  }
                 />
               ))}
             </ol>
@@ -76,30 +79,33 @@ function TraineeActivity(props: {
   readonly activity: NamedActivity;
   readonly cell: GradebookCell | null;
   readonly clock: number;
-  readonly onEnter: () => void;
+  readonly onEnter: (attempt?: number) => void;
 }) {
   const { t } = useTranslation('courses');
   const { activity, cell, clock } = props;
   const { name, kind, state, grading, settings } = activity;
   const { notice, attemptsLeft } = getGradingOutlook(cell?.attempts ?? [], grading, clock);
-  const isOver =
-    state === 'closed' || typeof cell?.exam === 'object' || (kind !== 'lab' && notice !== undefined);
+  const isOver = state === 'closed' || (kind !== 'lab' && notice !== undefined);
   const facts = [
     t(`state.${state}`),
     ...listSettingTexts({ ...settings, attempts: undefined }),
     ...(attemptsLeft === undefined ? [] : [t('facts.attemptsLeft', { count: attemptsLeft })]),
     ...(notice === undefined || notice === 'closed' ? [] : [t(`facts.${notice}`)]),
+    ...describeSittings(cell).map(({ text }) => text),
   ];
   return (
     <ActivityItem name={name} facts={facts} state={state}>
       <ActivityResult activity={activity} cell={cell} />
       <IntroductionLink moduleId={settings.introduction} />
-      {(!isOver || cell !== null) && (
+      {cell?.exam !== undefined && (
+        <SittingButtons name={name} cell={cell} isOpen={!isOver} onEnter={props.onEnter} />
+      )}
+      {cell?.exam === undefined && (!isOver || cell !== null) && (
         <RowButton
           label={t(isOver ? 'enter.review' : `enter.${kind}`)}
           subject={name}
           kind={state === 'current' && !isOver ? 'primary' : undefined}
-          onClick={props.onEnter}
+          onClick={() => props.onEnter()}
         />
       )}
     </ActivityItem>

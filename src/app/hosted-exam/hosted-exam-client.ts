@@ -60,6 +60,7 @@ export class HostedExamClient {
   private readonly token: string;
   private readonly onOver: () => void;
   private readonly timer: ReturnType<typeof setInterval>;
+  private readonly unsubscribe: () => void;
   private base: { readonly clock: number; readonly at: number };
   /** Lab runs that the server has not acknowledged. */
   private unsentRuns: Map<string, LabRun>;
@@ -86,10 +87,26 @@ export class HostedExamClient {
     this.base = { clock: Date.now() + record.get().aheadMs, at: performance.now() };
     this.clock = createStore(this.base.clock);
     this.timer = setInterval(() => this.tick(), TICK_MS);
+    // Another tab replaces the record when it opens a different attempt.
+    this.unsubscribe = record.subscribe(() => this.isOwn(record.get()) || this.end());
   }
 
   close(): void {
     clearInterval(this.timer);
+    this.unsubscribe();
+  }
+
+  private end(): void {
+    this.close();
+    this.onOver();
+  }
+
+  private isOwn(record: HostedExamRecord | null): boolean {
+    return record?.token === this.token;
+  }
+
+  private change(updater: (current: HostedExamRecord) => HostedExamRecord): Promise<void> {
+    return this.record.change((current) => (this.isOwn(current) ? updater(current) : current));
   }
 
   /** Returns the local state of the attempt, or null if it has not started. */
@@ -147,7 +164,7 @@ export class HostedExamClient {
       await cacheExamPaper(this.services.storage, this.pin, paper);
       this.paper.set(paper);
     }
-    await this.record.change((current) => ({
+    await this.change((current) => ({
       ...current,
       facts,
       acts: current.acts.length >= acts.length ? current.acts : acts,
@@ -176,23 +193,23 @@ export class HostedExamClient {
 
   /** Records which version of the result the candidate has seen. */
   async markResultSeen(seen: string): Promise<void> {
-    await this.record.change((current) => ({ ...current, seen }));
+    await this.change((current) => ({ ...current, seen }));
   }
 
   /** Dismisses the announcement with this ID and all earlier ones. */
   async dismissAnnouncements(dismissed: number): Promise<void> {
-    await this.record.change((current) => ({ ...current, dismissed }));
+    await this.change((current) => ({ ...current, dismissed }));
   }
 
   private async applyStatus(now: CandidateExamStatus): Promise<void> {
+    const { exam, coursePin } = this.record.get().facts;
     this.base = { clock: now.clock, at: performance.now() };
-    await this.record.change((current) => ({
+    await this.change((current) => ({
       ...current,
       facts: { ...current.facts, until: now.session?.until ?? current.facts.until },
       now,
       aheadMs: now.clock - Date.now(),
     }));
-    const { exam, coursePin } = this.record.get().facts;
     const seat = { pin: this.pin, token: this.token, coursePin, isQuiz: isQuiz(exam) };
     await updateExamLock(this.services.examLocks, seat, now);
   }
@@ -205,7 +222,7 @@ export class HostedExamClient {
     const { begunAt, endsAt } = this.record.get().now;
     if (begunAt === null || endsAt === null) return;
     const at = Math.round(Math.max(0, Math.min(this.readClock(), endsAt) - begunAt));
-    void this.record.change((current) => ({ ...current, acts: [...current.acts, { at, act }] }));
+    void this.change((current) => ({ ...current, acts: [...current.acts, { at, act }] }));
     void this.sync();
   }
 
@@ -263,8 +280,7 @@ export class HostedExamClient {
     });
     this.isOnline.set(response.ok || response.error.code !== 'noServer');
     if (!response.ok && response.error.code === 'noSeat') {
-      this.close();
-      this.onOver();
+      this.end();
       await releaseExamLock(this.services.examLocks, this.token);
     }
     return response;

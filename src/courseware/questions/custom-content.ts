@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { QuestionBank } from '#exam';
+import { QUIZ_EXAM_ID, type QuestionBank } from '#exam';
 import { isYamlName } from '#files';
 import { err, ok, type Result } from '#kernel';
 import type { LevelError, SourceLocation } from '#levels';
@@ -119,13 +119,14 @@ export function listNonConflictingCustomLevelFolders(folder: string): readonly s
   return [...customLevelFoldersByName(folder)].flatMap(([id, path]) => (builtIn.includes(id) ? [] : [path]));
 }
 
-/** Returns the question bank for an exam. Built-in exams never draw from custom content. */
+/** Returns the question bank for an exam or for quizzes. Built-in exams never draw from custom content. */
 export function selectBankForExam(
   examId: string,
   builtIn: QuestionBank,
   custom: QuestionBank | null,
 ): QuestionBank {
-  const exam = custom?.exams.find(({ id }) => id === examId);
-  if (custom === null || exam === undefined) return builtIn;
+  if (custom === null) return builtIn;
+  const exam = custom.exams.find(({ id }) => id === examId);
+  if (exam === undefined) return examId === QUIZ_EXAM_ID ? custom : builtIn;
   return { ...custom, items: [...custom.items, ...selectRetiredQuestionsFor(exam, custom.items)] };
 }

@@ -86,6 +86,40 @@ export function changeExamSchedule<Settings extends ExamScheduleHistory>(
   return { ...settings, ...after, pastSchedules: [...pastSchedules, { ...before, replacedAt: now }] };
 }
 
+/** A change to one candidate's extension. Without `extendedUntil`, it removes the extension. */
+export interface ExtensionChange {
+  readonly at: number;
+  readonly extendedUntil?: number | undefined;
+}
+
+/**
+ * Returns the settings as they apply to a candidate whose extension postpones the closing time. Each change
+ * of the extension enters the schedule history, so an extension never resumes an exam that had ended.
+ *
+ * @param changes oldest first
+ */
+export function applyExtensions<Settings extends ExamScheduleHistory>(
+  settings: Settings,
+  changes: readonly ExtensionChange[],
+): Settings {
+  if (changes.length === 0) return settings;
+  const { pastSchedules = [] } = settings;
+  const scheduleBefore = (time: number): ExamSchedule => {
+    const shared = pastSchedules.find(({ replacedAt }) => replacedAt >= time) ?? settings;
+    const { until, sharedExtraMinutes = 0, closedAt } = shared;
+    const extendedUntil = changes.findLast(({ at }) => at < time)?.extendedUntil ?? until;
+    return extendedUntil > until
+      ? { until: extendedUntil, sharedExtraMinutes, closedAt: undefined }
+      : { until, sharedExtraMinutes, closedAt };
+  };
+  const times = [...pastSchedules.map(({ replacedAt }) => replacedAt), ...changes.map(({ at }) => at)];
+  return {
+    ...settings,
+    ...scheduleBefore(Number.POSITIVE_INFINITY),
+    pastSchedules: times.sort((a, b) => a - b).map((time) => ({ ...scheduleBefore(time), replacedAt: time })),
+  };
+}
+
 /** An action and the elapsed exam time that the candidate's browser reported for it. */
 export interface TimedExamAction {
   readonly at: number;

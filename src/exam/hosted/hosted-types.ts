@@ -21,6 +21,8 @@ export interface ExamSessionSettings extends ExamAvailabilityWindow {
 
 /** An exam session's settings, including those that the instructor changed after creating it. */
 export interface StoredExamSettings extends ExamSessionSettings, ExamScheduleHistory {
+  /** Present once the instructor has released the review. */
+  readonly isReviewReleased?: true;
   readonly announcements?: readonly Announcement[];
   /** The name of the training center, which is printed on certificates. */
   readonly center?: string;
@@ -153,6 +155,8 @@ export interface CertificateLookupResult {
 export interface CandidateRow {
   readonly id: string;
   readonly name: string;
+  /** The attempt number. Present only if a course's trainee has more than one attempt. */
+  readonly attempt?: number;
   /** Whether another browser has requested this seat. */
   readonly isAskedFor: boolean;
   readonly now: CandidateExamStatus;
@@ -181,6 +185,12 @@ export type UnverifiedLabDecision = 'exclude' | 'noCredit';
 /** The points and the pass result, which is all that a candidate can see while the review is withheld. */
 export type ExamScore = Pick<ExamEvidence['result'], 'points' | 'isPassed'>;
 
+/** A trainee who can still start an attempt because of an extension. */
+export interface OpenExtension {
+  readonly name: string;
+  readonly until: number;
+}
+
 /** An exam session as shown on the instructor dashboard. */
 export interface ExamSessionOverview {
   readonly facts: Omit<ExamDetailsBeforeStart, 'name'> & Pick<ExamSessionSettings, 'password' | 'draw'>;
@@ -190,6 +200,7 @@ export interface ExamSessionOverview {
   readonly course?: { readonly courseId: string; readonly coursePin: string };
   readonly isLocked: boolean;
   readonly isReviewHeld: boolean;
+  readonly extensions: readonly OpenExtension[];
   readonly clock: number;
   readonly candidates: readonly CandidateRow[];
   readonly appeals: readonly (Appeal & { readonly seat: string })[];

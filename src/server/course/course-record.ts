@@ -32,6 +32,7 @@ export function describeActivity(activity: Activity, course: Course | null): Cou
       weight: grading.weight,
       attempts: grading.attemptLimit,
       dueAt: grading.dueAt,
+      review: grading.review,
     },
   };
 }

@@ -6,8 +6,10 @@ import {
   placeholderName,
   toNameKey,
 } from '#classroom';
-import { type Course, isExamSession, type SeatIn } from '../class-kinds.ts';
+import { isWorking } from '#exam';
+import { type Activity, type Course, isExamSession, type SeatIn } from '../class-kinds.ts';
 import { createEnrollment, type HostedExamService } from '../exam/hosted-exam-service.ts';
+import { getSittingLimit, listSittings, type Sitting } from '../exam/sittings.ts';
 import { HttpError } from '../requests.ts';
 import { derivePassword, hashToken, newId, SEED_UPPER_BOUND } from '../secrets.ts';
 import { type ClassStore, type SeatLinks, toNameColumns } from '../store/class-store.ts';
@@ -119,9 +121,14 @@ export class CourseRoster {
     if (other !== undefined) await this.store.removeSeat(other.id);
     const { db } = this.store;
     const linked = db.selectFrom('activity_seats').select('seat').where('trainee', '=', id);
+    const { called } = toNameColumns(name);
     await db
       .updateTable('seats')
-      .set(toNameColumns(name))
+      // A retake keeps its ID as its key, because the trainee's first seat has the same name.
+      .set((eb) => ({
+        name,
+        called: eb.case().when('called', '=', eb.ref('id')).then(eb.ref('id')).else(called).end(),
+      }))
       .where((eb) => eb('id', '=', id).or('id', 'in', linked))
       .execute();
     return true;
@@ -130,30 +137,51 @@ export class CourseRoster {
   /**
    * Returns the credentials for a trainee's seat in an activity, and creates the seat if the activity is open.
    * A trainee can return to a closed activity to review their work.
+   *
+   * @param attempt selects a sitting of a quiz or exam other than the latest one, or starts the next one
    */
   async enter(
     trainee: SeatIn<Course>,
     activityId: string,
+    attempt?: number,
   ): Promise<{ readonly pin: string; readonly token: string }> {
     const activity = await this.store.activityById(activityId);
     if (activity?.parent?.courseId !== trainee.classId) throw new HttpError(404, 'noClass');
-    const id = hashToken(`${activityId} ${trainee.id}`);
-    if ((await this.store.seatBy('id', id)) === null) {
-      const adjustment = await this.adjustments.current(trainee.id, activityId);
-      const { state } = adjustActivity(
-        describeActivity(activity, trainee.class),
-        adjustment,
-        this.exams.now(),
-      );
-      if (state === 'closed' || activity.isLocked) throw new HttpError(403, 'labClosed');
-      const links = {
-        trainee: trainee.id,
-        enrollment: isExamSession(activity) ? createEnrollment() : undefined,
-      };
-      if (!(await this.addSeat({ id, classId: activityId, name: trainee.name }, links)))
-        throw new HttpError(409, 'nameTaken');
+    const sittings = await listSittings(this.store.db, activityId, trainee.id);
+    const number = attempt ?? Math.max(1, sittings.length);
+    const latest = sittings.at(-1);
+    if (latest !== undefined && number !== sittings.length) {
+      const { now } = await this.exams.getProgress({ id: latest.seat, classId: activityId });
+      if (isWorking({ now })) throw new HttpError(409, 'examInProgress');
     }
+    const id = sittings[number - 1]?.seat ?? (await this.getOrAddSeat(trainee, activity, sittings, number));
     return { pin: activity.pin, token: this.tokenOf(id) };
+  }
+
+  private async getOrAddSeat(
+    trainee: SeatIn<Course>,
+    activity: Activity,
+    sittings: readonly Sitting[],
+    attempt: number,
+  ): Promise<string> {
+    const firstId = hashToken(`${activity.id} ${trainee.id}`);
+    const previous = sittings.at(-1);
+    const id = previous === undefined ? firstId : hashToken(`retake ${previous.seat}`);
+    if (attempt !== sittings.length + 1 || previous?.begunAt === null) throw new HttpError(409, 'noAttempt');
+    if ((await this.store.seatBy('id', id)) !== null) return id;
+    const adjustment = await this.adjustments.current(trainee.id, activity.id);
+    if (attempt > getSittingLimit(adjustment)) throw new HttpError(409, 'noAttempt');
+    const now = this.exams.now();
+    const { state } = adjustActivity(describeActivity(activity, trainee.class), adjustment, now);
+    const isRetake = previous !== undefined;
+    // The instructor's exception for a trainee outranks the lock that a released review sets.
+    const isInvited = isRetake || (adjustment?.extendedUntil ?? now) > now;
+    if (state === 'closed' || (activity.isLocked && !isInvited)) throw new HttpError(403, 'labClosed');
+    const enrollment = isExamSession(activity) ? createEnrollment() : undefined;
+    const seat = { id, classId: activity.id, name: trainee.name };
+    if (!(await this.addSeat(seat, { trainee: trainee.id, enrollment, isRetake })))
+      throw new HttpError(409, 'nameTaken');
+    return id;
   }
 
   /** Whether a trainee has started a quiz or exam and is still working on it. */

@@ -19,7 +19,7 @@ import type { ServerServices } from '../services.ts';
 import { buildCourseReview } from './course-review.ts';
 import { exportPlan } from './export-plan.ts';
 import { buildCourseProgress, buildGradebook } from './gradebook.ts';
-import { listQuizQuestions } from './quiz.ts';
+import { describeQuizContent } from './quiz.ts';
 
 const MAX_ROSTER_BYTES = 256_000;
 /** The maximum size of a plan, which can include custom levels. */
@@ -95,17 +95,12 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
 }
 
 function buildCatalog({ levels, examSource }: ServerServices): CourseCatalog {
-  const bank = examSource.getQuestionBank('');
   return {
     levels: levels.ids().map((id) => ({ id, titles: getTitlesByLanguage(levels.load(id)?.texts ?? {}) })),
     exams: examSource
       .exams()
       .map(({ id, minutes, text }) => ({ id, minutes, titles: getTitlesByLanguage(text) })),
-    topics: bank.objectives.map(({ id, text }) => ({
-      id,
-      titles: text,
-      questions: listQuizQuestions(bank, id).length,
-    })),
+    ...describeQuizContent(examSource),
   };
 }
 
@@ -127,9 +122,9 @@ export function addTraineeCourseRoutes(app: FastifyInstance, services: ServerSer
 
   app.post<ById>('/class/course/activities/:id', async (request) => {
     const trainee = await traineeOf(request);
-    const { isFollowing } = parseRequest(enterActivitySchema, request.body);
+    const { isFollowing, attempt } = parseRequest(enterActivitySchema, request.body);
     if (isFollowing && (await courses.roster.isTakingExam(trainee.id)))
       throw new HttpError(409, 'examInProgress');
-    return courses.roster.enter(trainee, request.params.id);
+    return courses.roster.enter(trainee, request.params.id, attempt);
   });
 }

@@ -5,10 +5,9 @@ import {
   type InstructorCommandBody,
   type PlannedActivity,
   type PlannedLab,
-  type PlannedQuiz,
 } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
-import { QUIZ_EXAM_ID, type QuestionBank } from '#exam';
+import { QUIZ_EXAM_ID } from '#exam';
 import type { ActivityDefinition, Course } from '../class-kinds.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
@@ -31,7 +30,7 @@ type CourseFields = Pick<Course, 'title' | 'owner' | 'keptUntil' | 'gradingVersi
 /** Replaces an activity's settings. Settings that do not apply to its kind are ignored. */
 export function withActivitySettings<Definition extends ActivityDefinition>(
   activity: Definition,
-  { day, start, minutes, introduction, dueAt, attempts, weight, ...chosen }: ActivitySettings,
+  { day, start, minutes, introduction, dueAt, attempts, weight, review, ...chosen }: ActivitySettings,
 ): Definition {
   const { kind, grading, schedule } = activity;
   const {
@@ -47,7 +46,13 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
   return {
     ...activity,
     schedule: { day, start, minutes: fixedMinutes ?? minutes, introduction },
-    grading: { ...grading, weight, dueAt, attemptLimit: kind === 'lab' ? attempts : undefined },
+    grading: {
+      ...grading,
+      weight,
+      dueAt,
+      attemptLimit: kind === 'lab' ? attempts : undefined,
+      review: kind === 'quiz' ? review : undefined,
+    },
     ...(kind === 'lab' && { options: { hints, coach, clusterView, realTime, answerHint, fixedSeed } }),
   };
 }
@@ -83,20 +88,13 @@ function draftContent(
       { ...request, examId: planned.exam, holdReview: true },
       common,
     );
-  const source = { ...examSource, getQuestionBank: () => createQuizBank(examSource, planned) };
-  const draft = draftExamSession(
-    exams,
-    source,
-    { ...request, examId: QUIZ_EXAM_ID, holdReview: false },
-    common,
-  );
-  const { topics, questions } = planned;
-  return { ...draft, definition: { ...draft.definition, kind: 'quiz', topics, questions } };
-}
-
-function createQuizBank(source: QuizSource, planned: PlannedQuiz): QuestionBank {
-  const bank = buildQuizBank(source.getQuestionBank(''), planned);
-  return source.withExhibits?.(bank, QUIZ_EXAM_ID) ?? bank;
+  const quizSource = { ...examSource, getQuestionBank: () => buildQuizBank(examSource, planned) };
+  const draft = draftExamSession(exams, quizSource, { ...request, examId: QUIZ_EXAM_ID }, common);
+  const { topics, source, questionIds, questions } = planned;
+  return {
+    ...draft,
+    definition: { ...draft.definition, kind: 'quiz', topics, source, questionIds, questions },
+  };
 }
 
 /** Converts a lab's lesson steps to scheduled instructor commands. */

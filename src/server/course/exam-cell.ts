@@ -1,21 +1,56 @@
-import type { GradebookCell } from '#classroom';
+import type { Adjustment, CourseActivity, ExamSitting, GradebookCell, GradingRule } from '#classroom';
+import { getSittingLimit, listSittings } from '../exam/sittings.ts';
 import type { ServerServices } from '../services.ts';
+import type { ActivitySeat } from './activity-seats.ts';
 
-/** Returns a trainee's result in a quiz or exam, or null if they have not started it. */
-export async function readExamCell(
+/** Returns the results in a quiz or exam, by trainee ID. A trainee who has not started it has none. */
+export async function readExamCells(
+  services: ServerServices,
+  { id, grading }: CourseActivity,
+  seats: readonly ActivitySeat[],
+  adjustmentOf: (trainee: string) => Adjustment | undefined,
+): Promise<ReadonlyMap<string, GradebookCell | null>> {
+  const cells = new Map<string, GradebookCell | null>();
+  for (const link of seats) {
+    const { trainee } = link;
+    const hasRetake = cells.has(trainee);
+    const own = hasRetake ? await listSittings(services.store.db, id, trainee) : [link];
+    const sittings = await Promise.all(own.map(({ seat }) => readSitting(services, seat)));
+    const begun = sittings.filter((sitting) => sitting !== null);
+    cells.set(trainee, toCell(begun, grading.rule, getSittingLimit(adjustmentOf(trainee))));
+  }
+  return cells;
+}
+
+async function readSitting(
   { store, exams, grader }: ServerServices,
-  seatId: string,
-): Promise<GradebookCell | null> {
-  const hasBegun = (await exams.store.candidate(seatId))?.begunAt != null;
-  const seat = hasBegun ? await store.seatBy('id', seatId) : null;
+  id: string,
+): Promise<ExamSitting | null> {
+  const hasBegun = (await exams.store.candidate(id))?.begunAt != null;
+  const seat = hasBegun ? await store.seatBy('id', id) : null;
   if (seat === null) return null;
   const { result, unverified } = await grader.gradingOf(seat);
-  const cell = { seat: seat.id, attempts: [], attempt: 1, counted: null };
-  if (result === null)
-    return { ...cell, exam: unverified.length > 0 ? 'unverified' : 'running', percent: null };
-  const {
-    finishedAt: endedAt,
-    result: { points, isPassed },
-  } = result.evidence;
-  return { ...cell, exam: { points, isPassed, endedAt }, percent: points / 10 };
+  if (result === null) return { seat: id, exam: unverified.length > 0 ? 'unverified' : 'running' };
+  const { finishedAt: endedAt, result: score } = result.evidence;
+  return { seat: id, exam: { points: score.points, isPassed: score.isPassed, endedAt } };
+}
+
+const pointsOf = ({ exam }: ExamSitting): number | null => (typeof exam === 'object' ? exam.points : null);
+
+/** The rule selects among the sittings that have ended and are within the limit. */
+function toCell(sittings: readonly ExamSitting[], rule: GradingRule, limit: number): GradebookCell | null {
+  const ended = sittings.slice(0, limit).filter(({ exam }) => exam !== 'running');
+  const [best] = ended.toSorted((a, b) => (pointsOf(b) ?? -1) - (pointsOf(a) ?? -1));
+  const selected = { best, first: ended[0], latest: ended.at(-1) }[rule] ?? sittings[0];
+  if (selected === undefined) return null;
+  const points = pointsOf(selected);
+  return {
+    ...selected,
+    attempts: [],
+    attempt: sittings.length,
+    counted: null,
+    percent: points === null ? null : points / 10,
+    ...(sittings.length > 1 && { sittings }),
+    ...(limit > sittings.length && { sittingsLeft: limit - sittings.length }),
+  };
 }

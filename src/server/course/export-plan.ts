@@ -28,9 +28,18 @@ async function toPlannedActivity(store: ClassStore, activity: Activity): Promise
       };
     }
     case 'quiz': {
-      const { examId, titles, topics, questions } = activity;
+      const { examId, titles, topics, source, questionIds, questions, grading } = activity;
       const [title = examId] = Object.values(titles);
-      return { quiz: title, ...schedule, minutes: schedule.minutes ?? 0, topics: [...topics], questions };
+      return {
+        quiz: title,
+        ...schedule,
+        minutes: schedule.minutes ?? 0,
+        topics: [...topics],
+        source,
+        questionIds: questionIds && [...questionIds],
+        questions,
+        review: grading?.review,
+      };
     }
     case 'exam':
       return { exam: activity.examId, ...schedule };

@@ -18,7 +18,7 @@ import { type ActivitySeat, listActivitySeats } from './activity-seats.ts';
 import type { AdjustmentHistories } from './adjustment-store.ts';
 import { describeActivity, loadActivities } from './course-record.ts';
 import type { Trainee } from './course-roster.ts';
-import { readExamCell } from './exam-cell.ts';
+import { readExamCells } from './exam-cell.ts';
 import { readLabRecords } from './lab-records.ts';
 
 /** An activity and its cells, by trainee ID. */
@@ -115,9 +115,8 @@ async function readColumn(
 ): Promise<Column> {
   const activity = describeActivity(stored, context.course);
   if (stored.kind === 'lab') return { activity, cells: await readLabCells(context, stored, activity, seats) };
-  const cells = new Map<string, GradebookCell | null>();
-  for (const { seat, trainee } of seats) cells.set(trainee, await readExamCell(context.services, seat));
-  return { activity, cells };
+  const adjustmentOf = (trainee: string) => context.historyOf(trainee, activity.id).at(-1);
+  return { activity, cells: await readExamCells(context.services, activity, seats, adjustmentOf) };
 }
 
 async function readLabCells(

@@ -1,5 +1,5 @@
-import type { PlannedQuiz } from '#classroom';
-import { type Exam, QUIZ_EXAM_ID, type QuestionBank } from '#exam';
+import type { CourseCatalog, PlannedQuiz, QuizSelection } from '#classroom';
+import { type Exam, type ExamQuestion, QUIZ_EXAM_ID, type QuestionBank } from '#exam';
 import type { ExamSource } from '../exam/exam-content.ts';
 import { HttpError } from '../requests.ts';
 
@@ -11,21 +11,60 @@ export interface QuizSource extends ExamSource {
 
 const PASS_SHARE = 0.65;
 
-/** Returns the questions on an exam objective that can be asked without their case study. */
-export const listQuizQuestions = ({ items }: QuestionBank, topic: string) =>
-  items.filter(({ objective, study }) => objective === topic && study === undefined);
+/** Returns every exam objective with its questions, except those that need their case study. */
+function listTopics(source: ExamSource) {
+  const builtInIds = new Set(source.getQuestionBank('').items.map(({ id }) => id));
+  const { objectives, items } = source.getQuestionBank(QUIZ_EXAM_ID);
+  return objectives.map((objective) => {
+    const all = items.filter((item) => item.objective === objective.id && item.study === undefined);
+    const builtIn = all.filter(({ id }) => builtInIds.has(id));
+    return { objective, all, builtIn, custom: all.filter(({ id }) => !builtInIds.has(id)) };
+  });
+}
+
+/** Describes the topics and the custom questions that an instructor can choose. */
+export function describeQuizContent(source: ExamSource): Pick<CourseCatalog, 'topics' | 'customQuestions'> {
+  const topics = listTopics(source);
+  const describe = ({ id, objective, text }: ExamQuestion) => ({
+    id,
+    topic: objective,
+    titles: Object.fromEntries(Object.entries(text).map(([language, { question }]) => [language, question])),
+  });
+  return {
+    topics: topics.map(({ objective: { id, text }, builtIn }) => ({
+      id,
+      titles: text,
+      questions: builtIn.length,
+    })),
+    customQuestions: topics.flatMap(({ custom }) => custom.map(describe)),
+  };
+}
+
+/**
+ * Returns the questions that a quiz draws from, by topic. A built-in topic includes custom questions only on
+ * request, because a quiz's review would reveal the keys of a custom exam.
+ */
+function selectPools(examSource: ExamSource, { topics, source, questionIds = [] }: QuizSelection) {
+  const known = listTopics(examSource);
+  const missingTopic = topics.find((id) => !known.some(({ objective }) => objective.id === id));
+  if (missingTopic !== undefined) throw new HttpError(404, 'noTopic', missingTopic);
+  const missing = questionIds.find((id) => !known.some(({ all }) => all.some((item) => item.id === id)));
+  if (missing !== undefined) throw new HttpError(404, 'noQuestion', missing);
+  return known.flatMap(({ objective, ...questions }) => {
+    const bySource = questions[source ?? (questions.builtIn.length > 0 ? 'builtIn' : 'custom')];
+    const chosen = topics.includes(objective.id) ? bySource : [];
+    const pool = questions.all.filter((item) => chosen.includes(item) || questionIds.includes(item.id));
+    return pool.length === 0 ? [] : [{ objective, pool }];
+  });
+}
 
 /** Builds a question bank whose only exam is the quiz. The questions are spread evenly over the topics. */
-export function buildQuizBank(
-  bank: QuestionBank,
-  { quiz: title, topics, questions, minutes }: PlannedQuiz,
-): QuestionBank {
-  const unknown = topics.find((topic) => !bank.objectives.some(({ id }) => id === topic));
-  if (unknown !== undefined) throw new HttpError(404, 'noTopic', unknown);
-  const objectives = bank.objectives.filter(({ id }) => topics.includes(id));
-  const pools = objectives.map(({ id }) => listQuizQuestions(bank, id));
+export function buildQuizBank(source: QuizSource, planned: PlannedQuiz): QuestionBank {
+  const { quiz: title, questions, minutes } = planned;
+  const pools = selectPools(source, planned);
+  const objectives = pools.map(({ objective }) => objective);
   const slots = pools
-    .flatMap((pool) => pool.map(({ objective }, round) => ({ objective, round })))
+    .flatMap(({ pool }) => pool.map(({ objective }, round) => ({ objective, round })))
     .sort((a, b) => a.round - b.round)
     .slice(0, questions);
   if (slots.length < questions) throw new HttpError(400, 'noQuestions', title);
@@ -47,5 +86,6 @@ export function buildQuizBank(
       .filter(({ items }) => items > 0),
     text: Object.fromEntries([...languages].map((language) => [language, { title, lead: leadIn(language) }])),
   };
-  return { objectives, items: pools.flat(), rooms: [], exams: [exam] };
+  const bank = { objectives, items: pools.flatMap(({ pool }) => pool), rooms: [], exams: [exam] };
+  return source.withExhibits?.(bank, QUIZ_EXAM_ID) ?? bank;
 }

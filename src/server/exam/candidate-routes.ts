@@ -8,6 +8,7 @@ import type { ClassStore } from '../store/class-store.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import { appealSchema, progressUpdateSchema } from './exam-messages.ts';
 import type { HostedExamService } from './hosted-exam-service.ts';
+import { isReviewHeld } from './review-hold.ts';
 
 /** The maximum size of a progress update. It is high because each update contains complete lab runs. */
 const MAX_UPDATE_BYTES = 4_000_000;
@@ -27,7 +28,7 @@ export function addCandidateRoutes(
   // Rejects the request while the review is withheld, because results and appeals can reveal answer keys.
   const reviewSeatOf = async (request: FastifyRequest): Promise<SeatIn<ExamSession>> => {
     const seat = await seatOf(request);
-    if (await exams.isReviewHeld(seat.classId)) throw new HttpError(409, 'reviewHeld');
+    if (await isReviewHeld(store, exams, seat.class)) throw new HttpError(409, 'reviewHeld');
     return seat;
   };
   app.get('/class/exam/score', async (request): Promise<ExamScore> => {

@@ -14,6 +14,8 @@ import { toJson } from '../store/json.ts';
 import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
 import { getLiveSessionDetails, getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
+import { isReviewHeld, listOpenExtensions } from './review-hold.ts';
+import { listSittings } from './sittings.ts';
 
 /** Drafts an exam session. Throws if its time window is invalid or its exam does not exist. */
 export function draftExamSession(
@@ -42,28 +44,33 @@ export async function getExamSessionOverview(
   store: ClassStore,
   exams: HostedExamService,
   grader: ExamGrader,
-  { id, pin, isLocked, parent }: ExamSession,
+  session: ExamSession,
 ): Promise<ExamSessionOverview> {
+  const { id, pin, isLocked, parent } = session;
   const [settings, { exam, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
-  const [seats, requested, records] = await Promise.all([
+  const [seats, requested, records, sittings] = await Promise.all([
     store.seatsOf(id),
     store.requestedSeats(id),
     exams.store.candidates(id),
+    listSittings(store.db, id),
   ]);
   const candidates: CandidateRow[] = [];
   for (const seat of seats) {
     const record = records.get(seat.id);
     if (record === undefined) continue;
-    const arrived = await exams.getSubmissions(seat.id);
+    const { submissions, now } = await exams.getProgress(seat);
+    const trainee = sittings.find((one) => one.seat === seat.id)?.trainee;
+    const own = sittings.filter((one) => one.trainee === trainee);
     const { sitting, items } = await exams.getCandidatePaper(id, record);
     const { result, unverified } = await grader.gradingOf(seat);
     candidates.push({
       id: seat.id,
       name: seat.name,
+      ...(own.length > 1 && { attempt: own.findIndex((one) => one.seat === seat.id) + 1 }),
       isAskedFor: requested.has(seat.id),
-      now: exams.getStatus(record, settings, exam, arrived),
+      now,
       heard: record.heard,
-      done: applyExamActions(sitting, arrived.acts).tasks.filter((task) => isTaskComplete(task, items))
+      done: applyExamActions(sitting, submissions.acts).tasks.filter((task) => isTaskComplete(task, items))
         .length,
       tasks: sitting.tasks.length,
       points: result?.evidence.result.points ?? null,
@@ -83,7 +90,8 @@ export async function getExamSessionOverview(
     clock: exams.now(),
     candidates,
     isLocked: isLocked === true,
-    isReviewHeld: await exams.isReviewHeld(id),
+    isReviewHeld: await isReviewHeld(store, exams, session),
+    extensions: await listOpenExtensions(store, session, exams.now()),
     appeals: await exams.store.appeals(id),
     withdrawn: await exams.store.withdrawn(id),
   };

@@ -3,6 +3,7 @@ import type {
   Appeal,
   ExamEvidence,
   ExamProgressUpdate,
+  ExtensionChange,
   LabRun,
   ReceivedExamAction,
   StoredExamSettings,
@@ -112,7 +113,11 @@ export class ExamStore {
   /** Locks admission before releasing the review, so that nobody can join after reading the answers. */
   async releaseReview(classId: string): Promise<void> {
     await this.db.updateTable('classes').set({ locked: 1 }).where('id', '=', classId).execute();
-    await this.changeSettings(classId, (settings) => ({ ...settings, holdReview: false }));
+    await this.changeSettings(classId, (settings) => ({
+      ...settings,
+      holdReview: false,
+      isReviewReleased: true,
+    }));
   }
 
   async labDecisions(seat: string): Promise<ReadonlyMap<string, UnverifiedLabDecision>> {
@@ -141,6 +146,25 @@ export class ExamStore {
   async candidates(classId: string): Promise<ReadonlyMap<string, CandidateRecord>> {
     const rows = await this.db.selectFrom('exam_seats').selectAll().where('class', '=', classId).execute();
     return new Map(rows.map((row) => [row.seat, candidateOf(row)]));
+  }
+
+  /** Returns the history of the extensions that a course grants to one seat or in one session, by seat. */
+  async extensions(
+    column: 'seat' | 'class',
+    id: string,
+  ): Promise<ReadonlyMap<string, readonly ExtensionChange[]>> {
+    const rows = await this.db
+      .selectFrom('activity_seats as link')
+      .innerJoin('adjustments', (join) =>
+        join.onRef('adjustments.seat', '=', 'link.trainee').onRef('adjustments.activity', '=', 'link.class'),
+      )
+      .select(['link.seat', 'adjustments.body'])
+      .where(`link.${column}`, '=', id)
+      .orderBy('adjustments.n')
+      .execute();
+    const bySeat = new Map<string, ExtensionChange[]>();
+    for (const { seat, body } of rows) bySeat.set(seat, [...(bySeat.get(seat) ?? []), fromJson(body)]);
+    return bySeat;
   }
 
   /** Records the start time. Repeated calls have no effect. */

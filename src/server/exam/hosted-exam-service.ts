@@ -3,6 +3,7 @@ import type { Seat } from '#classroom';
 import { DAY_MS } from '#classroom';
 import {
   applyExamActions,
+  applyExtensions,
   type CandidateExamStatus,
   changeExamSchedule,
   createExamAttempt,
@@ -122,14 +123,16 @@ export class HostedExamService {
     });
   }
 
-  /** Loads everything that determines a candidate's progress. */
+  /** Loads everything that determines a candidate's progress. `settings` includes their extension. */
   async getProgress({ id, classId }: Pick<Seat, 'id' | 'classId'>) {
-    const [candidate, settings, content, submissions] = await Promise.all([
+    const [candidate, shared, extensions, content, submissions] = await Promise.all([
       this.candidate(id),
       this.settings(classId),
+      this.store.extensions('seat', id),
       this.getContent(classId),
       this.getSubmissions(id),
     ]);
+    const settings = applyExtensions(shared, extensions.get(id) ?? []);
     const now = this.getStatus(candidate, settings, content.exam, submissions);
     return { candidate, settings, content, submissions, now };
   }
@@ -140,19 +143,19 @@ export class HostedExamService {
     return found;
   }
 
-  /**
-   * Whether the review is still withheld. Unless the instructor releases it, it opens when the session has
-   * closed and no candidate with extra time is still working.
-   */
-  async isReviewHeld(classId: string): Promise<boolean> {
-    const settings = await this.settings(classId);
-    if (settings.holdReview !== true) return false;
-    if (this.now() < settings.until) return true;
-    const { exam } = await this.getContent(classId);
-    for (const { seat, begunAt, extraMinutes } of (await this.store.candidates(classId)).values()) {
+  /** Whether any candidate has started the exam and can still change their answers. */
+  async isAnyoneWorking(classId: string): Promise<boolean> {
+    const [settings, { exam }, candidates, extensions] = await Promise.all([
+      this.settings(classId),
+      this.getContent(classId),
+      this.store.candidates(classId),
+      this.store.extensions('class', classId),
+    ]);
+    for (const { seat, begunAt, extraMinutes } of candidates.values()) {
+      if (begunAt === null) continue;
+      const schedule = applyExtensions(settings, extensions.get(seat) ?? []);
       const hasTime =
-        begunAt !== null &&
-        this.now() <= getCandidateDeadline({ begunAt, extraMinutes }, exam, settings) + GRACE_MS;
+        this.now() <= getCandidateDeadline({ begunAt, extraMinutes }, exam, schedule) + GRACE_MS;
       if (hasTime && !hasFinished(await this.store.actions(seat))) return true;
     }
     return false;
@@ -182,9 +185,9 @@ export class HostedExamService {
 
   /** Starts a candidate's exam if the session is open. */
   async begin(seat: SeatIn<ExamSession>): Promise<OpenExamResponse<CompiledLevel>> {
-    const { from, until } = await this.settings(seat.classId);
+    const { candidate, settings } = await this.getProgress(seat);
+    const [{ begunAt }, { from, until }] = [candidate, settings];
     const now = this.now();
-    const { begunAt } = await this.candidate(seat.id);
     if (begunAt === null && now < from) throw new HttpError(409, 'examNotOpen');
     if (begunAt === null && now >= until) throw new HttpError(409, 'examClosed');
     await this.store.begin(seat.id, now);
@@ -224,7 +227,7 @@ export class HostedExamService {
     return { ...status, session: getLiveSessionDetails(settings) };
   }
 
-  async getSubmissions(seat: string): Promise<Submissions> {
+  private async getSubmissions(seat: string): Promise<Submissions> {
     const [acts, arrivals] = await Promise.all([this.store.actions(seat), this.store.runArrivals(seat)]);
     return { acts, arrivals };
   }
@@ -245,7 +248,7 @@ export class HostedExamService {
   }
 
   /** Computes a candidate's deadline, whether their exam has ended, and how many submissions were late. */
-  getStatus(
+  private getStatus(
     { begunAt, extraMinutes, countsLate }: CandidateRecord,
     settings: StoredExamSettings,
     exam: ExamSessionContent['exam'],

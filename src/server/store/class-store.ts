@@ -31,6 +31,8 @@ export interface SeatLinks {
   /** The ID of the trainee's seat in the course that the class belongs to. */
   readonly trainee?: string;
   readonly enrollment?: Enrollment | undefined;
+  /** Marks a further seat of the same trainee. Its ID takes the place of its name as the unique key. */
+  readonly isRetake?: boolean;
 }
 
 /** Stores classes, seats, instructor commands and logs. Commands and log entries are append-only. */
@@ -132,12 +134,13 @@ export class ClassStore {
     { id, classId, name, seed }: Omit<SeatIn, 'class'>,
     tokenHash: string,
     joined: number,
-    { trainee, enrollment }: SeatLinks = {},
+    { trainee, enrollment, isRetake }: SeatLinks = {},
   ): Promise<boolean> {
+    const names = { ...toNameColumns(name), ...(isRetake && { called: id }) };
     await this.db.transaction().execute(async (db) => {
       await db
         .insertInto('seats')
-        .values({ id, class: classId, ...toNameColumns(name), token: tokenHash, seed, joined })
+        .values({ id, class: classId, ...names, token: tokenHash, seed, joined })
         .onConflict((conflict) => conflict.doNothing())
         .execute();
       if (trainee !== undefined) await insertForSeat(db, 'activity_seats', id, { trainee });

@@ -100,7 +100,8 @@ export class CourseTrainee {
   enter(
     activityId: string | undefined,
     isFollowing = false,
+    attempt?: number,
   ): Promise<{ readonly pin: string; readonly token: string }> {
-    return this.client.request('POST', `course/activities/${activityId}`, { isFollowing });
+    return this.client.request('POST', `course/activities/${activityId}`, { isFollowing, attempt });
   }
 }

@@ -8,6 +8,7 @@ import {
   createExamAttempt,
   createExamEvidence,
   gradeExam,
+  QUIZ_EXAM_ID,
   type QuestionDefinition,
 } from '#exam';
 import { createExamSource } from '../../../src/cli/exam-source.ts';
@@ -60,6 +61,7 @@ it('supports custom exams, questions and objectives without affecting the built-
   ]);
   const [custom, builtIn] = [source.getQuestionBank('ours'), source.getQuestionBank('availability')];
   expect(builtIn.items.some(({ id }) => id === 'our-question')).toBe(false);
+  expect(source.getQuestionBank(QUIZ_EXAM_ID).items.some(({ id }) => id === 'our-question')).toBe(true);
   expect(await run('items', '--keys-only', '--only', 'our-question', '--data', folder)).toBe(
     '0 Questions checked: 1. Answer key errors: 0.',
   );

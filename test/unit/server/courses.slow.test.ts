@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import type { PlannedQuiz } from '#classroom';
 import { gradeRun } from '#exam';
 import { CLASS_TABLES } from '../../../src/server/store/tables.ts';
 import { Candidate } from '../../support/class/candidate.ts';
@@ -209,7 +210,13 @@ describe('homework', () => {
 });
 
 describe('quizzes and exams', () => {
-  const QUIZ = { quiz: 'Check', topics: ['70-284.storage', '70-284.protocols'], questions: 6, minutes: 10 };
+  const QUIZ: PlannedQuiz = {
+    quiz: 'Check',
+    topics: ['70-284.storage', '70-284.protocols'],
+    questions: 6,
+    minutes: 10,
+    review: 'immediate',
+  };
   const begin = async (trainee: CourseTrainee, index: number) => {
     const candidate = new Candidate(server.url, '').setToken(
       (await trainee.enter(course.activities[index])).token,
@@ -322,6 +329,7 @@ describe('quizzes and exams', () => {
   it.each([
     [{ ...QUIZ, topics: ['70-284.protocols'], questions: 60 }, '400 noQuestions'],
     [{ ...QUIZ, topics: ['quorum'] }, '404 noTopic'],
+    [{ ...QUIZ, questionIds: ['missing'] }, '404 noQuestion'],
     [{ exam: 'final' }, '404 noExam'],
     [{ lab: '99-missing' }, '404 noLevel'],
   ])('creates nothing if a plan contains %j', async (invalid, outcome) => {

@@ -14,6 +14,7 @@ import type { ApiError } from '../../api/api-request.ts';
 import { formatModuleTitle } from '../../shell/module-title.ts';
 import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
+import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
 
 const LAB_OPTIONS = ['hints', 'coach', 'clusterView', 'realTime'] as const;
 
@@ -25,6 +26,7 @@ function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
     minutes: readNumber(form, 'minutes'),
     introduction: readText(form, 'introduction'),
     ...(due === undefined ? {} : { dueAt: new Date(due).getTime() }),
+    ...(kind === 'quiz' && { review: readQuizReview(form) }),
     ...(kind === 'lab'
       ? {
           attempts: readNumber(form, 'attempts'),
@@ -90,6 +92,7 @@ export function ActivitySettingsDialog(props: {
           defaultValue={due}
         />
       )}
+      {isQuiz && <QuizReviewField review={settings.review} />}
       {kind === 'lab' && <LabFields settings={settings} />}
     </FormDialog>
   );

@@ -1,29 +1,16 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import {
-  ACTIVITY_MINUTES,
-  type ActivityKind,
-  type CourseCatalog,
-  MAX_QUIZ_QUESTIONS,
-  type PlannedActivity,
-} from '#classroom';
+import type { ActivityKind } from '#classroom';
 import { selectTranslation } from '#i18n';
-import type { Result } from '#kernel';
-import type { ApiError } from '../../api/api-request.ts';
-import { Choice, Field, FormDialog, NameField, SmallButton } from '../form-controls.tsx';
+import { Choice, Field, FormDialog, SmallButton } from '../form-controls.tsx';
 import { groupLevelChoices, useLevelChoices } from '../level-choices.ts';
-
-interface AddActivityProps {
-  readonly catalog: CourseCatalog;
-  readonly onAdd: (activities: readonly PlannedActivity[]) => Promise<Result<unknown, ApiError>>;
-}
-
-type DialogProps = AddActivityProps & { readonly onClose: () => void };
+import { type AddDialogProps, useSelection } from './add-dialog.ts';
+import { QuizDialog } from './quiz-dialog.tsx';
 
 const DIALOGS = { lab: LabDialog, quiz: QuizDialog, exam: ExamDialog };
 
 /** The buttons and dialogs that add labs, quizzes and exams to a plan or a course. */
-export function AddActivityButtons(props: AddActivityProps) {
+export function AddActivityButtons(props: Omit<AddDialogProps, 'onClose'>) {
   const { t } = useTranslation('courses');
   const [adding, setAdding] = useState<ActivityKind | null>(null);
   const Dialog = adding && DIALOGS[adding];
@@ -37,17 +24,7 @@ export function AddActivityButtons(props: AddActivityProps) {
   );
 }
 
-/** Tracks a set of check boxes, in the order in which they were selected. */
-function useSelection() {
-  const [ids, setIds] = useState<readonly string[]>([]);
-  const bind = (id: string) => ({
-    checked: ids.includes(id),
-    onChange: () => setIds(ids.includes(id) ? ids.filter((one) => one !== id) : [...ids, id]),
-  });
-  return { ids, bind };
-}
-
-function LabDialog({ catalog, onAdd, onClose }: DialogProps) {
+function LabDialog({ catalog, onAdd, onClose }: AddDialogProps) {
   const { t } = useTranslation(['courses', 'app']);
   const levels = useLevelChoices(catalog.levels);
   const { ids, bind } = useSelection();
@@ -90,65 +67,7 @@ function LabDialog({ catalog, onAdd, onClose }: DialogProps) {
   );
 }
 
-function QuizDialog({ catalog, onAdd, onClose }: DialogProps) {
-  const { t, i18n } = useTranslation('courses');
-  const { ids, bind } = useSelection();
-  const available = catalog.topics.reduce(
-    (sum, { id, questions }) => sum + (ids.includes(id) ? questions : 0),
-    0,
-  );
-  const add = (form: FormData) =>
-    onAdd([
-      {
-        quiz: String(form.get('title')),
-        topics: [...ids],
-        questions: Number(form.get('questions')),
-        minutes: Number(form.get('minutes')),
-      },
-    ]);
-  return (
-    <FormDialog
-      title={t('add.quiz')}
-      submit={t('add.quiz')}
-      isWide
-      isIncomplete={ids.length === 0}
-      onSubmit={add}
-      onClose={onClose}
-    >
-      <div className="form-columns">
-        <NameField label={t('add.title')} name="title" />
-        <Field
-          label={t('add.questions')}
-          name="questions"
-          type="number"
-          required
-          min={1}
-          max={Math.min(available || MAX_QUIZ_QUESTIONS, MAX_QUIZ_QUESTIONS)}
-          defaultValue={10}
-        />
-        <Field
-          label={t('settings.timeLimit')}
-          name="minutes"
-          type="number"
-          required
-          {...ACTIVITY_MINUTES}
-          defaultValue={15}
-        />
-      </div>
-      <fieldset className="choice-list">
-        <legend>{t('add.topics')}</legend>
-        {catalog.topics.map(({ id, titles, questions }) => (
-          <Choice key={id} {...bind(id)}>
-            {selectTranslation(titles, i18n.language)}{' '}
-            <small className="class-quiet">{t('facts.questions', { count: questions })}</small>
-          </Choice>
-        ))}
-      </fieldset>
-    </FormDialog>
-  );
-}
-
-function ExamDialog({ catalog, onAdd, onClose }: DialogProps) {
+function ExamDialog({ catalog, onAdd, onClose }: AddDialogProps) {
   const { t, i18n } = useTranslation('courses');
   const add = (form: FormData) => onAdd([{ exam: String(form.get('exam')) }]);
   return (

@@ -16,6 +16,7 @@ export const catalogSchema: ResponseSchema<CourseCatalog> = z.object({
   levels: z.array(z.object({ id, titles })),
   exams: z.array(z.object({ id, titles, minutes: z.number() })),
   topics: z.array(z.object({ id, titles, questions: z.number() })),
+  customQuestions: z.array(z.object({ id, topic: id, titles })),
 });
 
 export const reviewSchema: ResponseSchema<CourseReview> = z.object({

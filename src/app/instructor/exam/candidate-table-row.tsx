@@ -15,7 +15,8 @@ export function CandidateTableRow(props: {
 }) {
   const { t } = useTranslation(['class', 'exam-session']);
   const { candidate: one, clock } = props;
-  const { now, name, done, tasks, points, isPassed } = one;
+  const { now, attempt, done, tasks, points, isPassed } = one;
+  const name = attempt === undefined ? one.name : t('exam-session:attempt.of', { name: one.name, attempt });
   const state = getCandidateStatus(one, clock);
   const button = (text: string, onClick: () => void, kind?: 'primary' | 'quiet') => (
     <button

@@ -92,6 +92,7 @@ export const examOverviewSchema: ResponseSchema<ExamSessionOverview> = z.object(
   course: z.exactOptional(z.object({ courseId: text, coursePin: text })),
   isLocked: flag,
   isReviewHeld: flag,
+  extensions: z.array(z.object({ name: z.string(), until: z.number() })),
   clock: number,
   candidates: z.array(
     z.object({

@@ -4,6 +4,7 @@ import { type CandidateRow, type ExamSessionOverview, isQuiz, sortCandidatesByUr
 import { loadTranslations, selectTranslation } from '#i18n';
 import { lazyView } from '#ui';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
+import { formatDateTime } from '../../class/activity-text.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
@@ -59,6 +60,7 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
         {overview.isReviewHeld && (
           <ReleaseAnswerReviewButton overview={overview} onRelease={() => act(`exams/${classId}/release`)} />
         )}
+        <OpenExtensions overview={overview} />
         {course === undefined && (
           <AdmissionControls classId={classId} isLocked={overview.isLocked} seats={candidates} />
         )}
@@ -109,6 +111,20 @@ function SessionDetails({ overview }: { readonly overview: ExamSessionOverview }
           {t('exam.password')}: <strong className="class-time">{password}</strong>
         </>
       )}
+    </p>
+  );
+}
+
+/** Lists the trainees who can still start because of an extension, and explains the effect on the review. */
+function OpenExtensions({ overview }: { readonly overview: ExamSessionOverview }) {
+  const { t } = useTranslation('exam-session');
+  if (overview.extensions.length === 0) return null;
+  const trainees = overview.extensions
+    .map(({ name, until }) => t('extension.trainee', { name, time: formatDateTime(until) }))
+    .join('; ');
+  return (
+    <p className="app-notice">
+      {t(overview.isReviewHeld ? 'extension.held' : 'extension.shown', { trainees })}
     </p>
   );
 }

@@ -1,0 +1,45 @@
+import { useTranslation } from 'react-i18next';
+import type { ExamSitting, GradebookCell } from '#classroom';
+import { t } from '#i18n';
+import { RowButton } from './activity-item.tsx';
+
+function formatOutcome({ exam }: ExamSitting): string {
+  if (typeof exam === 'string') return t(`class:attempts.status.${exam}`);
+  return t(exam.isPassed ? 'courses:result.passed' : 'courses:result.failed', { points: exam.points });
+}
+
+/** Describes each attempt of a trainee who has taken a quiz or exam more than once, and marks the graded one. */
+export function describeSittings(cell: GradebookCell | null): readonly { seat: string; text: string }[] {
+  return (cell?.sittings ?? []).map((sitting, index) => {
+    const key = sitting.seat === cell?.seat && cell.percent !== null ? 'graded' : 'result';
+    const values = { attempt: index + 1, result: formatOutcome(sitting) };
+    return { seat: sitting.seat, text: t(`exam-session:attempt.${key}`, values) };
+  });
+}
+
+/** The buttons of a quiz or exam that the trainee has started: continue it, or review it and start again. */
+export function SittingButtons(props: {
+  readonly name: string;
+  readonly cell: GradebookCell;
+  /** Whether the trainee can start the activity now. */
+  readonly isOpen: boolean;
+  readonly onEnter: (attempt: number) => void;
+}) {
+  const { t } = useTranslation(['exam-session', 'courses']);
+  const { name, cell, isOpen, onEnter } = props;
+  const { attempt: latest, sittings = [cell], sittingsLeft = 0 } = cell;
+  const button = (attempt: number, label: string, kind?: 'primary') => (
+    <RowButton key={attempt} label={label} subject={name} kind={kind} onClick={() => onEnter(attempt)} />
+  );
+  if (sittings.at(-1)?.exam === 'running') return button(latest, t('attempt.continue'), 'primary');
+  const reviewLabel = (attempt: number) =>
+    latest === 1 ? t('courses:enter.review') : t('attempt.review', { attempt });
+  return (
+    <>
+      {sittings.map((_, index) => button(index + 1, reviewLabel(index + 1)))}
+      {isOpen &&
+        sittingsLeft > 0 &&
+        button(latest + 1, t('attempt.start', { attempt: latest + 1 }), 'primary')}
+    </>
+  );
+}

@@ -1,0 +1,7 @@
+import type { GradingPolicy, QuizReviewTime } from './class-record.ts';
+import { getWeight } from './total.ts';
+
+/** Returns when a quiz shows its review. By default, only a graded quiz under version 2 withholds it. */
+export function getQuizReviewTime(policy: GradingPolicy = {}): QuizReviewTime {
+  return policy.review ?? (policy.version === 2 && getWeight(policy) > 0 ? 'afterClose' : 'immediate');
+}
