@@ -1,8 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Browser, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
+import { parse } from 'yaml';
 import { readQuestionBank } from '../../src/courseware/questions/read-question-bank.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { launchBrowser, newPage, pageProblems } from '../support/browser.ts';
@@ -166,27 +167,64 @@ it('shows papers, analyzes questions and prints one certificate per page', async
   expect(pageProblems(desk)).toEqual([]);
 });
 
-it('links a quiz to its course and awards no certificate', async () => {
-  const quiz = { quiz: 'Hardware', topics: ['70-223.prepare-hardware'], questions: 3, minutes: 10 };
-  const course = await CourseClient.create(api, [quiz]);
+/** Copies a retired question into the data folder, and adds a quiz that asks it to a course. */
+async function addCustomQuiz(course: CourseClient): Promise<string> {
+  const [retired] = parse(readFileSync('items/retired/accounts.yaml', 'utf8')).items;
+  const custom = { ...retired, id: 'our-question', objective: '70-223.prepare-hardware' };
+  mkdirSync(join(folder, 'items'), { recursive: true });
+  writeFileSync(join(folder, 'items/ours.yaml'), JSON.stringify({ items: [custom] }));
+  await desk.goto(`${server.url}/#/trainer/${course.record.id}/course`);
+  await press(desk, 'Edit list');
+  await press(desk, 'Add quiz');
+  await desk.getByLabel('Title').fill('Hardware');
+  await desk.getByLabel('Individual custom questions').press('Space');
+  await desk.getByLabel('our-question').press('Space');
+  expect(await findScreenProblems(desk, 'custom quiz', 'dialog')).toEqual([]);
+  await press(desk, 'Add quiz');
+  await desk.getByRole('dialog').waitFor({ state: 'detached' });
+  return (await course.gradebook()).activities[1]?.id ?? '';
+}
+
+async function submitBlankQuiz(page: Page): Promise<void> {
+  await press(page, 'Start quiz');
+  await press(page, 'End quiz');
+  await press(page, 'End quiz');
+  await page.getByText('Your answer review will appear here after the quiz closes').waitFor();
+}
+
+it('runs a custom quiz in a course, with an extra attempt and a withheld review', async () => {
+  const course = await CourseClient.create(api, ['00-first-five-minutes']);
   const { pin, id } = course.record;
+  const quiz = await addCustomQuiz(course);
   const anna = await joinAs('Anna', pin);
   await anna.getByText('Hardware').first().waitFor();
-  await course.setState(0, 'current');
+  await api.request('POST', `${course.path}/activities/${quiz}`, { state: 'open' });
+  const trainee = (await course.gradebook()).rows[0]?.id;
+  await api.request('POST', `trainer/seats/${trainee}/adjustments/${quiz}`, { extraAttempts: 1 });
+  await press(anna, /^Take quiz/);
   await anna.getByRole('heading', { name: 'Quiz rules' }).waitFor();
-  const back = anna.getByRole('link', { name: 'Back to the course' });
-  expect(await back.getAttribute('href')).toBe(`#/class/${pin}`);
-  await press(anna, 'Start quiz');
-  await press(anna, 'End quiz');
-  await press(anna, 'End quiz');
-  await anna.getByRole('heading', { name: 'Answer review' }).waitFor();
-  expect(await back.getAttribute('href')).toBe(`#/class/${pin}`);
+  await submitBlankQuiz(anna);
+  await follow(anna, 'Back to the course');
+  await press(anna, /^Start attempt 2/);
+  await submitBlankQuiz(anna);
+  await follow(anna, 'Back to the course');
+  await anna.getByText(/Attempt 1: .*\(graded\) · Attempt 2: /).waitFor();
+  expect(await findScreenProblems(anna, 'two attempts')).toEqual([]);
 
-  await desk.goto(`${server.url}/#/trainer/${course.activities[0]}/exam`);
+  await desk.goto(`${server.url}/#/trainer/${quiz}/exam`);
   await desk.getByText(`${pin.slice(0, 3)} ${pin.slice(3)}`).waitFor();
+  await desk.getByRole('rowheader', { name: 'Anna, attempt 2' }).waitFor();
   expect(await desk.getByText(/admission|Close session|Certificates/).count()).toBe(0);
   expect(await desk.getByRole('link', { name: 'Back to the course' }).getAttribute('href')).toBe(
     `#/trainer/${id}/course`,
   );
+  await press(desk, 'Release review');
+  await press(desk, 'Release review');
+  await expect.poll(() => desk.getByRole('button', { name: 'Release review' }).count()).toBe(0);
+  await press(anna, /^Review attempt 1/);
+  await anna.getByRole('heading', { name: 'Answer review' }).waitFor();
+  const back = anna.getByRole('link', { name: 'Back to the course' });
+  expect(await back.getAttribute('href')).toBe(`#/class/${pin}`);
+  expect(pageProblems(anna).filter((problem) => !problem.includes('409'))).toEqual([]);
   await anna.context().close();
 });

@@ -21,12 +21,12 @@ export async function enterActivity(
   storage: KeyValueStore,
   token: string,
   activityId: string,
-  isFollowing = false,
+  body: { readonly isFollowing?: true; readonly attempt?: number | undefined },
 ): Promise<ApiError | null> {
   const response = await apiRequest<{ readonly pin: string; readonly token: string }>(
     'POST',
     `course/activities/${activityId}`,
-    { token, body: { isFollowing } },
+    { token, body },
   );
   if (!response.ok) return response.error;
   const { pin } = response.value;
@@ -65,7 +65,9 @@ function pollCurrentActivity(
     const route = currentRoute();
     const isInCourse = route.screen === 'class' && pins.has(route.pin ?? '');
     const shouldMove = handled !== undefined && current !== null && current.since !== handled && isInCourse;
-    const failure = shouldMove ? await enterActivity(storage, token, current.id, true) : null;
+    const failure = shouldMove
+      ? await enterActivity(storage, token, current.id, { isFollowing: true })
+      : null;
     if (failure?.code !== 'noServer') handled = current?.since ?? 0;
   };
   void poll();
