@@ -76,3 +76,9 @@ export const isUnfinished = (cell: GradebookCell | null | undefined): boolean =>
 /** Whether the instructor has opened the activity at some point. */
 export const isAssigned = ({ state, grading }: CourseActivity): boolean =>
   state !== 'closed' || grading.openedAt !== undefined;
+
+/** Whether the graded attempt passed. In a lab, any medal passes, regardless of the points. */
+export const hasPassed = (cell: GradebookCell): boolean =>
+  typeof cell.exam === 'object'
+    ? cell.exam.isPassed
+    : (getCountedAttempt(cell)?.score?.medal ?? 'none') !== 'none';

@@ -1,15 +1,19 @@
 import { useTranslation } from 'react-i18next';
-import { type CourseActivity, type GradebookCell, getCountedAttempt } from '#classroom';
+import { type CourseActivity, type Grade, type GradebookCell, getCountedAttempt } from '#classroom';
 import { MedalBadge } from '../shell/medal-badge.tsx';
 import { formatMissingGrade } from './activity-text.ts';
+import { formatPoints } from './grade-text.ts';
 
 /** Shows a trainee's grade in an activity, or why there is none. */
 export function ActivityResult(props: {
   readonly activity: CourseActivity;
   readonly cell: GradebookCell | null;
+  readonly grade: Grade | undefined;
 }) {
   const { t } = useTranslation('courses');
   const { activity, cell } = props;
+  const override = props.grade?.history?.at(-1)?.override;
+  if (override !== undefined) return <span className="course-result">{formatPoints(override)}</span>;
   if (typeof cell?.exam === 'object')
     return (
       <span className="course-result">
@@ -20,7 +24,7 @@ export function ActivityResult(props: {
   if (score == null) return <span className="class-quiet">{formatMissingGrade(activity, cell)}</span>;
   return (
     <span className="course-result">
-      {t('result.points', { count: score.points })}
+      {formatPoints(score.points)}
       {score.medal !== 'none' && <MedalBadge medal={score.medal} />}
     </span>
   );

@@ -1,9 +1,4 @@
-import {
-  type ActivitySettings,
-  type CourseActivity,
-  findUngradedAttempts,
-  type GradebookCell,
-} from '#classroom';
+import { type ActivitySettings, type CourseActivity, DEFAULT_WEIGHT, type GradebookCell } from '#classroom';
 import { i18n, selectTranslation, t } from '#i18n';
 import { findModule } from '../progress/course-order.ts';
 import { localize } from '../shell/module-title.ts';
@@ -34,9 +29,16 @@ export const formatDateTime = (time: number): string =>
 export const formatPercentage = (percent: number): string =>
   new Intl.NumberFormat(i18n.language, { style: 'percent', maximumFractionDigits: 1 }).format(percent / 100);
 
+export const formatDecimal = (value: number): string =>
+  new Intl.NumberFormat(i18n.language, { maximumFractionDigits: 2 }).format(value);
+
+export const formatWeight = (weight: number): string =>
+  weight === 0 ? t('grading:ungraded') : t('grading:weightOf', { weight: formatDecimal(weight) });
+
 /** Describes an activity's schedule, homework limits and any options that differ from the defaults. */
 export function listSettingTexts(settings: ActivitySettings): readonly string[] {
   const { day, start, minutes, dueAt, attempts, hints, coach, clusterView, realTime } = settings;
+  const { answerHint, fixedSeed, weight = DEFAULT_WEIGHT } = settings;
   const module = findModule(settings.introduction ?? '');
   return [
     day !== undefined && t('courses:facts.day', { day }),
@@ -46,9 +48,12 @@ export function listSettingTexts(settings: ActivitySettings): readonly string[] 
     dueAt !== undefined && t('courses:facts.due', { date: formatDateTime(dueAt) }),
     attempts !== undefined && t('courses:facts.attempts', { count: attempts }),
     hints === false && t('courses:facts.noHints'),
+    hints !== false && answerHint === false && t('courses:facts.noAnswerHint'),
     coach === false && t('courses:facts.noCoach'),
     clusterView === false && t('courses:facts.noClusterView'),
     realTime === true && t('courses:facts.realTime'),
+    fixedSeed === true && t('courses:facts.fixedSeed'),
+    weight !== DEFAULT_WEIGHT && formatWeight(weight),
   ].filter((text) => typeof text === 'string');
 }
 
@@ -63,9 +68,9 @@ export function describeOrderProblem(
 }
 
 /** Explains why a cell has no grade. */
-export function formatMissingGrade({ grading, state }: CourseActivity, cell: GradebookCell | null): string {
+export function formatMissingGrade({ state }: CourseActivity, cell: GradebookCell | null): string {
   if (cell === null) return t('courses:status.notStarted');
-  const [reason] = findUngradedAttempts(cell.attempts, grading).values();
+  const reason = cell.attempts.find(({ ungraded }) => ungraded !== undefined)?.ungraded;
   if (reason !== undefined) return t(`courses:ungraded.${reason}`);
   const isUnverified =
     cell.exam === 'unverified' ||

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type CourseProgress, type GradebookCell, getGradingOutlook } from '#classroom';
+import { type CourseProgress, type Grade, type GradebookCell, getGradingOutlook } from '#classroom';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
@@ -19,7 +19,9 @@ import {
 import { enterActivity, followCourse, signOutOfCourse } from './course-access.ts';
 import { courseProgressSchema } from './course-schemas.ts';
 import { describeSittings, SittingButtons } from './exam-sittings.tsx';
+import { listGradeNotes } from './grade-text.ts';
 import { IntroductionLink } from './introduction-link.tsx';
+import { TotalBreakdown } from './total-breakdown.tsx';
 
 const POLL_MS = 3000;
 
@@ -51,16 +53,14 @@ export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
         {data !== undefined && (
           <>
             <PersonalCode progress={data} pin={pin} onSignedOut={onSeatLost} />
-            <p className="class-quiet">
-              {t(`ruleNote.${data.rule}`)}{' '}
-              {data.trainee.total !== null && t('yourTotal', { total: formatPercentage(data.trainee.total) })}
-            </p>
+            <Total progress={data} />
             <ol className="course-activities">
               {withNames(data.activities).map((activity, index) => (
                 <TraineeActivity
                   key={activity.id}
                   activity={activity}
                   cell={data.trainee.cells[index] ?? null}
+                  grade={data.trainee.grades[index]}
                   clock={data.clock}
                   onEnter={(attempt) =>
                     void enterActivity(storage, token, activity.id, { attempt }).then(setFailure)
@@ -75,14 +75,37 @@ export function CoursePage({ pin, token, onSeatLost }: CoursePageProps) {
   );
 }
 
+/** The trainee's total, with its calculation on request. */
+function Total({ progress: { rule, activities, trainee } }: { readonly progress: CourseProgress }) {
+  const { t } = useTranslation(['courses', 'grading']);
+  const gradesUnfinished = activities.some(({ grading }) => grading.version === 2);
+  return (
+    <details className="app-card course-total">
+      <summary>
+        {trainee.total !== null && (
+          <strong>{t('yourTotal', { total: formatPercentage(trainee.total) })} </strong>
+        )}
+        {t('grading:total.yours')}
+      </summary>
+      <p className="class-quiet">
+        {gradesUnfinished
+          ? `${t(`grading:rule.${rule}`)} ${t('grading:total.unfinished')}`
+          : t(`ruleNote.${rule}`)}
+      </p>
+      <TotalBreakdown activities={activities} row={trainee} />
+    </details>
+  );
+}
+
 function TraineeActivity(props: {
   readonly activity: NamedActivity;
   readonly cell: GradebookCell | null;
+  readonly grade: Grade | undefined;
   readonly clock: number;
   readonly onEnter: (attempt?: number) => void;
 }) {
   const { t } = useTranslation('courses');
-  const { activity, cell, clock } = props;
+  const { activity, cell, grade, clock } = props;
   const { name, kind, state, grading, settings } = activity;
   const { notice, attemptsLeft } = getGradingOutlook(cell?.attempts ?? [], grading, clock);
   const isOver = state === 'closed' || (kind !== 'lab' && notice !== undefined);
@@ -91,11 +114,12 @@ function TraineeActivity(props: {
     ...listSettingTexts({ ...settings, attempts: undefined }),
     ...(attemptsLeft === undefined ? [] : [t('facts.attemptsLeft', { count: attemptsLeft })]),
     ...(notice === undefined || notice === 'closed' ? [] : [t(`facts.${notice}`)]),
+    ...listGradeNotes(activity, cell, grade),
     ...describeSittings(cell).map(({ text }) => text),
   ];
   return (
     <ActivityItem name={name} facts={facts} state={state}>
-      <ActivityResult activity={activity} cell={cell} />
+      <ActivityResult activity={activity} cell={cell} grade={grade} />
       <IntroductionLink moduleId={settings.introduction} />
       {cell?.exam !== undefined && (
         <SittingButtons name={name} cell={cell} isOpen={!isOver} onEnter={props.onEnter} />

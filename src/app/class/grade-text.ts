@@ -1,13 +1,23 @@
 import type { CourseActivity } from '#classroom';
-import { type Adjustment, type AttemptResult, type Grade, getWeight, isCounted, sumGrades } from '#classroom';
-import { i18n, t } from '#i18n';
-import { formatDateTime, formatPercentage } from './activity-text.ts';
-
-export const formatDecimal = (value: number): string =>
-  new Intl.NumberFormat(i18n.language, { maximumFractionDigits: 2 }).format(value);
+import {
+  type Adjustment,
+  type AttemptResult,
+  type Grade,
+  type GradebookCell,
+  getCountedAttempt,
+  getWeight,
+  hasPassed,
+  isAssigned,
+  isCounted,
+  sumGrades,
+} from '#classroom';
+import { t } from '#i18n';
+import { formatDateTime, formatDecimal, formatPercentage, formatWeight } from './activity-text.ts';
 
 export const formatPoints = (count: number): string =>
   t('grading:points', { count, points: formatDecimal(count) });
+
+export const formatYesNo = (value: boolean): string => t(value ? 'courses:yes' : 'courses:no');
 
 /** States an attempt's points and, in a case, where they come from. */
 export function describePoints(score: NonNullable<AttemptResult['score']>, hasSeenAnswer = false): string {
@@ -20,7 +30,7 @@ export function describePoints(score: NonNullable<AttemptResult['score']>, hasSe
 }
 
 /** Lists the exceptions in an adjustment. */
-export function listAdjustmentTexts(adjustment: Adjustment): readonly string[] {
+function listAdjustmentTexts(adjustment: Adjustment): readonly string[] {
   const { override, isExcused, extendedUntil, extraAttempts, isRealTimeExempt, isAnswerHintAllowed } =
     adjustment;
   return [
@@ -31,6 +41,35 @@ export function listAdjustmentTexts(adjustment: Adjustment): readonly string[] {
     isRealTimeExempt && t('grading:adjusted.realTime'),
     isAnswerHintAllowed && t('grading:adjusted.answerHint'),
   ].filter((text) => typeof text === 'string');
+}
+
+export const describeAdjustment = (adjustment: Adjustment): string =>
+  listAdjustmentTexts(adjustment).join(', ') || t('grading:adjusted.none');
+
+/** Lists what a grade's number does not show: whether a lab was passed or finished, and any exceptions. */
+export function listGradeNotes(
+  { kind }: CourseActivity,
+  cell: GradebookCell | null,
+  grade: Grade | undefined,
+): readonly string[] {
+  const adjustment: Adjustment = grade?.history?.at(-1) ?? {};
+  const counted =
+    kind === 'lab' && cell !== null && adjustment.override === undefined && getCountedAttempt(cell);
+  return [
+    counted && t(hasPassed(cell) ? 'courses:status.passed' : 'courses:status.failed'),
+    counted && counted.ending !== undefined && t(`grading:ending.${counted.ending}`),
+    grade?.status === 'missing' && t('grading:countsAsZero'),
+    ...listAdjustmentTexts(adjustment),
+  ].filter((text) => typeof text === 'string');
+}
+
+/** Describes how an activity counts for the whole course. */
+export function describeWeight(activity: CourseActivity): string {
+  const weight = getWeight(activity.grading);
+  const text = formatWeight(weight);
+  if (weight === 0) return text;
+  if (!isAssigned(activity)) return `${text} · ${t('grading:notOpened')}`;
+  return activity.grading.version === 2 && activity.grading.isUnused ? t('grading:status.unused') : text;
 }
 
 /** Returns the weight with which a grade enters the total. */

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import { type CourseActivity, type GradebookRow, getWeight, isAssigned, isCounted } from '#classroom';
-import { withNames } from './activity-text.ts';
-import { describeTotal, formatDecimal, getCountedWeight } from './grade-text.ts';
+import { formatDecimal, withNames } from './activity-text.ts';
+import { describeTotal, getCountedWeight } from './grade-text.ts';
 import './grading.css';
 
 /** Shows how a trainee's total is calculated. Activities that have never been opened are left out. */

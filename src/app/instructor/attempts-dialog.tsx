@@ -1,8 +1,9 @@
 import { useTranslation } from 'react-i18next';
-import type { DeskOverview } from '#classroom';
-import { attemptStatus } from '#classroom';
+import type { AttemptResult, DeskOverview } from '#classroom';
+import { attemptStatus, isGradableAttempt } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
 import { formatDateTime } from '../class/activity-text.ts';
+import { describePoints } from '../class/grade-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
@@ -13,10 +14,10 @@ export function AttemptsDialog(props: {
   readonly classId: string;
   readonly desk: Pick<DeskOverview, 'id' | 'name' | 'attempt' | 'attempts'>;
   /** Returns a remark on whether an attempt is graded. */
-  readonly noteOf?: (attempt: number) => string;
+  readonly noteOf?: (result: AttemptResult) => string;
   readonly onClose: () => void;
 }) {
-  const { t } = useTranslation(['class', 'courses']);
+  const { t } = useTranslation(['class', 'courses', 'grading']);
   const { classId, desk, onClose } = props;
   return (
     <ModalDialog title={t('attempts.title', { name: desk.name })} onClose={onClose}>
@@ -25,7 +26,8 @@ export function AttemptsDialog(props: {
           const { attempt, row, score, faults, hints, endedAt } = result;
           const facts = [
             endedAt && formatDateTime(endedAt),
-            props.noteOf?.(attempt),
+            props.noteOf?.(result),
+            result.isFinishedLate && t('grading:finishedLate'),
             row?.helped && t('courses:gradebook.helped', { count: row.helped }),
           ].filter(Boolean);
           const diagnosis = formatDiagnosis(result);
@@ -36,6 +38,9 @@ export function AttemptsDialog(props: {
                   {t('attempts.number', { attempt })}: {t(`attempts.status.${attemptStatus(result, desk)}`)}
                   {score !== null && score.medal !== 'none' && `, ${t(`appeal.medal.${score.medal}`)}`}
                 </strong>
+                {score !== null && isGradableAttempt(result) && (
+                  <p>{describePoints(score, result.hasSeenAnswer)}</p>
+                )}
                 <p className="class-quiet">{facts.join(' · ')}</p>
                 {score !== null && row !== null && (
                   <p className="class-quiet">

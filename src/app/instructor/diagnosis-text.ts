@@ -1,13 +1,13 @@
-import type { DeskOverview } from '#classroom';
+import type { AttemptResult } from '#classroom';
 import { t } from '#i18n';
 import { formatComponentName } from '../play/incident/component-name.ts';
 
-type VerifiedResult = Pick<DeskOverview, 'row' | 'doubt'>;
+type VerifiedResult = Pick<AttemptResult, 'row' | 'doubt' | 'ending'>;
 
 /** Returns the grade of a verified run's diagnosis. Empty unless the run is a case whose objectives are met. */
-export function formatDiagnosisGrade({ row, doubt }: VerifiedResult): string {
+export function formatDiagnosisGrade({ row, doubt, ending }: VerifiedResult): string {
   if (doubt !== null || row === null) return '';
-  if (row.isWrappingUp) return t('class:desk.wrappingUp');
+  if (row.isWrappingUp) return t(ending === undefined ? 'class:desk.wrappingUp' : 'incident:grade.none');
   return row.diagnosis === undefined ? '' : t(`incident:grade.${row.diagnosis?.grade ?? 'none'}`);
 }
 

@@ -70,7 +70,9 @@ export async function buildCourseProgress(
   { id, name, class: course }: SeatIn<Course>,
 ): Promise<CourseProgress> {
   const { store, courses, exams } = services;
-  const historyOf = await courses.adjustments.read('seat', id);
+  const histories = await courses.adjustments.read('seat', id);
+  // Earlier entries are the instructor's own record.
+  const historyOf: AdjustmentHistories = (...key) => histories(...key).slice(-1);
   const context = { services, course, historyOf, now: exams.now() };
   const seats = await listActivitySeats(store.db, 'trainee', id);
   const columns = await Promise.all(

@@ -68,6 +68,8 @@ function RunControls(props: RowProps) {
   const [dialog, setDialog] = useState<'settings' | 'close' | null>(null);
   const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
   const working = gradebook.rows.filter(({ cells }) => isUnfinished(cells[index])).length;
+  const labWarning =
+    activity.grading.version === 2 ? 'activities.closeUnfinishedBody' : 'activities.closeLabBody';
   const toggled = state === 'closed' ? 'open' : 'closed';
   const toggle = () =>
     toggled === 'closed' && working > 0 ? setDialog('close') : void update({ state: toggled });
@@ -91,7 +93,7 @@ function RunControls(props: RowProps) {
       {dialog === 'close' && (
         <ConfirmDialog
           title={t('activities.closeTitle', { name })}
-          body={t(activity.kind === 'lab' ? 'activities.closeLabBody' : 'activities.closeBody', { working })}
+          body={t(activity.kind === 'lab' ? labWarning : 'activities.closeBody', { working })}
           confirm={t('action.closed')}
           onConfirm={() => void update({ state: 'closed' }).then(() => setDialog(null))}
           onCancel={() => setDialog(null)}

@@ -6,8 +6,10 @@ import {
   type ActivityKind,
   type ActivitySettings,
   DEFAULT_LAB_OPTIONS,
+  DEFAULT_WEIGHT,
   MAX_ATTEMPT_LIMIT,
   MAX_COURSE_DAY,
+  MAX_WEIGHT,
 } from '#classroom';
 import type { Result } from '#kernel';
 import type { ApiError } from '../../api/api-request.ts';
@@ -16,7 +18,7 @@ import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
 import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
 
-const LAB_OPTIONS = ['hints', 'coach', 'clusterView', 'realTime'] as const;
+const LAB_OPTIONS = ['hints', 'answerHint', 'coach', 'clusterView', 'realTime', 'fixedSeed'] as const;
 
 function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
   const due = readText(form, 'due');
@@ -25,6 +27,7 @@ function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
     start: readText(form, 'start'),
     minutes: readNumber(form, 'minutes'),
     introduction: readText(form, 'introduction'),
+    weight: readNumber(form, 'weight'),
     ...(due === undefined ? {} : { dueAt: new Date(due).getTime() }),
     ...(kind === 'quiz' && { review: readQuizReview(form) }),
     ...(kind === 'lab'
@@ -36,7 +39,7 @@ function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
   };
 }
 
-/** Edits an activity's place in the timetable, its homework limits and, for a lab, its options. */
+/** Edits an activity's place in the timetable, its weight, its homework limits and, for a lab, its options. */
 export function ActivitySettingsDialog(props: {
   readonly activity: {
     readonly name: string;
@@ -83,6 +86,16 @@ export function ActivitySettingsDialog(props: {
         )}
       </div>
       <IntroductionField moduleId={settings.introduction} />
+      <Field
+        label={t('settings.weight')}
+        hint={t('settings.weightHint')}
+        name="weight"
+        type="number"
+        min={0}
+        max={MAX_WEIGHT}
+        step="any"
+        defaultValue={settings.weight ?? DEFAULT_WEIGHT}
+      />
       {props.isInCourse && (
         <Field
           label={t('settings.due')}

@@ -4,8 +4,9 @@ import { download, downloadText } from '../../shell/download.ts';
 import { SmallButton } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
 import { formatCsv } from '../spreadsheet/csv.ts';
-import { buildAttemptTable, buildGradeTable, createGradebookWorkbook } from './gradebook-export.ts';
+import { createGradebookWorkbook, gradebookTableNames, gradebookTables } from './gradebook-export.ts';
 import { GradebookTable } from './gradebook-table.tsx';
+import { GradingUpgradeNotice } from './grading-upgrade.tsx';
 
 /** The gradebook, with the grading rule and the exports. */
 export function GradebookSection({
@@ -15,7 +16,7 @@ export function GradebookSection({
   readonly gradebook: Gradebook;
   readonly send: SendChange;
 }) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['courses', 'grading']);
   const {
     id,
     settings: { title, course },
@@ -25,6 +26,7 @@ export function GradebookSection({
       <h2 id="gradebook" tabIndex={-1}>
         {t('gradebook.title')}
       </h2>
+      <GradingUpgradeNotice gradebook={gradebook} send={send} />
       <div className="class-tools">
         {!course?.isLms && (
           <label className="app-row">
@@ -48,21 +50,23 @@ export function GradebookSection({
             void createGradebookWorkbook(gradebook).then((file) => download(`${title}.xlsx`, file))
           }
         />
-        <SmallButton
-          label={t('export.grades')}
-          onClick={() =>
-            downloadText(`${title} - ${t('sheet.grades')}.csv`, formatCsv(buildGradeTable(gradebook)))
-          }
-        />
-        <SmallButton
-          label={t('export.attempts')}
-          onClick={() =>
-            downloadText(`${title} - ${t('sheet.attempts')}.csv`, formatCsv(buildAttemptTable(gradebook)))
-          }
-        />
+        {gradebookTableNames.map((name) => (
+          <SmallButton
+            key={name}
+            label={t(`export.${name}`)}
+            onClick={() =>
+              downloadText(
+                `${title} - ${t(`sheet.${name}`)}.csv`,
+                formatCsv(gradebookTables[name](gradebook)),
+              )
+            }
+          />
+        ))}
       </div>
       <GradebookTable activities={gradebook.activities} rows={gradebook.rows} send={send} />
-      <p className="class-quiet">{t('gradebook.totalHint')}</p>
+      <p className="class-quiet">
+        {t(course?.gradingVersion === 2 ? 'grading:total.about' : 'gradebook.totalHint')}
+      </p>
     </>
   );
 }

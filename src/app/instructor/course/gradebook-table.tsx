@@ -1,20 +1,19 @@
 import { memo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findUngradedAttempts, type Gradebook, type GradebookCell, type GradebookRow } from '#classroom';
+import type { Gradebook, GradebookRow } from '#classroom';
 import { RowButton } from '../../class/activity-item.tsx';
-import { ActivityResult } from '../../class/activity-result.tsx';
 import {
   formatPercentage,
   formatPersonalCode,
   type NamedActivity,
   withNames,
 } from '../../class/activity-text.ts';
-import { hrefOf } from '../../routes/route.ts';
-import { ConfirmDialog } from '../../shell/confirm-dialog.tsx';
-import { AttemptsDialog } from '../attempts-dialog.tsx';
-import { hrefOfExamPage } from '../exam/exam-subpage.ts';
+import { describeWeight } from '../../class/grade-text.ts';
+import { TotalBreakdown } from '../../class/total-breakdown.tsx';
+import { ConfirmDialog, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { FormDialog, NameField } from '../form-controls.tsx';
 import type { SendChange } from '../instructor-api.ts';
+import { GradeCell } from './grade-cell.tsx';
 import { sortByName } from './gradebook-export.ts';
 
 interface GradebookTableProps extends Pick<Gradebook, 'activities' | 'rows'> {
@@ -35,9 +34,10 @@ export const GradebookTable = memo(function GradebookTable({ activities, rows, s
           <tr>
             <th scope="col">{t('column.name')}</th>
             <th scope="col">{t('gradebook.total')}</th>
-            {named.map(({ id, name }) => (
-              <th key={id} scope="col">
-                {name}
+            {named.map((activity) => (
+              <th key={activity.id} scope="col">
+                {activity.name}
+                <small>{describeWeight(activity)}</small>
               </th>
             ))}
             {hasCodes && <th scope="col">{t('class:course.code')}</th>}
@@ -79,7 +79,7 @@ function TraineeRow(props: {
   readonly onRemove: () => void;
 }) {
   const { t } = useTranslation('courses');
-  const { name, code, cells, total, hasJoined } = props.row;
+  const { name, code, hasJoined } = props.row;
   // Codes are hidden at first, because the dashboard is often projected.
   const [showsCode, setShowsCode] = useState(false);
   return (
@@ -88,11 +88,17 @@ function TraineeRow(props: {
         {name}
         {!hasJoined && <small className="class-quiet"> {t('gradebook.notJoined')}</small>}
       </th>
-      <td className="desk-number">{total === null ? '–' : formatPercentage(total)}</td>
+      <td className="desk-number">
+        <TotalButton row={props.row} activities={props.activities} />
+      </td>
       {props.activities.map((activity, index) => (
-        <td key={activity.id}>
-          <Cell name={name} activity={activity} cell={cells[index] ?? null} />
-        </td>
+        <GradeCell
+          key={activity.id}
+          row={props.row}
+          activity={activity}
+          index={index}
+          send={code === '' ? null : props.send}
+        />
       ))}
       {code !== '' && (
         <td>
@@ -143,50 +149,34 @@ function RenameButton({
   );
 }
 
-function Cell({
-  name,
-  activity,
-  cell,
+/** The trainee's total, which opens its calculation. */
+function TotalButton({
+  row,
+  activities,
 }: {
-  readonly name: string;
-  readonly activity: NamedActivity;
-  readonly cell: GradebookCell | null;
+  readonly row: GradebookRow;
+  readonly activities: readonly NamedActivity[];
 }) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['grading', 'app']);
   const [isOpen, setOpen] = useState(false);
-  const result = <ActivityResult activity={activity} cell={cell} />;
-  if (cell === null) return result;
-  const subject = <span className="u-hidden"> {name}</span>;
-  if (cell.attempts.length === 0) {
-    const href =
-      activity.kind === 'lab'
-        ? hrefOf({ screen: 'trainer', classId: activity.id, view: { seat: cell.seat } })
-        : hrefOfExamPage(activity.id, { paper: cell.seat });
-    return (
-      <a className="app-button" data-size="small" href={href}>
-        {result}
-        {subject}
-      </a>
-    );
-  }
-  const noteOf = (attempt: number) => {
-    const reason = findUngradedAttempts(cell.attempts, activity.grading).get(attempt);
-    if (reason !== undefined) return t(`ungraded.${reason}`);
-    return attempt === cell.counted ? t('gradebook.graded') : '';
-  };
+  const title = t('total.of', { name: row.name });
   return (
     <>
-      <button type="button" className="app-button" data-size="small" onClick={() => setOpen(true)}>
-        {result}
-        {subject}
-      </button>
+      <RowButton
+        label={row.total === null ? '–' : formatPercentage(row.total)}
+        subject={title}
+        kind="quiet"
+        onClick={() => setOpen(true)}
+      />
       {isOpen && (
-        <AttemptsDialog
-          classId={activity.id}
-          desk={{ ...cell, id: cell.seat, name }}
-          noteOf={noteOf}
-          onClose={() => setOpen(false)}
-        />
+        <ModalDialog title={title} size="wide" onClose={() => setOpen(false)}>
+          <TotalBreakdown activities={activities} row={row} />
+          <div className="app-row app-dialog-actions">
+            <button type="button" className="app-button" onClick={() => setOpen(false)}>
+              {t('app:shell.close')}
+            </button>
+          </div>
+        </ModalDialog>
       )}
     </>
   );
