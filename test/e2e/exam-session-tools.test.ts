@@ -211,6 +211,8 @@ it('runs a custom quiz in a course, with an extra attempt and a withheld review'
   await anna.getByText(/Attempt 1: .*\(graded\) · Attempt 2: /).waitFor();
   expect(await findScreenProblems(anna, 'two attempts')).toEqual([]);
 
+  await desk.getByRole('link', { name: /^Attempt 2: / }).waitFor();
+  expect(await findScreenProblems(desk, 'gradebook with two attempts')).toEqual([]);
   await desk.goto(`${server.url}/#/trainer/${quiz}/exam`);
   await desk.getByText(`${pin.slice(0, 3)} ${pin.slice(3)}`).waitFor();
   await desk.getByRole('rowheader', { name: 'Anna, attempt 2' }).waitFor();

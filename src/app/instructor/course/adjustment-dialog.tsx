@@ -34,14 +34,15 @@ export function AdjustmentDialog(props: {
   readonly send: SendChange;
   readonly onClose: () => void;
 }) {
-  const { t } = useTranslation(['grading', 'courses']);
+  const { t } = useTranslation(['grading', 'courses', 'exam-session']);
   const { row, activity, index } = props;
   const history = row.grades[index]?.history ?? [];
   const current: Adjustment = history.at(-1) ?? {};
   const [hasOverride, setHasOverride] = useState(current.override !== undefined);
   const calculated = row.cells[index]?.percent ?? null;
   const { realTime, answerHint, attempts } = activity.settings;
-  const hasLimit = activity.kind !== 'lab' || attempts !== undefined;
+  const isLab = activity.kind === 'lab';
+  const hasLimit = !isLab || attempts !== undefined;
   return (
     <FormDialog
       title={t('adjust.title', { name: row.name, activity: activity.name })}
@@ -71,7 +72,7 @@ export function AdjustmentDialog(props: {
       </Choice>
       <Field
         label={t('adjust.extension')}
-        hint={t('adjust.extensionHint')}
+        hint={t(isLab ? 'adjust.extensionHint' : 'exam-session:extension.hint')}
         name="extendedUntil"
         type="datetime-local"
         defaultValue={current.extendedUntil === undefined ? '' : formatDateTimeInput(current.extendedUntil)}
@@ -79,6 +80,7 @@ export function AdjustmentDialog(props: {
       {(hasLimit || current.extraAttempts !== undefined) && (
         <Field
           label={t('adjust.attempts')}
+          {...(!isLab && { hint: t('exam-session:attempt.hint') })}
           name="extraAttempts"
           type="number"
           min={0}

@@ -3,6 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { AttemptResult, GradebookCell, GradebookRow } from '#classroom';
 import { ActivityResult } from '../../class/activity-result.tsx';
 import type { NamedActivity } from '../../class/activity-text.ts';
+import { describeSittings } from '../../class/exam-sittings.tsx';
 import { listGradeNotes } from '../../class/grade-text.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { AttemptsDialog } from '../attempts-dialog.tsx';
@@ -44,6 +45,11 @@ export function GradeCell({ send, ...props }: GradeCellProps) {
         )}
       </div>
       {notes.length > 0 && <small className="grade-notes">{notes.join(' · ')}</small>}
+      {describeSittings(row.cells[index] ?? null).map(({ seat, text }) => (
+        <small key={seat} className="grade-notes">
+          <a href={hrefOfExamPage(activity.id, { paper: seat })}>{text}</a>
+        </small>
+      ))}
       {isAdjusting && send !== null && (
         <AdjustmentDialog {...props} send={send} onClose={() => setAdjusting(false)} />
       )}
