@@ -7,7 +7,9 @@ import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
 import { findModule } from './progress/course-order.ts';
+import { hasPackageScreen } from './routes/lms-package.ts';
 import { isLockedDuringExams } from './routes/locked-routes.ts';
+import { readLmsPackage } from './routes/page-host.ts';
 import { hrefOf, isSameScreen, type Route } from './routes/route.ts';
 import { useRoute } from './routes/use-route.ts';
 import { CourseScreen } from './screens/course/course-screen.tsx';
@@ -81,6 +83,10 @@ const ExamLockPage = lazyWithTexts(
   async () => (await import('./hosted-exam/exam-lock-page.tsx')).ExamLockPage,
   'class',
 );
+const PackageScreen = lazyWithTexts(
+  async () => (await import('./lms/package-screen.tsx')).PackageScreen,
+  'class',
+);
 const EditorScreen = lazyWithTexts(
   async () => (await import('./editor/editor-screen.tsx')).EditorScreen,
   'editor',
@@ -136,6 +142,8 @@ function useValidRoute(): Route {
 }
 
 function Screen({ route }: { readonly route: Route }) {
+  const lmsPackage = readLmsPackage();
+  if (lmsPackage !== null && hasPackageScreen(lmsPackage, route)) return <PackageScreen route={route} />;
   switch (route.screen) {
     case 'title':
       return <TitleScreen />;

@@ -19,7 +19,7 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
     .summary('create a SCORM package')
     .description('Creates a SCORM package for a learning management system (LMS).')
     .usage('[options] <content>')
-    .argument('[content]', 'a level ID, an exam ID, or "course"')
+    .argument('[content]', 'a level, module or exam ID, a built-in plan, a plan file, or "course"')
     .addOption(
       new Option('--version [version]', 'SCORM version (shows the program version if used alone)')
         .choices(['1.2', '2004'])
@@ -27,13 +27,22 @@ export function createScormCliCommand(invocation: CliInvocation): Command {
     )
     .option(
       '--language <code>',
-      "package title language (en or de); the game itself uses each trainee's browser language",
+      "language of the title and of question reports (en or de); the game uses each trainee's browser language",
       'en',
     )
     .option(
       '--pass-mark <score>',
       'score from 1 to 100 that passes an exam (default: 70, or 700 points)',
       parsePassMark,
+    )
+    .option('--one-sitting', 'allow an exam to be taken only once in each LMS attempt')
+    .addOption(
+      new Option(
+        '--grading <version>',
+        'lab grading policy; 1 grades by medal alone, as earlier releases did',
+      )
+        .choices(['1', '2'])
+        .default('2'),
     )
     .option('--out <file>', 'ZIP file to write (default: <content>-scorm-<version>.zip)')
     .action(async (content: string | undefined, { version, ...options }: ParsedOptions, command: Command) => {

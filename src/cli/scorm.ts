@@ -1,11 +1,13 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 import { zipSync } from 'fflate';
-import { listBuiltInLevelIds, loadLevel, readQuestionBank, type UsageError } from '#courseware';
-import { err, ok, type Result } from '#kernel';
-import type { LmsPackageConfig, ScormVersion } from '#lms';
+import { listBuiltInLevelIds, loadLevel, type UsageError } from '#courseware';
+import { getPassGrade, PASS_SCORE } from '#exam';
+import { computePackageResult, type LmsPackageConfig, type ScormVersion } from '#lms';
+import { isCase } from '#session';
 import { DIST_FOLDER } from './game-server.ts';
-import { exitCodes, type Output, reportUsageError } from './output.ts';
+import { exitCodes, type Output, reportLevelErrors, reportUsageError } from './output.ts';
+import { findPackageContent, type PackageContent } from './scorm-content.ts';
 import { generateManifestXml } from './scorm-manifest.ts';
 
 export interface ScormOptions {
@@ -13,6 +15,8 @@ export interface ScormOptions {
   readonly language: string;
   readonly out?: string;
   readonly passMark?: number;
+  readonly oneSitting?: boolean;
+  readonly grading: '1' | '2';
 }
 
 const PAGE = 'index.html';
@@ -21,63 +25,64 @@ const PAGE = 'index.html';
  */
 const EXCLUDED_FILES = /\.(?:woff|schema\.json|md)$|^offline-worker\.js$/;
 
-interface Content {
-  readonly levels: readonly string[];
-  readonly exam: string | null;
-  /** Titles by language code. */
-  readonly titles: Readonly<Record<string, string>>;
-}
-
-/** Runs `scorm`, which packages a level, an exam or the whole course. */
+/** Runs `scorm`, which packages a level, a module, a plan, an exam or the whole course. */
 export function runScormCommand(name: string, options: ScormOptions, output: Output): number {
-  const content = findContentByName(name);
-  if (!content.ok) return reportUsageError(output, content.error);
-  const { version, language, passMark } = options;
-  const { titles, ...config } = content.value;
-  if (passMark !== undefined && config.exam === null)
-    return reportUsageError(output, {
-      message: 'A pass mark applies only to exams. Trainees pass a level by earning a medal.',
-      remedy: 'Remove --pass-mark, or specify an exam ID.',
-    });
-  const title = Object.hasOwn(titles, language) ? titles[language] : undefined;
-  if (title === undefined)
-    return reportUsageError(output, {
-      message: `The title is not available in the language "${language}".`,
-      remedy: `Available languages: ${Object.keys(titles).join(', ')}.`,
-    });
-  if (!existsSync(join(DIST_FOLDER, PAGE)))
-    return reportUsageError(output, {
-      message: 'The game has not been built yet.',
-      remedy: 'Run "npm run build" first.',
-    });
-  const out = resolve(options.out ?? `${name}-scorm-${version}.zip`);
-  const bytes = createPackage(
-    { ...config, version, ...(passMark !== undefined && { passMark }) },
-    { id: name, title },
-  );
+  const content = findPackageContent(name);
+  if (!content.ok)
+    return 'message' in content.error
+      ? reportUsageError(output, content.error)
+      : reportLevelErrors(output, content.error);
+  const { id, titles, notes = [], ...parts } = content.value;
+  const problem = findUsageError(content.value, options);
+  if (problem !== null) return reportUsageError(output, problem);
+  const { version, language, passMark, oneSitting, grading } = options;
+  const config: LmsPackageConfig = {
+    ...parts,
+    version,
+    language,
+    grading: grading === '1' ? 1 : 2,
+    ...(passMark !== undefined && { passMark }),
+    ...(oneSitting && { isOneSitting: true }),
+  };
+  const out = resolve(options.out ?? `${id}-scorm-${version}.zip`);
+  const bytes = createPackage(config, { id, title: titles[language] ?? id });
   writeFileSync(out, bytes);
   output.line(`${out}: SCORM ${version}, ${(bytes.length / 1_000_000).toFixed(1)} MB`);
+  for (const line of [`Grade to pass: ${getGradeToPass(config)}`, ...notes]) output.line(line);
   return exitCodes.ok;
 }
 
-function findContentByName(name: string): Result<Content, UsageError> {
-  const levels = listBuiltInLevelIds();
-  if (name === 'course')
-    return ok({ levels, exam: null, titles: { en: 'Cluster Room', de: 'Cluster Room' } });
-  const level = levels.includes(name) ? loadLevel(name) : null;
-  if (level?.ok) return ok({ levels: [name], exam: null, titles: titlesOf(level.value.texts) });
-  const { exams } = readQuestionBank();
-  const exam = exams.find(({ id }) => id === name);
-  if (exam !== undefined) return ok({ levels: [], exam: exam.id, titles: titlesOf(exam.text) });
-  const known = ['course', ...levels, ...exams.map(({ id }) => id)];
-  return err({
-    message: `The level or exam ${JSON.stringify(name)} was not found.`,
-    remedy: `Specify one of the following: ${known.join(', ')}.`,
-  });
+function findUsageError({ exam, titles }: PackageContent, options: ScormOptions): UsageError | null {
+  if (options.passMark !== undefined && exam === null)
+    return {
+      message: 'A pass mark applies only to exams. Trainees pass a level by earning a medal.',
+      remedy: 'Remove --pass-mark, or specify an exam ID.',
+    };
+  if (options.oneSitting && exam === null)
+    return {
+      message: 'The limit of one sitting applies only to exams.',
+      remedy: 'Remove --one-sitting. To limit the runs of a lab, set "attempts" in a plan.',
+    };
+  if (!Object.hasOwn(titles, options.language))
+    return {
+      message: `The title is not available in the language "${options.language}".`,
+      remedy: `Available languages: ${Object.keys(titles).join(', ')}.`,
+    };
+  if (!existsSync(join(DIST_FOLDER, PAGE)))
+    return { message: 'The game has not been built yet.', remedy: 'Run "npm run build" first.' };
+  return null;
 }
 
-const titlesOf = (texts: Readonly<Record<string, { readonly title: string }>>): Content['titles'] =>
-  Object.fromEntries(Object.entries(texts).map(([language, { title }]) => [language, title]));
+/** Returns the lowest score that a passing attempt can have. */
+function getGradeToPass(config: LmsPackageConfig): number {
+  const { exam, passMark = PASS_SCORE / 10, grading: policy = 1 } = config;
+  if (exam !== null) return passMark;
+  const labs = config.levels.map((id) => {
+    const level = loadLevel(id);
+    return [id, { points: getPassGrade(policy === 2 && level.ok && isCase(level.value)), runs: 1 }];
+  });
+  return computePackageResult(config, { policy, labs: Object.fromEntries(labs) }).grade;
+}
 
 /** Zips the built game with a manifest and a launch page that connects to the LMS. */
 function createPackage(
@@ -85,7 +90,9 @@ function createPackage(
   { id, title }: { readonly id: string; readonly title: string },
 ) {
   const others =
-    config.levels.length === 1 ? listBuiltInLevelIds().filter((level) => level !== config.levels[0]) : [];
+    config.levels.length === 1 && config.outline === undefined
+      ? listBuiltInLevelIds().filter((level) => level !== config.levels[0])
+      : [];
   const paths = readdirSync(DIST_FOLDER, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) =>
@@ -111,9 +118,12 @@ function createPackage(
 function createLaunchPage(config: LmsPackageConfig, paths: readonly string[]): string {
   const script = paths.find((path) => /^assets\/join-lms-[^/]*\.js$/.test(path));
   if (script === undefined) throw new Error(`${DIST_FOLDER} does not contain the join-lms script`);
-  const data = JSON.stringify(config).replaceAll('"', '&quot;');
+  const data = JSON.stringify(config)
+    .replaceAll('&', '&amp;')
+    .replaceAll('"', '&quot;')
+    .replaceAll('<', '&lt;');
   return readFileSync(join(DIST_FOLDER, PAGE), 'utf8')
-    .replace('<html', `<html data-lms="${data}"`)
+    .replace('<html', () => `<html data-lms="${data}"`)
     .replace(
       /<script type="module"/,
       `<script type="module" crossorigin src="./${script}"></script>\n    $&`,

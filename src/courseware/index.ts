@@ -9,6 +9,7 @@ export {
 } from './facts/fact-catalog.ts';
 export { formatSourceCitation } from './facts/public-sources.ts';
 export { findMisnamedFileErrors, joinIgnoringCase, listFolderEntries } from './folders.ts';
+export { readLearningModules } from './learning-path/read-modules.ts';
 export {
   type LoadError,
   levelsRoot,
@@ -16,6 +17,7 @@ export {
   loadBuiltInLevelOrTask,
   loadLevel,
 } from './load-level.ts';
+export { productRoot } from './product-root.ts';
 export { createEnglishFormatter } from './prompt-formatter.ts';
 export { checkQuestion, type QuestionFindings, type QuestionOrigin } from './questions/check-question.ts';
 export {

@@ -9,6 +9,11 @@ export interface ScormResult {
   /** From 0 to 100. */
   readonly grade: number;
   readonly status: 'incomplete' | 'passed' | 'failed';
+  /**
+   * Whether graded work is in progress. The attempt is then reported as incomplete, because an LMS reopens a
+   * completed attempt without credit.
+   */
+  readonly isResumable?: boolean;
 }
 
 /** The method and data element names of one SCORM version. */
@@ -19,6 +24,8 @@ export interface ScormDialect {
   readonly set: string;
   readonly commit: string;
   readonly end: string;
+  /** Whether `end` lets the LMS complete the attempt by comparing the score with its pass mark. */
+  readonly completesByPassMark: boolean;
   /**
    * The element and value that suspend the attempt. Without them, the next visit would start with no data.
    */
@@ -60,6 +67,7 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     set: 'LMSSetValue',
     commit: 'LMSCommit',
     end: 'LMSFinish',
+    completesByPassMark: true,
     stay: ['cmi.core.exit', 'suspend'],
     entry: null,
     learner: 'cmi.core.student_id',
@@ -70,11 +78,11 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     passMark: ['cmi.student_data.mastery_score', 1],
     kept: 'cmi.suspend_data',
     limit: 4096,
-    standing: ({ grade, status }, ms) => ({
+    standing: ({ grade, status, isResumable }, ms) => ({
       'cmi.core.score.min': '0',
       'cmi.core.score.max': '100',
       ...(hasScore({ grade, status }) && { 'cmi.core.score.raw': String(grade) }),
-      'cmi.core.lesson_status': status,
+      'cmi.core.lesson_status': isResumable ? 'incomplete' : status,
       'cmi.core.session_time': `${twoDigits(ms / 3_600_000).padStart(4, '0')}:${twoDigits((ms / 60_000) % 60)}:${twoDigits((ms / 1000) % 60)}`,
     }),
     placeholders: {
@@ -99,6 +107,7 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     set: 'SetValue',
     commit: 'Commit',
     end: 'Terminate',
+    completesByPassMark: false,
     stay: ['cmi.exit', 'suspend'],
     entry: 'cmi.entry',
     learner: 'cmi.learner_id',
@@ -109,14 +118,14 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     passMark: ['cmi.scaled_passing_score', 100],
     kept: 'cmi.suspend_data',
     limit: 64_000,
-    standing: ({ grade, status }, ms) => ({
+    standing: ({ grade, status, isResumable }, ms) => ({
       'cmi.score.min': '0',
       'cmi.score.max': '100',
       ...(hasScore({ grade, status }) && {
         'cmi.score.raw': String(grade),
         'cmi.score.scaled': (grade / 100).toFixed(3),
       }),
-      'cmi.completion_status': status === 'incomplete' ? 'incomplete' : 'completed',
+      'cmi.completion_status': isResumable || status === 'incomplete' ? 'incomplete' : 'completed',
       'cmi.success_status': status === 'incomplete' ? 'unknown' : status,
       'cmi.session_time': `PT${Math.floor(ms / 1000)}S`,
     }),

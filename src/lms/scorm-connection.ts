@@ -17,6 +17,8 @@ const ENDED = 'clusterRoomEnded';
 
 const INTERACTIONS = 'cmi.interactions';
 
+export type ScormMode = 'graded' | 'review' | 'practice';
+
 /** The page functions that the connection depends on. */
 export interface ScormPageEnvironment {
   /** Returns a monotonic time in ms. */
@@ -41,8 +43,8 @@ export class ScormConnection {
   readonly learner: string;
   /** The suspend data from the previous visit. */
   readonly suspendData: string;
-  /** Whether results are reported to the LMS. False in review, browse and no-credit modes. */
-  readonly isGraded: boolean;
+  /** How the LMS launched the package. `practice` stands for the browse and no-credit modes. */
+  readonly mode: ScormMode;
   /** The result that the LMS had at launch. */
   readonly recorded: ScormResult;
   /** Whether the LMS has accepted any commit in this session. */
@@ -67,6 +69,7 @@ export class ScormConnection {
   private needsResend = false;
   private pendingChecks = 0;
   private isClosed = false;
+  private hasLmsPassMark = false;
   private failures = 0;
   private cancelRetry = () => {};
 
@@ -88,9 +91,9 @@ export class ScormConnection {
     };
     this.values.set(names.status, status);
     if (this.grade > 0) this.values.set(names.grade, String(this.grade));
-    this.isGraded =
-      !['review', 'browse'].includes(this.call(names.get, names.mode)) &&
-      this.call(names.get, names.credit) !== 'no-credit';
+    const mode = this.call(names.get, names.mode);
+    const isForCredit = mode !== 'browse' && this.call(names.get, names.credit) !== 'no-credit';
+    this.mode = mode === 'review' ? mode : isForCredit ? 'graded' : 'practice';
   }
 
   /** Finds the SCORM API and starts a session. Returns null if there is no API or it rejects the session. */
@@ -104,6 +107,16 @@ export class ScormConnection {
       // accept data after the session has ended.
       ((Reflect.get(api, ENDED) as unknown) !== true && callApi(api, names.set, names.stay) === 'true');
     return isOpen ? new ScormConnection(api, names, host) : null;
+  }
+
+  /** Whether results are reported to the LMS. */
+  get isGraded(): boolean {
+    return this.mode === 'graded';
+  }
+
+  /** The result that was last sent, or else the one that the LMS had at launch. */
+  get result(): ScormResult {
+    return this.last?.standing ?? this.recorded;
   }
 
   /** The maximum length of the suspend data. */
@@ -124,7 +137,8 @@ export class ScormConnection {
   adoptPassMark(fallback: number | undefined): number | undefined {
     const [name, factor] = this.names.passMark;
     const fromLms = Number.parseFloat(this.call(this.names.get, name)) * factor;
-    const passMark = Number.isFinite(fromLms) ? Math.min(100, Math.max(0, fromLms)) : fallback;
+    this.hasLmsPassMark = Number.isFinite(fromLms);
+    const passMark = this.hasLmsPassMark ? Math.min(100, Math.max(0, fromLms)) : fallback;
     // Allow for floating-point error in a scaled value such as 0.55.
     if (passMark !== undefined && this.grade < passMark - 1e-6) this.isPassed = false;
     return passMark;
@@ -148,7 +162,8 @@ export class ScormConnection {
     if (!this.isGraded) return;
     this.isPassed ||= standing.status === 'passed';
     this.grade = Math.max(this.grade, standing.grade);
-    this.last = { standing: { grade: this.grade, status: this.isPassed ? 'passed' : standing.status }, text };
+    const status = this.isPassed ? 'passed' : standing.status;
+    this.last = { standing: { ...standing, grade: this.grade, status }, text };
     this.flush();
   }
 
@@ -163,7 +178,10 @@ export class ScormConnection {
     this.isClosed = true;
     if (this.last !== null) this.write(this.last);
     else this.preserveAttempt();
-    this.call(this.names.end, '');
+    const { completesByPassMark, commit, end } = this.names;
+    // During a retake, the earlier score would complete the attempt, so only commit.
+    const mustStayOpen = completesByPassMark && this.hasLmsPassMark && this.last?.standing.isResumable;
+    this.call(mustStayOpen ? commit : end, '');
     Reflect.set(this.api, ENDED, true);
   }
 

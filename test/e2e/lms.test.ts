@@ -1,8 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { FrameLocator, Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import type { CompactRun } from '#lms';
+import { unpackSuspendEntries } from '../../src/app/lms/suspend-data.ts';
 import { runClusterRoomCli } from '../../src/cli/run.ts';
 import { newPage, pageProblems, workerBrowser } from '../support/browser.ts';
 import { LmsServer } from '../support/lms/lms-server.ts';
@@ -26,6 +28,10 @@ async function openLms(url: string): Promise<{ readonly page: Page; readonly gam
   return { page, game: page.frameLocator('iframe') };
 }
 
+const readSuspendEntries = (lms: LmsServer) => unpackSuspendEntries(String(lms.stored?.cmi['suspend_data']));
+
+const listStoredKeys = (lms: LmsServer) => readSuspendEntries(lms).map(({ key }) => key);
+
 const core = (lms: LmsServer) =>
   lms.stored?.cmi['core'] as { readonly lesson_status: string; readonly score: { readonly raw: string } };
 
@@ -39,7 +45,7 @@ it('a level started in an LMS resumes on another computer and reports its grade 
   await first.game.getByRole('listbox', { name: 'Connect to' }).selectOption({ label: 'LAN-SW1 · 3' });
   await first.page.keyboard.press('Enter');
   await first.game.getByText('1 of 2', { exact: true }).waitFor();
-  await expect.poll(() => String(lms.stored?.cmi['suspend_data']).length).toBeGreaterThan(50);
+  await expect.poll(() => listStoredKeys(lms)).toContain('run:00-first-five-minutes');
   expect(core(lms)).toMatchObject({ lesson_status: 'incomplete', score: { raw: '' } });
   const crashed = first.page.waitForEvent('crash');
   first.page.goto('chrome://crash').catch(() => {});
@@ -107,3 +113,55 @@ it.each(['1.2', '2004'] as const)(
     lms.close();
   },
 );
+
+it('an exam with one sitting cannot be retaken, and a review shows only the recorded result', async () => {
+  const lms = new LmsServer(await buildScormZip('clusters-in-brief', '--one-sitting'), '1.2');
+  const { page, game } = await openLms(await lms.open());
+  await game.getByRole('button', { name: 'Start exam' }).click();
+  await game.getByRole('button', { name: 'End exam' }).click();
+  await game.getByRole('dialog').getByRole('button', { name: 'End exam' }).click();
+  await expect.poll(() => core(lms).lesson_status).toBe('failed');
+  await page.reload();
+  await game.getByText('You have taken the exam in this attempt.').waitFor();
+  expect(await game.getByRole('button', { name: 'Start exam' }).isDisabled()).toBe(true);
+  lms.mode = 'review';
+  await page.reload();
+  await game.getByRole('heading', { name: 'Your recorded result' }).waitFor();
+  expect(await game.getByRole('main').getByRole('button').count()).toBe(0);
+  expect(await game.getByText('attempts left').count()).toBe(0);
+  await page.context().close();
+  lms.close();
+});
+
+it('a plan package applies its lab options and limits the graded runs', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'lms-plan-'));
+  const plan = join(folder, 'plan.yaml');
+  writeFileSync(
+    plan,
+    'title: "R&D <on call>"\nactivities: [{ lab: 27-not-arrived, realTime: true, attempts: 2 }]',
+  );
+  const lms = new LmsServer(await buildScormZip(plan, '--version', '2004'), '2004');
+  rmSync(folder, { recursive: true });
+  const { page, game } = await openLms(await lms.open());
+  await game.getByRole('heading', { name: 'R&D <on call>' }).waitFor();
+  await game.getByRole('table').getByRole('link').click();
+  await game.getByRole('button', { name: 'Enter the rack room' }).click();
+  const seeds: unknown[] = [];
+  for (const used of [1, 2]) {
+    await game.getByText(`Attempts used: ${used} of 2`).waitFor();
+    const readSeed = () =>
+      readSuspendEntries(lms)
+        .map(({ value }) => (value as CompactRun)[3])
+        .find(Boolean);
+    await expect.poll(readSeed).toBeDefined();
+    seeds.push(readSeed());
+    await game.getByRole('button', { name: 'Menu' }).click();
+    await game.getByRole('button', { name: 'Restart level' }).click();
+    await game.getByRole('dialog').getByRole('button', { name: 'Restart' }).click();
+  }
+  await game.getByText('You have used all attempts for this lab').waitFor();
+  expect(seeds[0]).not.toBe(seeds[1]);
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+  lms.close();
+});

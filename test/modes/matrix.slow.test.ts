@@ -9,7 +9,6 @@ import { initI18n } from '#i18n';
 import { openAnySave } from '#released';
 import { type Database, openDataFolderDatabase } from '#server';
 import { createSession, filterByVariants, instantiateLevel, runScript, type Session } from '#session';
-import { addRunToProgress, parseProgress } from '../../src/app/progress/progress.ts';
 import { openServices } from '../../src/app/services/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
@@ -29,6 +28,7 @@ import {
 } from '../support/class/test-server.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
+import { savePackageRun } from '../support/lms/package-run.ts';
 import { findFreePort } from '../support/serve-built-app.ts';
 
 const SEED = 7;
@@ -204,15 +204,12 @@ describe.each([
     const activity = new MoodleActivity(version);
     const content = { levels: [id], exam: null };
     const [first, second] = [new MockBrowser(), new MockBrowser()];
-    await saveRun(await first.open(activity, content), halfway);
+    await savePackageRun(await first.open(activity, content), halfway);
     await first.dispatch('pagehide');
     const storage = await second.open(activity, content);
     const session = finish(await resume(storage, id));
     expect(session.hash()).toBe(finished.hash());
-    await saveRun(storage, session);
-    await storage.update('progress', (stored) =>
-      addRunToProgress(parseProgress(stored), id, session.report()),
-    );
+    await savePackageRun(storage, session, 'resumed');
     await second.dispatch('pagehide');
     expect(activity.result).toEqual({ score: '100', status: 'passed' });
   });

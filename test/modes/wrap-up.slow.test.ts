@@ -5,7 +5,7 @@ import { isWrappingUp, WRAP_UP_MS } from '#domain/selectors';
 import { ms } from '#kernel';
 import { openAnySave } from '#released';
 import { fullLog, type Session, sessionToRecordedRun } from '#session';
-import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
+import { readCurrentRun } from '../../src/app/store/runs.ts';
 import { replayExamLab } from '../../src/server/verifier/replay-exam-lab.ts';
 import { RunVerifier } from '../../src/server/verifier/run-verifier.ts';
 import { caseIds, correctReportFor, wrappingUpSession } from '../support/cases.ts';
@@ -13,6 +13,7 @@ import { createPacedDesk } from '../support/class/paced-desk.ts';
 import { labRunOf } from '../support/class/solution.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
+import { savePackageRun } from '../support/lms/package-run.ts';
 
 const SEED = 7;
 
@@ -66,8 +67,7 @@ describe.each(caseIds)('the wrap-up of %s', (id) => {
     const activity = new MoodleActivity('1.2');
     const content = { levels: [id], exam: null };
     const first = new MockBrowser();
-    const run = { version: 1, levelId: id, outcome: 'running', hints: {}, joined: [], updatedAt: 1 } as const;
-    await writeCurrentRun(await first.open(activity, content), { ...run, save: open.save() });
+    await savePackageRun(await first.open(activity, content), open);
     await first.dispatch('pagehide');
     expect(activity.result).toEqual({ score: '69', status: 'incomplete' });
 

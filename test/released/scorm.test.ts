@@ -10,7 +10,7 @@ import { loadLevelOrTask } from '../../src/app/exam/load-level-or-task.ts';
 import { loadBankForRunningExam } from '../../src/app/exam/question-bank.ts';
 import { lmsStatusStore } from '../../src/app/lms/lms-status.ts';
 import type { KeyValueStore } from '../../src/app/store/key-value-store.ts';
-import type { RunRecord } from '../../src/app/store/runs.ts';
+import { hasGradedRunInProgress, type RunRecord } from '../../src/app/store/runs.ts';
 import { MockBrowser, type PackageContent } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { readJsonFixture } from './fixtures.ts';
@@ -47,7 +47,9 @@ afterEach(() => {
 function load(release: string, name: string) {
   const fixture = readJsonFixture<Fixture>(`${release}/scorm/${name}.json`);
   const activity = Object.assign(new MoodleActivity(fixture.version), { stored: fixture.stored });
-  const open = (computer = new MockBrowser()) => computer.open(activity, fixture.content, { mode: 'normal' });
+  // The replacement package is built with the current grading policy.
+  const open = (computer = new MockBrowser()) =>
+    computer.open(activity, { ...fixture.content, grading: 2 }, { mode: 'normal' });
   const openOnOriginalComputer = async () => {
     const computer = new MockBrowser();
     for (const [key, value] of Object.entries(fixture.browser ?? {}))
@@ -98,6 +100,7 @@ describe.each(recordedVersions)('SCORM data from rules version %s', (release) =>
         if (outcome !== 'running') continue;
         const store = await openOnOriginalComputer();
         const session = await resume(store, key);
+        if (key.startsWith('run:')) expect(await hasGradedRunInProgress(store, session.level.id)).toBe(true);
         play(session, remaining);
         await store.update(key, (run) => ({
           ...(run as RunRecord),
@@ -138,8 +141,10 @@ it.each(['level-running', 'exam-passed'])('all browser data for %s is preserved'
   const store = await openOnOriginalComputer();
   const entries = Object.entries(browser).filter(([key]) => !key.endsWith(':lms'));
   expect(entries).not.toEqual([]);
-  for (const [key, value] of entries)
-    expect(await store.read(key.split(':').slice(3).join(':'))).toEqual(value);
+  for (const [key, value] of entries) {
+    const mark = key.includes(':run:') && { isGraded: true };
+    expect(await store.read(key.split(':').slice(3).join(':'))).toEqual({ ...(value as object), ...mark });
+  }
   expect(activity.result).toEqual(result);
 });
 

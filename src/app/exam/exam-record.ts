@@ -11,6 +11,7 @@ import {
 import { type CrossTabStore, openCrossTabStore } from '../store/cross-tab-store.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
+import { lmsLaunch } from './lms-launch.ts';
 
 /** An exam attempt in progress. */
 export interface RunningExam extends ElapsedExamTime {
@@ -76,6 +77,13 @@ export function advanceExamRecord(
   return { ...record, running: { ...running, ...advanceTimerAndApplyAction(running, exam, time, action) } };
 }
 
+/** Whether the attempt limit allows another attempt. In an LMS, the package and its launch mode decide. */
+export function canStartAttempt({ begun }: ExamRecord, exam: Exam, now: number): boolean {
+  const launch = lmsLaunch.get();
+  if (launch !== null && launch.mode !== 'graded') return launch.mode === 'practice';
+  return launch?.isOneSitting ? begun.length === 0 : getRemainingAttempts(exam, begun, now).left > 0;
+}
+
 /** Starts an attempt, unless one is already in progress or the attempt limit has been reached. */
 export function startAttempt(
   record: ExamRecord,
@@ -83,6 +91,6 @@ export function startAttempt(
   attempt: Pick<RunningExam, 'sitting' | 'bank'>,
   now: number,
 ): ExamRecord {
-  if (record.running !== null || getRemainingAttempts(exam, record.begun, now).left === 0) return record;
+  if (record.running !== null || !canStartAttempt(record, exam, now)) return record;
   return { ...record, begun: [...record.begun, now], running: { ...attempt, usedMs: 0, seenAt: now } };
 }

@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ExamEvidence } from '#exam';
+import { canOpenRoute } from '../routes/page-host.ts';
 import { SelfIssuedCertificate } from './certificate.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
 import { offersCertificate } from './passing-score.ts';
@@ -21,7 +22,6 @@ export function LocalResultPage({ evidence, number, part, missing }: ResultProps
   const partOf = (...parts: readonly string[]) => pageOf(number, ...parts);
   if (part === 'certificate' && offersCertificate(evidence))
     return <SelfIssuedCertificate evidence={evidence} back={partOf()} />;
-  return (
-    <ResultView evidence={evidence} part={part} missing={missing} partOf={partOf} note={t('result.again')} />
-  );
+  const note = canOpenRoute({ screen: 'practice' }) && { note: t('result.again') };
+  return <ResultView evidence={evidence} part={part} missing={missing} partOf={partOf} {...note} />;
 }

@@ -1,5 +1,6 @@
 import { awardsCertificate, type ExamEvidence, type ExamResult, PASS_SCORE } from '#exam';
 import { createStore } from '../store/external-store.ts';
+import { isUngradedLaunch } from './lms-launch.ts';
 
 /** The points that are needed to pass. Only a SCORM package changes it, before the game starts. */
 export const passingScore = createStore(PASS_SCORE);
@@ -16,4 +17,4 @@ export const meetsPassingScore = ({ points }: Pick<ExamResult, 'points'>): boole
 
 /** A lower pass mark does not earn a certificate, because the evidence file records the standard result. */
 export const offersCertificate = (evidence: ExamEvidence): boolean =>
-  awardsCertificate(evidence) && meetsPassingScore(evidence.result);
+  !isUngradedLaunch() && awardsCertificate(evidence) && meetsPassingScore(evidence.result);

@@ -21,6 +21,7 @@ import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { useExamPageContext } from './exam-page-context.ts';
 import { useDateTimeFormatter } from './exam-summary.ts';
+import { isUngradedLaunch } from './lms-launch.ts';
 import { meetsPassingScore, offersCertificate, passingScore } from './passing-score.ts';
 import { ReadinessLinks } from './readiness-links.tsx';
 
@@ -80,6 +81,7 @@ function Result(props: ResultViewProps) {
             <strong>{t('result.points', { points: result.points })}</strong>
           </p>
           <p>{t('result.needed', { points: passingScore.get() })}</p>
+          {isUngradedLaunch() && <p>{t('lms.noCertificate')}</p>}
           {isPassed && !result.isPassed && <p>{t('result.certificateNeeds', { points: PASS_SCORE })}</p>}
           {result.points < 1000 && note !== undefined && <p>{note}</p>}
           <div className="app-row">

@@ -1,9 +1,16 @@
 import { hashOf } from '#kernel';
-import { type CompactRun, type LmsPackageConfig, parseSuspendData, type ScormConnection } from '#lms';
+import {
+  type CompactRun,
+  computePackageResult,
+  type LmsPackageConfig,
+  parseSuspendData,
+  type ScormConnection,
+} from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { getPackageHomeHref } from '../routes/lms-package.ts';
 import { createInMemoryStore, type KeyValueStore } from '../store/key-value-store.ts';
-import { getRunSeed, type RunRecord } from '../store/runs.ts';
+import { getRunSeed, isGradedRunInProgress, type RunRecord } from '../store/runs.ts';
+import { readLegacyGrades } from './legacy-grades.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
 import {
@@ -17,7 +24,7 @@ import {
  * The ID prefix of attempts from release 8a3d0fce, which shared one store among all attempts and activities.
  */
 const LEGACY_PREFIX = '_';
-const GRADED_KEY = /^(?:progress$|(?:run|exam|exam-room):)/;
+const GRADED_KEY = /^(?:(?:progress|grades)$|(?:run|exam|exam-room):)/;
 
 interface Attempt {
   readonly id: string;
@@ -80,6 +87,18 @@ export async function openLmsAttempt(
   };
 }
 
+/**
+ * Removes unfinished graded work from the temporary store of an ungraded session. Otherwise, a trainee could finish
+ * it there, read the answers and then resume it for credit.
+ */
+export async function withholdGradedWork(store: KeyValueStore): Promise<void> {
+  for (const key of await store.keys()) {
+    if (key.startsWith('exam:'))
+      await store.update(key, (record) => ({ ...(record as ExamRecord), running: null }));
+    else if (key.startsWith('run:') && isGradedRunInProgress(await store.read(key))) await store.remove(key);
+  }
+}
+
 async function copy(
   from: KeyValueStore,
   to: KeyValueStore,
@@ -99,8 +118,11 @@ async function adoptLegacyStore(
   lmsPackage: LmsPackageConfig,
 ): Promise<void> {
   const isOwn = await belongsTo(legacy, connection.suspendData);
-  const isSafe =
-    isOwn || (await LmsSyncedRecords.read(legacy)).result(lmsPackage).grade <= connection.recorded.grade;
+  const { grade } =
+    lmsPackage.exam === null
+      ? computePackageResult(lmsPackage, await readLegacyGrades(legacy, lmsPackage.levels))
+      : (await LmsSyncedRecords.read(legacy)).result(lmsPackage);
+  const isSafe = isOwn || grade <= connection.recorded.grade;
   await copy(legacy, store, (key) => key !== SYNC_STATE_STORAGE_KEY && (isSafe || !GRADED_KEY.test(key)));
   // Written last, so that an interrupted copy is repeated.
   if (isOwn) await store.write(SYNC_STATE_STORAGE_KEY, await readLocalSyncState(legacy));

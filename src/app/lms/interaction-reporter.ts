@@ -1,4 +1,4 @@
-import { parseSuspendData, type ScormConnection, type ScormVersion } from '#lms';
+import { type LmsPackageConfig, parseSuspendData, type ScormConnection } from '#lms';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 
 /** Shortens an evidence ID, because suspend data is scarce. */
@@ -12,12 +12,12 @@ export class InteractionReporter {
   readonly reported: string[];
   private readonly connection: ScormConnection;
   private readonly store: KeyValueStore;
-  private readonly version: ScormVersion;
+  private readonly lmsPackage: LmsPackageConfig;
 
-  constructor(connection: ScormConnection, store: KeyValueStore, version: ScormVersion) {
+  constructor(connection: ScormConnection, store: KeyValueStore, lmsPackage: LmsPackageConfig) {
     this.connection = connection;
     this.store = store;
-    this.version = version;
+    this.lmsPackage = lmsPackage;
     this.reported = [...(parseSuspendData(connection.suspendData).reported ?? [])];
   }
 
@@ -26,7 +26,7 @@ export class InteractionReporter {
     const isNew = (number: string) => this.connection.isGraded && !this.reported.includes(tagOf(number));
     for (const number of numbers.filter(isNew)) {
       const { loadInteractions } = await import('./load-interactions.ts');
-      const interactions = await loadInteractions(this.store, this.version, number);
+      const interactions = await loadInteractions(this.store, this.lmsPackage, number);
       // Another call may have reported the attempt in the meantime.
       if (interactions === null || !isNew(number) || !this.connection.addInteractions(interactions)) continue;
       this.reported.push(tagOf(number));

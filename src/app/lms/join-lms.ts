@@ -23,6 +23,8 @@ function stayInside(): void {
 }
 
 stayInside();
+// A page that loads in the rack room opens its run before the first render, and would save it as practice.
+location.replace(location.hash.replace(/^#\/play\/([^?]*).*/, '#/brief/$1'));
 window.addEventListener('hashchange', stayInside);
 window.clusterRoomKeeper = openLmsSyncedStore(lmsPackage);
 

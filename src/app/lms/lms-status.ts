@@ -1,3 +1,4 @@
+import type { ScormResult } from '#lms';
 import { createStore } from '../store/external-store.ts';
 
 /** The LMS connection status that is shown to the trainee. */
@@ -7,9 +8,19 @@ export interface LmsStatus {
   readonly isLong: boolean;
   /** Whether a run from an earlier visit cannot be resumed. */
   readonly isForeign: boolean;
+  /** The attempt's result in the LMS, including anything that is being sent. */
+  readonly result: ScormResult;
+  /** The run that is open in the rack room. */
+  readonly run: { readonly levelId: string; readonly isGraded: boolean } | null;
 }
 
-export const lmsStatusStore = createStore<LmsStatus>({ line: 'arrived', isLong: false, isForeign: false });
+export const lmsStatusStore = createStore<LmsStatus>({
+  line: 'arrived',
+  isLong: false,
+  isForeign: false,
+  result: { grade: 0, status: 'incomplete' },
+  run: null,
+});
 
 export const updateLmsStatus = (change: Partial<LmsStatus>): void => {
   const current = lmsStatusStore.get();

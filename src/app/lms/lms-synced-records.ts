@@ -1,20 +1,13 @@
-import {
-  computePackageResult,
-  type LmsLevelResult,
-  type LmsPackageConfig,
-  packValue,
-  type ScormResult,
-  toCompactRun,
-} from '#lms';
+import { computePackageResult, type LmsPackageConfig, packValue, type ScormResult, toCompactRun } from '#lms';
 import { type SaveFile, saveToRecordedRun } from '#session';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { meetsPassingScore } from '../exam/passing-score.ts';
-import { getLevelProgress, parseProgress } from '../progress/progress.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
-import type { RunRecord } from '../store/runs.ts';
+import { isGradedRunInProgress, type StoredRun } from '../store/runs.ts';
+import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
 
 /** Matches the storage keys that are synced to the LMS. */
-const SYNCED_KEY = /^(?:settings|progress|exam:.*|(?:run|exam-room):.*)$/;
+const SYNCED_KEY = /^(?:grades|settings|progress|exam:.*|(?:run|exam-room):.*)$/;
 const RUN_KEY = /^(?:run|exam-room):/;
 
 interface SyncedRecord {
@@ -62,7 +55,9 @@ export class LmsSyncedRecords {
    */
   packed(): { readonly parts: readonly string[]; readonly required: readonly (string | null)[] } {
     const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
-    const others = [...this.records].filter(([key]) => !RUN_KEY.test(key));
+    const others = [...this.records]
+      .filter(([key]) => !RUN_KEY.test(key))
+      .sort(([a], [b]) => Number(b === GRADES_KEY) - Number(a === GRADES_KEY));
     const parts = [...others, ...runs].map((one) => packedOnce(...one)).filter((part) => part !== null);
     const required = runs.filter(([key], index) => index === 0 || key.startsWith('exam-room:'));
     return {
@@ -72,32 +67,30 @@ export class LmsSyncedRecords {
   }
 
   /** Returns the learner's grade and status for the package. */
-  result({ levels, exam }: LmsPackageConfig): ScormResult {
-    if (exam !== null) return examResult(this.pastAttempts(exam));
-    const progress = parseProgress(this.records.get('progress')?.value);
-    return computePackageResult(
-      levels.map((id) => {
-        const run = this.records.get(`run:${id}`)?.value as RunRecord | undefined;
-        return levelResult(run, getLevelProgress(progress, id).medal);
-      }),
-    );
+  result(lmsPackage: LmsPackageConfig): ScormResult {
+    const { exam, version } = lmsPackage;
+    if (exam !== null)
+      return { ...examResult(this.pastAttempts(exam)), isResumable: Boolean(this.exam(exam)?.running) };
+    const grades = parseGradeRecord(this.records.get(GRADES_KEY)?.value);
+    // SCORM 1.2 has a single status, so replaying a lab would withdraw the pass for as long as the run lasts.
+    const canStayOpen = version === '2004' && grades.policy === 2;
+    const isResumable = canStayOpen && this.runs().some(([, { value }]) => isGradedRunInProgress(value));
+    return { ...computePackageResult(lmsPackage, grades), isResumable };
   }
 
   /** Returns an exam's graded attempts, oldest first. */
   pastAttempts(exam: string): ExamRecord['past'] {
-    return (this.records.get(`exam:${exam}`)?.value as Partial<ExamRecord> | undefined)?.past ?? [];
+    return this.exam(exam)?.past ?? [];
+  }
+
+  private exam(id: string): Partial<ExamRecord> | undefined {
+    return this.records.get(`exam:${id}`)?.value as Partial<ExamRecord> | undefined;
   }
 
   private runs(): readonly (readonly [string, SyncedRecord])[] {
-    const when = ([, { value }]: readonly [string, SyncedRecord]) => (value as RunRecord).updatedAt;
+    const when = ([, { value }]: readonly [string, SyncedRecord]) => (value as StoredRun).updatedAt;
     return [...this.records].filter(([key]) => RUN_KEY.test(key)).sort((a, b) => when(b) - when(a));
   }
-}
-
-function levelResult(run: RunRecord | undefined, medal: LmsLevelResult['medal']): LmsLevelResult {
-  const save = run?.save as Partial<SaveFile> | undefined;
-  const objectives = save?.world?.goal.objectives.map(({ metAt }) => ({ metAtMs: metAt })) ?? [];
-  return { medal, objectives, isLost: run?.outcome === 'lost' };
 }
 
 function examResult(past: ExamRecord['past']): ScormResult {
@@ -113,14 +106,14 @@ function packedOnce(key: string, record: SyncedRecord): string | null {
 
 function pack(key: string, value: unknown): string | null {
   if (!RUN_KEY.test(key)) return packValue([key, value]);
-  const { save, outcome, hints, joined } = value as RunRecord & { readonly save: SaveFile };
+  const { save, outcome, hints, joined, isGraded } = value as StoredRun & { readonly save: SaveFile };
   const compact = toCompactRun(save, save.base?.history && saveToRecordedRun(save));
-  return compact === null ? null : packValue([key, compact, { outcome, hints, joined }]);
+  return compact === null ? null : packValue([key, compact, { outcome, hints, joined, isGraded }]);
 }
 
 function fingerprintOf(key: string, value: unknown): string {
   if (RUN_KEY.test(key)) {
-    const { save, outcome, hints } = value as RunRecord;
+    const { save, outcome, hints } = value as StoredRun;
     const { log, takenBack, world } = save as Partial<SaveFile>;
     return JSON.stringify([log?.length, takenBack, outcome, hints, world?.goal.wrapUpFrom]);
   }

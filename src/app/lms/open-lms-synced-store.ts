@@ -5,13 +5,16 @@ import {
   type ScormPageEnvironment,
   serializeSuspendData,
 } from '#lms';
+import { lmsLaunch } from '../exam/lms-launch.ts';
 import { setPassMark } from '../exam/passing-score.ts';
 import { createStore } from '../store/external-store.ts';
 import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
-import { createCrossAttemptStore, openLmsAttempt } from './attempt-store.ts';
+import { createCrossAttemptStore, openLmsAttempt, withholdGradedWork } from './attempt-store.ts';
 import { InteractionReporter } from './interaction-reporter.ts';
+import { createGradeRecord } from './legacy-grades.ts';
 import { type LmsStatus, lmsStatusStore, updateLmsStatus } from './lms-status.ts';
 import { LmsSyncedRecords } from './lms-synced-records.ts';
+import { openPackageAttempt } from './package-attempt.ts';
 import { createPrefixedStore } from './prefixed-store.ts';
 import { importSuspendData } from './suspend-data.ts';
 
@@ -21,6 +24,7 @@ import { importSuspendData } from './suspend-data.ts';
  */
 const SEND_EVERY_MS = 30_000;
 const CHECK_TIMEOUT_MS = 10_000;
+const NO_CONNECTION = { mode: 'practice', recorded: { grade: 0, status: 'incomplete' } } as const;
 
 /** Connects to the LMS and returns the current attempt's store, which reports its changes to the LMS. */
 export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<KeyValueStore> {
@@ -30,19 +34,27 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
     browserHost(() => onStatusChange()),
   );
   const browser = await openKeyValueStore();
-  updateLmsStatus({ line: stateOf(connection), isLong: false, isForeign: false });
-  const { exam, passMark, version } = lmsPackage;
+  const { exam, passMark, isOneSitting = false } = lmsPackage;
+  const { mode, recorded } = connection ?? NO_CONNECTION;
+  lmsLaunch.set({ mode, recorded, isOneSitting });
+  updateLmsStatus({ line: stateOf(connection), isLong: false, isForeign: false, result: recorded });
   if (exam !== null) setPassMark(connection?.adoptPassMark(passMark) ?? passMark);
-  if (connection === null) return createCrossAttemptStore(browser, '', lmsPackage);
+  if (connection === null) {
+    const store = createCrossAttemptStore(browser, '', lmsPackage);
+    await openPackageAttempt(store, lmsPackage);
+    return store;
+  }
   const attempt = await openLmsAttempt(browser, connection, lmsPackage);
   const { writer, unreadable } = await importSuspendData(attempt.store, connection.suspendData);
+  await createGradeRecord(attempt.store, lmsPackage, recorded);
+  if (!connection.isGraded) await withholdGradedWork(attempt.store);
   const records = await LmsSyncedRecords.read(attempt.store, unreadable);
   updateLmsStatus({ isForeign: Object.keys(unreadable).length > 0 });
-  const interactions = new InteractionReporter(connection, attempt.store, version);
+  const interactions = new InteractionReporter(connection, attempt.store, lmsPackage);
   let sentAt = performance.now();
 
   const onStatusChange = () => {
-    updateLmsStatus({ line: stateOf(connection) });
+    updateLmsStatus({ line: stateOf(connection), result: connection.result });
     if (connection.hasCommitted) attempt.markCommitted();
   };
   const send = () => {
@@ -69,17 +81,19 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
 
   // Register a new attempt, or deliver what an earlier visit could not.
   const isLastWriter = parseSuspendData(connection.suspendData).writer === writer;
-  const { grade, status } = records.result(lmsPackage);
-  const isRegraded = exam !== null && status !== 'incomplete' && status !== connection.recorded.status;
-  if (connection.suspendData === '' || isLastWriter || isRegraded || grade > connection.recorded.grade)
+  const { grade, status, isResumable } = records.result(lmsPackage);
+  const isRegraded = exam !== null && status !== 'incomplete' && status !== recorded.status;
+  if (connection.suspendData === '' || isLastWriter || isRegraded || isResumable || grade > recorded.grade)
     send();
   reportInteractions();
   watchPage(connection, send);
-  return createPrefixedStore(attempt.store, '', trackPersistence(browser), (key, value) => {
+  const store = createPrefixedStore(attempt.store, '', trackPersistence(browser), (key, value) => {
     const hasChanged = records.update(key, value);
     if (hasChanged || performance.now() - sentAt > SEND_EVERY_MS) send();
     if (hasChanged) reportInteractions();
   });
+  await openPackageAttempt(store, lmsPackage);
+  return store;
 }
 
 /** The store counts as persistent if browser storage works or the LMS can hold the whole run. */

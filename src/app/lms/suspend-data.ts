@@ -1,10 +1,11 @@
-import { type CompactRun, parseSuspendData, unpackValue } from '#lms';
+import { type CompactRun, mergeLabGrades, parseSuspendData, unpackValue } from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { mergeProgress } from '../progress/merge-progress.ts';
 import { parseProgress } from '../progress/progress.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { isRecord } from '../store/parse.ts';
 import { archiveRun } from '../store/runs.ts';
+import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
 
 export const SYNC_STATE_STORAGE_KEY = 'lms';
 
@@ -76,8 +77,9 @@ async function importRun(
   return true;
 }
 
-/** Returns the LMS value, merged with any medals and exam results that were earned here while offline. */
+/** Returns the LMS value, merged with any grades, medals and exam results that were earned here while offline. */
 function merge(key: string, local: unknown, remote: unknown): unknown {
+  if (key === GRADES_KEY) return mergeLabGrades(parseGradeRecord(remote), parseGradeRecord(local).labs);
   if (key === 'progress') return mergeProgress(parseProgress(local), parseProgress(remote));
   return key.startsWith('exam:') && isRecord(local) && isRecord(remote) ? mergeExam(local, remote) : remote;
 }

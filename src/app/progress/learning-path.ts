@@ -40,24 +40,29 @@ export function completeStep(progress: Progress, step: PathStep): Progress {
 
 export const moveToStep = (progress: Progress, { id }: PathStep): Progress => ({ ...progress, position: id });
 
-const indexOfStep = (stepId: string | undefined): number => pathSteps.findIndex(({ id }) => id === stepId);
+/** Returns the steps with these IDs in the given order, or by default the whole path. */
+export const selectSteps = (ids?: readonly string[]): readonly PathStep[] =>
+  ids?.flatMap((id) => pathSteps.filter((step) => step.id === id)) ?? pathSteps;
+
+const indexOfStep = (stepId: string | undefined, steps = pathSteps): number =>
+  steps.findIndex(({ id }) => id === stepId);
 
 /** Returns the index of the trainee's step. Without a stored position, it follows from the completed levels. */
-function getPosition(progress: Progress): number {
-  const stored = indexOfStep(progress.position);
+function getPosition(progress: Progress, steps: readonly PathStep[]): number {
+  const stored = indexOfStep(progress.position, steps);
   if (stored >= 0) return stored;
-  const lab = indexOfStep(findFirstOpenLevel(levelsInTeachingOrder, progress));
-  return pathSteps[lab - 1]?.kind === 'introduction' ? lab - 1 : Math.max(0, lab);
+  const lab = indexOfStep(findFirstOpenLevel(levelsInTeachingOrder, progress), steps);
+  return steps[lab - 1]?.kind === 'introduction' ? lab - 1 : Math.max(0, lab);
 }
 
 /**
  * Returns the first incomplete step from the trainee's position, or after the step `afterId`. Skipped steps come
  * last. Returns null if no other step remains.
  */
-export function findNextStep(progress: Progress, afterId?: string): PathStep | null {
-  const after = indexOfStep(afterId);
-  const start = after < 0 ? getPosition(progress) : after + 1;
-  const remaining = [...pathSteps.slice(start), ...pathSteps.slice(0, start)];
+export function findNextStep(progress: Progress, afterId?: string, steps = pathSteps): PathStep | null {
+  const after = indexOfStep(afterId, steps);
+  const start = after < 0 ? getPosition(progress, steps) : after + 1;
+  const remaining = [...steps.slice(start), ...steps.slice(0, start)];
   return remaining.find((step) => step.id !== afterId && !isStepCompleted(progress, step)) ?? null;
 }
 

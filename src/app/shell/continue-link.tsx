@@ -1,7 +1,13 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findNextStep, getStepRoute, moveToStep, type PathStep } from '../progress/learning-path.ts';
-import { canOpenRoute } from '../routes/page-host.ts';
+import {
+  findNextStep,
+  getStepRoute,
+  moveToStep,
+  type PathStep,
+  selectSteps,
+} from '../progress/learning-path.ts';
+import { canOpenRoute, readLmsPackage } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
 import { useStore } from '../store/external-store.ts';
@@ -10,7 +16,8 @@ import { localize } from './module-title.ts';
 
 /** Returns the trainee's next step, or the one after `afterId`. Null if there is none that they can open. */
 export function useNextStep(afterId?: string): PathStep | null {
-  const step = findNextStep(useStore(useServices().progress), afterId);
+  const steps = selectSteps(readLmsPackage()?.outline?.steps);
+  const step = findNextStep(useStore(useServices().progress), afterId, steps);
   return step !== null && canOpenRoute(getStepRoute(step)) ? step : null;
 }
 

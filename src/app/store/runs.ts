@@ -19,6 +19,12 @@ export interface RunRecord {
   readonly updatedAt: number;
 }
 
+/**
+ * A run as it is stored. `isGraded` marks a run that a SCORM package started for credit. `parseRun` drops the
+ * mark, so a run that is imported or restored from the archive never has it.
+ */
+export type StoredRun = RunRecord & { readonly isGraded?: true };
+
 /** The parts of a stored run that are not in its save file. */
 export type RunExtras = Pick<RunRecord, 'hints' | 'joined' | 'pinnedOutput'>;
 
@@ -34,6 +40,16 @@ export async function readCurrentRun(store: KeyValueStore, levelId: string): Pro
 export async function writeCurrentRun(store: KeyValueStore, run: RunRecord): Promise<void> {
   await store.write(RUN_PREFIX + run.levelId, run);
 }
+
+export async function writeGradedRun(store: KeyValueStore, run: RunRecord): Promise<void> {
+  await store.write(RUN_PREFIX + run.levelId, { ...run, isGraded: true } satisfies StoredRun);
+}
+
+export const isGradedRunInProgress = (stored: unknown): boolean =>
+  isRecord(stored) && stored['isGraded'] === true && stored['outcome'] === 'running';
+
+export const hasGradedRunInProgress = async (store: KeyValueStore, levelId: string): Promise<boolean> =>
+  isGradedRunInProgress(await store.read(RUN_PREFIX + levelId));
 
 /** Returns each level's latest run, newest first. */
 export async function readLatestRuns(store: KeyValueStore): Promise<readonly RunRecord[]> {

@@ -27,6 +27,8 @@ export class LmsServer {
   stored: StoredScormData | null = null;
   /** While true, commits fail and their data is discarded. */
   isDown = false;
+  /** The mode of the next launch. */
+  mode: 'normal' | 'review' | 'browse' = 'normal';
   /** The errors that the SCORM API reported to the package. */
   readonly errors: unknown[] = [];
   private readonly files: Readonly<Record<string, Uint8Array>>;
@@ -84,6 +86,7 @@ export class LmsServer {
   const kept = ${stored};
   if (kept !== null) api.loadFromJSON(kept);
   (api.cmi.core ?? api.cmi).entry = kept === null ? 'ab-initio' : 'resume';
+  Object.assign(api.cmi.core ?? api.cmi, { ${this.version === '1.2' ? 'lesson_mode' : 'mode'}: '${this.mode}' });
   const originalThrow = api.throwSCORMError;
   api.throwSCORMError = (...error) => {
     fetch('./error', { method: 'POST', body: JSON.stringify(error) });

@@ -1,6 +1,7 @@
 import { setImmediate } from 'node:timers/promises';
-import { vi } from 'vitest';
+import { onTestFinished, vi } from 'vitest';
 import type { LmsPackageConfig } from '#lms';
+import { lmsLaunch } from '../../../src/app/exam/lms-launch.ts';
 import { openLmsSyncedStore } from '../../../src/app/lms/open-lms-synced-store.ts';
 import * as stores from '../../../src/app/store/key-value-store.ts';
 import type { LaunchMode, MoodleActivity } from './moodle-activity.ts';
@@ -26,6 +27,7 @@ export class MockBrowser {
       if (activity.isOffline) throw new TypeError('Failed to fetch');
       return new Response();
     });
+    onTestFinished(() => lmsLaunch.set(null));
     const store = await openLmsSyncedStore({ ...content, version: activity.version });
     await setImmediate();
     return store;

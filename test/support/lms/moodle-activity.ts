@@ -15,7 +15,7 @@ const STATUS_12 = 'cmi.core.lesson_status';
  * - A commit returns "true" even if the request is lost.
  * - Only changed values are sent. SCORM 1.2 marks them as sent before the request, and compares scores as numbers.
  * - A completed attempt opens in review mode, but values are stored in every mode.
- * - LMSFinish turns "not attempted" into "completed".
+ * - LMSFinish turns "not attempted" into "completed", and replaces the status if there is a mastery score.
  */
 export class MoodleActivity {
   readonly version: ScormVersion;
@@ -25,6 +25,7 @@ export class MoodleActivity {
   isOffline = false;
   /** Makes commits return "false", as they do after an HTTP error. */
   isFailing = false;
+  masteryScore: number | undefined;
 
   constructor(version: ScormVersion, id = 1) {
     this.version = version;
@@ -38,6 +39,12 @@ export class MoodleActivity {
       score: stored['cmi.core.score.raw'] ?? stored['cmi.score.raw'],
       status: stored[STATUS_12] ?? success ?? stored['cmi.completion_status'],
     };
+  }
+
+  /** Whether Moodle would reopen the attempt in review mode. */
+  get isComplete(): boolean {
+    const status = this.stored[STATUS_12] ?? this.stored['cmi.completion_status'];
+    return ['passed', 'failed', 'completed'].includes(status ?? '');
   }
 
   startNewAttempt(): void {
@@ -67,6 +74,9 @@ export class MoodleActivity {
     };
     const finish = () => {
       if (values[STATUS_12] === 'not attempted') values[STATUS_12] = 'completed';
+      const score = values['cmi.core.score.raw'];
+      if (this.masteryScore !== undefined && score !== undefined && values['cmi.core.credit'] === 'credit')
+        values[STATUS_12] = Number(score) >= this.masteryScore ? 'passed' : 'failed';
       return commit();
     };
     const start = () => 'true';
@@ -86,14 +96,16 @@ export class MoodleActivity {
   }
 
   private defaults(launch: LaunchMode): Values {
-    const isComplete = ['passed', 'failed', 'completed'].includes(this.result.status ?? '');
-    const { mode = isComplete ? 'review' : 'normal', credit = mode === 'normal' ? 'credit' : 'no-credit' } =
-      launch;
+    const {
+      mode = this.isComplete ? 'review' : 'normal',
+      credit = mode === 'normal' ? 'credit' : 'no-credit',
+    } = launch;
     if (this.version === '1.2')
       return {
         'cmi.core.student_id': 'ada',
         'cmi.core.lesson_mode': mode,
         'cmi.core.credit': credit,
+        'cmi.student_data.mastery_score': String(this.masteryScore ?? ''),
         [STATUS_12]: 'not attempted',
       };
     return {

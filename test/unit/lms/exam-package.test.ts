@@ -81,7 +81,7 @@ function createActivity(version: ScormVersion, passMark?: number) {
 }
 
 describe.each(['1.2', '2004'] as const)('SCORM %s', (version) => {
-  it('accepts the interactions for every built-in question and for a lab', () => {
+  it.each(['en', 'de'])('accepts the interactions for every question in %s and for a lab', (language) => {
     const { platform, interactions } = createActivity(version);
     const host = { now: () => 0, schedule: () => () => {}, onStatusChange() {} };
     const connection =
@@ -100,20 +100,19 @@ describe.each(['1.2', '2004'] as const)('SCORM %s', (version) => {
     const sitting = { exam: exam.id, seed: 1, now: 0, finishedAt: 2, tasks };
     const result = { points: 0, isPassed: false, objectives: [], rooms: { '01-first-cluster': 85 } };
     connection.addInteractions(
-      listExamInteractions(version, { sitting, result, finishedAt: Date.now() }, exam, bank.items),
+      listExamInteractions(version, { sitting, result, finishedAt: Date.now() }, exam, bank.items, language),
     );
     connection.send({ grade: 0, status: 'failed' }, 'data');
     expect(platform.errors).toEqual([]);
     expect(interactions().map(({ result }) => result)).toEqual([...bank.items.map(() => 'correct'), '0.85']);
-    expect(new Set(interactions().map(({ type }) => type))).toEqual(
-      new Set(['choice', 'sequencing', 'matching', 'numeric']),
-    );
+    const texts = interactions().flatMap(({ id, student_response = '' }) => [id, student_response]);
+    if (version === '1.2') for (const text of texts) expect(text).toMatch(/^[ -~]{1,254}$/);
   });
 
   it('reports each attempt once across reloads, computers and a lost commit', async () => {
     const activity = createActivity(version);
     const [home, office] = [new MockBrowser(), new MockBrowser()];
-    const ids = () => activity.interactions().map(({ id }) => id);
+    const ids = () => activity.interactions().map(({ id }) => String(id).split('--')[0]);
     const first = await takeExam(await home.open(activity, content), 1, 5);
     await expect.poll(ids, LOAD).toHaveLength(16);
     expect(activity.interactions().filter(({ result }) => result === 'correct')).toHaveLength(5);
@@ -188,26 +187,32 @@ it('resends interactions that Moodle dropped while offline', async () => {
   await expect.poll(() => interactionsOf(offline)).toEqual(interactionsOf(online));
 });
 
-it('formats incorrect and incomplete responses', () => {
+it('reports questions and responses as text', () => {
   const options = ['x', 'y', 'z'].map((id) => ({ id, isRight: id !== 'y' }));
   const answers = { multiple: ['z', 'y'], sequence: ['z', 'x'], match: ['y', '', 'z'] };
   const kinds = ['multiple', 'sequence', 'match'] as const;
-  const items = kinds.map((kind) => ({ id: kind, kind, objective: '', options, text: {} }));
-  const tasks = kinds.map((id) => ({ kind: 'item', id, answer: answers[id] }));
-  const list = (version: ScormVersion, response: string) =>
-    listExamInteractions(version, { sitting: { tasks }, finishedAt: 0 } as never, exam, items).map(
-      (one) => `${one[response]} ${one['correct_responses.0.pattern']} ${one['result']}`,
-    );
-  expect(list('1.2', 'student_response')).toEqual([
-    'b,c a,c wrong',
-    'c,a a,b,c wrong',
-    'a.b,c.c a.a,b.b,c.c wrong',
+  const de = {
+    question: 'Was prüfen Sie?',
+    options: { x: 'Kabel', y: 'Lüfter', z: 'Dienst' },
+    partners: { x: 'LED', y: 'Ohr', z: 'Log' },
+    why: {},
+  };
+  const items = kinds.map((kind) => ({ id: kind, kind, objective: '', options, text: { de } }));
+  const sitting = { tasks: kinds.map((id) => ({ kind: 'item', id, answer: answers[id] })) };
+  const list = (version: ScormVersion) =>
+    listExamInteractions(version, { sitting, finishedAt: 0 } as never, exam, items, 'de');
+  expect(list('1.2').map((one) => [one['student_response'], one['correct_responses.0.pattern']])).toEqual([
+    ['Luefter | Dienst', 'Kabel | Dienst'],
+    ['1. Dienst | 2. Kabel', '1. Kabel | 2. Luefter | 3. Dienst'],
+    ['Kabel = Ohr | Dienst = Log', 'Kabel = LED | Luefter = Ohr | Dienst = Log'],
   ]);
-  expect(list('2004', 'learner_response')).toEqual([
-    'y[,]z x[,]z incorrect',
-    'z[,]x x[,]y[,]z incorrect',
-    'x[.]y[,]z[.]z x[.]x[,]y[.]y[,]z[.]z incorrect',
-  ]);
+  expect(list('1.2')[0]).toMatchObject({ id: 'multiple--Was-pruefen-Sie', result: 'wrong' });
+  expect(list('2004')[0]).toMatchObject({
+    id: 'multiple',
+    description: 'Was prüfen Sie?',
+    learner_response: 'Lüfter | Dienst',
+    result: 'incorrect',
+  });
 });
 
 it('writes a pass mark to the manifest only if one is specified', () => {

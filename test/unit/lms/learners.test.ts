@@ -1,14 +1,15 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { gradeRun } from '#exam';
 import { type CommandLogEntry, drawRandomBetween, hashOf, ms } from '#kernel';
-import type { ScormVersion } from '#lms';
+import { type ScormVersion, unpackValue } from '#lms';
 import { createSession, openSave, runScript, type Session } from '#session';
+import { lmsLaunch } from '../../../src/app/exam/lms-launch.ts';
 import { lmsStatusStore } from '../../../src/app/lms/lms-status.ts';
 import { openLmsSyncedStore } from '../../../src/app/lms/open-lms-synced-store.ts';
-import { addRunToProgress, parseProgress } from '../../../src/app/progress/progress.ts';
 import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { MockScormPlatform } from '../../support/lms/mock-scorm-platform.ts';
+import { savePackageRun } from '../../support/lms/package-run.ts';
 
 /** The number of simulated learners per SCORM version. */
 const LEARNERS = Number(process.env['LMS_LEARNERS'] ?? 3);
@@ -16,6 +17,7 @@ const LEVELS = ['05-a-log-that-lies', '11-the-last-one-out', '15-in-a-ring'] as 
 
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] }));
 afterEach(() => {
+  lmsLaunch.set(null);
   vi.useRealTimers();
   vi.unstubAllGlobals();
 });
@@ -66,16 +68,7 @@ class Learner {
 
   /** Saves the run, as the game does after each command. */
   async autosave(): Promise<void> {
-    const { outcome } = this.session.frame().world.goal;
-    const run = {
-      version: 1,
-      levelId: this.levelId,
-      save: this.session.save(),
-      outcome,
-      hints: {},
-      joined: [],
-    };
-    await this.store?.write(`run:${this.levelId}`, { ...run, updatedAt: Date.now() });
+    if (this.store !== null) await savePackageRun(this.store, this.session);
   }
 
   async resume(): Promise<void> {
@@ -99,8 +92,6 @@ class Learner {
     const { level } = this.session;
     runScript(this.session, [], level.setup.deadlineMs + 1);
     await this.autosave();
-    const report = this.session.report();
-    await this.store?.update('progress', (now) => addRunToProgress(parseProgress(now), this.levelId, report));
   }
 }
 
@@ -160,6 +151,9 @@ it('omits a run that exceeds the LMS limit, warns the trainee and still reports 
     learner.session.submit({ type: 'pressPowerButton', device: hashOf(count) });
   await learner.autosave();
   expect(lmsStatusStore.get()).toMatchObject({ line: 'arrived', isLong: true });
-  expect(String(learner.platform.stored?.cmi['suspend_data']).length).toBeLessThan(50);
+  expect(String(learner.platform.stored?.cmi['suspend_data']).split('.').map(unpackValue)).toEqual([
+    undefined,
+    ['grades', expect.anything()],
+  ]);
   expect(learner.platform.grade).toMatchObject({ status: 'incomplete' });
 });

@@ -1,9 +1,16 @@
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { createExamAttempt } from '#exam';
 import { packValue } from '#lms';
-import { openExamRecord, parseExamRecord } from '../../../src/app/exam/exam-record.ts';
+import {
+  canStartAttempt,
+  openExamRecord,
+  parseExamRecord,
+  startAttempt,
+} from '../../../src/app/exam/exam-record.ts';
 import { lmsStatusStore } from '../../../src/app/lms/lms-status.ts';
 import type { KeyValueStore } from '../../../src/app/store/key-value-store.ts';
+import { readQuestionBank } from '../../../src/courseware/questions/read-question-bank.ts';
 import { MockBrowser } from '../../support/lms/mock-browser.ts';
 import { type LaunchMode, MoodleActivity } from '../../support/lms/moodle-activity.ts';
 
@@ -12,17 +19,28 @@ const EXAM_KEY = `exam:${EXAM.exam}`;
 const NO_RESULT = { score: undefined, status: 'incomplete' };
 const PASSED = { score: '94.6', status: 'passed' };
 
+const bank = readQuestionBank();
+const exam = bank.exams.find(({ id }) => id === EXAM.exam) ?? expect.fail();
+const readRecord = async (store: KeyValueStore) => parseExamRecord(await store.read(EXAM_KEY));
+
+async function startExam(store: KeyValueStore): Promise<void> {
+  const sitting = createExamAttempt(exam, bank, 1);
+  await store.update(EXAM_KEY, (stored) =>
+    startAttempt(parseExamRecord(stored), exam, { sitting }, Date.now()),
+  );
+  await setImmediate();
+}
+
 async function finishExam(store: KeyValueStore, points: number): Promise<void> {
   await store.update(EXAM_KEY, (stored) => {
     const record = parseExamRecord(stored);
     const result = { number: `n${points}`, finishedAt: points, points, isPassed: points >= 700 };
-    return { ...record, begun: [...record.begun, points], past: [...record.past, result] };
+    return { ...record, running: null, begun: [...record.begun, points], past: [...record.past, result] };
   });
   await setImmediate();
 }
 
-const pointsIn = async (store: KeyValueStore) =>
-  parseExamRecord(await store.read(EXAM_KEY)).past.map(({ points }) => points);
+const pointsIn = async (store: KeyValueStore) => (await readRecord(store)).past.map(({ points }) => points);
 
 let activity: MoodleActivity;
 let computer: MockBrowser;
@@ -109,6 +127,35 @@ describe.each(['1.2', '2004'] as const)('SCORM %s attempts', (version) => {
     expect(activity.result).toEqual(NO_RESULT);
   });
 
+  it.each([
+    [300, undefined],
+    [300, 70],
+    [800, 70],
+  ])(
+    'resumes an interrupted retake for credit after %i points (mastery score %s)',
+    async (points, mastery) => {
+      activity.masteryScore = mastery;
+      const store = await open();
+      await finishExam(store, points);
+      await startExam(store);
+      await computer.dispatch('pagehide');
+      expect([activity.isComplete, activity.result.score]).toEqual([false, String(points / 10)]);
+      const resumed = await new MockBrowser().open(activity, EXAM);
+      expect((await readRecord(resumed)).running).not.toBeNull();
+      await finishExam(resumed, 946);
+      expect([activity.isComplete, activity.result]).toEqual([true, PASSED]);
+    },
+  );
+
+  it('allows one sitting in each attempt if the package says so', async () => {
+    const visit = () => new MockBrowser().open(activity, { ...EXAM, isOneSitting: true }, { mode: 'normal' });
+    const canStart = async () => canStartAttempt(await readRecord(await visit()), exam, Date.now());
+    await finishExam(await visit(), 300);
+    expect(await canStart()).toBe(false);
+    activity.startNewAttempt();
+    expect(await canStart()).toBe(true);
+  });
+
   it('isolates activities that use the same package', async () => {
     const other = new MoodleActivity(version, 2);
     await computer.open(other, EXAM);
@@ -138,7 +185,8 @@ describe.each(['1.2', '2004'] as const)('SCORM %s attempts', (version) => {
 
   it('keeps a pass when a new version of the course has more levels', async () => {
     const store = await computer.open(activity, { levels: ['a', 'b'], exam: null });
-    await store.write('progress', { levels: { a: { medal: 'gold' }, b: { medal: 'gold' } } });
+    const gold = { points: 100, runs: 1, status: 'passed' };
+    await store.write('grades', { policy: 1, labs: { a: gold, b: gold } });
     const longer = await computer.open(activity, { levels: ['a', 'b', 'c'], exam: null }, { mode: 'normal' });
     await longer.write('settings', {});
     expect(activity.result).toEqual({ score: '100', status: 'passed' });
@@ -162,6 +210,12 @@ describe.each(['1.2', '2004'] as const)('SCORM %s ungraded modes', (version) => 
       expect(activity.result).toEqual({ score: '30', status: 'failed' });
     },
   );
+
+  it('a preview cannot finish a sitting that is in progress', async () => {
+    await startExam(await open());
+    expect((await readRecord(await open({ mode: 'browse' }))).running).toBeNull();
+    expect((await readRecord(await open())).running).not.toBeNull();
+  });
 
   it('a preview does not use up the first attempt', async () => {
     await finishExam(await open({ mode: 'browse' }), 946);

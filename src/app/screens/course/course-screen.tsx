@@ -1,5 +1,5 @@
 import { moduleIndex } from 'virtual:learning-path';
-import { useRef, useState } from 'react';
+import { type ReactNode, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { DailyChallengeCard } from '../../daily-challenge/daily-challenge-card.tsx';
 import { hrefOf } from '../../routes/route.ts';
@@ -16,7 +16,14 @@ import './course.css';
 import './course-sidebar.css';
 
 /** The course map: the next step, followed by the modules of the learning path and a search for levels. */
-export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
+export function CourseScreen({
+  unknown,
+  children,
+}: {
+  readonly unknown: string | null;
+  /** Extra content, shown below the heading. */
+  readonly children?: ReactNode;
+}) {
   const { t } = useTranslation('app');
   return (
     <div className="app-screen">
@@ -38,6 +45,7 @@ export function CourseScreen({ unknown }: { readonly unknown: string | null }) {
             {t('course.unknownAddress', { address: unknown })}
           </p>
         )}
+        {children}
         <div className="course-suggestions">
           <NextStepCard />
           <DailyChallengeCard />

@@ -1,6 +1,7 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
+import { readLmsPackage } from '../../routes/page-host.ts';
 import { deleteAllData } from '../../saves/delete-user-data.ts';
 import { ImportButton } from '../../saves/import-button.tsx';
 import { exportAllData } from '../../saves/user-data.ts';
@@ -121,9 +122,17 @@ function StorageSettings() {
           {t('settings.export')}
         </button>
         <ImportButton className="app-button" />
-        <button type="button" className="app-button" data-kind="danger" onClick={() => setIsConfirming(true)}>
-          {t('settings.reset')}
-        </button>
+        {/* In a SCORM package, the data is the LMS attempt, which only an instructor can delete. */}
+        {readLmsPackage() === null && (
+          <button
+            type="button"
+            className="app-button"
+            data-kind="danger"
+            onClick={() => setIsConfirming(true)}
+          >
+            {t('settings.reset')}
+          </button>
+        )}
       </div>
       {isConfirming && (
         <ConfirmDialog

@@ -1,0 +1,45 @@
+import { gradeRun } from '#exam';
+import type { GradeRecord, LabGrade, LmsPackageConfig, ScormResult } from '#lms';
+import type { SaveFile } from '#session';
+import { getLevelProgress, parseProgress } from '../progress/progress.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { readCurrentRun, writeGradedRun } from '../store/runs.ts';
+import { GRADES_KEY } from './package-attempt.ts';
+
+/** Returns the grades that packages without a grade record derived from medals and the latest runs. */
+export async function readLegacyGrades(
+  store: KeyValueStore,
+  levels: readonly string[],
+): Promise<GradeRecord> {
+  const progress = parseProgress(await store.read('progress'));
+  const labs: Record<string, LabGrade> = {};
+  for (const id of levels) {
+    const { medal } = getLevelProgress(progress, id);
+    const run = await readCurrentRun(store, id);
+    if (medal === 'none' && run === null) continue;
+    const save = run?.save as Partial<SaveFile> | undefined;
+    const objectives = save?.world?.goal.objectives.map(({ metAt }) => ({ metAtMs: metAt })) ?? [];
+    const status = medal !== 'none' ? 'passed' : run?.outcome === 'lost' ? 'failed' : undefined;
+    labs[id] = { points: gradeRun({ medal, objectives }), runs: 1, ...(status && { status }) };
+  }
+  return { policy: 1, labs };
+}
+
+/**
+ * Creates an attempt's grade record if it has none. An attempt that began in a package without grade records
+ * keeps its grades and its policy, and its unfinished runs remain graded.
+ */
+export async function createGradeRecord(
+  store: KeyValueStore,
+  { levels, exam, grading = 1 }: LmsPackageConfig,
+  recorded: ScormResult,
+): Promise<void> {
+  if (exam !== null || (await store.read(GRADES_KEY)) !== undefined) return;
+  const legacy = await readLegacyGrades(store, levels);
+  for (const id of Object.keys(legacy.labs)) {
+    const run = await readCurrentRun(store, id);
+    if (run?.outcome === 'running') await writeGradedRun(store, run);
+  }
+  const hasBegun = recorded.grade > 0 || Object.keys(legacy.labs).length > 0;
+  await store.write(GRADES_KEY, hasBegun ? legacy : { policy: grading, labs: {} });
+}

@@ -1,0 +1,70 @@
+import { useEffect } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getOutcome, type Session } from '#session';
+import { DebriefScreen } from '../debrief/debrief-screen.tsx';
+import { DebriefView } from '../debrief/debrief-view.tsx';
+import { closeActiveGame, closeAndArchiveRun, loadLatestRun } from '../game/active-game.ts';
+import { createRandomSeed } from '../game/random-seed.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { ContinueLink } from '../shell/continue-link.tsx';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { hasGradedRunInProgress } from '../store/runs.ts';
+import { canStartGradedRun } from './open-package-lab.ts';
+import type { PackageAttempt } from './package-attempt.ts';
+
+interface Props {
+  readonly attempt: PackageAttempt;
+  readonly levelId: string;
+}
+
+/** Shows the debrief of a lab in a SCORM package. Under policy 2, a graded run has none until it ends. */
+export function PackageDebriefScreen({ attempt, levelId }: Props) {
+  const services = useServices();
+  const hasRestrictions = attempt.grades.get().policy === 2;
+  const opened = useResolvedValue(async () => {
+    // Closing the game stores its final state, and discards a run that has not started.
+    await closeActiveGame();
+    const isWithheld = hasRestrictions && (await hasGradedRunInProgress(services.storage, levelId));
+    return isWithheld ? ({ kind: 'withheld' } as const) : loadLatestRun(services, levelId);
+  }, levelId);
+  useEffect(() => {
+    if (opened?.kind === 'withheld') navigate({ screen: 'play', levelId, seed: null }, 'replace');
+  }, [opened, levelId]);
+  if (opened === null || opened.kind === 'withheld') return <LoadingScreen />;
+  if (opened.kind !== 'session') return <DebriefScreen levelId={levelId} />;
+  const { session } = opened;
+  const retry = <NextRunActions attempt={attempt} levelId={levelId} session={session} />;
+  const hasClusterView = attempt.config.outline?.labs[levelId]?.clusterView ?? true;
+  return <DebriefView session={session} classRun={{ panel: null, retry, hasClusterView }} />;
+}
+
+function NextRunActions({ attempt, levelId, session }: Props & { readonly session: Session }) {
+  const { t } = useTranslation(['lms', 'debrief']);
+  const services = useServices();
+  const outcome = getOutcome(session);
+  const isGraded = canStartGradedRun(attempt, levelId);
+  const isSameSeedGraded = isGraded && attempt.grades.get().policy === 1;
+  const start = async (seed: number | null) => {
+    await closeAndArchiveRun(services, levelId);
+    navigate({ screen: 'play', levelId, seed });
+  };
+  return (
+    <>
+      <button type="button" className="app-button" onClick={() => void start(session.seed)}>
+        {t(isSameSeedGraded ? 'debrief:actions.sameSeed' : 'lms:run.practiceSeed')}
+      </button>
+      <button
+        type="button"
+        className="app-button"
+        onClick={() => void start(isGraded ? null : createRandomSeed())}
+      >
+        {t(isGraded ? 'lms:run.startGraded' : 'debrief:actions.newSeed')}
+      </button>
+      {outcome !== 'running' && (
+        <ContinueLink afterId={levelId} kind={outcome === 'won' ? 'primary' : undefined} />
+      )}
+    </>
+  );
+}

@@ -1,0 +1,47 @@
+import { useCallback, useEffect, useState } from 'react';
+import { closeAndArchiveRun, tabHandoverCount } from '../game/active-game.ts';
+import { OpenInOtherTabNotice } from '../play/other-tab.tsx';
+import { GameLayout } from '../play/room-screen.tsx';
+import { navigate } from '../routes/use-route.ts';
+import { SaveErrorPage } from '../saves/save-error-page.tsx';
+import { useServices } from '../services/services.ts';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { useStore } from '../store/external-store.ts';
+import { updateLmsStatus } from './lms-status.ts';
+import { openPackageLab, type PlayRoute } from './open-package-lab.ts';
+import type { PackageAttempt } from './package-attempt.ts';
+
+/** Shows the rack room of a lab in a SCORM package. */
+export function PackagePlayScreen(props: { readonly attempt: PackageAttempt; readonly route: PlayRoute }) {
+  const { attempt, route } = props;
+  const { levelId } = route;
+  const services = useServices();
+  const [openings, setOpenings] = useState(0);
+  const [isRestarted, setRestarted] = useState(false);
+  const handovers = useStore(tabHandoverCount);
+  const entry = useResolvedValue(
+    // A restart drops a chosen seed, so it leads from a practice run to a graded one.
+    () => openPackageLab(services, attempt, isRestarted ? { ...route, seed: null } : route),
+    `${levelId}#${openings}/${handovers}`,
+  );
+  useEffect(() => {
+    if (entry?.kind === 'ended') navigate({ screen: 'debrief', levelId }, 'replace');
+    if (entry?.kind !== 'game') return;
+    updateLmsStatus({ run: { levelId, isGraded: entry.isGraded } });
+    return () => updateLmsStatus({ run: null });
+  }, [entry, levelId]);
+
+  const reopen = useCallback(() => setOpenings((count) => count + 1), []);
+  const restart = async () => {
+    await closeAndArchiveRun(services, levelId);
+    setRestarted(true);
+    reopen();
+  };
+  const onRestart = () => void restart();
+  if (entry === null || entry.kind === 'ended') return <LoadingScreen />;
+  if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
+  if (entry.kind === 'saveProblem')
+    return <SaveErrorPage levelId={levelId} error={entry.error} save={entry.save} onRestart={onRestart} />;
+  return <GameLayout key={openings} game={entry.game} onRestart={onRestart} />;
+}

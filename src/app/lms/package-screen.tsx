@@ -1,0 +1,16 @@
+import { lazyView } from '#ui';
+import type { Route } from '../routes/route.ts';
+import { packageAttempt } from './package-attempt.ts';
+import { PackageOverview } from './package-overview.tsx';
+
+const Play = lazyView(async () => (await import('./package-play-screen.tsx')).PackagePlayScreen);
+const Debrief = lazyView(async () => (await import('./package-debrief-screen.tsx')).PackageDebriefScreen);
+
+/** Shows a page that a SCORM package replaces with its own. See `hasPackageScreen`. */
+export function PackageScreen({ route }: { readonly route: Route }) {
+  const attempt = packageAttempt.get();
+  if (attempt === null) throw new Error('PackageScreen requires a package with labs');
+  if (route.screen === 'play') return <Play attempt={attempt} route={route} />;
+  if (route.screen === 'debrief') return <Debrief attempt={attempt} levelId={route.levelId} />;
+  return <PackageOverview attempt={attempt} unknown={route.screen === 'course' ? route.unknown : null} />;
+}

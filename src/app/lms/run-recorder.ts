@@ -1,0 +1,76 @@
+import { type GradableLabReport, type GradingVersion, gradeLab, gradeRun } from '#exam';
+import { getLabGrade, type LabGrade, mergeLabGrades } from '#lms';
+import { getStage, hasSeenAnswerHint, isCase, reportAsItStands, type Session } from '#session';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { type RunRecord, writeCurrentRun, writeGradedRun } from '../store/runs.ts';
+import type { PackageAttempt } from './package-attempt.ts';
+
+/** How a run relates to the grade: it starts a graded run, continues one, or does not count. */
+export type RunCredit = 'new' | 'resumed' | 'practice';
+
+/** Saves a run of a package's lab, and records its points if it is graded. */
+export interface RunRecorder {
+  save(run: RunRecord): Promise<void>;
+  /** Forfeits the diagnosis points for the run's seed if these hints include the answer. */
+  recordHints(hints: RunRecord['hints']): Promise<void>;
+  hasSeenAnswer(): boolean;
+}
+
+/** Returns what a run has earned so far. Under policy 1, a medal counts only after the run has ended. */
+function getCurrentReport(session: Session, policy: GradingVersion): GradableLabReport {
+  const { outcome, objectives } = session.frame().world.goal;
+  const canHaveMedal =
+    outcome !== 'running' || (policy === 2 && objectives.every(({ metAt }) => metAt !== null));
+  // A full report replays the reference solution, which would interrupt play after every objective.
+  return canHaveMedal
+    ? reportAsItStands(session)
+    : { medal: 'none', objectives: objectives.map(({ metAt }) => ({ metAtMs: metAt })) };
+}
+
+export function createRunRecorder(
+  storage: KeyValueStore,
+  { config, grades }: PackageAttempt,
+  session: Session,
+  credit: RunCredit,
+): RunRecorder {
+  const { level, seed } = session;
+  const { policy } = grades.get();
+  const current = () => getLabGrade(grades.get(), level.id);
+  const runs = current().runs + (credit === 'new' ? 1 : 0);
+  const isSeedFixed = config.outline?.labs[level.id]?.fixedSeed === true;
+  const record = (grade: LabGrade) =>
+    grades.change((before) => mergeLabGrades(before, { [level.id]: grade }));
+  const hasSeenAnswer = () => current().forfeited?.includes(seed) === true;
+  const recordHints = async (hints: RunRecord['hints']) => {
+    const canBeGraded = credit !== 'practice' || current().seed === seed;
+    if (policy === 2 && canBeGraded && !hasSeenAnswer() && hasSeenAnswerHint(level, hints))
+      await record({ ...current(), forfeited: [seed] });
+  };
+  let gradedStage = '';
+  const recordPoints = async () => {
+    const { world } = session.frame();
+    const stage = `${world.goal.outcome} ${getStage(world)}`;
+    if (stage === gradedStage) return;
+    gradedStage = stage;
+    const report = getCurrentReport(session, policy);
+    const circumstances = { isCase: isCase(level), hasSeenAnswer: hasSeenAnswer() };
+    const status = report.medal !== 'none' ? 'passed' : world.goal.outcome === 'lost' ? 'failed' : undefined;
+    await record({
+      points: policy === 2 ? gradeLab(report, circumstances) : gradeRun(report),
+      runs,
+      ...(status && { status }),
+      ...(isSeedFixed && { seed }),
+    });
+  };
+  return {
+    hasSeenAnswer,
+    recordHints,
+    async save(run) {
+      await recordHints(run.hints);
+      if (credit === 'practice') return writeCurrentRun(storage, run);
+      // The points come first, because a finished run is never graded again.
+      await recordPoints();
+      await writeGradedRun(storage, run);
+    },
+  };
+}

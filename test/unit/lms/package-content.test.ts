@@ -1,0 +1,61 @@
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { basename, join } from 'node:path';
+import { afterAll, expect, it } from 'vitest';
+import { readLearningModules } from '#courseware';
+import { selectSteps } from '../../../src/app/progress/learning-path.ts';
+import { findPackageContent } from '../../../src/cli/scorm-content.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'scorm-plan-'));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+function readPlan(text: string) {
+  const path = join(folder, 'my plan.yaml');
+  writeFileSync(path, text);
+  return findPackageContent(path);
+}
+
+it('packages every built-in plan and module with steps that the game has', () => {
+  const plans = readdirSync('courses').map((name) => basename(name, '.yaml'));
+  for (const id of [...plans, ...readLearningModules().map((module) => module.id)]) {
+    const content = findPackageContent(id);
+    const { outline, levels } = content.ok ? content.value : expect.fail(JSON.stringify(content.error));
+    const steps = selectSteps(outline?.steps ?? []);
+    expect(steps.map((step) => step.id)).toEqual(outline?.steps);
+    expect(steps.filter(({ kind }) => kind === 'lab').map((step) => step.id)).toEqual(levels);
+  }
+});
+
+it("keeps a plan's order, weights and lab options, and names what it omits", () => {
+  const content = readPlan(`
+title: { en: Workshop, de: Schulung }
+rule: first
+activities:
+  - { lab: 27-not-arrived, weight: 3, answerHint: false, realTime: true, introduction: quorum }
+  - { lab: 00-first-five-minutes, weight: 0, lesson: [{ minute: 1, say: { en: Hello } }] }
+  - { quiz: Storage, topics: [70-284.storage], questions: 8, minutes: 10 }
+  - { exam: clusters-in-brief }
+`);
+  expect(content.ok && content.value).toMatchObject({
+    id: 'my-plan',
+    outline: {
+      titles: { en: 'Workshop', de: 'Schulung' },
+      steps: ['quorum/introduction', '27-not-arrived', '00-first-five-minutes'],
+      labs: {
+        '27-not-arrived': { weight: 3, answerHint: false, realTime: true, attempts: 1 },
+        '00-first-five-minutes': { weight: 0 },
+      },
+    },
+    notes: [/faults and messages/, /quiz "Storage"/, /scorm clusters-in-brief/].map((text) =>
+      expect.stringMatching(text),
+    ),
+  });
+});
+
+it.each([
+  ['{ lab: no-such-level }', [{ line: 3 }]],
+  ['{ lab: 27-not-arrived, hnts: false }', [{ line: 3 }]],
+  ['{ exam: clusters-in-brief }', { message: expect.stringContaining('no graded lab') }],
+])('rejects a plan with only %s', (activity, error) => {
+  expect(readPlan(`title: Plan\nactivities:\n  - ${activity}\n`)).toMatchObject({ ok: false, error });
+});
