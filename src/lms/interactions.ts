@@ -82,7 +82,8 @@ const FORMATS: Readonly<Record<ScormVersion, InteractionFormat>> = {
     response: 'learner_response',
     incorrect: 'incorrect',
     maxResponseLength: 4000,
-    encode: (text) => text,
+    // Some LMS runtimes take a comma for a list separator and reject the response.
+    encode: (text) => text.replaceAll(',', ';'),
     identify: (id, description) => ({
       id,
       ...(description !== undefined && { description: shorten(description, MAX_DESCRIPTION_LENGTH) }),

@@ -1,4 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getRemainingRuns } from '#lms';
 import { closeAndArchiveRun, tabHandoverCount } from '../game/active-game.ts';
 import { OpenInOtherTabNotice } from '../play/other-tab.tsx';
 import { GameLayout } from '../play/room-screen.tsx';
@@ -14,11 +16,13 @@ import type { PackageAttempt } from './package-attempt.ts';
 
 /** Shows the rack room of a lab in a SCORM package. */
 export function PackagePlayScreen(props: { readonly attempt: PackageAttempt; readonly route: PlayRoute }) {
+  const { t } = useTranslation('lms');
   const { attempt, route } = props;
   const { levelId } = route;
   const services = useServices();
   const [openings, setOpenings] = useState(0);
   const [isRestarted, setRestarted] = useState(false);
+  const remaining = getRemainingRuns(attempt.config, useStore(attempt.grades), levelId);
   const handovers = useStore(tabHandoverCount);
   const entry = useResolvedValue(
     // A restart drops a chosen seed, so it leads from a practice run to a graded one.
@@ -43,5 +47,9 @@ export function PackagePlayScreen(props: { readonly attempt: PackageAttempt; rea
   if (entry.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
   if (entry.kind === 'saveProblem')
     return <SaveErrorPage levelId={levelId} error={entry.error} save={entry.save} onRestart={onRestart} />;
-  return <GameLayout key={openings} game={entry.game} onRestart={onRestart} />;
+  const next = Number.isFinite(remaining)
+    ? t(remaining > 0 ? 'restart.usesAttempt' : 'restart.noneLeft')
+    : '';
+  const warning = entry.isGraded ? `${t('restart.graded')} ${next}` : undefined;
+  return <GameLayout key={openings} game={entry.game} onRestart={onRestart} restartWarning={warning} />;
 }
