@@ -100,6 +100,24 @@ describe.each(Object.entries(SOURCES))('the %s of release 265d97c9', (_, fillDat
       .toContainEqual(expect.objectContaining({ userId: 'Running', scoreGiven: 100 }));
   });
 
+  it('previews the new grading rules without changing anything, and then switches to them', async () => {
+    const { id } = fixture.course;
+    const read = (path: string) => instructor.request<Gradebook>('GET', `trainer/${path}`);
+    const before = await read(`classes/${id}/gradebook`);
+    const preview = await read(`courses/${id}/grading/preview`);
+    // Anna's case has no diagnosis, and the missing grades in open activities no longer count.
+    expect([before, preview].map(({ rows }) => rows.map(({ total }) => total))).toEqual([
+      [0, 79.3, 32.9],
+      [0, 91.6, 41.2],
+    ]);
+    expect(await read(`classes/${id}/gradebook`)).toEqual(before);
+    await instructor.request('POST', `trainer/courses/${id}/grading`, { version: 2 });
+    expect(await read(`classes/${id}/gradebook`)).toMatchObject({
+      activities: preview.activities,
+      rows: preview.rows,
+    });
+  });
+
   it('leads each LTI link to the same class and seat', async () => {
     for (const { claims, hash } of fixture.launches) {
       const response = await lms.launch({ claims });

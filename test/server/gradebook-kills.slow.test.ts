@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, it, onTestFinished } from 'vitest';
 import type { LogEntry, Seat } from '#classroom';
 import type { ScoreReport } from '#domain';
-import { gradeRun } from '#exam';
+import { gradeLab } from '#exam';
 import { createSession } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { CourseClient, CourseTrainee } from '../support/class/course.ts';
@@ -19,9 +19,12 @@ const KILLS = Number(process.env['GRADEBOOK_KILLS'] ?? 4);
 const LABS = ['00-first-five-minutes', '28-the-red-light'];
 const NAMES = ['Anna', 'Bert', 'Cleo'];
 
+const pointsOf = (report: ScoreReport) =>
+  gradeLab(report, { isCase: report.unfixedCauses !== undefined, hasSeenAnswer: false });
+
 const summarize = (report: ScoreReport) => [
   report.outcome,
-  gradeRun(report),
+  pointsOf(report),
   report.medal,
   report.lostUserMs,
 ];
@@ -56,7 +59,7 @@ async function startServer(usesPostgres: boolean): Promise<ServerProcess> {
 }
 
 it.for(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])(
-  `on %s, the gradebook equals a replay of every attempt after ${KILLS} server kills`,
+  `on %s, the gradebook equals a replay of every attempt and keeps every override after ${KILLS} server kills`,
   { timeout: 400_000 },
   async (database) => {
     const server = await startServer(database === 'PostgreSQL');
@@ -67,6 +70,8 @@ it.for(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])(
     const trainees = await Promise.all(
       NAMES.map((name) => CourseTrainee.join(server.url, course.record.pin, name)),
     );
+    const [first] = (await course.gradebook()).rows;
+    const adjustments = `trainer/seats/${first?.id}/adjustments/${course.activities[0]}`;
     let kills = 0;
     const playing = trainees.map(async (trainee, index) => {
       const reports: ScoreReport[][] = LABS.map(() => []);
@@ -78,11 +83,14 @@ it.for(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])(
     // The intervals vary, so that kills hit uploads, verifications and the writing of results.
     for (; kills < KILLS; kills++) {
       await sleep(200 + ((kills * 370) % 1800));
+      await api.request('POST', adjustments, { override: kills, reason: 'Appeal' });
       await server.kill();
       await server.start();
     }
     const played = await Promise.all(playing);
     const { rows } = await course.gradebook();
+    expect(rows[0]?.grades[0]?.percent).toBe(KILLS - 1);
+    expect(rows[0]?.grades[0]?.history?.map(({ override }) => override)).toEqual([...Array(KILLS).keys()]);
     for (const [index, name] of NAMES.entries())
       for (const [lab, cell] of (rows.find((row) => row.name === name)?.cells ?? [null]).entries()) {
         const own = played[index]?.[lab] ?? [];
@@ -95,7 +103,7 @@ it.for(['SQLite', ...(hasPostgres() ? ['PostgreSQL'] : [])])(
         ]);
         expect(listed).toEqual(replayed.map(summarize));
         expect(listed).toEqual(own.map(summarize));
-        expect(cell?.percent).toBe(Math.max(...replayed.map(gradeRun)));
+        expect(cell?.percent).toBe(Math.max(...replayed.map(pointsOf)));
       }
   },
 );

@@ -1,0 +1,87 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { newPage, pageProblems } from '../support/browser.ts';
+import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { CourseClient, CourseTrainee } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import {
+  closeBriefing,
+  downloadWith,
+  joinClass,
+  signInAsInstructor,
+  tabAndPress,
+} from '../support/class/pages.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const CASE = '28-the-red-light';
+const fixture = setUpServerAndBrowser();
+
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name });
+const expectClean = async (page: Page, screen: string, part?: string) =>
+  expect(await findScreenProblems(page, screen, part)).toEqual([]);
+
+it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
+  timeout: 300_000,
+}, async () => {
+  const { browser, server } = fixture;
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  const course = await CourseClient.create(api, [
+    { lab: CASE, attempts: 2, weight: 3 },
+    '00-first-five-minutes',
+  ]);
+  await course.setState(0, 'open');
+  await course.setState(1, 'open');
+  const anna = await joinClass(await newPage(browser), server, course.record.pin, 'Anna');
+  const code = (await anna.locator('.course-code code').textContent()) ?? '';
+  await button(anna, /^Enter lab: Lab 1/).click();
+  await closeBriefing(anna);
+  const dialog = anna.getByRole('dialog');
+
+  for (const name of [/^Hint for/, /^Next hint/, /^Next hint/]) await button(anna, name).click();
+  await dialog.getByText('you lose the 30 points for the diagnosis').waitFor();
+  await button(dialog, 'Show the answer').click();
+  await anna.getByText('You have seen the answer').waitFor();
+  await button(anna, /Menu/).click();
+  expect(await anna.locator('.menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
+  await button(anna, 'Restart level').click();
+  await dialog.getByText('You will have 1 graded attempt left.').waitFor();
+  await course.update(0, { settings: { attempts: 2, weight: 3, answerHint: false } });
+  await button(dialog, 'Restart').click();
+  await closeBriefing(anna);
+  await anna.getByText('1 graded attempt left').waitFor();
+  for (const name of [/^Hint for/, /^Next hint/]) await button(anna, name).click();
+  await anna.getByText('The hint that gives the answer is turned off').waitFor();
+  const lab = anna.url();
+  await anna.goto(`${lab}/debrief`);
+  await anna.waitForURL(lab);
+  await anna.goto(`${server.url}/#/play/${CASE}`);
+  await anna.getByRole('heading', { name: 'Graded attempt in progress' }).waitFor();
+  const [desk] = await api.desks(course.activities[0] ?? '');
+  expect(desk?.attempts).toMatchObject([{ ending: 'restarted', hasSeenAnswer: true }, { doubt: null }]);
+
+  const elsewhere = await CourseTrainee.join(server.url, course.record.pin, 'Anna', code);
+  await elsewhere.play(course.activities[1], 1, true);
+  await anna.goto(`${server.url}/#/class/${course.record.pin}`);
+  const instructor = await signInAsInstructor(browser, server);
+  await instructor.getByRole('link', { name: /^Open: / }).click();
+  await button(instructor, /^25%/).waitFor();
+  await tabAndPress(button(instructor, /^Adjust: Anna, Lab 1/));
+  await instructor.getByLabel('Override').fill('60');
+  await instructor.getByLabel('Reason').fill('Oral check');
+  await instructor.keyboard.press('Enter');
+  await button(instructor, /^70%/).waitFor();
+  await button(instructor, /^Adjust: Anna, Lab 1/).click();
+  await instructor.getByRole('dialog').getByText('Grade set to 60 (Oral check)').waitFor();
+  await expectClean(instructor, 'grade adjustment', 'dialog');
+  await instructor.keyboard.press('Escape');
+  const calculation = String(await downloadWith(button(instructor, 'Export calculation as CSV')));
+  expect(calculation).toContain(
+    '"Counts, set by the instructor",60,3,3,180,0,"no","Grade set to 60","Oral check"',
+  );
+
+  await tabAndPress(anna.locator('.course-total summary'));
+  await anna.getByText('Total: 280 ÷ 4 = 70%').waitFor();
+  await expectClean(anna, 'total of a trainee');
+  expect([...pageProblems(anna), ...pageProblems(instructor)]).toEqual([]);
+});

@@ -1,0 +1,249 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { type Adjustment, DAY_MS, getRoundSeed, type RestartKind, type SavedDeskState } from '#classroom';
+import { ms } from '#kernel';
+import { createSession } from '#session';
+import { correctReportFor, wrappingUpSession } from '../../support/cases.ts';
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { DeskClient, type StoredSeat } from '../../support/class/desk-client.ts';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
+import {
+  InProcessVerifier,
+  outcomeOf,
+  startTestServer,
+  type TestServer,
+} from '../../support/class/test-server.ts';
+
+const [TUTORIAL, CASE] = [0, 1];
+const LABS = [
+  { lab: '00-first-five-minutes', weight: 3 },
+  { lab: '28-the-red-light', attempts: 1, realTime: false },
+];
+/** The case has two objectives, and one of them earns 70% of 34 points. */
+const PARTIAL_CREDIT = 23.8;
+
+let verifier: InProcessVerifier;
+let server: TestServer;
+let course: CourseClient;
+let anna: CourseTrainee;
+
+beforeEach(async () => {
+  verifier = new InProcessVerifier();
+  server = await startTestServer({ verifier });
+  course = await CourseClient.create(server.trainer, LABS);
+  await course.setState(CASE, 'open');
+  anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+});
+afterEach(() => server.close());
+
+const rowOf = async (trainee = anna) => (await trainee.progress()).trainee;
+const gradeOf = async () => (await rowOf()).grades[CASE]?.percent;
+
+async function adjust(lab: number, adjustment: Adjustment, trainee = anna) {
+  const path = `trainer/seats/${(await rowOf(trainee)).id}/adjustments/${course.activities[lab]}`;
+  return server.trainer.request('POST', path, adjustment);
+}
+
+async function getSeat(trainee = anna) {
+  const { token } = await trainee.enter(course.activities[CASE]);
+  return new InstructorClient(server.url)
+    .setToken(token)
+    .request<StoredSeat & { notice?: string }>('GET', 'seat');
+}
+
+async function openCase(memory?: SavedDeskState): Promise<DeskClient> {
+  const { token } = await anna.enter(course.activities[CASE]);
+  return DeskClient.open(server.url, token, memory, async ({ level, seat }) =>
+    createSession({ level, seed: getRoundSeed(seat.seed, memory) }),
+  );
+}
+
+/** Waits until the server has the desk's current state. */
+const waitForSync = ({ desk, seat }: DeskClient) =>
+  expect
+    .poll(() => server.store.state(seat.id), { timeout: 20_000 })
+    .toMatchObject({ attempt: desk.attempt(), hash: desk.session.hash() });
+
+/** Plays the reference solution until the first objective is met, or until the wrap-up. */
+async function playUntil(client: DeskClient, stage: 'firstObjective' | 'wrapUp'): Promise<void> {
+  const { level, seed } = client.desk.session;
+  const whole = wrappingUpSession(level.id, seed);
+  const { now, goal } = whole.frame().world;
+  const until = stage === 'wrapUp' ? now : (goal.objectives[0]?.metAt ?? 0);
+  const remaining = whole
+    .log()
+    .slice(client.desk.session.log().length)
+    .filter(({ at }) => at <= until);
+  client.play({ entries: remaining, endMs: until });
+  await waitForSync(client);
+}
+
+async function finish(client: DeskClient): Promise<void> {
+  await playUntil(client, 'wrapUp');
+  client.desk.session.submit(correctReportFor(client.desk.session));
+  await waitForSync(client);
+}
+
+function restart(client: DeskClient, kind: RestartKind): Promise<DeskClient> {
+  client.close();
+  return openCase(client.desk.getRestartState(kind));
+}
+
+describe('a case', () => {
+  it('earns 70 points for gold and 30 for the diagnosis', async () => {
+    const client = await openCase();
+    await finish(client);
+    client.close();
+    const score = { points: 100, medal: 'gold', diagnosis: 30 };
+    expect((await rowOf()).cells[CASE]?.attempts).toMatchObject([{ score }]);
+    expect(await server.trainer.desks(client.seat.classId)).toMatchObject([{ attempts: [{ score }] }]);
+  });
+
+  it('forfeits the diagnosis after the answer hint, even if another browser finishes the run', async () => {
+    const first = await openCase();
+    first.desk.markAnswerSeen();
+    await playUntil(first, 'firstObjective');
+    first.close();
+    const second = await openCase();
+    await finish(second);
+    second.close();
+    expect((await rowOf()).cells[CASE]).toMatchObject({ percent: 70, attempts: [{ hasSeenAnswer: true }] });
+  });
+});
+
+describe('an unfinished run', () => {
+  it.each([
+    ['firstObjective', PARTIAL_CREDIT, 'none'],
+    ['wrapUp', 70, 'gold'],
+  ] as const)('at %s is graded as it stands when the lab closes', async (stage, points, medal) => {
+    const client = await openCase();
+    await playUntil(client, stage);
+    expect((await rowOf()).grades[CASE]).toEqual({ status: 'pending', percent: null });
+    await course.setState(CASE, 'closed');
+    const expected = { ending: 'unfinished', score: { points, medal } };
+    expect((await rowOf()).cells[CASE]).toMatchObject({ percent: points, attempts: [expected] });
+    const replays = vi.spyOn(verifier, 'request');
+    await course.gradebook();
+    expect(replays).not.toHaveBeenCalled();
+    await finish(client);
+    client.close();
+    expect((await rowOf()).cells[CASE]?.attempts).toMatchObject([{ ...expected, isFinishedLate: true }]);
+    await course.setState(CASE, 'open');
+    expect(await gradeOf()).toBe(100);
+  });
+
+  it('is graded as it stood at a due date that is set afterward, and an extension admits the rest', async () => {
+    const client = await openCase();
+    await playUntil(client, 'firstObjective');
+    const dueAt = Date.now();
+    await finish(client);
+    client.close();
+    await course.update(CASE, { settings: { dueAt } });
+    expect([await gradeOf(), (await getSeat()).notice]).toEqual([PARTIAL_CREDIT, 'overdue']);
+    await adjust(CASE, { extendedUntil: Date.now() + DAY_MS });
+    expect([await gradeOf(), (await getSeat()).notice]).toEqual([100, undefined]);
+  });
+});
+
+describe('with a limit of one attempt', () => {
+  it('a restart uses the attempt, and an extra attempt is verified with its new seed', async () => {
+    const first = await openCase();
+    first.desk.markAnswerSeen();
+    await playUntil(first, 'firstObjective');
+    const second = await restart(first, 'newSeed');
+    await finish(second);
+    second.close();
+    expect((await rowOf()).cells[CASE]).toMatchObject({
+      percent: PARTIAL_CREDIT,
+      attempts: [{ ending: 'restarted' }, { ungraded: 'attemptLimit' }],
+    });
+    await adjust(CASE, { extraAttempts: 1 });
+    expect(await gradeOf()).toBe(100);
+    const readSeed = async (attempt: number) =>
+      (await server.trainer.request<StoredSeat>('GET', `trainer/seats/${first.seat.id}/attempts/${attempt}`))
+        .seat.seed;
+    expect([await readSeed(1), await readSeed(2)]).toEqual([first.seat.seed, second.desk.session.seed]);
+    expect(second.desk.session.seed).not.toBe(first.seat.seed);
+  });
+
+  it('a restart with a fixed seed does not restore the diagnosis points', async () => {
+    await adjust(CASE, { extraAttempts: 1 });
+    const first = await openCase();
+    first.desk.markAnswerSeen();
+    const second = await restart(first, 'sameSeed');
+    await finish(second);
+    second.close();
+    expect(await gradeOf()).toBe(70);
+  });
+
+  it('an undo does not use the attempt', async () => {
+    const client = await openCase();
+    await playUntil(client, 'firstObjective');
+    client.desk.session.takeBack(1);
+    client.desk.session.rewindTo(ms(0));
+    await finish(client);
+    client.close();
+    expect(await gradeOf()).toBe(100);
+  });
+});
+
+describe('the total', () => {
+  const summarize = async (trainee = anna) => {
+    const { grades, total } = await rowOf(trainee);
+    return [...grades.map(({ status }) => status), total];
+  };
+
+  it('ignores a lab that is open or that nobody started, and counts any other missing grade as 0', async () => {
+    const client = await openCase();
+    await finish(client);
+    client.close();
+    expect(await summarize()).toEqual(['notAssigned', 'graded', 100]);
+    await course.setState(TUTORIAL, 'open');
+    expect(await summarize()).toEqual(['pending', 'graded', 100]);
+    const bert = await CourseTrainee.join(server.url, course.record.pin, 'Bert');
+    const reader = await DeskClient.open(server.url, (await bert.enter(course.activities[TUTORIAL])).token);
+    await waitForSync(reader);
+    reader.close();
+    await course.setState(TUTORIAL, 'closed');
+    expect(await summarize()).toEqual(['unused', 'graded', 100]);
+    await course.setState(TUTORIAL, 'open');
+    await bert.play(course.activities[TUTORIAL], 1, true);
+    await course.setState(TUTORIAL, 'closed');
+    expect([await summarize(), await summarize(bert)]).toEqual([
+      ['missing', 'graded', 25],
+      ['graded', 'pending', 100],
+    ]);
+    await adjust(TUTORIAL, { isExcused: true });
+    expect(await summarize()).toEqual(['excused', 'graded', 100]);
+    await course.update(CASE, { settings: { weight: 0 } });
+    expect(await summarize()).toEqual(['excused', 'ungraded', null]);
+  });
+
+  it('uses an override, which needs a reason and keeps its history', async () => {
+    const invalid = [{ override: 80 }, { override: 101, reason: 'Bonus' }];
+    for (const one of invalid) expect(await outcomeOf(adjust(CASE, one))).toBe('400 malformed');
+    await adjust(CASE, { override: 60, reason: 'Oral check' });
+    await adjust(CASE, { override: 82.5, reason: 'Appeal' });
+    const [row] = (await course.gradebook()).rows;
+    expect(row).toMatchObject({ total: 82.5 });
+    expect(row?.grades[CASE]?.history).toMatchObject([{ override: 60, by: 'admin' }, { reason: 'Appeal' }]);
+    expect((await rowOf()).grades[CASE]?.history).toMatchObject([{ reason: 'Appeal' }]);
+    await adjust(CASE, {});
+    expect(await summarize()).toEqual(['notAssigned', 'pending', null]);
+  });
+});
+
+it('an extension opens a closed lab, and an exemption lifts its restrictions, for one trainee', async () => {
+  const bert = await CourseTrainee.join(server.url, course.record.pin, 'Bert');
+  await course.update(CASE, { settings: { realTime: true, answerHint: false } });
+  await adjust(CASE, {
+    extendedUntil: Date.now() + DAY_MS,
+    isRealTimeExempt: true,
+    isAnswerHintAllowed: true,
+  });
+  await course.setState(CASE, 'closed');
+  expect(await outcomeOf(getSeat(bert))).toBe('403 labClosed');
+  expect((await anna.progress()).activities[CASE]?.state).toBe('open');
+  expect((await getSeat()).seat.settings.options).toMatchObject({ realTime: false, answerHint: true });
+  await course.setState(CASE, 'open');
+  expect((await getSeat(bert)).seat.settings.options).toMatchObject({ realTime: true, answerHint: false });
+});
