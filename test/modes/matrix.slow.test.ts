@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
+import type { Gradebook } from '#classroom';
 import { CLOSING_MS, type Command, type ScoreReport, WRAP_UP_MS } from '#domain';
 import { gradeRun, isPerformanceTask } from '#exam';
 import { initI18n } from '#i18n';
@@ -14,12 +15,12 @@ import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key
 import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { mailboxStore } from '../support/backup-design.ts';
-import { unclosedSolutionOf } from '../support/cases.ts';
+import { diagnosedSolutionOf, unclosedSolutionOf } from '../support/cases.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { ServerProcess } from '../support/class/server-process.ts';
-import { labRunOf, play, type Solution, solutionOf, splitSolution } from '../support/class/solution.ts';
+import { labRunOf, play, type Solution, splitSolution } from '../support/class/solution.ts';
 import {
   questionBank,
   startSeededExam,
@@ -147,7 +148,7 @@ describe.each([
   let finish: (session: Session) => Session;
   beforeAll(async () => {
     const level = await loadLevel(id);
-    const [first, rest] = splitSolution(solutionOf(level, SEED, extras));
+    const [first, rest] = splitSolution(diagnosedSolutionOf(level, SEED, extras));
     finish = (session) => play(session, rest);
     halfway = play(createSession({ level, seed: SEED }), first);
     finished = finish(halfway.fork(halfway.frame().world.now));
@@ -175,10 +176,12 @@ describe.each([
 
   it('class', async () => {
     const uploaded = await instructor.createClass({ levelId: id, level: { ...(await loadLevel(id)) } });
-    const { pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
+    const { id: classId, pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
     expect(settings.levelHash).toBe(uploaded.settings.levelHash);
     const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
     expect((await playAsTrainee(token, toSolution(finished))).medal).toBe('gold');
+    const { rows } = await instructor.request<Gradebook>('GET', `trainer/classes/${classId}/gradebook`);
+    expect(rows).toMatchObject([{ total: 100 }]);
   });
 
   it('a faulty run in a class gets the same verdict as from a script', async () => {
@@ -202,7 +205,7 @@ describe.each([
 
   it.each(['1.2', '2004'] as const)('SCORM %s', async (version) => {
     const activity = new MoodleActivity(version);
-    const content = { levels: [id], exam: null };
+    const content = { levels: [id], exam: null, grading: 2 } as const;
     const [first, second] = [new MockBrowser(), new MockBrowser()];
     await savePackageRun(await first.open(activity, content), halfway);
     await first.dispatch('pagehide');

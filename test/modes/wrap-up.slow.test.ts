@@ -4,7 +4,7 @@ import { simVersion } from '#domain';
 import { isWrappingUp, WRAP_UP_MS } from '#domain/selectors';
 import { ms } from '#kernel';
 import { openAnySave } from '#released';
-import { fullLog, type Session, sessionToRecordedRun } from '#session';
+import { fullLog, reportAsItStands, type Session, sessionToRecordedRun } from '#session';
 import { readCurrentRun } from '../../src/app/store/runs.ts';
 import { replayExamLab } from '../../src/server/verifier/replay-exam-lab.ts';
 import { RunVerifier } from '../../src/server/verifier/run-verifier.ts';
@@ -61,6 +61,12 @@ describe.each(caseIds)('the wrap-up of %s', (id) => {
     });
     const lab = await replayExamLab(session.level, SEED, labRunOf(session), simVersion);
     expect(lab).toMatchObject({ report: { medal: 'gold' } });
+  });
+
+  it('earns gold as it stands, and is still open afterward', () => {
+    const before = open.hash();
+    expect(reportAsItStands(open)).toMatchObject({ outcome: 'won', medal: 'gold' });
+    expect(open.hash()).toBe(before);
   });
 
   it('resumes on another computer under SCORM 1.2', async () => {

@@ -3,7 +3,7 @@ import type { Command } from '#domain';
 import { isWrappingUp, listCauseComponents } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createSession, instantiateLevel, type Session } from '#session';
+import { createSession, instantiateLevel, isCase, type Session } from '#session';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { play, type Solution, solutionOf } from './class/solution.ts';
 
@@ -55,4 +55,19 @@ export function correctReportFor(session: Session) {
   const component = root && listCauseComponents(root)[0];
   if (root === undefined || component === undefined) throw new Error(`${session.level.id} has no root cause`);
   return { type: 'closeIncident', component, cause: root.kind } as const;
+}
+
+/** The reference solution. In a case, it ends with a correct diagnosis. `extras` come first. */
+export function diagnosedSolutionOf(
+  level: CompiledLevel,
+  seed: number,
+  extras: readonly Command[] = [],
+): Solution {
+  const solution = solutionOf(level, seed, extras);
+  if (!isCase(level)) return solution;
+  const command = correctReportFor(play(createSession({ level, seed }), solution));
+  const entries = solution.entries.map((one) =>
+    one.command.type === 'closeIncident' ? { ...one, command } : one,
+  );
+  return { ...solution, entries };
 }

@@ -119,7 +119,7 @@ function History({ history }: { readonly history: readonly AdjustmentRecord[] })
   return (
     <section className="adjustment-history" aria-label={t('adjust.history')}>
       <h3>{t('adjust.history')}</h3>
-      <ol reversed>
+      <ol>
         {history.toReversed().map((record, index) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: entries have no ID, and their list has no state
           <li key={index}>

@@ -165,7 +165,6 @@ function TotalButton({
       <RowButton
         label={row.total === null ? '–' : formatPercentage(row.total)}
         subject={title}
-        kind="quiet"
         onClick={() => setOpen(true)}
       />
       {isOpen && (

@@ -1,0 +1,120 @@
+import { afterAll, afterEach, beforeAll, expect, it, vi } from 'vitest';
+import type { Command } from '#domain';
+import { ms } from '#kernel';
+import { createSession, findAnswerHints, type Session } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { correctReportFor, wrappingUpSession } from '../support/cases.ts';
+import { CourseClient, CourseTrainee } from '../support/class/course.ts';
+import { DeskClient } from '../support/class/desk-client.ts';
+import { LtiPlatform } from '../support/class/lti-platform.ts';
+import { play } from '../support/class/solution.ts';
+import { startTestServer, type TestServer } from '../support/class/test-server.ts';
+import { MockBrowser } from '../support/lms/mock-browser.ts';
+import { MoodleActivity } from '../support/lms/moodle-activity.ts';
+import { savePackageRun } from '../support/lms/package-run.ts';
+import { findFreePort } from '../support/serve-built-app.ts';
+
+const LEVEL = '28-the-red-light';
+const SEED = 7;
+const POLL = { timeout: 30_000 };
+
+let server: TestServer;
+let platform: LtiPlatform;
+
+beforeAll(async () => {
+  const port = await findFreePort();
+  platform = new LtiPlatform(await findFreePort(), `http://127.0.0.1:${port}/`);
+  const lti = { settings: platform.settings(), loadLevel: getBuiltInLevel, onWarning: expect.fail };
+  [server] = await Promise.all([startTestServer({ lti }, port), platform.open()]);
+});
+afterAll(() => Promise.all([server.close(), platform.close()]));
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllGlobals();
+});
+
+const repaired = wrappingUpSession(LEVEL, SEED);
+const { now, goal } = repaired.frame().world;
+const report = correctReportFor(repaired);
+const powerOff = (device: string): Command => ({ type: 'holdPowerButton', device });
+
+interface Trainee {
+  /** The time until which the trainee follows the reference solution. The default is its end. */
+  readonly until?: number;
+  readonly commands?: readonly Command[];
+  readonly readsAnswer?: true;
+}
+
+const RUNS: readonly (readonly [name: string, Trainee, points: number, isPassed: boolean])[] = [
+  ['a correct diagnosis', { commands: [report] }, 100, true],
+  ['a partly correct diagnosis', { commands: [{ ...report, component: 'ARRAY1' }] }, 85, true],
+  ['a wrong diagnosis', { commands: [{ ...report, component: 'ARRAY1', cause: 'mailLoop' }] }, 70, true],
+  ['the answer hint', { commands: [report], readsAnswer: true }, 70, true],
+  ['an incident that is left open', {}, 70, true],
+  ['one of two objectives', { until: goal.objectives[0]?.metAt ?? 0 }, 23.8, false],
+  ['users who are down at closing', { commands: [powerOff('LAN-SW1'), report] }, 48.3, false],
+];
+
+/** Plays a run in two stages, and calls `save` after each. */
+async function playRun(
+  session: Session,
+  { until = now, commands = [] }: Trainee,
+  save: () => Promise<unknown>,
+) {
+  play(session, { entries: repaired.log().filter(({ at }) => at <= until), endMs: ms(until) });
+  await save();
+  for (const command of commands) expect(session.submit(command).ok).toBe(true);
+  await save();
+}
+
+async function playOnServer(token: string, trainee: Trainee): Promise<void> {
+  // The server picks seeds at random. A fixed one gives every mode the same run.
+  await server.store.database.all('update seats set seed = $1', SEED);
+  const client = await DeskClient.open(server.url, token);
+  const { desk, seat } = client;
+  if (trainee.readsAnswer) desk.markAnswerSeen();
+  await playRun(desk.session, trainee, () =>
+    expect.poll(() => server.store.state(seat.id), POLL).toMatchObject({ hash: desk.session.hash() }),
+  );
+  client.close();
+}
+
+it.each(RUNS)(
+  'a run with %s earns the same points in the gradebook, LTI and SCORM',
+  async (name, trainee, points, isPassed) => {
+    const course = await CourseClient.create(server.trainer, [LEVEL]);
+    await course.setState(0, 'open');
+    const anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+    await playOnServer((await anna.enter(course.activities[0])).token, trainee);
+    await course.setState(0, 'closed');
+    expect((await anna.progress()).trainee.total).toBe(points);
+
+    const link = name.replaceAll(' ', '-');
+    const claims = {
+      'https://purl.imsglobal.org/spec/lti/claim/custom': { level: LEVEL },
+      'https://purl.imsglobal.org/spec/lti/claim/resource_link': { id: link },
+      'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': {
+        lineitem: `${platform.url}/items/${link}?type=3`,
+      },
+    };
+    const [, token = ''] = (await platform.launch({ claims })).headers.get('location')?.split('?seat=') ?? [];
+    await playOnServer(token, trainee);
+    await expect
+      .poll(() => platform.scores.findLast((one) => one.link === link)?.scoreGiven, POLL)
+      .toBe(points);
+
+    for (const version of ['1.2', '2004'] as const) {
+      const [activity, browser] = [new MoodleActivity(version), new MockBrowser()];
+      const store = await browser.open(activity, { levels: [LEVEL], exam: null, grading: 2 });
+      const session = createSession({ level: repaired.level, seed: SEED });
+      const hints = trainee.readsAnswer ? findAnswerHints(session.level) : {};
+      const credits = ['resumed', 'new'] as ('new' | 'resumed')[];
+      await playRun(session, trainee, () => savePackageRun(store, session, credits.pop(), hints));
+      await browser.dispatch('pagehide');
+      expect([Number(activity.result.score), activity.result.status === 'passed']).toEqual([
+        points,
+        isPassed,
+      ]);
+    }
+  },
+);
