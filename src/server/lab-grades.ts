@@ -4,6 +4,7 @@ import {
   type GradingPolicy,
   getCutoff,
   isGradableAttempt,
+  selectCountedAttempt,
 } from '#classroom';
 import { getDiagnosisPoints, getMedalPoints } from '#exam';
 import { isLabSeat, type Lab } from './class-kinds.ts';
@@ -20,6 +21,12 @@ export interface LabWork {
 }
 
 type Services = Pick<ServerServices, 'store' | 'attempts'>;
+
+/** Only a course can close a lab. Elsewhere, a trainee can leave a run for good at any time. */
+const hasDeadlines = ({ parent }: Lab): boolean => parent !== undefined;
+
+const pointsOf = (attempts: readonly AttemptResult[], policy: GradingPolicy): number =>
+  selectCountedAttempt(attempts, policy.rule ?? 'best', policy)?.score?.points ?? -1;
 
 /** Converts a verified result, whose points depend on the medal alone, to the lab's grading version. */
 export function scoreAttempt({ grading, isCase }: Lab, result: AttemptResult): AttemptResult {
@@ -42,7 +49,10 @@ export async function gradeLabWork(
   const unfinished = await gradeUnfinishedRuns(services, lab, work, now);
   return new Map(
     work.map(({ seat, attempts, policy }) => {
-      const all = withUnfinishedRun(attempts, unfinished.get(seat)).map((one) => scoreAttempt(lab, one));
+      const score = (results: readonly AttemptResult[]) => results.map((one) => scoreAttempt(lab, one));
+      const [ended, cutOff] = [score(attempts), score(withUnfinishedRun(attempts, unfinished.get(seat)))];
+      // Without a deadline, the trainee may still be playing, so their run must not lower an earlier grade.
+      const all = hasDeadlines(lab) || pointsOf(cutOff, policy) > pointsOf(ended, policy) ? cutOff : ended;
       const reasons = findUngradedAttempts(all, policy);
       const explain = (one: AttemptResult) => {
         const ungraded = reasons.get(one.attempt);
@@ -69,8 +79,7 @@ async function gradeUnfinishedRuns(services: Services, lab: Lab, work: readonly 
   if (lab.grading?.version !== 2) return runs;
   const byCutoff = new Map<number, Map<string, LabWork>>();
   for (const one of work) {
-    // A lab outside a course is never closed, so a trainee can leave it for good at any time.
-    const cutoff = lab.parent === undefined ? now : getCutoff(one.policy);
+    const cutoff = hasDeadlines(lab) ? getCutoff(one.policy) : now;
     if (cutoff === undefined || cutoff > now || hasEndedBy(one, one.attempt, cutoff)) continue;
     byCutoff.set(cutoff, (byCutoff.get(cutoff) ?? new Map()).set(one.seat, one));
   }

@@ -10,6 +10,9 @@ import { startTestServer } from './test-server.ts';
 
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 
+/** The default level. It is not a case, so the points that a test sets are sent unchanged. */
+export const LTI_LEVEL = '02-two-of-everything';
+
 interface LaunchOptions {
   readonly roles?: readonly string[];
   readonly column?: string;
@@ -71,15 +74,15 @@ export async function setUpLti(product: LmsProduct = 'moodle', isRegistered = tr
     await polls.mock.results.at(-1)?.value;
   };
   const launch = async (sub: string, options: LaunchOptions = {}) => {
-    const { roles = ['Learner'], column = 'first', host = platform.url, custom, course } = options;
-    const { link = `link-${course}` } = options;
+    const { roles = ['Learner'], column = 'first', host = platform.url, course } = options;
+    const { link = `link-${course}`, custom = { level: LTI_LEVEL } } = options;
     const endpoint = column === '' ? {} : { lineitem: `${host}/items/${column}?type=3` };
     const claims = {
       sub,
       name: options.name ?? sub,
       [`${CLAIM}roles`]: roles,
       'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': endpoint,
-      ...(custom && { [`${CLAIM}custom`]: custom }),
+      [`${CLAIM}custom`]: custom,
       ...(course && {
         [`${CLAIM}context`]: { id: course, title: `Course ${course}` },
         [`${CLAIM}resource_link`]: { id: link },

@@ -19,7 +19,7 @@ describe('a launch', () => {
     for (const [name, roles] of Object.entries(users)) await launch(name, { roles });
     expect(await launch('teacher', { roles: TEACHER })).toEqual({
       instructor: expect.any(String),
-      level: '06-somebody-elses-cluster',
+      level: LTI_LEVEL,
       grades: 'ready',
       detail: '',
     });
@@ -110,7 +110,7 @@ describe('a grade in Moodle', () => {
     [undefined, 85],
   ])('follows the rule %s', async (rule, grade) => {
     const { gradebook, launch, earn } = await setUp();
-    await launch('ada', { custom: { level: '06-somebody-elses-cluster', rule } });
+    await launch('ada', { custom: { level: LTI_LEVEL, rule } });
     for (const points of [70, 100, 85]) await earn('ada', points);
     expect(gradebook.cell('first', 'ada').grade).toBe(grade);
   });
@@ -119,7 +119,7 @@ describe('a grade in Moodle', () => {
     const { gradebook, launch, earn, poll } = await setUp();
     await launch('ada');
     for (const points of [100, 70]) await earn('ada', points);
-    await launch('t', { roles: TEACHER, custom: { level: '06-somebody-elses-cluster', rule: 'best' } });
+    await launch('t', { roles: TEACHER, custom: { level: LTI_LEVEL, rule: 'best' } });
     await poll();
     expect(gradebook.cell('first', 'ada').grade).toBe(100);
   });

@@ -13,7 +13,9 @@ import { findFreePort } from '../../support/serve-built-app.ts';
 const CLAIM = 'https://purl.imsglobal.org/spec/lti/claim/';
 /** At this time, one of two objectives is met, which earns half the maximum score without a medal. */
 const PARTIAL_RUN_MS = 30 * 60_000;
-const PARTIAL_SCORE = 34;
+const PARTIAL_SCORE = 23.8;
+/** The level is a case, and its reference solution gives no diagnosis. */
+const GOLD_SCORE = 70;
 
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-lti-'));
 let server: ServerProcess;
@@ -159,7 +161,7 @@ describe('a grade', () => {
     const scores = () => platform.scores.filter((score) => score.link === 'anew');
     await pollUntil(() => scores().length > 0 && second.isFullyAcknowledged(), 'the score and the new run');
     second.close();
-    expect(scores()).toMatchObject([{ activityProgress: 'Completed', scoreGiven: 100 }]);
+    expect(scores()).toMatchObject([{ activityProgress: 'Completed', scoreGiven: GOLD_SCORE }]);
     expect(second.desk.getSavedState()).not.toHaveProperty('ended');
   });
 
@@ -182,7 +184,7 @@ describe('a grade', () => {
     const common = { link: 'grade', userId: 'learner-9', scoreMaximum: 100, gradingProgress: 'FullyGraded' };
     expect(scores()).toMatchObject([
       { ...common, activityProgress: 'InProgress', scoreGiven: PARTIAL_SCORE },
-      { ...common, activityProgress: 'Completed', scoreGiven: 100 },
+      { ...common, activityProgress: 'Completed', scoreGiven: GOLD_SCORE },
     ]);
     const [first = '', last = ''] = scores().map(({ timestamp }) => timestamp);
     expect(new Date(last).toISOString()).toBe(last);
