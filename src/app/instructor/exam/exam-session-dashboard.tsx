@@ -52,7 +52,9 @@ export function ExamSessionDashboard({ classId }: { readonly classId: string }) 
           title={facts.title}
           pin={course?.coursePin ?? overview.pin}
           subject={t(isQuiz(facts.exam) ? 'exam-session:quiz' : 'exam.kind')}
-          attendance={t('desk.candidates', { count: candidates.length })}
+          attendance={t('desk.candidates', {
+            count: candidates.filter(({ attempt = 1 }) => attempt === 1).length,
+          })}
         />
         <ApiErrorNotice problem={problem} />
         <SessionDetails overview={overview} />
@@ -123,9 +125,11 @@ function OpenExtensions({ overview }: { readonly overview: ExamSessionOverview }
     .map(({ name, until }) => t('extension.trainee', { name, time: formatDateTime(until) }))
     .join('; ');
   return (
-    <p className="app-notice">
-      {t(overview.isReviewHeld ? 'extension.held' : 'extension.shown', { trainees })}
-    </p>
+    <div className="class-tools">
+      <p className="app-notice">
+        {t(overview.isReviewHeld ? 'extension.held' : 'extension.shown', { trainees })}
+      </p>
+    </div>
   );
 }
 
