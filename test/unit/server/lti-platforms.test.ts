@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { isAllowedGradeUrl } from '../../../src/server/lti/platforms.ts';
-import { setUpLti as setUp } from '../../support/class/lti-server.ts';
+import { LTI_LEVEL, setUpLti as setUp } from '../../support/class/lti-server.ts';
 
 const ROLE = 'http://purl.imsglobal.org/vocab/lis/v2/';
 const TEACHER = [`${ROLE}membership#Instructor`];
