@@ -23,6 +23,8 @@ export interface LabGrade {
 export interface GradeRecord {
   /** The policy under which the attempt began. It still applies after the package is replaced. */
   readonly policy: GradingVersion;
+  /** The levels that do not count, because the package did not have them when the attempt began. */
+  readonly exempt?: readonly string[];
   /** Grades by level ID. */
   readonly labs: Readonly<Record<string, LabGrade>>;
 }
@@ -30,8 +32,8 @@ export interface GradeRecord {
 export const getLabGrade = ({ labs }: GradeRecord, levelId: string): LabGrade =>
   labs[levelId] ?? { points: 0, runs: 0 };
 
-export const getLabWeight = ({ outline }: Pick<LmsPackageConfig, 'outline'>, levelId: string): number =>
-  outline?.labs[levelId]?.weight ?? 1;
+export const getLabWeight = ({ outline }: LmsPackageConfig, { exempt }: GradeRecord, id: string): number =>
+  exempt?.includes(id) ? 0 : (outline?.labs[id]?.weight ?? 1);
 
 /** Returns the number of graded runs that the trainee can still start, or Infinity if there is no limit. */
 export function getRemainingRuns({ outline }: LmsPackageConfig, record: GradeRecord, id: string): number {
@@ -66,8 +68,9 @@ export function mergeLabGrades(record: GradeRecord, newer: GradeRecord['labs']):
 /** Returns the weighted average of a package's labs. Passing requires a medal in every graded lab. */
 export function computePackageResult(lmsPackage: LmsPackageConfig, record: GradeRecord): ScormResult {
   const labs = lmsPackage.levels
-    .map((id) => ({ ...getLabGrade(record, id), weight: getLabWeight(lmsPackage, id) }))
+    .map((id) => ({ ...getLabGrade(record, id), weight: getLabWeight(lmsPackage, record, id) }))
     .filter(({ weight }) => weight > 0);
+  if (labs.length === 0) return { grade: 0, status: 'incomplete' };
   const totalWeight = labs.reduce((sum, { weight }) => sum + weight, 0);
   const average = labs.reduce((sum, { points, weight }) => sum + points * weight, 0) / totalWeight;
   const isPassed = labs.every(({ status }) => status === 'passed');

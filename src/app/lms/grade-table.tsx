@@ -67,7 +67,7 @@ function StepRow(props: {
   const { t } = useTranslation('lms');
   const titleOf = useStepTitle();
   const progress = useStore(useServices().progress);
-  const weight = step.kind === 'lab' ? getLabWeight(config, step.id) : 0;
+  const weight = step.kind === 'lab' ? getLabWeight(config, record, step.id) : 0;
   const { points, runs, status = runs > 0 ? 'incomplete' : 'notStarted' } = getLabGrade(record, step.id);
   const limit = config.outline?.labs[step.id]?.attempts;
   return (

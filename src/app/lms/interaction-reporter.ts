@@ -19,6 +19,8 @@ export class InteractionReporter {
     this.store = store;
     this.lmsPackage = lmsPackage;
     this.reported = [...(parseSuspendData(connection.suspendData).reported ?? [])];
+    // A trainee may leave right after the exam, and a completed attempt cannot report anything later.
+    if (lmsPackage.exam !== null) import('./load-interactions.ts').catch(() => {});
   }
 
   /** Adds the attempts with these evidence IDs unless the LMS has them, and calls `send` after each. */

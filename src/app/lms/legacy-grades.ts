@@ -6,6 +6,14 @@ import type { KeyValueStore } from '../store/key-value-store.ts';
 import { readCurrentRun, writeGradedRun } from '../store/runs.ts';
 import { GRADES_KEY } from './package-attempt.ts';
 
+/** The levels that were added after the last release whose packages had no grade record. */
+const LATER_LEVELS = [
+  '51-cable-the-cluster',
+  '52-prepare-the-nodes',
+  '53-create-the-cluster',
+  '54-install-exchange',
+];
+
 /** Returns the grades that packages without a grade record derived from medals and the latest runs. */
 export async function readLegacyGrades(
   store: KeyValueStore,
@@ -22,12 +30,13 @@ export async function readLegacyGrades(
     const status = medal !== 'none' ? 'passed' : run?.outcome === 'lost' ? 'failed' : undefined;
     labs[id] = { points: gradeRun({ medal, objectives }), runs: 1, ...(status && { status }) };
   }
-  return { policy: 1, labs };
+  const exempt = levels.filter((id) => LATER_LEVELS.includes(id));
+  return { policy: 1, labs, ...(exempt.length > 0 && { exempt }) };
 }
 
 /**
  * Creates an attempt's grade record if it has none. An attempt that began in a package without grade records
- * keeps its grades and its policy, and its unfinished runs remain graded.
+ * keeps its grades, its policy and its levels, and its unfinished runs remain graded.
  */
 export async function createGradeRecord(
   store: KeyValueStore,

@@ -38,7 +38,7 @@ function RunCreditNotice(props: {
   const { levelId, isGraded } = props.run;
   const record = useStore(grades);
   const limit = config.outline?.labs[levelId]?.attempts;
-  if (getLabWeight(config, levelId) === 0) return <p>{t('run.ungradedLab')}</p>;
+  if (getLabWeight(config, record, levelId) === 0) return <p>{t('run.ungradedLab')}</p>;
   if (!isGraded) {
     const canRestart = getRemainingRuns(config, record, levelId) > 0;
     return <p data-line="ungraded">{t(canRestart ? 'run.practice' : 'run.noneLeft')}</p>;

@@ -25,7 +25,7 @@ const START_REAL_TIME = { type: 'startRealTime' } as const;
 /** Whether the next run that the package starts for a lab is graded. */
 export const canStartGradedRun = ({ config, grades }: PackageAttempt, levelId: string): boolean =>
   !isUngradedLaunch() &&
-  getLabWeight(config, levelId) > 0 &&
+  getLabWeight(config, grades.get(), levelId) > 0 &&
   getRemainingRuns(config, grades.get(), levelId) > 0;
 
 let opening: Promise<unknown> = Promise.resolve();

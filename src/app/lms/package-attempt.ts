@@ -16,11 +16,15 @@ export interface PackageAttempt {
 export const packageAttempt = createStore<PackageAttempt | null>(null);
 
 export function parseGradeRecord(value: unknown): GradeRecord {
-  const { policy, labs } = isRecord(value) ? value : { policy: 1, labs: {} };
+  const { policy, labs, exempt }: Readonly<Record<string, unknown>> = isRecord(value) ? value : {};
   const isGrade = (grade: unknown) =>
     isRecord(grade) && typeof grade['points'] === 'number' && typeof grade['runs'] === 'number';
   const valid = Object.entries(isRecord(labs) ? labs : {}).filter(([, grade]) => isGrade(grade));
-  return { policy: policy === 2 ? 2 : 1, labs: Object.fromEntries(valid) as GradeRecord['labs'] };
+  return {
+    policy: policy === 2 ? 2 : 1,
+    labs: Object.fromEntries(valid) as GradeRecord['labs'],
+    ...(Array.isArray(exempt) && { exempt: exempt.map(String) }),
+  };
 }
 
 export async function openPackageAttempt(store: KeyValueStore, config: LmsPackageConfig): Promise<void> {

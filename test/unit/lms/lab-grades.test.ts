@@ -95,7 +95,7 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
     expect(await hasGradedRunInProgress(resumed, CASE)).toBe(true);
   });
 
-  it('keeps the grade, the pass and the policy of an attempt from an earlier release', async () => {
+  it('keeps the grade, the pass, the policy and the levels of an attempt from an earlier release', async () => {
     const activity = new MoodleActivity(version);
     const progress = packValue(['progress', { levels: { [CASE]: { medal: 'bronze' } } }]);
     const result =
@@ -103,12 +103,10 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
         ? { 'cmi.core.score.raw': '70', 'cmi.core.lesson_status': 'passed' }
         : { 'cmi.score.raw': '70', 'cmi.success_status': 'passed', 'cmi.exit': 'suspend' };
     activity.stored = { ...result, 'cmi.suspend_data': `writer~attempt~.${progress}` };
-    await (await visit(activity, { ...content, levels: [CASE, '51-cable-the-cluster'] })).write(
-      'settings',
-      {},
-    );
+    const replacement = { ...content, levels: [CASE, '51-cable-the-cluster'] };
+    await (await visit(activity, replacement)).write('settings', {});
     expect(activity.result).toEqual({ score: '70', status: 'passed' });
-    await savePackageRun(await visit(activity), closed, 'new', findAnswerHints(closed.level));
+    await savePackageRun(await visit(activity, replacement), closed, 'new', findAnswerHints(closed.level));
     expect(activity.result).toEqual({ score: '100', status: 'passed' });
   });
 });
