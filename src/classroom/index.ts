@@ -1,3 +1,4 @@
+export * from './archive.ts';
 export * from './adjustment.ts';
 export type * from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';

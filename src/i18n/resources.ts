@@ -1,4 +1,5 @@
 import type app from './locales/en/app.json';
+import type archive from './locales/en/archive.json';
 import type audio from './locales/en/audio.json';
 import type caseCoach from './locales/en/case-coach.json';
 import type classTexts from './locales/en/class.json';
@@ -54,6 +55,7 @@ export interface Resources {
   common: typeof common;
   ui: typeof ui;
   app: typeof app;
+  archive: typeof archive;
   audio: typeof audio;
   debrief: typeof debrief;
   editor: typeof editor;

@@ -35,6 +35,7 @@ export const chunkByNamespace = {
   reasons: 'game',
   room: 'game',
   values: 'game',
+  archive: 'class',
   class: 'class',
   courses: 'class',
   'exam-session': 'class',

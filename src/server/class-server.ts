@@ -6,6 +6,7 @@ import { MAX_CLIENT_MESSAGE_LENGTH } from '#classroom';
 import { INSTRUCTOR_PREFIX, restrictToInstructors } from './accounts/access-control.ts';
 import { addAccountRoutes, addSignInRoutes } from './accounts/account-routes.ts';
 import { InstructorAccounts } from './accounts/instructor-accounts.ts';
+import { addArchiveRoutes } from './archive/archive-routes.ts';
 import { AttemptVerifier } from './attempt-verifier.ts';
 import { addCommandRoutes } from './command-routes.ts';
 import { addCourseRoutes, addTraineeCourseRoutes } from './course/course-routes.ts';
@@ -142,6 +143,7 @@ async function addApiRoutes(app: FastifyInstance, services: ServerServices): Pro
       addCourseRoutes(instructor, services);
       addGradingRoutes(instructor, services);
       addRetentionRoutes(instructor, services);
+      addArchiveRoutes(instructor, services);
       addExamSessionRoutes(instructor, store, exams, grader, examSource);
     },
     { prefix: INSTRUCTOR_PREFIX },

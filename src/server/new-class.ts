@@ -89,7 +89,7 @@ export async function getOrCreateClass(
 }
 
 /** Inserts a class with an unused PIN, its exam and its commands, unless a class with this ID exists. */
-async function insertDraft(
+export async function insertDraft(
   store: ClassStore,
   db: Queries,
   draft: ClassDraft,

@@ -10,25 +10,32 @@ export interface ApiError {
 
 interface RequestOptions {
   readonly token?: string;
+  /** A `Blob` is uploaded as it is. Any other value is sent as JSON. */
   readonly body?: unknown;
   readonly timeoutMs?: number;
 }
 
 const DEFAULT_TIMEOUT_MS = 60_000;
+const UPLOAD_TIMEOUT_MS = 10 * 60_000;
+const CONTENT_TOO_LARGE = 413;
 const INSUFFICIENT_STORAGE = 507;
 
 /** Sends a request to the class server that served this page. */
 export async function apiRequest<T>(
   method: 'GET' | 'POST' | 'DELETE',
   path: string,
-  { token = '', body, timeoutMs = DEFAULT_TIMEOUT_MS }: RequestOptions = {},
+  {
+    token = '',
+    body,
+    timeoutMs = body instanceof Blob ? UPLOAD_TIMEOUT_MS : DEFAULT_TIMEOUT_MS,
+  }: RequestOptions = {},
 ): Promise<Result<T, ApiError>> {
   const headers = {
     ...(token === '' ? {} : { authorization: `Bearer ${token}` }),
-    ...(body === undefined ? {} : { 'content-type': 'application/json' }),
+    ...(body === undefined ? {} : { 'content-type': body instanceof Blob ? body.type : 'application/json' }),
   };
   try {
-    const sent = body === undefined ? {} : { body: JSON.stringify(body) };
+    const sent = body === undefined ? {} : { body: body instanceof Blob ? body : JSON.stringify(body) };
     const response = await fetch(`./class/${path}`, {
       method,
       headers,
@@ -39,6 +46,8 @@ export async function apiRequest<T>(
     if (response.status === INSUFFICIENT_STORAGE)
       return err({ code: 'noServer', detail: '', cause: 'diskFull' });
     if (response.status > 500) return err({ code: 'noServer', detail: '' });
+    // A reverse proxy can reject the request with a page of its own.
+    if (response.status === CONTENT_TOO_LARGE) return err({ code: 'tooLong', detail: '' });
     const data = (await response.json()) as T & ApiError;
     return response.ok ? ok(data) : err(data);
   } catch {

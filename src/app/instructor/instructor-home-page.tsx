@@ -10,11 +10,13 @@ import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { AccountButtons } from './account-buttons.tsx';
 import { NEW_COURSE_ROUTE } from './course/plan-draft.ts';
+import { getDashboardRoute } from './dashboard-route.ts';
 import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from './instructor-api.ts';
 import { InstructorList } from './instructor-list.tsx';
 import { NewClassForm } from './new-class-form.tsx';
 import { ArchiveButton } from './retention/archive-button.tsx';
+import { LoadArchiveButton } from './retention/load-archive-button.tsx';
 import { ExpiryWarning, formatExpiry, RetentionButtons } from './retention/retention-controls.tsx';
 
 const accountSchema = z.object({ role: z.enum(['administrator', 'instructor', 'lms']), name: z.string() });
@@ -71,7 +73,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
             ))}
           </ul>
         </section>
-        {canCreate && <CreationForms />}
+        {canCreate && <CreationForms onLoaded={refresh} />}
         {account?.role === 'administrator' && <InstructorList />}
         {deleting !== null && (
           <DeleteDialog
@@ -85,7 +87,7 @@ export function InstructorHomePage({ onToken }: { readonly onToken: (token: stri
   );
 }
 
-function CreationForms() {
+function CreationForms({ onLoaded }: { readonly onLoaded: () => unknown }) {
   const { t } = useTranslation('courses');
   return (
     <>
@@ -93,6 +95,7 @@ function CreationForms() {
         <a className="app-button" data-kind="primary" href={hrefOf(NEW_COURSE_ROUTE)}>
           {t('new')}
         </a>
+        <LoadArchiveButton onLoaded={onLoaded} />
         <span className="class-quiet">{t('about')}</span>
       </div>
       <div className="class-columns">
@@ -112,7 +115,6 @@ function ClassItem(props: {
   const { t, i18n } = useTranslation(['class', 'courses']);
   const { record, owner } = props;
   const { title, levelId, levelTitles, exam, course } = record.settings;
-  const view = (course && 'course') ?? (exam && 'exam') ?? 'desks';
   const subject = selectTranslation(levelTitles, i18n.language) ?? levelId;
   const facts = [
     course
@@ -135,7 +137,7 @@ function ClassItem(props: {
           className="app-button"
           data-kind="primary"
           data-size="small"
-          href={hrefOf({ screen: 'trainer', classId: record.id, view })}
+          href={hrefOf(getDashboardRoute(record))}
           aria-label={`${t('trainer.open')}: ${title}`}
         >
           {t('trainer.open')}

@@ -44,6 +44,7 @@ function createGuards(accounts: InstructorAccounts, store: ClassStore): Readonly
     classes: classOwner,
     courses: classOwner,
     exams: classOwner,
+    archives: classOwner,
     seats: seatOwner,
     candidates: seatOwner,
     async instructors({ instructor }) {

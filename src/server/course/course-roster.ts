@@ -164,7 +164,10 @@ export class CourseRoster {
     sittings: readonly Sitting[],
     attempt: number,
   ): Promise<string> {
-    const firstId = hashToken(`${activity.id} ${trainee.id}`);
+    // A seat that was loaded from an archive does not have the derived ID.
+    const links = await listActivitySeats(this.store.db, 'trainee', trainee.id);
+    const linkedId = links.find(({ classId }) => classId === activity.id)?.seat;
+    const firstId = linkedId ?? hashToken(`${activity.id} ${trainee.id}`);
     const previous = sittings.at(-1);
     const id = previous === undefined ? firstId : hashToken(`retake ${previous.seat}`);
     if (attempt !== sittings.length + 1 || previous?.begunAt === null) throw new HttpError(409, 'noAttempt');

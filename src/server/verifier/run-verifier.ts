@@ -110,7 +110,7 @@ function summarize({ follower, doubt }: VerificationOutcome): VerificationSummar
   };
 }
 
-function listMistakes({
+export function listMistakes({
   objectives,
   unfixedCauses = [],
   diagnosis,

@@ -217,8 +217,8 @@ describe('instructor accounts', () => {
     expect(await titlesFor(lmsTeacher)).toEqual([]);
   });
 
-  it('are required for creating a class, a course or an exam session', async () => {
-    for (const kind of ['classes', 'courses', 'exams'])
+  it('are required for creating a class, a course or an exam session, and for loading an archive', async () => {
+    for (const kind of ['classes', 'courses', 'exams', 'archives'])
       expect((await send({ method: 'POST', url: '' }, `/class/trainer/${kind}`, lmsTeacher)).text).toContain(
         'managedByLms',
       );

@@ -18,11 +18,11 @@ export function ArchiveButton({
 }: {
   readonly record: ClassRecord;
 }) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation('archive');
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <RowButton label={t('archive.download')} subject={title} onClick={() => setOpen(true)} />
+      <RowButton label={t('download')} subject={title} onClick={() => setOpen(true)} />
       {isOpen && <ArchiveDialog id={id} title={title} setOpen={setOpen} />}
     </>
   );
@@ -33,11 +33,12 @@ function ArchiveDialog(props: {
   readonly title: string;
   readonly setOpen: (isOpen: boolean) => void;
 }) {
-  const { t } = useTranslation(['courses', 'app']);
+  const { t } = useTranslation(['archive', 'app']);
   const { id, title, setOpen } = props;
   const api = useInstructorApi();
   const [progress, setProgress] = useState<{ readonly value: number; readonly max: number } | null>(null);
   const [problem, setProblem] = useState<ApiError | null>(null);
+  const [isTooLarge, setTooLarge] = useState(false);
   useEffect(() => {
     const controller = new AbortController();
     const onProgress = (value: number, max: number) => setProgress({ value, max });
@@ -45,20 +46,21 @@ function ArchiveDialog(props: {
       .then((archive) => {
         if (!archive.ok) return setProblem(archive.error);
         if (archive.value === null) return;
-        download(`${title}.zip`, archive.value);
-        setOpen(false);
+        download(`${title}.zip`, archive.value.file);
+        if (archive.value.isLoadable) setOpen(false);
+        else setTooLarge(true);
       })
       .catch(() => setProblem({ code: 'failed', detail: '' }));
     return () => controller.abort();
   }, [api, id, title, setOpen]);
   return (
-    <ModalDialog title={t('archive.creating')} onClose={() => setOpen(false)}>
+    <ModalDialog title={t('creating')} onClose={() => setOpen(false)}>
       <div className="class-form">
-        <p>{t('archive.about')}</p>
-        {problem === null && <progress aria-label={t('archive.creating')} {...progress} />}
+        <p role="status">{t(isTooLarge ? 'notLoadable' : 'about')}</p>
+        {problem === null && !isTooLarge && <progress aria-label={t('creating')} {...progress} />}
         <ApiErrorNotice problem={problem} />
         <button type="button" className="app-button" onClick={() => setOpen(false)}>
-          {t('app:shell.cancel')}
+          {t(isTooLarge ? 'close' : 'app:shell.cancel')}
         </button>
       </div>
     </ModalDialog>

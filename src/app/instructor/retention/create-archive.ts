@@ -1,6 +1,6 @@
 import { strToU8, Zip, ZipDeflate } from 'fflate';
 import { z } from 'zod/mini';
-import { coursePlanSchema, type Gradebook } from '#classroom';
+import { ARCHIVE_LIMITS_MB, BYTES_PER_MB, coursePlanSchema, type Gradebook } from '#classroom';
 import { ok, type Result } from '#kernel';
 import type { ApiError } from '../../api/api-request.ts';
 import { validateResponse } from '../../api/use-api-query.ts';
@@ -10,6 +10,7 @@ import { gradebookSchema } from '../course/instructor-schemas.ts';
 import { formatPlanFile } from '../course/plan-file.ts';
 import type { InstructorApi } from '../instructor-api.ts';
 import { replaySeatAttempt } from '../seat-runs.ts';
+import { ARCHIVE_FILES, type ReportProgress, toFileName } from './archive-files.ts';
 
 /** A JSON file in the archive. */
 interface Entry {
@@ -19,16 +20,16 @@ interface Entry {
 
 const resultSchema = z.object({ evidence: z.object({}) });
 
-/** Makes a name usable as a file name on any system. The number keeps similar names apart. */
-const toFileName = (index: number, name: string): string =>
-  `${String(index + 1).padStart(2, '0')} ${name.replace(/[^\p{L}\p{N}]+/gu, ' ').trim()}`.trim();
+/** The number keeps similar names apart. */
+const toNumberedName = (index: number, name: string): string =>
+  `${String(index + 1).padStart(2, '0')} ${toFileName(name)}`.trim();
 
 /** Lists a save file for each trainee's lab attempts and the signed evidence for each of their exams. */
 function listEntries(api: InstructorApi, { activities, rows }: Gradebook): readonly Entry[] {
   return withNames(activities).flatMap(({ name: activity, kind }, column) =>
     rows.flatMap(({ name, cells: { [column]: cell } }, row): readonly Entry[] => {
       if (cell == null) return [];
-      const path = `${toFileName(column, activity)}/${toFileName(row, name)}`;
+      const path = `${toNumberedName(column, activity)}/${toNumberedName(row, name)}`;
       if (kind === 'lab') {
         const numbers = new Set([...cell.attempts.map(({ attempt }) => attempt), cell.attempt]);
         return [...numbers].map((attempt) => ({
@@ -60,19 +61,18 @@ async function loadEvidence(api: InstructorApi, seat: string): Promise<Result<un
 }
 
 /**
- * Creates a ZIP file with the results of a class, course or exam session, its plan, and every run. Returns null
- * if `signal` is aborted.
+ * Creates a ZIP file with the results of a class, course or exam session, its plan, every run and the
+ * server's records. Returns null if `signal` is aborted.
  */
 export async function createArchive(
   api: InstructorApi,
   classId: string,
-  {
-    onProgress,
-    signal,
-  }: { readonly onProgress: (done: number, all: number) => void; readonly signal: AbortSignal },
-): Promise<Result<Blob | null, ApiError>> {
+  { onProgress, signal }: { readonly onProgress: ReportProgress; readonly signal: AbortSignal },
+): Promise<Result<{ readonly file: Blob; readonly isLoadable: boolean } | null, ApiError>> {
   const gradebook = validateResponse(await api('GET', `classes/${classId}/gradebook`), gradebookSchema);
   if (!gradebook.ok) return gradebook;
+  const records = await api('GET', `classes/${classId}/records`);
+  if (!records.ok) return records;
   const chunks: BlobPart[] = [];
   const zip = new Zip((_error, chunk) => chunks.push(chunk as Uint8Array<ArrayBuffer>));
   const add = (path: string, content: Uint8Array) => {
@@ -80,12 +80,15 @@ export async function createArchive(
     zip.add(file);
     file.push(content, true);
   };
-  add('results.xlsx', new Uint8Array(await (await createGradebookWorkbook(gradebook.value)).arrayBuffer()));
+  add(
+    ARCHIVE_FILES.workbook,
+    new Uint8Array(await (await createGradebookWorkbook(gradebook.value)).arrayBuffer()),
+  );
   const { course } = gradebook.value.course.settings;
   if (course !== undefined && !course.isLms && course.activities.length > 0) {
     const plan = validateResponse(await api('GET', `courses/${classId}/plan`), coursePlanSchema);
     if (!plan.ok) return plan;
-    add('plan.yaml', strToU8(formatPlanFile(plan.value)));
+    add(ARCHIVE_FILES.plan, strToU8(formatPlanFile(plan.value)));
   }
   const entries = listEntries(api, gradebook.value);
   for (const [index, { path, load }] of entries.entries()) {
@@ -95,6 +98,12 @@ export async function createArchive(
     if (!content.ok) return content;
     add(path, strToU8(JSON.stringify(content.value)));
   }
+  const recordBytes = strToU8(JSON.stringify(records.value));
+  add(ARCHIVE_FILES.records, recordBytes);
   zip.end();
-  return ok(signal.aborted ? null : new Blob(chunks, { type: 'application/zip' }));
+  const file = new Blob(chunks, { type: 'application/zip' });
+  const isLoadable =
+    file.size <= ARCHIVE_LIMITS_MB.file * BYTES_PER_MB &&
+    recordBytes.length <= ARCHIVE_LIMITS_MB.records * BYTES_PER_MB;
+  return ok(signal.aborted ? null : { file, isLoadable });
 }

@@ -1,0 +1,161 @@
+import { z } from 'zod/mini';
+import { DAY_MS, getExpiryTime, getLevelStorageKey, gradingRules, MAX_RETENTION_DAYS } from '#classroom';
+import { serializeCanonical } from '#kernel';
+import { fromClassRecord, toClassRecord } from '../class-format.ts';
+import { type AnyClass, withExpiry } from '../class-kinds.ts';
+import { hashToken, newId } from '../secrets.ts';
+import { type ClassRow, fromClassRow } from '../store/class-rows.ts';
+import type { SqlRow, SqlValue } from '../store/database.ts';
+import { CLASS_TABLES } from '../store/tables.ts';
+import { type ArchiveRows, requireValid, sha256 } from './archive-records.ts';
+
+/** A loaded archive is kept for at least this long. */
+const MIN_KEPT_DAYS = 180;
+
+/** Where an archive is loaded to. */
+export interface Destination {
+  /** The new ID of the course, class or exam session. */
+  readonly id: string;
+  readonly ownership: Pick<AnyClass, 'owner'>;
+  readonly tokenOf: (seatId: string) => string;
+}
+
+/** An archive with new IDs. The first class is the one that the others belong to. None has a PIN yet. */
+export interface RelocatedArchive {
+  readonly classes: readonly { readonly definition: AnyClass; readonly orders: number }[];
+  readonly tables: Omit<ArchiveRows, 'classes'>;
+}
+
+const ID_PATTERN = /^[\w-]{22,64}$/;
+const QUOTED_ID_PATTERN = /(?<=")[\w-]{22,64}(?=")/g;
+
+const time = z.int().check(z.minimum(0), z.maximum(8e15));
+const text = z.string().check(z.maxLength(200));
+
+/** The server reads every class in order to list classes and to delete expired ones, so all must be valid. */
+const classRowSchema = z.object({ id: text, created: time, orders: z.int32(), locked: z.literal([0, 1]) });
+const classSettingsSchema = z.object({
+  title: text,
+  levelId: text,
+  levelHash: text,
+  levelTitles: z.record(z.string(), z.string()),
+  seeds: z.enum(['same', 'own']),
+  clock: z.enum(['own', 'class']),
+  keptUntil: z.optional(time),
+  exam: z.optional(z.object({ keptUntil: time })),
+  grading: z.optional(z.object({})),
+  course: z.optional(
+    z.object({
+      activities: z.array(text),
+      current: z.nullable(z.object({ id: text, since: time })),
+      rule: z.enum(gradingRules),
+    }),
+  ),
+});
+const levelSchema = z.object({ id: text, hash: text, objectives: z.array(z.unknown()), texts: z.object({}) });
+
+/**
+ * Gives every class and seat of an archive a new ID, and checks that all rows belong to them. Throws if the
+ * archive is invalid.
+ */
+export function relocateRows(archived: ArchiveRows, destination: Destination): RelocatedArchive {
+  const ids = assignIds(archived, destination.id);
+  const relocate = (rows: readonly SqlRow[] = []): readonly SqlRow[] =>
+    rows.map((row) =>
+      Object.fromEntries(Object.entries(row).map(([column, value]) => [column, replaceIds(value, ids)])),
+    );
+  // Classes share levels by digest, so the digest is recomputed rather than trusted.
+  const levels = new Map(archived.levels?.map(({ hash, body }) => [hash, toLevelRow(String(body))]));
+  const classes = relocate(archived.classes).map(parseClassRow);
+  const tables: ArchiveRows = Object.fromEntries(
+    CLASS_TABLES.map((table) => [table, relocate(archived[table])]),
+  );
+  const root = checkMembership(
+    classes.map(({ definition }) => definition),
+    tables,
+  );
+  const keptUntil = chooseExpiry(root);
+  const withLevel = (one: AnyClass): AnyClass => {
+    if (one.kind !== 'lab') return one;
+    const level = levels.get(getLevelStorageKey(one));
+    requireValid(level !== undefined);
+    return { ...one, levelDigest: level.hash };
+  };
+  const tokenHashOf = (id: unknown) => hashToken(destination.tokenOf(String(id)));
+  return {
+    classes: classes.map(({ definition, orders }) => ({
+      definition: withExpiry(withLevel(adopt(definition, root, destination)), keptUntil),
+      orders,
+    })),
+    tables: {
+      ...tables,
+      levels: [...levels.values()].sort((a, b) => a.hash.localeCompare(b.hash)),
+      seats: (tables.seats ?? []).map((row) => ({ ...row, token: tokenHashOf(row['id']), asks: null })),
+    },
+  };
+}
+
+function parseClassRow(row: SqlRow): RelocatedArchive['classes'][number] {
+  const { id, created, orders } = classRowSchema.parse(row);
+  const definition = fromClassRow({ ...row, pin: '' } as ClassRow);
+  const record = toClassRecord(definition);
+  classSettingsSchema.parse(record.settings);
+  // Unknown settings are kept, so they must not override the ID or change their meaning once they are stored.
+  requireValid(record.id === id && record.created === created);
+  requireValid(serializeCanonical(fromClassRecord(record)) === serializeCanonical(definition));
+  return { definition, orders };
+}
+
+function toLevelRow(body: string) {
+  levelSchema.parse(JSON.parse(body));
+  return { hash: sha256(body), body };
+}
+
+/** Returns the new ID for each archived ID. */
+function assignIds({ classes = [], seats = [] }: ArchiveRows, rootId: string) {
+  const ids = new Map<unknown, string>();
+  for (const { id } of [...classes, ...seats]) {
+    requireValid(typeof id === 'string' && ID_PATTERN.test(id) && !ids.has(id));
+    ids.set(id, ids.size === 0 ? rootId : newId());
+  }
+  return ids;
+}
+
+/** Replaces a value that is an ID, and every ID in a JSON value. */
+function replaceIds(value: SqlValue, ids: ReadonlyMap<unknown, string>): SqlValue {
+  if (typeof value !== 'string') return value;
+  return ids.get(value) ?? value.replace(QUOTED_ID_PATTERN, (id) => ids.get(id) ?? id);
+}
+
+/** Checks that the classes form one course, class or exam session, and that every row is part of it. */
+function checkMembership([root, ...activities]: readonly AnyClass[], tables: ArchiveRows): AnyClass {
+  requireValid(root !== undefined && activities.every(({ kind }) => kind !== 'course'));
+  const listed = root.kind === 'course' ? root.activities : [];
+  requireValid(listed.length === activities.length && activities.every(({ id }) => listed.includes(id)));
+  requireValid(root.kind !== 'course' || root.current === null || listed.includes(root.current.id));
+  const classIds = new Set<unknown>([root.id, ...listed]);
+  const seatIds = new Set(tables.seats?.map(({ id }) => id));
+  for (const { class: classId, seat, trainee } of Object.values(tables).flat())
+    requireValid(classIds.has(classId) && [seat, trainee].every((id) => id === undefined || seatIds.has(id)));
+  for (const { id, kind } of [root, ...activities])
+    requireValid(kind === 'course' || kind === 'lab' || tables.exams?.some((row) => row['class'] === id));
+  return root;
+}
+
+function chooseExpiry(root: AnyClass): number {
+  const daysFromNow = (days: number) => Date.now() + days * DAY_MS;
+  const archived = Math.min(getExpiryTime(toClassRecord(root)), daysFromNow(MAX_RETENTION_DAYS));
+  return Math.max(archived, daysFromNow(MIN_KEPT_DAYS));
+}
+
+/** Assigns a class to its new owner. An LMS course becomes a course that is joined by PIN. */
+function adopt(one: AnyClass, root: AnyClass, { ownership }: Destination): AnyClass {
+  if (one.kind === 'course') {
+    const { owner: _owner, warnedAt: _warnedAt, isLms: _isLms, ...course } = one;
+    return { ...course, ...ownership };
+  }
+  const { owner: _owner, warnedAt: _warnedAt, parent: _parent, ...activity } = one;
+  if (root.kind !== 'course' || !root.isLms) return { ...activity, ...ownership };
+  // The activities of an LMS course are always open.
+  return { ...activity, ...ownership, grading: { ...one.grading, openedAt: one.created } };
+}

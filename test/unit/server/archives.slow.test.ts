@@ -1,0 +1,416 @@
+import { gzipSync, strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
+import readXlsxFile from 'read-excel-file/universal';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import {
+  ARCHIVE_LIMITS_MB,
+  BYTES_PER_MB,
+  type ClassRecord,
+  DAY_MS,
+  type Gradebook,
+  getExpiryTime,
+} from '#classroom';
+import type { CandidatePaperReview, ExamSessionOverview, HostedExamResult } from '#exam';
+import { initI18n, loadTranslations } from '#i18n';
+import { ClassStore, openPostgres } from '#server';
+import type { InstructorApi } from '../../../src/app/instructor/instructor-api.ts';
+import { createArchive } from '../../../src/app/instructor/retention/create-archive.ts';
+import { readArchive } from '../../../src/app/instructor/retention/read-archive.ts';
+import { replaySeatAttempt } from '../../../src/app/instructor/seat-runs.ts';
+import type { CellValue } from '../../../src/app/instructor/spreadsheet/table.ts';
+import { createWorkbook } from '../../../src/app/instructor/spreadsheet/xlsx.ts';
+import {
+  ARCHIVE_TABLES,
+  type ArchiveRecords,
+  toArchiveRecords,
+} from '../../../src/server/archive/archive-records.ts';
+import type { SqlRow } from '../../../src/server/store/database.ts';
+import { DATA_TABLES } from '../../../src/server/store/tables.ts';
+import { readFixture, readJsonFixture } from '../../released/fixtures.ts';
+import type { CourseFixture } from '../../released/server-fixture.ts';
+import { Candidate } from '../../support/class/candidate.ts';
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { InstructorClient } from '../../support/class/instructor-client.ts';
+import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
+import {
+  outcomeOf,
+  questionBank,
+  startTestServer,
+  type TestServer,
+} from '../../support/class/test-server.ts';
+import { findFreePort } from '../../support/serve-built-app.ts';
+
+const QUIZ = { quiz: 'Storage', topics: ['70-284.storage'], questions: 4, minutes: 10 };
+
+/** An instructor who makes the same calls as the browser. */
+class Instructor {
+  readonly client: InstructorClient;
+  private readonly url: string;
+  private readonly token: string;
+
+  constructor(url: string, token: string) {
+    this.url = url;
+    this.token = token;
+    this.client = new InstructorClient(url).setToken(token);
+  }
+
+  static async add({ url, trainer }: Pick<TestServer, 'url' | 'trainer'>, name: string): Promise<Instructor> {
+    const { password } = await trainer.addInstructor(name);
+    return new Instructor(url, await new InstructorClient(url).signIn(password, name));
+  }
+
+  readonly api: InstructorApi = async (method, path) => ({
+    ok: true,
+    value: await this.client.request(method, `trainer/${path}`),
+  });
+
+  get<T>(path: string): Promise<T> {
+    return this.client.request('GET', `trainer/${path}`);
+  }
+
+  gradebook({ id }: ClassRecord): Promise<Gradebook> {
+    return this.get(`classes/${id}/gradebook`);
+  }
+
+  async download({ id }: ClassRecord): Promise<Uint8Array> {
+    const archive = await createArchive(this.api, id, {
+      onProgress() {},
+      signal: new AbortController().signal,
+    });
+    return new Uint8Array(await ((archive.ok && archive.value) || expect.fail()).file.arrayBuffer());
+  }
+
+  async upload(body: Blob | Uint8Array) {
+    const headers = { authorization: `Bearer ${this.token}`, 'content-type': 'application/gzip' };
+    const response = await fetch(`${this.url}/class/trainer/archives`, {
+      method: 'POST',
+      headers,
+      body: body as Blob,
+    });
+    return (await response.json()) as { class: ClassRecord; isNew: boolean; code?: string };
+  }
+
+  async load(zip: Uint8Array) {
+    const body = await readArchive(new File([new Uint8Array(zip)], 'Spring term (1).zip'), () => {});
+    return this.upload(body.ok ? body.value : expect.fail(body.error.code));
+  }
+}
+
+/** Returns a gradebook without the values that loading an archive replaces. */
+function withoutIdentity({ activities, rows }: Gradebook): unknown {
+  const sorted = rows.toSorted((a, b) => a.name.localeCompare(b.name));
+  const isReplaced = (key: string) => ['id', 'seat', 'pin', 'code'].includes(key);
+  return JSON.parse(
+    JSON.stringify({ activities, rows: sorted }, (key, value) => (isReplaced(key) ? undefined : value)),
+  );
+}
+
+const listGrades = ({ rows }: Gradebook) =>
+  Object.fromEntries(
+    rows.map(({ name, total, cells }) => [name, [total, ...cells.map((cell) => cell?.percent ?? null)]]),
+  );
+
+const dump = ({ store }: TestServer) =>
+  Promise.all(DATA_TABLES.map((table) => store.database.all(`select * from ${table}`)));
+
+let server: TestServer;
+let nina: Instructor;
+let course: CourseClient;
+let bystander: CourseClient;
+let zip: Uint8Array;
+let records: ArchiveRecords;
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game', 'class');
+  // Load the questions first, because a request that times out would be sent again and create a second course.
+  questionBank();
+  server = await startTestServer();
+  nina = await Instructor.add(server, 'Nina');
+  bystander = await CourseClient.create(server.trainer, ['02-two-of-everything']);
+  await CourseTrainee.join(server.url, bystander.record.pin, 'Bystander');
+  course = await CourseClient.create(nina.client, [{ lab: '00-first-five-minutes', weight: 3 }, QUIZ]);
+  await Promise.all([course.setState(0, 'current'), course.setState(1, 'open')]);
+  const [anna, lukasz] = [
+    await CourseTrainee.join(server.url, course.record.pin, 'Anna'),
+    await CourseTrainee.join(server.url, course.record.pin, 'Łukasz'),
+  ];
+  await anna.play(course.activities[0], 1, false);
+  await anna.play(course.activities[0], 2, true);
+  const paper = new Candidate(server.url, 'Anna').setToken((await anna.enter(course.activities[1])).token);
+  await paper.begin();
+  await paper.answerAll(1000, questionBank().items);
+  await paper.act(2000, { act: 'finish' });
+  const { id } = (await lukasz.progress()).trainee;
+  await nina.client.request('POST', `trainer/seats/${id}/adjustments/${course.activities[0]}`, {
+    override: 80,
+    reason: 'Oral exam',
+  });
+  await course.setState(1, 'closed');
+  await nina.client.request('POST', `trainer/classes/${course.record.id}/retention`, { keptDays: 1 });
+  zip = await nina.download(course.record);
+  records = JSON.parse(strFromU8(unzipSync(zip)['records.json'] ?? expect.fail()));
+});
+afterAll(() => server.close());
+
+describe('an archive', () => {
+  it('has every table of a class, and no credentials or data of anyone else', async () => {
+    expect(Object.keys(records.tables)).toEqual(ARCHIVE_TABLES);
+    const secrets = await server.store.database.all(
+      `select value from facts union select token from seats union select id from instructors
+        union select password from instructors union select '"' || pin || '"' from classes`,
+    );
+    const codes = (await course.gradebook()).rows.map(({ code }) => code);
+    const text = JSON.stringify(records).replaceAll('\\"', '"');
+    const forbidden = [
+      ...secrets.map(({ value }) => String(value)),
+      ...codes,
+      'Bystander',
+      bystander.record.id,
+    ];
+    expect(forbidden.filter((secret) => text.includes(secret))).toEqual([]);
+  });
+
+  async function expectCourseToLoad(target: TestServer) {
+    const owner = await Instructor.add(target, 'Olga');
+    const [first, second] = await Promise.all([owner.load(zip), owner.load(zip)]);
+    expect([first.class.id, first.isNew]).toEqual([second.class.id, !second.isNew]);
+    const loaded = await owner.gradebook(first.class);
+    expect(listGrades(loaded)).toEqual({ Anna: [100, 100, 100], Łukasz: [60, null, null] });
+    expect(withoutIdentity(loaded)).toEqual(withoutIdentity(await course.gradebook()));
+    expect(getExpiryTime(loaded.course)).toBeGreaterThan(Date.now() + 179 * DAY_MS);
+    const { code, cells } = loaded.rows.find(({ name }) => name === 'Anna') ?? expect.fail();
+    const debrief = await replaySeatAttempt(owner.api, cells[0]?.seat ?? '', 2);
+    expect(debrief.ok && debrief.value.session.report().medal).toBe('gold');
+    const join = (name: string, password?: string) =>
+      CourseTrainee.join(target.url, first.class.pin, name, password);
+    expect(await outcomeOf(join('Stranger'))).toBe('403 notOnRoster');
+    const anna = await join('Anna', code);
+    await anna.play(loaded.activities[0]?.id, 3, false);
+    const paper = new Candidate(target.url, 'Anna').setToken(
+      (await anna.enter(loaded.activities[1]?.id)).token,
+    );
+    expect((await paper.result()).evidence.signature?.key).toBe(
+      (await server.trainer.request<{ key: string }>('GET', 'key')).key,
+    );
+  }
+
+  it('loads on the same server as a separate copy, once per instructor', async () => {
+    const before = await course.gradebook();
+    await expectCourseToLoad(server);
+    expect(await course.gradebook()).toEqual(before);
+    expect((await nina.get<{ classes: ClassRecord[] }>('classes')).classes).toEqual([before.course]);
+  });
+
+  it.runIf(hasPostgres())('loads on another server with PostgreSQL, and from there into SQLite', async () => {
+    const postgres = new TemporaryPostgres(await findFreePort());
+    const other = await startTestServer({
+      store: await ClassStore.open(await openPostgres(postgres.address)),
+    });
+    try {
+      await expectCourseToLoad(other);
+      const owner = await Instructor.add(other, 'Paul');
+      const duplicated = {
+        ...records.tables,
+        states: [...(records.tables.states ?? []), ...(records.tables.states ?? [])],
+      };
+      expect((await owner.upload(gzipSync(strToU8(JSON.stringify(toArchiveRecords(duplicated)))))).code).toBe(
+        'archiveDamaged',
+      );
+      const returned = await nina.load(await owner.download((await owner.load(zip)).class));
+      expect(withoutIdentity(await nina.gradebook(returned.class))).toEqual(
+        withoutIdentity(await course.gradebook()),
+      );
+    } finally {
+      await other.close();
+      postgres.close();
+    }
+  });
+
+  it('restores a deleted exam session with its certificate codes, but not its password', async () => {
+    const session = await nina.client.createExamSession({ password: 'open sesame' });
+    const candidate = new Candidate(server.url, 'Cleo');
+    await candidate.join(session.pin, 'open sesame');
+    await candidate.begin();
+    await candidate.answerAll(1000, questionBank().items);
+    await candidate.act(2000, { act: 'finish' });
+    const { code, evidence } = await candidate.result();
+    const archive = await nina.download(session);
+    expect(strFromU8(unzipSync(archive)['records.json'] ?? expect.fail())).not.toContain('open sesame');
+    await nina.client.request('DELETE', `trainer/classes/${session.id}`);
+    const loaded = (await nina.load(archive)).class;
+    expect(await server.trainer.request('GET', `certificates/${code}`)).toMatchObject({
+      name: 'Cleo',
+      points: evidence.result.points,
+      isChanged: false,
+    });
+    expect(await outcomeOf(new Candidate(server.url, 'Stranger').join(loaded.pin))).toBe(
+      '403 admissionLocked',
+    );
+  });
+});
+
+describe('an invalid archive', () => {
+  const edit = (
+    table: keyof ArchiveRecords['tables'],
+    change: (row: SqlRow, index: number) => SqlRow | SqlRow[],
+  ) =>
+    toArchiveRecords({
+      ...records.tables,
+      [table]: records.tables[table]?.flatMap((row, index) => [change(row, index)].flat()),
+    });
+  const editCourse = (change: (settings: { course: object }) => object) =>
+    edit('classes', (row, index) => {
+      const settings = JSON.parse(String(row['settings']));
+      return index > 0 ? row : { ...row, settings: JSON.stringify({ ...settings, ...change(settings) }) };
+    });
+  const foreignSeat = async () => (await bystander.gradebook()).rows[0]?.id ?? '';
+  const CASES: Readonly<Record<string, () => unknown>> = {
+    'is not an archive': () => [],
+    'fails its checksum': () => JSON.parse(JSON.stringify(records).replaceAll('Anna', 'Anne')),
+    'adds an account': () =>
+      toArchiveRecords({
+        ...records.tables,
+        instructors: [{ id: 'x', name: 'x', login: 'x', password: 'x' }],
+      } as object),
+    'has an unknown column': () => edit('states', (row) => ({ ...row, extra: 1 })),
+    'has a value of the wrong type': () => edit('seats', (row) => ({ ...row, seed: 'one' })),
+    'has a duplicate row': () => edit('pieces', (row) => [row, row]),
+    'lacks a level': () => edit('levels', () => []),
+    'adds a row to another class': () =>
+      edit('states', (row) => ({ ...row, class: bystander.activities[0] ?? '' })),
+    'adds a row to another seat': async () => {
+      const seat = await foreignSeat();
+      return edit('adjustments', (row) => ({ ...row, seat }));
+    },
+    'adjusts another activity': () =>
+      edit('adjustments', (row) => ({ ...row, activity: bystander.activities[0] ?? '' })),
+    'lists another activity': () =>
+      editCourse((settings) => ({
+        course: { ...settings.course, activities: [...course.activities, ...bystander.activities] },
+      })),
+    'takes the ID of another course': () =>
+      editCourse(({ course }) => ({ course: { ...course, id: bystander.record.id } })),
+    'would break the class list': () => editCourse(() => ({ title: null })),
+  };
+
+  it.each(Object.entries(CASES))('that %s changes nothing', async (_, create) => {
+    const body = gzipSync(strToU8(JSON.stringify(await create())), { level: 0 });
+    const before = await dump(server);
+    expect((await nina.upload(body)).code).toBe('archiveDamaged');
+    expect(await dump(server)).toEqual(before);
+  });
+
+  it('cannot replace a level that other classes use', async () => {
+    const [level] = records.tables.levels ?? [];
+    const tampered = edit('levels', (row) => ({
+      ...row,
+      body: String(row['body']).replace('Your first', 'My first'),
+    }));
+    const loaded = await nina.upload(gzipSync(strToU8(JSON.stringify(tampered))));
+    const [activity] = (await nina.gradebook(loaded.class)).activities;
+    expect(await server.store.activityById(activity?.id ?? '')).not.toMatchObject({
+      levelDigest: level?.['hash'],
+    });
+    expect(JSON.stringify(await server.store.level(String(level?.['hash'])))).toBe(level?.['body']);
+  });
+
+  it('is rejected if it is newer, cut short or too large', async () => {
+    const newer = gzipSync(strToU8(JSON.stringify({ ...records, schema: '999-future' })));
+    const megabyte = gzipSync(new Uint8Array(BYTES_PER_MB));
+    const inflating = Buffer.concat(Array(ARCHIVE_LIMITS_MB.records + 1).fill(megabyte));
+    const responses = await Promise.all(
+      [newer, newer.slice(0, -100), inflating].map((body) => nina.upload(body)),
+    );
+    expect(responses.map(({ code }) => code)).toEqual(['archiveTooNew', 'archiveDamaged', 'tooLong']);
+    const huge = { size: ARCHIVE_LIMITS_MB.file * BYTES_PER_MB + 1 } as File;
+    const files = [zip.slice(0, -100), zipSync({ 'notes.txt': strToU8('Hello') })].map(
+      (bytes) => new File([new Uint8Array(bytes)], 'a.zip'),
+    );
+    const results = await Promise.all([huge, ...files].map((file) => readArchive(file, () => {})));
+    expect(results.map((result) => !result.ok && result.error.code)).toEqual([
+      'tooLong',
+      'archiveDamaged',
+      'archiveDamaged',
+    ]);
+  });
+});
+
+describe('an archive from release 265d97c9', () => {
+  const { course: released, responses } = readJsonFixture<CourseFixture>('11/courses.json');
+  const original = responses[`trainer/classes/${released.id}/gradebook`] as Gradebook;
+  const files = unzipSync(readFixture('11/course-archive.zip'));
+
+  it('loads with the same attempts, grades and totals, under grading version 1', async () => {
+    const { class: record } = await nina.load(readFixture('11/course-archive.zip'));
+    const loaded = await nina.gradebook(record);
+    expect(listGrades(loaded)).toEqual(listGrades(original));
+    expect(record.settings).toMatchObject({
+      title: 'Clustering',
+      course: expect.not.objectContaining({ gradingVersion: 2 }),
+    });
+    expect(loaded.activities).toMatchObject(
+      original.activities.map(({ kind, titles }) => ({ kind, titles: { en: titles['en'] } })),
+    );
+    const cellsOf = ({ rows }: Gradebook) => rows.find(({ name }) => name === 'Anna')?.cells ?? [];
+    const [lab, quiz, unfinished, , exam] = cellsOf(loaded);
+    expect(lab?.attempts).toMatchObject(
+      cellsOf(original)[0]?.attempts.map(({ endedAt: _, ...attempt }) => attempt) ?? [],
+    );
+    expect(unfinished).toMatchObject({ attempt: 1, attempts: [] });
+    const debrief = await replaySeatAttempt(nina.api, lab?.seat ?? '', 2);
+    expect(debrief.ok && debrief.value.session.report().medal).toBe('gold');
+    expect((await nina.get<CandidatePaperReview>(`candidates/${quiz?.seat}/paper`)).items).toHaveLength(5);
+    const { evidence } = await nina.get<HostedExamResult>(`candidates/${exam?.seat}/result`);
+    expect(evidence).toEqual(JSON.parse(strFromU8(files['05 Exam Our exam/02 Anna.json'] ?? expect.fail())));
+    expect(
+      (await nina.get<ExamSessionOverview>(`exams/${loaded.activities[4]?.id}`)).candidates,
+    ).toMatchObject([{ points: 964 }]);
+    const preview = await nina.get<Gradebook>(`courses/${record.id}/grading/preview`);
+    expect(
+      cellsOf(preview)
+        .slice(0, 3)
+        .map((cell) => cell?.percent),
+    ).toEqual([100, 100, expect.any(Number)]);
+    expect((await nina.load(readFixture('11/course-archive.zip'))).isNew).toBe(false);
+  });
+
+  it.each([
+    ['class', 0, 100],
+    ['exam session', 4, 96.4],
+  ])('loads a single %s', async (_, column, grade) => {
+    const sheets = await readXlsxFile(new Blob([new Uint8Array(files['results.xlsx'] ?? [])]));
+    const [grades = [], attempts = []] = sheets.map(({ data }) =>
+      data.map((row) => row.map((cell) => (cell ?? '') as CellValue)),
+    );
+    const heading = grades[0]?.[column + 2] ?? '';
+    const workbook = await createWorkbook({
+      Grades: [
+        ['Name', 'Total (%)', heading],
+        ['Anna', grade, grade],
+      ],
+      Attempts: attempts.filter(
+        ([name, activity], index) => index === 0 || (name === 'Anna' && activity === heading),
+      ),
+    });
+    const own = Object.entries(files).filter(
+      ([path]) => path.startsWith(`0${column + 1} `) && path.includes('Anna'),
+    );
+    const archive = {
+      'results.xlsx': new Uint8Array(await workbook.arrayBuffer()),
+      ...Object.fromEntries(own.map(([path, file]) => [`01${path.slice(2)}`, file])),
+    };
+    const { class: record } = await nina.load(zipSync(archive));
+    expect([record.settings.title, record.settings.course]).toEqual(['Spring term', undefined]);
+    expect(listGrades(await nina.gradebook(record))).toEqual({ Anna: [grade, grade] });
+  });
+
+  it('is rejected if a save is missing or has been changed', async () => {
+    const path = '01 Lab 1 Your first failover/02 Anna (2).json';
+    const { [path]: save = expect.fail(), ...incomplete } = files;
+    const changed = { ...files, [path]: strToU8(strFromU8(save).replace('"gold"', '"none"')) };
+    for (const content of [incomplete, changed])
+      expect(
+        await readArchive(new File([new Uint8Array(zipSync(content))], 'a.zip'), () => {}),
+      ).toMatchObject({ error: { code: 'archiveDamaged' } });
+  });
+});
