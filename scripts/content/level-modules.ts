@@ -43,6 +43,7 @@ export function compileLevelModules(): Modules {
     id: level.id,
     chapter: readChapter(level.id),
     course: level.course ?? null,
+    ...(level.setup.causes !== undefined && { isCase: true }),
     text: mapTexts(level, ({ title, summary }) => ({ title, summary })),
   }));
   const tasks = compileTaskLevels();

@@ -15,6 +15,7 @@ declare module 'virtual:levels' {
     readonly chapter: import('#levels').ChapterId;
     /** Null if the level has no `course` section. */
     readonly course: import('#levels').CourseMetadata | null;
+    readonly isCase?: true;
     readonly text: Readonly<Record<string, LevelIndexText>>;
   }
 

@@ -52,7 +52,7 @@ export interface GradingPolicy {
   readonly review?: QuizReviewTime | undefined;
 }
 
-/** An activity's place in the timetable. It is only displayed. */
+/** An activity's place in the timetable. Nothing happens automatically at these times. */
 export interface ActivitySchedule {
   readonly day?: number | undefined;
   /** The time of day, such as `09:30`. */
@@ -60,6 +60,11 @@ export interface ActivitySchedule {
   readonly minutes?: number | undefined;
   /** The ID of the module whose introduction precedes the activity. */
   readonly introduction?: string | undefined;
+  /** The minutes of the break and of the teaching time that precede the activity, in that order. */
+  readonly breakBefore?: number | undefined;
+  readonly teaching?: number | undefined;
+  /** Marks a lab for trainees who finish the preceding activity early. It opens when that activity starts. */
+  readonly optional?: boolean | undefined;
 }
 
 /** The aids and the pace that the instructor chose for a lab. */

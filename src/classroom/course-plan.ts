@@ -4,7 +4,7 @@ import { count, createTextLineSchema, hash, MAX_DISPLAY_NAME_LENGTH, MAX_TEXT_LE
 import { requestIdSchema } from './requests.ts';
 import { retentionDaysSchema } from './retention.ts';
 
-export const MAX_COURSE_ACTIVITIES = 50;
+export const MAX_COURSE_ACTIVITIES = 80;
 export const MAX_QUIZ_QUESTIONS = 60;
 export const MAX_ATTEMPT_LIMIT = 100;
 export const MAX_WEIGHT = 100;
@@ -26,11 +26,14 @@ const scheduleFields = {
   start: z.optional(z.string().check(z.regex(/^([01]\d|2[0-3]):[0-5]\d$/, 'timeOfDay'))),
   minutes: z.optional(minutes),
   introduction: z.optional(name),
+  breakBefore: z.optional(minutes),
+  teaching: z.optional(minutes),
 };
 
 const weightField = { weight: z.optional(z.number().check(z.nonnegative(), z.maximum(MAX_WEIGHT))) };
 
 const labFields = {
+  optional: z.optional(z.boolean()),
   hints: z.optional(z.boolean()),
   coach: z.optional(z.boolean()),
   clusterView: z.optional(z.boolean()),

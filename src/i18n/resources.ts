@@ -46,6 +46,7 @@ import type reasons from './locales/en/reasons.json';
 import type room from './locales/en/room.json';
 import type sandbox from './locales/en/sandbox.json';
 import type study from './locales/en/study.json';
+import type timetable from './locales/en/timetable.json';
 import type ui from './locales/en/ui.json';
 import type values from './locales/en/values.json';
 import type windowsEvents from './locales/en/windows-events.json';
@@ -98,6 +99,7 @@ export interface Resources {
   grading: typeof grading;
   'exam-session': typeof examSession;
   handout: typeof handout;
+  timetable: typeof timetable;
   lti: typeof lti;
   lesson: typeof lesson;
   lms: typeof lms;

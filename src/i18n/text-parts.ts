@@ -41,6 +41,7 @@ export const chunkByNamespace = {
   'exam-session': 'class',
   grading: 'class',
   handout: 'class',
+  timetable: 'class',
   lti: 'class',
   lesson: 'class',
   lms: 'class',

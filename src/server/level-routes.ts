@@ -4,7 +4,7 @@ import { getLevelStorageKey } from '#classroom';
 import type { LevelWithFaultyRuns } from '#levels';
 import { canAccess } from './accounts/access-control.ts';
 import type { Lab } from './class-kinds.ts';
-import { loadActivities } from './course/course-record.ts';
+import { describeActivity, loadActivities } from './course/course-record.ts';
 import { type ById, HttpError } from './requests.ts';
 import type { ServerServices } from './services.ts';
 
@@ -35,10 +35,16 @@ export function addLevelRoutes(app: FastifyInstance, services: ServerServices): 
   app.get<LevelsRequest>('/classes/:id/levels', async ({ params, query }) => {
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
-    const labs = (await loadActivities(store, found)).filter((one) => one.kind === 'lab');
+    const activities = await loadActivities(store, found);
+    const labs = activities.filter((one) => one.kind === 'lab');
     const levels = [];
     for (const lab of labs) levels.push(await loadClassLevel(services, lab, query.faultyRuns !== undefined));
-    return { title: found.title, isCourse: found.kind === 'course', levels };
+    return {
+      title: found.title,
+      isCourse: found.kind === 'course',
+      levels,
+      activities: activities.map((one) => describeActivity(one, null)),
+    };
   });
 
   // Accepts a storage key or a level hash. A hash selects the level of the newest class with that hash.

@@ -29,6 +29,7 @@ async function createCourse(): Promise<Page> {
   const page = await signInAsInstructor(fixture.browser, fixture.server);
   await tabAndPress(page.getByRole('link', { name: 'New course' }));
   await press(page, 'Exchange clusters in one day');
+  await page.getByText('12:15 · Lunch break · 60 min').waitFor();
   await expectClean(page, 'new course');
   await press(page, /^Move up: Lab 2/);
   await page.getByText('Scheduled before the previous activity').waitFor();
@@ -38,6 +39,7 @@ async function createCourse(): Promise<Page> {
   for (const name of [/^28 ·/, /^00 ·/]) await tabAndPress(page.getByRole('checkbox', { name }), 'Space');
   await expectClean(page, 'level picker', 'dialog');
   await press(page, 'Add 2 labs');
+  await page.getByText(/Real time.*No answer hint|No answer hint.*Real time/).waitFor();
   await press(page, /^Move up: Lab 2/);
   await press(page, 'Add quiz');
   await type(page, 'Title', 'Storage');
@@ -57,6 +59,7 @@ async function createCourse(): Promise<Page> {
   await press(page, 'Lock admission');
   await press(page, /^Settings: Lab 2/);
   await type(page, 'Attempt limit', '2');
+  await type(page, 'Teaching time before (min)', '20');
   await page.getByLabel('Due date').fill('2099-03-01T18:00');
   await page.getByLabel('Introduction before this activity').selectOption('quorum');
   await expectClean(page, 'lab settings', 'dialog');
@@ -113,6 +116,7 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   await home.keyboard.press('Enter');
   await home.getByText('100 points').waitFor();
   await home.getByText(/Due Mar 1, 2099.*1 graded attempt left/).waitFor();
+  await home.getByText('Teaching time: Quorum · 20 min').waitFor();
   await expectClean(home, 'course of a trainee');
   await tabAndPress(home.getByRole('link', { name: /^Introduction: / }));
   await home.waitForURL(/#\/learn\/quorum\/introduction/);
@@ -129,16 +133,31 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   expect(attempts).toMatch(
     /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,100,"Gold"/,
   );
-  const archive = unzipSync(await downloadWith(button(instructor, /^Download archive/)));
+  const buffer = await downloadWith(button(instructor, /^Download archive/));
+  const archive = unzipSync(buffer);
   expect(Object.keys(archive)).toEqual([
     'results.xlsx',
     'plan.yaml',
     expect.stringMatching(/^01 Lab 1 Your first failover\/\d\d Anna b \(1\)\.json$/),
     expect.stringMatching(/^02 Lab 2/),
+    'records.json',
   ]);
   const save = JSON.parse(strFromU8(Object.values(archive)[2] ?? new Uint8Array()));
   const opened = await openAnySave(save, getBuiltInLevel);
   expect(opened.ok && opened.value.report().medal).toBe('gold');
+
+  // The debrief is opened from a copy of the course that is loaded from the archive.
+  await instructor.goto(`${server.url}/#/trainer`);
+  const [chooser] = await Promise.all([
+    instructor.waitForEvent('filechooser'),
+    press(instructor, 'Load archive'),
+  ]);
+  await chooser.setFiles({ name: 'Clustering.zip', mimeType: 'application/zip', buffer });
+  await instructor.getByText('“Clustering” has been loaded.').waitFor();
+  await expectClean(instructor, 'loaded archive', 'dialog');
+  await tabAndPress(instructor.getByRole('dialog').getByRole('link', { name: 'Open' }));
+  expect(String(await downloadWith(button(instructor, 'Export grades as CSV')))).toBe(grades);
+  expect(await readDisplayedPin(instructor)).not.toBe(pin);
   await press(instructor, /^100 points/);
   await tabAndPress(instructor.getByRole('link', { name: /Open debrief/ }));
   await instructor.getByRole('heading', { name: 'Level complete' }).waitFor();

@@ -20,20 +20,30 @@ it('prints the handouts and instructor notes of a course', async () => {
   const { server, browser } = fixture;
   const instructor = new InstructorClient(server.url);
   await instructor.signIn(server.password);
-  const course = await CourseClient.create(instructor, ['01-first-cluster', '28-the-red-light', customId]);
+  const course = await CourseClient.create(instructor, [
+    { lab: '01-first-cluster', breakBefore: 15, start: '10:45', minutes: 55 },
+    '28-the-red-light',
+    customId,
+  ]);
   const page = await signInAsInstructor(browser, server);
   await page.goto(`${server.url}/#/trainer/${course.record.id}/handout`);
   await page.getByText('Lab 3 of 3').waitFor();
   const titles = page.getByRole('heading', { level: 2 });
-  expect((await titles.allTextContents()).slice(0, 2)).toEqual([
+  expect((await titles.allTextContents()).slice(0, 3)).toEqual([
+    'Timetable',
     'Build your first cluster',
     'A node is down after a restart',
   ]);
   expect(await titles.last().getAttribute('lang')).toBe('de');
+  await page.getByRole('row', { name: '10:30–10:45 Break 15 min' }).waitFor();
+  await page
+    .getByRole('definition')
+    .getByText(/55 min/)
+    .waitFor();
   await page.getByRole('img', { name: /NODE8 NIC1 – LAN-SW1 9/ }).waitFor();
   expect(await page.getByText('w32tm /resync').count()).toBe(0);
-  // Each handout fits on both sides of one sheet.
-  expect([await countPrintedPages(page, 'A4'), await countPrintedPages(page, 'Letter')]).toEqual([6, 6]);
+  // After the timetable, each handout fits on both sides of one sheet.
+  expect([await countPrintedPages(page, 'A4'), await countPrintedPages(page, 'Letter')]).toEqual([7, 7]);
   expect(await findScreenProblems(page, 'handouts')).toEqual([]);
 
   await page.evaluate("window.print = () => document.body.setAttribute('data-printed', '')");

@@ -1,27 +1,40 @@
 import type { ReactNode } from 'react';
-import type { ActivityState } from '#classroom';
+import { useTranslation } from 'react-i18next';
+import type { ActivitySettings, ActivityState } from '#classroom';
+import { listInterludes } from './timetable.ts';
 import './course.css';
 
-/** A row in a list of activities: its name, some facts about it, and its controls. */
+/** An activity's row with its name, facts and controls, after any break and teaching time that precede it. */
 export function ActivityItem(props: {
   readonly name: string;
   readonly facts: readonly string[];
+  readonly settings: ActivitySettings;
   readonly state?: ActivityState;
   /** Something that needs the instructor's attention. */
   readonly alert?: string | undefined;
   readonly children: ReactNode;
 }) {
+  const { t } = useTranslation(['timetable', 'courses']);
   return (
-    <li className="app-card" data-state={props.state}>
-      <div>
-        <strong>{props.name}</strong>
-        <p className="class-quiet">{props.facts.join(' · ')}</p>
-        <p className="course-alert" aria-live="polite">
-          {props.alert}
-        </p>
-      </div>
-      <div className="app-row">{props.children}</div>
-    </li>
+    <>
+      {listInterludes(props.settings).map(({ kind, name, start, minutes }) => (
+        <li key={kind} className="course-interlude class-quiet" data-kind={kind}>
+          {[start, name, t('courses:facts.minutes', { minutes })].filter(Boolean).join(' · ')}
+        </li>
+      ))}
+      <li className="app-card" data-state={props.state} data-optional={props.settings.optional || undefined}>
+        <div>
+          <strong>{props.name}</strong>
+          <p className="class-quiet">
+            {[...(props.settings.optional ? [t('optional')] : []), ...props.facts].join(' · ')}
+          </p>
+          <p className="course-alert" aria-live="polite">
+            {props.alert}
+          </p>
+        </div>
+        <div className="app-row">{props.children}</div>
+      </li>
+    </>
   );
 }
 

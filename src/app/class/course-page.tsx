@@ -118,7 +118,7 @@ function TraineeActivity(props: {
     ...describeSittings(cell).map(({ text }) => text),
   ];
   return (
-    <ActivityItem name={name} facts={facts} state={state}>
+    <ActivityItem name={name} settings={settings} facts={facts} state={state}>
       <ActivityResult activity={activity} cell={cell} grade={grade} />
       <IntroductionLink moduleId={settings.introduction} />
       {cell?.exam !== undefined && (

@@ -20,6 +20,8 @@ export interface LevelChoice {
   readonly minutes: number | undefined;
   /** Whether the level exists only in this browser, and must therefore be uploaded. */
   readonly isLocal: boolean;
+  /** Whether the level is a built-in case. */
+  readonly isCase: boolean;
 }
 
 const describe = (course: CourseMetadata | null): readonly string[] =>
@@ -39,6 +41,7 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
     title: string | undefined,
     group: string,
     course: CourseMetadata | null = null,
+    isCase = false,
   ) => {
     const label = title && course ? `${formatLevelNumber(id)} · ${title}` : title;
     return {
@@ -49,6 +52,7 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
       facts: describe(course),
       minutes: course?.minutes,
       isLocal: id in ownLevels,
+      isCase,
     };
   };
   const builtIn = levelsInTeachingOrder.filter(({ id }) => !serverLevels.some((level) => level.id === id));
@@ -61,8 +65,14 @@ export function useLevelChoices(serverLevels: CourseCatalog['levels']): readonly
     ...serverLevels.map(({ id, titles }) =>
       toChoice(id, selectTranslation(titles, i18n.language), t('class:trainer.beside')),
     ),
-    ...builtIn.map(({ id, text, course }) =>
-      toChoice(id, selectTranslation(text, i18n.language)?.title, formatModuleTitleOfLevel(id), course),
+    ...builtIn.map(({ id, text, course, isCase }) =>
+      toChoice(
+        id,
+        selectTranslation(text, i18n.language)?.title,
+        formatModuleTitleOfLevel(id),
+        course,
+        isCase,
+      ),
     ),
   ];
 }

@@ -116,6 +116,17 @@ export class CourseService {
       ...(state === 'current' ? { current: { id, since: now } } : {}),
       ...(position === undefined ? {} : { activities: without(activities, id).toSpliced(position, 0, id) }),
     }));
+    if (state === 'current') await this.openOptionalLabs(course, id);
+  }
+
+  /** Opens the optional labs that directly follow an activity. */
+  private async openOptionalLabs(course: Course, id: string): Promise<void> {
+    for (const nextId of course.activities.slice(course.activities.indexOf(id) + 1)) {
+      const next = await this.store.activityById(nextId);
+      if (!next?.schedule?.optional) return;
+      // A lab that the instructor has closed stays closed.
+      if (next.grading?.openedAt === undefined) await this.updateActivity(course, nextId, { state: 'open' });
+    }
   }
 
   async removeActivity(course: Course, id: string): Promise<void> {

@@ -33,6 +33,8 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
   { day, start, minutes, introduction, dueAt, attempts, weight, review, ...chosen }: ActivitySettings,
 ): Definition {
   const { kind, grading, schedule } = activity;
+  const { breakBefore, teaching } = chosen;
+  const optional = (kind === 'lab' && chosen.optional) || undefined;
   const {
     hints = DEFAULT_LAB_OPTIONS.hints,
     coach = DEFAULT_LAB_OPTIONS.coach,
@@ -45,7 +47,7 @@ export function withActivitySettings<Definition extends ActivityDefinition>(
   const fixedMinutes = kind === 'quiz' ? schedule?.minutes : undefined;
   return {
     ...activity,
-    schedule: { day, start, minutes: fixedMinutes ?? minutes, introduction },
+    schedule: { day, start, minutes: fixedMinutes ?? minutes, introduction, breakBefore, teaching, optional },
     grading: {
       ...grading,
       weight,

@@ -1,14 +1,27 @@
 import { readdirSync, readFileSync } from 'node:fs';
+import { moduleIndex } from 'virtual:learning-path';
 import { levelIndex } from 'virtual:levels';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type ClassRecord, type CourseCatalog, type CoursePlan, Desk } from '#classroom';
-import { createSession } from '#session';
+import {
+  type ClassRecord,
+  type CourseCatalog,
+  type CoursePlan,
+  Desk,
+  type PlannedActivity,
+} from '#classroom';
+import { createSession, isCase } from '#session';
+import { addMinutes } from '../../../src/app/class/timetable.ts';
 import { importPlan } from '../../../src/app/instructor/course/import-plan.ts';
 import { formatPlanFile, listBuiltInPlans } from '../../../src/app/instructor/course/plan-file.ts';
+import { planExam } from '../../../src/app/instructor/course/suggested-settings.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { CourseClient } from '../../support/class/course.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';
 import { startTestServer, type TestServer } from '../../support/class/test-server.ts';
+
+const MAX_STRETCH_MINUTES = 110;
+const TUTORIAL_PATTERN = /^(?:00|5[1-4])-/;
 
 let server: TestServer;
 let catalog: CourseCatalog;
@@ -36,6 +49,22 @@ async function readValid(content: string | Uint8Array<ArrayBuffer>, language = '
 const create = (plan: CoursePlan) =>
   server.trainer.request<ClassRecord>('POST', 'trainer/courses', { ...plan, keptDays: 30 });
 
+const listLabs = ({ activities }: CoursePlan) => activities.filter((one) => 'lab' in one);
+const isOptional = (activity: PlannedActivity) => 'lab' in activity && activity.optional === true;
+const getMinutes = (activity: PlannedActivity): number =>
+  ('exam' in activity ? catalog.exams.find(({ id }) => id === activity.exam) : activity)?.minutes ??
+  Number.NaN;
+
+// The plans share labs and lessons, so each is played only once.
+const playedLessons = new Set<string>();
+const solutions = new Map<string, ReturnType<typeof solutionOf>>();
+
+function getSolution(lab: string) {
+  const solution = solutions.get(lab) ?? solutionOf(getBuiltInLevel(lab), 1);
+  solutions.set(lab, solution);
+  return solution;
+}
+
 describe.each(readdirSync('courses'))('%s', (name) => {
   const text = readFileSync(`courses/${name}`, 'utf8');
 
@@ -52,33 +81,81 @@ describe.each(readdirSync('courses'))('%s', (name) => {
     },
   );
 
-  it('has a timetable without overlaps that allows at least the estimated time', async () => {
-    let end = 0;
-    for (const activity of (await readValid(text)).activities) {
-      const [hour = 0, minute = 0] = (activity.start ?? '').split(':').map(Number);
-      const start = ((activity.day ?? 1) * 24 + hour) * 60 + minute;
-      const minutes =
-        'exam' in activity ? catalog.exams.find(({ id }) => id === activity.exam)?.minutes : activity.minutes;
-      expect(start).toBeGreaterThanOrEqual(end);
-      end = start + (minutes ?? Number.NaN);
-      expect(end % (24 * 60)).toBeLessThanOrEqual(17 * 60);
-      if ('lab' in activity)
-        expect(minutes).toBeGreaterThanOrEqual(
-          levelIndex.find(({ id }) => id === activity.lab)?.course?.minutes ?? Number.NaN,
-        );
+  it('has a timetable from 09:00 to 17:00 without gaps or overlaps, and with breaks and lunch', async () => {
+    const required = (await readValid(text)).activities.filter((one) => !isOptional(one));
+    for (const day of new Set(required.map((one) => one.day))) {
+      let [time, stretch, hadLunch] = [9 * 60, 0, false];
+      for (const activity of required.filter((one) => one.day === day)) {
+        const { start = '', breakBefore = 0, teaching = 0 } = activity;
+        const minutes = getMinutes(activity);
+        hadLunch ||= breakBefore >= 45 && time >= 11.5 * 60 && time <= 13 * 60;
+        time += breakBefore + teaching;
+        expect(start).toBe(addMinutes('00:00', time));
+        time += minutes;
+        stretch = (breakBefore >= 10 ? 0 : stretch) + teaching + minutes;
+        // A long exam cannot be interrupted, so it must directly follow a break.
+        const limit = Math.max(MAX_STRETCH_MINUTES, 'exam' in activity ? minutes : 0);
+        expect(stretch, `day ${day} at ${start}`).toBeLessThanOrEqual(limit);
+      }
+      expect([day, hadLunch, time <= 17 * 60]).toEqual([day, true, true]);
+    }
+  });
+
+  it('follows the modules, and teaches each one before its first lab', async () => {
+    let taught = -1;
+    for (const { lab, introduction, teaching } of listLabs(await readValid(text)).filter(
+      (one) => !one.optional,
+    )) {
+      const position = moduleIndex.findIndex(({ labs }) => labs.includes(lab));
+      expect(position, lab).toBeGreaterThanOrEqual(taught);
+      expect(introduction, lab).toBe(position > taught ? moduleIndex[position]?.id : undefined);
+      if (position > taught) expect(teaching, lab).toBeGreaterThanOrEqual(10);
+      taught = position;
+    }
+  });
+
+  it('allows 1.5 times each estimate, and enough time for a case in real time', async () => {
+    for (const { lab, minutes = 0, realTime } of listLabs(await readValid(text))) {
+      const { course, setup } = getBuiltInLevel(lab);
+      const estimate = course?.minutes ?? Number.NaN;
+      const deadline = (setup.deadlineMs ?? Number.NaN) / 60_000;
+      // A shift of up to an hour fits at normal speed. Longer waits need the fastest speed, which is 60.
+      const isShortShift = deadline <= estimate;
+      const waiting = realTime ? getSolution(lab).endMs / 60_000 / 60 : 0;
+      expect(minutes, lab).toBeGreaterThanOrEqual(
+        isShortShift ? deadline + 10 : Math.max(1.5 * estimate, estimate + 5 + waiting),
+      );
+    }
+  });
+
+  it('grades cases in real time after a practice case, and no tutorial or optional lab', async () => {
+    const plan = await readValid(text);
+    let hasPracticed = false;
+    for (const { lab, weight = 1, optional, realTime = false, answerHint = true } of listLabs(plan)) {
+      const level = getBuiltInLevel(lab);
+      const isGradedCase = isCase(level) && weight > 0;
+      expect([lab, realTime, !answerHint]).toEqual([lab, isGradedCase, isGradedCase]);
+      if (isGradedCase) expect(hasPracticed, lab).toBe(true);
+      if (optional || TUTORIAL_PATTERN.test(lab)) expect(weight, lab).toBe(0);
+      hasPracticed ||= isCase(level) && !optional;
+    }
+    expect(listLabs(plan).filter(isOptional).length).toBeGreaterThan(1);
+    const heaviestLab = Math.max(...listLabs(plan).map(({ weight = 1 }) => weight));
+    for (const exam of plan.activities.filter((one) => 'exam' in one)) {
+      expect(exam).toMatchObject(planExam({ id: exam.exam, minutes: getMinutes(exam) }));
+      expect(exam.weight).toBeGreaterThanOrEqual(3 * heaviestLab);
     }
   });
 
   it('injects faults that take effect and still allow a gold medal', async () => {
-    const plan = await readValid(text);
-    const { settings } = await create(plan);
-    const labs = plan.activities.flatMap((activity, index) =>
-      'lesson' in activity ? [{ ...activity, index }] : [],
-    );
+    const labs = listLabs(await readValid(text)).filter(({ lesson }) => lesson !== undefined);
     expect(labs.length).toBeGreaterThan(1);
-    for (const { lab, index } of labs)
+    for (const { lab, lesson } of labs) {
+      const key = JSON.stringify([lab, lesson]);
+      if (playedLessons.has(key)) continue;
+      const { settings } = await create({ title: 'Lesson', rule: 'best', activities: [{ lab, lesson }] });
+      const orders = await server.trainer.listCommands(settings.course?.activities[0] ?? '');
       for (const seed of [1, 2, 3, 4, 5]) {
-        const orders = await server.trainer.listCommands(settings.course?.activities[index] ?? '');
         const level = getBuiltInLevel(lab);
         const session = createSession({ level, seed });
         const desk = new Desk(session, { orders, have: orders.length, restarts: 0 }, () => {}, Date.now);
@@ -89,7 +166,38 @@ describe.each(readdirSync('courses'))('%s', (name) => {
           .world.events.filter(({ type, at }) => type === 'fault.struck' && at === orders[0]?.at);
         expect([lab, seed, injected.length, session.report().medal]).toEqual([lab, seed, 1, 'gold']);
       }
+      playedLessons.add(key);
+    }
   });
+});
+
+it('the five-day plan has every level once', async () => {
+  const plan = await readValid(readFileSync('courses/five-day.yaml', 'utf8'));
+  expect(
+    listLabs(plan)
+      .map(({ lab }) => lab)
+      .sort(),
+  ).toEqual(levelIndex.map(({ id }) => id).sort());
+});
+
+it('starting an activity opens the optional labs that follow it, unless they have been closed', async () => {
+  const [required, optional] = [
+    { lab: '00-first-five-minutes' },
+    { lab: '00-first-five-minutes', optional: true },
+  ];
+  const course = await CourseClient.create(server.trainer, [
+    required,
+    optional,
+    optional,
+    required,
+    optional,
+  ]);
+  const listStates = async () => (await course.gradebook()).activities.map(({ state }) => state);
+  await course.setState(0, 'current');
+  expect(await listStates()).toEqual(['current', 'open', 'open', 'closed', 'closed']);
+  await course.setState(1, 'closed');
+  await course.setState(0, 'current');
+  expect(await listStates()).toEqual(['current', 'closed', 'open', 'closed', 'closed']);
 });
 
 describe('a plan file', () => {

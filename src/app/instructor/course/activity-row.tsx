@@ -37,6 +37,7 @@ export function ActivityRow({ isArranging, ...props }: RowProps & { readonly isA
   return (
     <ActivityItem
       name={name}
+      settings={settings}
       state={state}
       facts={facts}
       alert={asking.length > 0 ? t('facts.hands', { names: asking.join(', ') }) : warning}

@@ -25,7 +25,9 @@ export function ActivitySection({ gradebook, send }: SectionProps) {
   const named = withNames(activities);
   const isLms = course.settings.course?.isLms === true;
   const current = named.findIndex(({ state }) => state === 'current');
-  const next = named[(current >= 0 ? current : named.findLastIndex(isAssigned)) + 1];
+  const last =
+    current >= 0 ? current : named.findLastIndex((one) => isAssigned(one) && !one.settings.optional);
+  const next = named.slice(last + 1).find(({ settings }) => !settings.optional);
   return (
     <>
       <h2>{t('activities.title')}</h2>

@@ -18,6 +18,7 @@ import { formatDateTimeInput } from '../exam/date-time-input.ts';
 import { Choice, Field, FormDialog, readNumber, readText } from '../form-controls.tsx';
 import { QuizReviewField, readQuizReview } from './quiz-review-field.tsx';
 
+const INTERLUDE_FIELDS = ['breakBefore', 'teaching'] as const;
 const LAB_OPTIONS = ['hints', 'answerHint', 'coach', 'clusterView', 'realTime', 'fixedSeed'] as const;
 
 function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
@@ -27,12 +28,14 @@ function readSettings(form: FormData, kind: ActivityKind): ActivitySettings {
     start: readText(form, 'start'),
     minutes: readNumber(form, 'minutes'),
     introduction: readText(form, 'introduction'),
+    ...Object.fromEntries(INTERLUDE_FIELDS.map((name) => [name, readNumber(form, name)])),
     weight: readNumber(form, 'weight'),
     ...(due === undefined ? {} : { dueAt: new Date(due).getTime() }),
     ...(kind === 'quiz' && { review: readQuizReview(form) }),
     ...(kind === 'lab'
       ? {
           attempts: readNumber(form, 'attempts'),
+          optional: form.has('optional'),
           ...Object.fromEntries(LAB_OPTIONS.map((name) => [name, form.has(name)])),
         }
       : {}),
@@ -85,6 +88,7 @@ export function ActivitySettingsDialog(props: {
           />
         )}
       </div>
+      <InterludeFields settings={settings} />
       <IntroductionField moduleId={settings.introduction} />
       <Field
         label={t('settings.weight')}
@@ -111,6 +115,24 @@ export function ActivitySettingsDialog(props: {
   );
 }
 
+function InterludeFields({ settings }: { readonly settings: ActivitySettings }) {
+  const { t } = useTranslation('timetable');
+  return (
+    <div className="form-columns">
+      {INTERLUDE_FIELDS.map((name) => (
+        <Field
+          key={name}
+          label={t(`field.${name}`)}
+          name={name}
+          type="number"
+          {...ACTIVITY_MINUTES}
+          defaultValue={settings[name]}
+        />
+      ))}
+    </div>
+  );
+}
+
 function IntroductionField({ moduleId }: { readonly moduleId: string | undefined }) {
   const { t } = useTranslation('courses');
   const id = useId();
@@ -130,7 +152,7 @@ function IntroductionField({ moduleId }: { readonly moduleId: string | undefined
 }
 
 function LabFields({ settings }: { readonly settings: ActivitySettings }) {
-  const { t } = useTranslation('courses');
+  const { t } = useTranslation(['courses', 'timetable']);
   return (
     <>
       <Field
@@ -149,6 +171,9 @@ function LabFields({ settings }: { readonly settings: ActivitySettings }) {
             {t(`settings.${option}`)}
           </Choice>
         ))}
+        <Choice name="optional" defaultChecked={settings.optional}>
+          {t('timetable:field.optional')}
+        </Choice>
       </fieldset>
     </>
   );

@@ -6,6 +6,7 @@ import { Choice, Field, FormDialog, SmallButton } from '../form-controls.tsx';
 import { groupLevelChoices, useLevelChoices } from '../level-choices.ts';
 import { type AddDialogProps, useSelection } from './add-dialog.ts';
 import { QuizDialog } from './quiz-dialog.tsx';
+import { planExam, planLab } from './suggested-settings.ts';
 
 const DIALOGS = { lab: LabDialog, quiz: QuizDialog, exam: ExamDialog };
 
@@ -34,7 +35,7 @@ function LabDialog({ catalog, onAdd, onClose }: AddDialogProps) {
     const text = [label, group, ...facts].join(' ').toLowerCase();
     return words.every((word) => text.includes(word));
   });
-  const add = () => onAdd(ids.map((lab) => ({ lab, minutes: levels.find(({ id }) => id === lab)?.minutes })));
+  const add = () => onAdd(ids.flatMap((lab) => levels.filter(({ id }) => id === lab)).map(planLab));
   return (
     <FormDialog
       title={t('add.lab')}
@@ -69,7 +70,8 @@ function LabDialog({ catalog, onAdd, onClose }: AddDialogProps) {
 
 function ExamDialog({ catalog, onAdd, onClose }: AddDialogProps) {
   const { t, i18n } = useTranslation('courses');
-  const add = (form: FormData) => onAdd([{ exam: String(form.get('exam')) }]);
+  const add = (form: FormData) =>
+    onAdd(catalog.exams.filter(({ id }) => id === form.get('exam')).map(planExam));
   return (
     <FormDialog title={t('add.exam')} submit={t('add.exam')} onSubmit={add} onClose={onClose}>
       <fieldset>

@@ -90,6 +90,7 @@ export function PlanEditor(props: PlanEditorProps) {
             <ActivityItem
               key={keyOf(planned)}
               name={name}
+              settings={settings}
               facts={[...listSettingTexts(settings), ...facts]}
               alert={describeOrderProblem(rows[index - 1]?.settings, settings)}
             >

@@ -2,12 +2,15 @@ import { levelIndex } from 'virtual:levels';
 import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
+import { activitySchema } from '../../class/course-schemas.ts';
 import { hrefOf, type InstructorSubroute } from '../../routes/route.ts';
 import { LoadingScreen } from '../../shell/loading-screen.tsx';
 import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
+
 import { useInstructorQuery } from '../instructor-api.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
 import { LabSheet } from './lab-sheet.tsx';
+import { TimetableSheet } from './timetable-sheet.tsx';
 import './handout.css';
 
 const list = z.array(z.unknown());
@@ -21,6 +24,7 @@ const levelShape = z.object({
 const responseSchema = z.object({
   title: z.string(),
   isCourse: z.boolean(),
+  activities: z.array(activitySchema),
   levels: z.array(z.custom<HandoutLevel>((level) => levelShape.safeParse(level).success)),
 });
 
@@ -39,7 +43,9 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
   const { data, problem } = useInstructorQuery(path, responseSchema);
   if (data === undefined)
     return problem === null ? <LoadingScreen /> : <ClassUnavailablePage problem={problem} />;
-  const { title, isCourse, levels } = data;
+  const { title, isCourse, levels, activities } = data;
+  const labs = activities.filter(({ kind }) => kind === 'lab');
+  const hasTimetable = isCourse && activities.some(({ settings }) => settings.start !== undefined);
   const hrefTo = (page: InstructorSubroute) => hrefOf({ screen: 'trainer', classId, view: page });
   const otherView = isForInstructor ? 'handout' : 'notes';
   return (
@@ -61,6 +67,7 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
           <p className="app-text">{t(levels.length === 0 ? 'noLabs' : `lead.${view}`)}</p>
           <ApiErrorNotice problem={problem} />
         </header>
+        {hasTimetable && <TimetableSheet title={title} activities={activities} />}
         {levels.map((level, index) => {
           const number = index + 1;
           const context = isCourse ? t('sheet.position', { title, number, total: levels.length }) : title;
@@ -69,6 +76,7 @@ export function HandoutPage(props: { readonly classId: string; readonly view: 'h
               key={number}
               level={withCourseMetadata(level)}
               context={context}
+              plannedMinutes={labs[index]?.settings.minutes}
               isForInstructor={isForInstructor}
             />
           );

@@ -14,11 +14,13 @@ interface Props {
   readonly level: HandoutLevel;
   /** The name of the class or course, and the lab's position in it. */
   readonly context: string;
+  /** The lab's duration in the course, which replaces the level's own estimate. */
+  readonly plannedMinutes?: number | undefined;
   readonly isForInstructor: boolean;
 }
 
 /** One lab's trainee handout, or the instructor notes, which add the solution and teaching material. */
-export function LabSheet({ level, context, isForInstructor }: Props) {
+export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Props) {
   const { t, i18n } = useTranslation('handout');
   const text = getLocalizedLevelText(level, i18n.language);
   if (text === null) return null;
@@ -30,7 +32,7 @@ export function LabSheet({ level, context, isForInstructor }: Props) {
           <strong>{t(isForInstructor ? 'sheet.notes' : 'sheet.name')}</strong>
         </p>
         <h2 lang={text.lang}>{text.title}</h2>
-        <CourseFacts level={level} isForInstructor={isForInstructor} />
+        <CourseFacts level={level} plannedMinutes={plannedMinutes} isForInstructor={isForInstructor} />
       </header>
       <SheetSection title={t('sheet.scenario')} canSplit>
         {text.briefing.map((paragraph) => (
@@ -68,25 +70,28 @@ export function LabSheet({ level, context, isForInstructor }: Props) {
   );
 }
 
-function CourseFacts({ level, isForInstructor }: Omit<Props, 'context'>) {
+function CourseFacts({ level, plannedMinutes, isForInstructor }: Omit<Props, 'context'>) {
   const { t } = useTranslation(['handout', 'app']);
-  if (level.course === undefined) return null;
-  const { skills, minutes, difficulty } = level.course;
+  const { skills, difficulty } = level.course ?? {};
+  const minutes = plannedMinutes ?? level.course?.minutes;
   // A second topic, such as "quorum", would narrow down the cause.
-  const topics = isTroubleshootingLab(level) && !isForInstructor ? (['diagnosis'] as const) : skills;
+  const topics =
+    skills && isTroubleshootingLab(level) && !isForInstructor ? (['diagnosis'] as const) : skills;
   const facts = {
-    topic: topics.map((skill) => t(`app:course.skill.${skill}`)).join(', '),
-    duration: t('app:course.minutes', { minutes }),
-    difficulty: t(`app:course.difficulty.${difficulty}`),
+    topic: topics?.map((skill) => t(`app:course.skill.${skill}`)).join(', '),
+    duration: minutes && t('app:course.minutes', { minutes }),
+    difficulty: difficulty && t(`app:course.difficulty.${difficulty}`),
   };
   return (
     <dl className="handout-facts">
-      {(['topic', 'duration', 'difficulty'] as const).map((fact) => (
-        <div key={fact}>
-          <dt>{t(`handout:sheet.${fact}`)}</dt>
-          <dd>{facts[fact]}</dd>
-        </div>
-      ))}
+      {(['topic', 'duration', 'difficulty'] as const)
+        .filter((fact) => facts[fact])
+        .map((fact) => (
+          <div key={fact}>
+            <dt>{t(`handout:sheet.${fact}`)}</dt>
+            <dd>{facts[fact]}</dd>
+          </div>
+        ))}
     </dl>
   );
 }

@@ -1,0 +1,27 @@
+import type { PlannedActivity } from '#classroom';
+import type { LevelChoice } from '../level-choices.ts';
+
+/** An exam earns one unit of weight for this many minutes. A lab has a weight of 1. */
+const EXAM_MINUTES_PER_WEIGHT = 10;
+
+/** Plans a graded lab. A case runs in real time and without the answer hint. */
+export const planLab = ({
+  id,
+  minutes,
+  isCase,
+}: Pick<LevelChoice, 'id' | 'minutes' | 'isCase'>): PlannedActivity => ({
+  lab: id,
+  minutes,
+  ...(isCase && { realTime: true, answerHint: false }),
+});
+
+export const planExam = ({
+  id,
+  minutes,
+}: {
+  readonly id: string;
+  readonly minutes: number;
+}): PlannedActivity => ({
+  exam: id,
+  weight: Math.max(1, Math.round(minutes / EXAM_MINUTES_PER_WEIGHT)),
+});
