@@ -80,7 +80,7 @@ function readPlanContent(path: string, moduleIds: readonly string[]): ContentRes
     LANGUAGES.map((code) => [code, errors.list.length > 0 ? '' : titleIn(code)]),
   );
   const rule = parseWithSchema(shape.rule, plan['rule'], ['lesson', 'rule'], errors);
-  const notes = rule === 'latest' ? ['The best run counts, because a SCORM score never decreases.'] : [];
+  const notes = rule === 'latest' ? ['The rule "latest" is not supported, so the best run counts.'] : [];
   const steps = new Set<string>();
   const labs: Record<string, PackageLabSettings> = {};
   const isKnown = (found: unknown, known: readonly string[], at: LevelValuePath) => {

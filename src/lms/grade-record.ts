@@ -2,14 +2,20 @@ import type { GradingVersion } from '#exam';
 import type { LmsPackageConfig } from './lms-package.ts';
 import type { ScormResult } from './scorm-api.ts';
 
-/** The result of the graded runs of one lab. Empty fields are omitted to keep the suspend data small. */
-export interface LabGrade {
-  /** The best points, from 0 to 100. */
+/** The result of a run, or the best result of several runs. */
+export interface LabResult {
+  /** From 0 to 100. */
   readonly points: number;
-  /** The number of graded runs that have been started. */
-  readonly runs: number;
   /** Absent until a run earns a medal or fails. A later run clears `failed`, but never `passed`. */
   readonly status?: 'passed' | 'failed';
+}
+
+/** The best result of a lab's ended runs. Empty fields are omitted to keep the suspend data small. */
+export interface LabGrade extends LabResult {
+  /** The number of graded runs that have been started. */
+  readonly runs: number;
+  /** The latest run as it stands, if it has not ended. It is kept apart because it can still get worse. */
+  readonly current?: LabResult;
   /** The seed of every graded run. Present only if the plan fixes it. */
   readonly seed?: number;
   /** The seeds for which the trainee has seen the answer hint. */
@@ -32,6 +38,18 @@ export interface GradeRecord {
 export const getLabGrade = ({ labs }: GradeRecord, levelId: string): LabGrade =>
   labs[levelId] ?? { points: 0, runs: 0 };
 
+/** Returns the higher points, and a pass if either result has one. Otherwise, the later status applies. */
+export function combineResults(earlier: LabResult, later: LabResult): LabResult {
+  const status = earlier.status === 'passed' ? earlier.status : later.status;
+  return { points: Math.max(earlier.points, later.points), ...(status && { status }) };
+}
+
+/** Returns the result that counts for a lab, including an unfinished run. */
+export function getLabResult(record: GradeRecord, levelId: string): LabResult {
+  const grade = getLabGrade(record, levelId);
+  return combineResults(grade, grade.current ?? grade);
+}
+
 export const getLabWeight = ({ outline }: LmsPackageConfig, { exempt }: GradeRecord, id: string): number =>
   exempt?.includes(id) ? 0 : (outline?.labs[id]?.weight ?? 1);
 
@@ -43,20 +61,21 @@ export function getRemainingRuns({ outline }: LmsPackageConfig, record: GradeRec
   );
 }
 
-/** Adds newer results to a record. Points, passes, used runs and forfeits are never lost. */
+/** Adds newer results to a record. The results of ended runs, used runs and forfeits are never lost. */
 export function mergeLabGrades(record: GradeRecord, newer: GradeRecord['labs']): GradeRecord {
   const merged = Object.entries(newer).map(([id, grade]): [string, LabGrade] => {
     const before = getLabGrade(record, id);
-    const latest = before.runs > grade.runs ? before : grade;
-    const status = [before, grade].some((one) => one.status === 'passed') ? 'passed' : latest.status;
+    const [earlier, later] = before.runs > grade.runs ? [grade, before] : [before, grade];
+    const hasEnded = earlier.runs === later.runs && earlier.current === undefined;
+    const current = hasEnded ? undefined : later.current;
     const seed = before.seed ?? grade.seed;
     const forfeited = [...new Set([before, grade].flatMap((one) => one.forfeited ?? []))];
     return [
       id,
       {
-        points: Math.max(before.points, grade.points),
-        runs: Math.max(before.runs, grade.runs),
-        ...(status && { status }),
+        ...combineResults(earlier, later),
+        runs: later.runs,
+        ...(current && { current }),
         ...(seed !== undefined && { seed }),
         ...(forfeited.length > 0 && { forfeited }),
       },
@@ -68,7 +87,7 @@ export function mergeLabGrades(record: GradeRecord, newer: GradeRecord['labs']):
 /** Returns the weighted average of a package's labs. Passing requires a medal in every graded lab. */
 export function computePackageResult(lmsPackage: LmsPackageConfig, record: GradeRecord): ScormResult {
   const labs = lmsPackage.levels
-    .map((id) => ({ ...getLabGrade(record, id), weight: getLabWeight(lmsPackage, record, id) }))
+    .map((id) => ({ ...getLabResult(record, id), weight: getLabWeight(lmsPackage, record, id) }))
     .filter(({ weight }) => weight > 0);
   if (labs.length === 0) return { grade: 0, status: 'incomplete' };
   const totalWeight = labs.reduce((sum, { weight }) => sum + weight, 0);

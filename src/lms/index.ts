@@ -1,11 +1,14 @@
 export { type CompactRun, expandToRecordedRun, expandToSaveFile, toCompactRun } from './compact-run.ts';
 export {
+  combineResults,
   computePackageResult,
   type GradeRecord,
   getLabGrade,
+  getLabResult,
   getLabWeight,
   getRemainingRuns,
   type LabGrade,
+  type LabResult,
   mergeLabGrades,
 } from './grade-record.ts';
 export { listExamInteractions, type ScormInteraction } from './interactions.ts';

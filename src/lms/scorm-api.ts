@@ -46,16 +46,17 @@ export interface ScormDialect {
   readonly kept: string;
   /** The maximum length of the suspend data. */
   readonly limit: number;
-  readonly standing: (standing: ScormResult, sessionMs: number) => Readonly<Record<string, string>>;
+  readonly standing: (
+    standing: ScormResult,
+    sessionMs: number,
+    hasScore: boolean,
+  ) => Readonly<Record<string, string>>;
   /**
    * Temporary values that force a resend, for the elements that an LMS may send only when they change. `n`
    * stands for the index of an interaction.
    */
   readonly placeholders: Readonly<Record<string, (value: string) => string>>;
 }
-
-/** Whether there is a score to report. For an unfinished attempt, 0 would put a grade in the gradebook. */
-const hasScore = ({ grade, status }: ScormResult): boolean => grade > 0 || status !== 'incomplete';
 
 const twoDigits = (value: number): string => String(Math.floor(value)).padStart(2, '0');
 
@@ -78,10 +79,10 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     passMark: ['cmi.student_data.mastery_score', 1],
     kept: 'cmi.suspend_data',
     limit: 4096,
-    standing: ({ grade, status, isResumable }, ms) => ({
+    standing: ({ grade, status, isResumable }, ms, hasScore) => ({
       'cmi.core.score.min': '0',
       'cmi.core.score.max': '100',
-      ...(hasScore({ grade, status }) && { 'cmi.core.score.raw': String(grade) }),
+      ...(hasScore && { 'cmi.core.score.raw': String(grade) }),
       'cmi.core.lesson_status': isResumable ? 'incomplete' : status,
       'cmi.core.session_time': `${twoDigits(ms / 3_600_000).padStart(4, '0')}:${twoDigits((ms / 60_000) % 60)}:${twoDigits((ms / 1000) % 60)}`,
     }),
@@ -118,10 +119,10 @@ export const SCORM_DIALECTS: Readonly<Record<ScormVersion, ScormDialect>> = {
     passMark: ['cmi.scaled_passing_score', 100],
     kept: 'cmi.suspend_data',
     limit: 64_000,
-    standing: ({ grade, status, isResumable }, ms) => ({
+    standing: ({ grade, status, isResumable }, ms, hasScore) => ({
       'cmi.score.min': '0',
       'cmi.score.max': '100',
-      ...(hasScore({ grade, status }) && {
+      ...(hasScore && {
         'cmi.score.raw': String(grade),
         'cmi.score.scaled': (grade / 100).toFixed(3),
       }),

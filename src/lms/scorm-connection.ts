@@ -157,6 +157,12 @@ export class ScormConnection {
     return true;
   }
 
+  /** Lets the next result replace a better one. Otherwise, the score never decreases and a pass is kept. */
+  withdrawResult(): void {
+    this.grade = 0;
+    this.isPassed = false;
+  }
+
   /** Sends the learner's result and suspend data. */
   send(standing: ScormResult, text: string): void {
     if (!this.isGraded) return;
@@ -253,7 +259,10 @@ export class ScormConnection {
   private write({ standing, text }: { readonly standing: ScormResult; readonly text: string }): boolean {
     for (const [name, value] of this.replaced) this.call(this.names.set, name, value);
     this.replaced.clear();
-    const values = this.names.standing(standing, this.host.now() - this.startedAt);
+    // For an unfinished attempt, a first score of 0 would put a grade in the gradebook.
+    const hasScore =
+      standing.grade > 0 || standing.status !== 'incomplete' || this.values.has(this.names.grade);
+    const values = this.names.standing(standing, this.host.now() - this.startedAt, hasScore);
     const accepted = [...Object.entries(values), this.names.stay].map(([name, value]) =>
       this.set(name, value),
     );

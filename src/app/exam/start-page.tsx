@@ -52,8 +52,8 @@ export function StartPage({
           <h1>{text?.title}</h1>
         </header>
         <p className="app-text">{text?.lead}</p>
-        <RecordedResult />
         <RetirementNotice />
+        <RecordedResult />
         <section className="app-card exam-rules" aria-labelledby="exam-rules">
           <h2 id="exam-rules">{t('start.rules')}</h2>
           <p>{facts}</p>

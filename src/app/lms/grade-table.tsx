@@ -4,6 +4,7 @@ import {
   computePackageResult,
   type GradeRecord,
   getLabGrade,
+  getLabResult,
   getLabWeight,
   type LmsPackageConfig,
 } from '#lms';
@@ -68,7 +69,8 @@ function StepRow(props: {
   const titleOf = useStepTitle();
   const progress = useStore(useServices().progress);
   const weight = step.kind === 'lab' ? getLabWeight(config, record, step.id) : 0;
-  const { points, runs, status = runs > 0 ? 'incomplete' : 'notStarted' } = getLabGrade(record, step.id);
+  const { runs } = getLabGrade(record, step.id);
+  const { points, status = runs > 0 ? 'incomplete' : 'notStarted' } = getLabResult(record, step.id);
   const limit = config.outline?.labs[step.id]?.attempts;
   return (
     <tr>

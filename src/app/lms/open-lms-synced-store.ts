@@ -7,7 +7,7 @@ import {
 } from '#lms';
 import { lmsLaunch } from '../exam/lms-launch.ts';
 import { setPassMark } from '../exam/passing-score.ts';
-import { createStore } from '../store/external-store.ts';
+import { createStore, type ReadableStore } from '../store/external-store.ts';
 import { type KeyValueStore, openKeyValueStore } from '../store/key-value-store.ts';
 import { createCrossAttemptStore, openLmsAttempt, withholdGradedWork } from './attempt-store.ts';
 import { InteractionReporter } from './interaction-reporter.ts';
@@ -28,10 +28,11 @@ const NO_CONNECTION = { mode: 'practice', recorded: { grade: 0, status: 'incompl
 
 /** Connects to the LMS and returns the current attempt's store, which reports its changes to the LMS. */
 export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<KeyValueStore> {
+  const statusChanges = createStore(0);
   const connection = ScormConnection.open(
     window,
     lmsPackage.version,
-    browserHost(() => onStatusChange()),
+    browserHost(() => statusChanges.set(statusChanges.get() + 1)),
   );
   const browser = await openKeyValueStore();
   const { exam, passMark, isOneSitting = false } = lmsPackage;
@@ -39,11 +40,23 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
   lmsLaunch.set({ mode, recorded, isOneSitting });
   updateLmsStatus({ line: stateOf(connection), isLong: false, isForeign: false, result: recorded });
   if (exam !== null) setPassMark(connection?.adoptPassMark(passMark) ?? passMark);
-  if (connection === null) {
-    const store = createCrossAttemptStore(browser, '', lmsPackage);
-    await openPackageAttempt(store, lmsPackage);
-    return store;
-  }
+  const store =
+    connection === null
+      ? createCrossAttemptStore(browser, '', lmsPackage)
+      : await syncAttempt(browser, connection, lmsPackage, statusChanges);
+  await openPackageAttempt(store, lmsPackage);
+  return store;
+}
+
+/** Opens the store of the LMS attempt and keeps the LMS up to date with it. */
+async function syncAttempt(
+  browser: KeyValueStore,
+  connection: ScormConnection,
+  lmsPackage: LmsPackageConfig,
+  statusChanges: ReadableStore<number>,
+): Promise<KeyValueStore> {
+  const { exam } = lmsPackage;
+  const { recorded } = connection;
   const attempt = await openLmsAttempt(browser, connection, lmsPackage);
   const { writer, unreadable } = await importSuspendData(attempt.store, connection.suspendData);
   await createGradeRecord(attempt.store, lmsPackage, recorded);
@@ -52,15 +65,20 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
   updateLmsStatus({ isForeign: Object.keys(unreadable).length > 0 });
   const interactions = new InteractionReporter(connection, attempt.store, lmsPackage);
   let sentAt = performance.now();
+  let previous = records.result(lmsPackage);
 
-  const onStatusChange = () => {
+  statusChanges.subscribe(() => {
     updateLmsStatus({ line: stateOf(connection), result: connection.result });
     if (connection.hasCommitted) attempt.markCommitted();
-  };
+  });
   const send = () => {
     if (!connection.isGraded) return;
     const { parts, required } = records.packed();
     const result = records.result(lmsPackage);
+    // An unfinished run can lose points, for example through a mistake in its wrap-up.
+    const hasLostPass = previous.status === 'passed' && result.status !== 'passed';
+    if (result.grade < previous.grade || hasLostPass) connection.withdrawResult();
+    previous = result;
     const isUnscored = result.grade === 0 && connection.grade === 0;
     const { text, left } = serializeSuspendData(
       { writer, attempt: attempt.id, isUnscored, reported: interactions.reported, parts },
@@ -81,19 +99,17 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
 
   // Register a new attempt, or deliver what an earlier visit could not.
   const isLastWriter = parseSuspendData(connection.suspendData).writer === writer;
-  const { grade, status, isResumable } = records.result(lmsPackage);
+  const { grade, status, isResumable } = previous;
   const isRegraded = exam !== null && status !== 'incomplete' && status !== recorded.status;
   if (connection.suspendData === '' || isLastWriter || isRegraded || isResumable || grade > recorded.grade)
     send();
   reportInteractions();
   watchPage(connection, send);
-  const store = createPrefixedStore(attempt.store, '', trackPersistence(browser), (key, value) => {
+  return createPrefixedStore(attempt.store, '', trackPersistence(browser), (key, value) => {
     const hasChanged = records.update(key, value);
     if (hasChanged || performance.now() - sentAt > SEND_EVERY_MS) send();
     if (hasChanged) reportInteractions();
   });
-  await openPackageAttempt(store, lmsPackage);
-  return store;
 }
 
 /** The store counts as persistent if browser storage works or the LMS can hold the whole run. */

@@ -1,5 +1,12 @@
 import { type GradableLabReport, type GradingVersion, gradeLab, gradeRun } from '#exam';
-import { getLabGrade, type LabGrade, mergeLabGrades } from '#lms';
+import {
+  combineResults,
+  getLabGrade,
+  getLabResult,
+  type LabGrade,
+  type LabResult,
+  mergeLabGrades,
+} from '#lms';
 import { getStage, hasSeenAnswerHint, isCase, reportAsItStands, type Session } from '#session';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { type RunRecord, writeCurrentRun, writeGradedRun } from '../store/runs.ts';
@@ -35,16 +42,18 @@ export function createRunRecorder(
 ): RunRecorder {
   const { level, seed } = session;
   const { policy } = grades.get();
-  const current = () => getLabGrade(grades.get(), level.id);
-  const runs = current().runs + (credit === 'new' ? 1 : 0);
+  const readGrade = () => getLabGrade(grades.get(), level.id);
+  const runs = readGrade().runs + (credit === 'new' ? 1 : 0);
+  // A new run ends the previous one as it stands.
+  const earlier = credit === 'new' ? getLabResult(grades.get(), level.id) : { points: 0 };
   const isSeedFixed = config.outline?.labs[level.id]?.fixedSeed === true;
   const record = (grade: LabGrade) =>
     grades.change((before) => mergeLabGrades(before, { [level.id]: grade }));
-  const hasSeenAnswer = () => current().forfeited?.includes(seed) === true;
+  const hasSeenAnswer = () => readGrade().forfeited?.includes(seed) === true;
   const recordHints = async (hints: RunRecord['hints']) => {
-    const canBeGraded = credit !== 'practice' || current().seed === seed;
+    const canBeGraded = credit !== 'practice' || readGrade().seed === seed;
     if (policy === 2 && canBeGraded && !hasSeenAnswer() && hasSeenAnswerHint(level, hints))
-      await record({ ...current(), forfeited: [seed] });
+      await record({ ...readGrade(), forfeited: [seed] });
   };
   let gradedStage = '';
   const recordPoints = async () => {
@@ -55,10 +64,13 @@ export function createRunRecorder(
     const report = getCurrentReport(session, policy);
     const circumstances = { isCase: isCase(level), hasSeenAnswer: hasSeenAnswer() };
     const status = report.medal !== 'none' ? 'passed' : world.goal.outcome === 'lost' ? 'failed' : undefined;
+    const points = policy === 2 ? gradeLab(report, circumstances) : gradeRun(report);
+    const result: LabResult = { points, ...(status && { status }) };
+    // Under policy 1, points are never withdrawn.
+    const isFinal = policy === 1 || world.goal.outcome !== 'running';
     await record({
-      points: policy === 2 ? gradeLab(report, circumstances) : gradeRun(report),
+      ...(isFinal ? combineResults(earlier, result) : { ...earlier, current: result }),
       runs,
-      ...(status && { status }),
       ...(isSeedFixed && { seed }),
     });
   };

@@ -79,7 +79,10 @@ async function importRun(
 
 /** Returns the LMS value, merged with any grades, medals and exam results that were earned here while offline. */
 function merge(key: string, local: unknown, remote: unknown): unknown {
-  if (key === GRADES_KEY) return mergeLabGrades(parseGradeRecord(remote), parseGradeRecord(local).labs);
+  if (key === GRADES_KEY) {
+    const stored = parseGradeRecord(remote);
+    return mergeLabGrades({ ...stored, labs: parseGradeRecord(local).labs }, stored.labs);
+  }
   if (key === 'progress') return mergeProgress(parseProgress(local), parseProgress(remote));
   return key.startsWith('exam:') && isRecord(local) && isRecord(remote) ? mergeExam(local, remote) : remote;
 }

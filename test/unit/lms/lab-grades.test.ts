@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import { ms } from '#kernel';
 import { computePackageResult, getRemainingRuns, packValue } from '#lms';
 import { findAnswerHints, type Session } from '#session';
 import { packageAttempt } from '../../../src/app/lms/package-attempt.ts';
@@ -65,6 +66,17 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
     expect(activity.isComplete).toBe(version === '1.2');
     await savePackageRun(await visit(activity), closed, 'resumed');
     expect([activity.result, activity.isComplete]).toEqual([{ score: '100', status: 'passed' }, true]);
+  });
+
+  it('follows a run that gets worse, but keeps what a restarted run had earned', async () => {
+    const rewound = wrappingUp.fork(ms(1));
+    const [undone, restarted] = [new MoodleActivity(version), new MoodleActivity(version)];
+    await savePackageRun(await visit(undone), wrappingUp);
+    await savePackageRun(await visit(undone), rewound, 'resumed');
+    expect([undone.result.score, undone.result.status === 'passed']).toEqual(['0', false]);
+    await savePackageRun(await visit(restarted), wrappingUp);
+    await savePackageRun(await visit(restarted), rewound, 'new');
+    expect(restarted.result).toEqual({ score: '70', status: 'passed' });
   });
 
   it('remembers that the answer hint was opened for a seed', async () => {
