@@ -109,6 +109,8 @@ export const gradingUpgradeSchema = z.strictObject({ version: z.literal(2) });
 
 export const rosterRequestSchema = z.strictObject({
   names: z.array(title).check(z.maxLength(MAX_ROSTER_SIZE)),
+  /** Overrides `locksAdmissionOnImport`. False leaves admission as it is. */
+  lockAdmission: z.optional(z.boolean()),
 });
 
 /** Starting an activity makes it current, which opens it and moves everyone to it. */

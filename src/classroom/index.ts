@@ -1,5 +1,5 @@
-export * from './archive.ts';
 export * from './adjustment.ts';
+export * from './archive.ts';
 export type * from './attempt-result.ts';
 export { type ClassClockState, computeClassClockState } from './class-clock.ts';
 export * from './class-record.ts';
@@ -24,6 +24,8 @@ export { isPlaceholderName, placeholderName } from './placeholder-name.ts';
 export { getQuizReviewTime } from './quiz-review.ts';
 export * from './requests.ts';
 export * from './retention.ts';
+export { locksAdmissionOnImport } from './roster.ts';
 export { getRoundSeed, type Round } from './round.ts';
 export { getCanceledCommandNumbers } from './scheduled-commands.ts';
+export { findSimilarNames, toPlainLetters, toSimilarityKeys } from './similar-names.ts';
 export * from './total.ts';

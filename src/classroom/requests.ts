@@ -25,6 +25,7 @@ export const joinRequestSchema = z.strictObject({
   /** Asks a course to respond with the error `similarName` if it has another spelling of the name. */
   suggestName: z.optional(z.boolean()),
 });
+export type JoinRequest = z.infer<typeof joinRequestSchema>;
 
 /** Validates the name chosen by a trainee who joined without one. */
 export const seatNameRequestSchema = z.strictObject({ name: createTextLineSchema(MAX_DISPLAY_NAME_LENGTH) });

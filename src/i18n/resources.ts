@@ -44,6 +44,7 @@ import type promptSystem from './locales/en/prompt-system.json';
 import type rack from './locales/en/rack.json';
 import type reasons from './locales/en/reasons.json';
 import type room from './locales/en/room.json';
+import type roster from './locales/en/roster.json';
 import type sandbox from './locales/en/sandbox.json';
 import type study from './locales/en/study.json';
 import type timetable from './locales/en/timetable.json';
@@ -100,6 +101,7 @@ export interface Resources {
   'exam-session': typeof examSession;
   handout: typeof handout;
   timetable: typeof timetable;
+  roster: typeof roster;
   lti: typeof lti;
   lesson: typeof lesson;
   lms: typeof lms;

@@ -42,6 +42,7 @@ export const chunkByNamespace = {
   grading: 'class',
   handout: 'class',
   timetable: 'class',
+  roster: 'class',
   lti: 'class',
   lesson: 'class',
   lms: 'class',

@@ -29,7 +29,8 @@ function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerSer
   };
 
   app.post('/class/join', async (request) => {
-    const { pin, name, password } = parseRequest(joinRequestSchema, request.body);
+    const join = parseRequest(joinRequestSchema, request.body);
+    const { pin, name, password } = join;
     const current = await store.seatBy('token', hashToken(getBearerToken(request)));
     const isReturning = current?.name.toLowerCase() === name.toLowerCase() && current.class.pin === pin;
     if (isReturning) return { token: getBearerToken(request), isTaken: false };
@@ -39,8 +40,7 @@ function addJoinRoute(app: FastifyInstance, { store, exams, courses }: ServerSer
       // Trainees enter an activity only through its course, and an LMS course only through the LMS.
       return (match.kind === 'course' ? match.isLms : match.parent) ? null : match;
     });
-    if (found.kind === 'course')
-      return { token: await joinCourse(request, found, name, password), isTaken: false };
+    if (found.kind === 'course') return { token: await joinCourse(request, found, join), isTaken: false };
     const { id: classId, seeds, isLocked } = found;
     if (isExamSession(found)) await checkExamPassword(request, classId, password);
     const token = newId();

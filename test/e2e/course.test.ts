@@ -1,6 +1,7 @@
 import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { expect, it } from 'vitest';
+import writeXlsxFile from 'write-excel-file/universal';
 import { openAnySave } from '#released';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems } from '../support/browser.ts';
@@ -23,6 +24,30 @@ const expectClean = async (page: Page, screen: string, part?: string) =>
 async function type(page: Page, label: string, text: string): Promise<void> {
   await tabAndPress(page.getByLabel(label, { exact: true }), 'Control+a');
   await page.keyboard.type(text);
+}
+
+async function importRoster(page: Page): Promise<void> {
+  const selectFile = (buffer: Buffer) =>
+    page.getByLabel('CSV or Excel file').setInputFiles({ name: 'roster', mimeType: 'text/csv', buffer });
+  await press(page, 'Import roster');
+  // A sheet of this size would be unpacked in a worker, which the Content Security Policy blocks.
+  const cells = ['Name', 'Zoë Berg', ...Array.from({ length: 30 }, () => '')];
+  const data = cells.map((name, row) => [name, ...Array.from({ length: 700 }, (_, column) => row + column)]);
+  await selectFile(Buffer.from(await (await writeXlsxFile(data).toBlob()).arrayBuffer()));
+  await page.getByRole('rowheader', { name: 'Zoë Berg' }).waitFor();
+
+  await selectFile(
+    Buffer.from(`Spring term;\r\nName;Room\r\nAnna;1\r\nAnna;2\r\nJörg;3\r\nKovaè;4`, 'latin1'),
+  );
+  await page.getByRole('group', { name: 'Which spelling is correct?' }).waitFor();
+  expect(await button(page, /^Add \d trainees/).isDisabled()).toBe(true);
+  await page.getByRole('radio', { name: /^Kovač/ }).check();
+  await page.getByText('Skipped: repeated name').waitFor();
+  for (const row of [3, 6, 4]) await tabAndPress(page.getByLabel(`Include row ${row}`), 'Space');
+  await type(page, 'Name in row 4', NAME);
+  await expectClean(page, 'roster', 'dialog');
+  await press(page, 'Add 2 trainees');
+  await button(page, 'Unlock admission').waitFor();
 }
 
 async function createCourse(): Promise<Page> {
@@ -49,14 +74,7 @@ async function createCourse(): Promise<Page> {
   await type(page, 'Course name', 'Clustering');
   await page.reload();
   await press(page, 'Create course');
-  await press(page, 'Import roster');
-  const buffer = Buffer.from(`Spring term;\r\nName;Room\r\n${NAME};1\r\n;\r\nJörg;2\r\n`, 'latin1');
-  await page.getByLabel('CSV file').setInputFiles({ name: 'roster.csv', mimeType: 'text/csv', buffer });
-  await page.getByRole('listitem').getByText('Jörg').waitFor();
-  await expectClean(page, 'roster', 'dialog');
-  await press(page, 'Add 2 trainees');
-  await page.getByRole('rowheader', { name: 'Jörg' }).waitFor();
-  await press(page, 'Lock admission');
+  await importRoster(page);
   await press(page, /^Settings: Lab 2/);
   await type(page, 'Attempt limit', '2');
   await type(page, 'Teaching time before (min)', '20');
@@ -71,10 +89,10 @@ async function createCourse(): Promise<Page> {
   return page;
 }
 
-async function enterName(pin: string): Promise<Page> {
+async function enterName(pin: string, name = NAME): Promise<Page> {
   const page = await newPage(fixture.browser);
   await page.goto(`${fixture.server.url}/#/class/${pin}`);
-  await page.getByLabel('Your name').fill(NAME);
+  await page.getByLabel('Your name').fill(name);
   await page.keyboard.press('Enter');
   return page;
 }
@@ -85,7 +103,10 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
   const { server } = fixture;
   const instructor = await createCourse();
   const pin = await readDisplayedPin(instructor);
-  const trainee = await enterName(pin);
+  const trainee = await enterName(pin, 'b-anna');
+  await button(trainee, `Join as ${NAME}`).waitFor();
+  await expectClean(trainee, 'similar name', 'main');
+  await press(trainee, `Join as ${NAME}`);
   const code = (await trainee.locator('.course-code code').textContent()) ?? '';
 
   await press(instructor, /^Start next: Lab 1/);

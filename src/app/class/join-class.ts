@@ -1,3 +1,4 @@
+import type { JoinRequest } from '#classroom';
 import { apiRequest } from '../api/api-request.ts';
 import type { AppServices } from '../services/services.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
@@ -10,11 +11,12 @@ import { readSeat, storeSeatToken } from '../store/stored-seat.ts';
 const requestKey = (pin: string): string => `seat-request:${pin}`;
 
 /** Joins a class, or requests the seat if the name is taken. A returning trainee can rejoin offline. */
-export async function joinClass({ storage }: AppServices, pin: string, name: string, password?: string) {
+export async function joinClass({ storage }: AppServices, request: JoinRequest) {
+  const { pin, name } = request;
   const stored = await readSeat(storage, pin);
   const response = await apiRequest<{ readonly token: string; readonly isTaken: boolean }>('POST', 'join', {
     token: stored?.token ?? '',
-    body: { pin, name, ...(password === undefined ? {} : { password }) },
+    body: request,
   });
   if (!response.ok) {
     const isOwn = stored?.seat?.name.toLowerCase() === name.trim().toLowerCase();

@@ -21,20 +21,21 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
   const [isSubmitting, setSubmitting] = useState(false);
   const [secret, setSecret] = useState<SecretKind | null>(null);
   const id = useId();
-  const first = useRef<HTMLInputElement>(null);
-  useEffect(() => first.current?.focus(), []);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const form = new FormData(event.currentTarget);
-    const enteredPin = String(form.get('pin') ?? '').replace(/\D/g, '');
+  const form = useRef<HTMLFormElement>(null);
+  const pinField = useRef<HTMLInputElement>(null);
+  const nameField = useRef<HTMLInputElement>(null);
+  useEffect(() => (pin === null ? pinField : nameField).current?.focus(), [pin]);
+  const join = async (suggestName: boolean) => {
+    const fields = new FormData(form.current ?? undefined);
+    const enteredPin = String(fields.get('pin') ?? '').replace(/\D/g, '');
     setSubmitting(true);
-    const password = form.get('password');
-    const response = await joinClass(
-      services,
-      enteredPin,
-      String(form.get('name') ?? ''),
-      ...(password === null ? [] : [String(password)]),
-    );
+    const password = fields.get('password');
+    const response = await joinClass(services, {
+      pin: enteredPin,
+      name: String(fields.get('name') ?? ''),
+      suggestName,
+      ...(password === null ? {} : { password: String(password) }),
+    });
     setSubmitting(false);
     if (!response.ok) {
       const { code } = response.error;
@@ -44,17 +45,28 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
     if (enteredPin === pin) onJoined();
     else navigate({ screen: 'class', pin: enteredPin });
   };
+  const submit = (event: FormEvent) => {
+    event.preventDefault();
+    void join(true);
+  };
+  const answerSuggestion = (name: string | null) => {
+    if (name !== null && nameField.current !== null) nameField.current.value = name;
+    setProblem(null);
+    nameField.current?.focus();
+    void join(false);
+  };
+  const suggestion = problem?.code === 'similarName' ? String(problem.detail) : null;
   return (
     <div className="app-screen">
       <main className="class-join app-card" id="main" tabIndex={-1}>
         <h1>{t('join.title')}</h1>
         <Introduction />
         {pin === null && <LastCourseLink />}
-        <form onSubmit={(event) => void submit(event)}>
+        <form ref={form} onSubmit={submit}>
           <label htmlFor={`${id}-pin`}>{t('join.pin')}</label>
           <input
             id={`${id}-pin`}
-            ref={pin === null ? first : undefined}
+            ref={pinField}
             name="pin"
             className="class-pin-field"
             defaultValue={pin ?? ''}
@@ -64,9 +76,10 @@ export function JoinForm({ pin, onJoined }: { readonly pin: string | null; reado
             pattern="\s*(\d\s*){6}"
             maxLength={12}
           />
-          <NameField field={pin === null ? undefined : first} />
+          <NameField field={nameField} />
           {secret !== null && <SecretField kind={secret} />}
-          {problem !== null && (
+          {suggestion !== null && <NameSuggestion name={suggestion} onAnswer={answerSuggestion} />}
+          {problem !== null && suggestion === null && (
             <p className="app-notice" data-kind="error" role="alert">
               {problem.code === 'noServer' && !isFromClassServer()
                 ? t('join.wrongAddress')
@@ -121,7 +134,7 @@ function InstructorLink() {
   );
 }
 
-function NameField({ field }: { readonly field: RefObject<HTMLInputElement | null> | undefined }) {
+function NameField({ field }: { readonly field: RefObject<HTMLInputElement | null> }) {
   const { t } = useTranslation('class');
   const id = useId();
   return (
@@ -140,6 +153,25 @@ function NameField({ field }: { readonly field: RefObject<HTMLInputElement | nul
         {t('join.nameHint')}
       </p>
     </>
+  );
+}
+
+/** Offers the course's spelling of the name. The answer is that spelling, or null to keep the entered one. */
+function NameSuggestion(props: { readonly name: string; readonly onAnswer: (name: string | null) => void }) {
+  const { t } = useTranslation('class');
+  const { name, onAnswer } = props;
+  const accept = useRef<HTMLButtonElement>(null);
+  useEffect(() => accept.current?.focus(), []);
+  return (
+    <div className="app-notice class-form">
+      <p role="alert">{t('join.similarName', { name })}</p>
+      <button type="button" className="app-button" ref={accept} onClick={() => onAnswer(name)}>
+        {t('join.joinAs', { name })}
+      </button>
+      <button type="button" className="app-button" onClick={() => onAnswer(null)}>
+        {t('join.keepName')}
+      </button>
+    </div>
   );
 }
 

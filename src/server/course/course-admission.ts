@@ -1,4 +1,5 @@
 import type { FastifyRequest } from 'fastify';
+import { findSimilarNames, type JoinRequest, toNameKey } from '#classroom';
 import type { Course } from '../class-kinds.ts';
 import { GuessRateLimiter } from '../guess-rate-limiter.ts';
 import { HttpError } from '../requests.ts';
@@ -13,6 +14,18 @@ import type { CourseRoster } from './course-roster.ts';
 export function createCourseAdmission(roster: CourseRoster) {
   const codes = new GuessRateLimiter();
 
+  /**
+   * Offers the course's spelling of a name. The join form cannot list the roster this way, because the whole
+   * name must match, and only one entry is revealed.
+   */
+  const offerSimilarName = async (course: Course, name: string): Promise<void> => {
+    const trainees = await roster.list(course.id);
+    if (trainees.some((trainee) => toNameKey(trainee.name) === toNameKey(name))) return;
+    const similar = findSimilarNames(trainees, name);
+    const offered = similar.find(({ hasJoined }) => !hasJoined) ?? similar[0];
+    if (offered !== undefined) throw new HttpError(409, 'similarName', offered.name);
+  };
+
   const admitWithoutCode = async (course: Course, name: string): Promise<string> => {
     const knownId = await roster.findTraineeId(course.id, name);
     const token = course.isLocked || knownId !== null ? null : await roster.enroll(course.id, name);
@@ -24,7 +37,9 @@ export function createCourseAdmission(roster: CourseRoster) {
     return roster.tokenOf(traineeId);
   };
 
-  return async (request: FastifyRequest, course: Course, name: string, code = ''): Promise<string> => {
+  return async (request: FastifyRequest, course: Course, join: JoinRequest): Promise<string> => {
+    const { name, password: code = '', suggestName } = join;
+    if (suggestName) await offerSimilarName(course, name);
     if (code === '') return admitWithoutCode(course, name);
     const entered = code.replace(/[\s-]/g, '').toLowerCase();
     const traineeId = await codes.check(request, 'wrongCode', async () => {

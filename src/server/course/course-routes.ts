@@ -4,6 +4,7 @@ import {
   type CourseCatalog,
   courseUpdateSchema,
   enterActivitySchema,
+  locksAdmissionOnImport,
   newCourseSchema,
   plannedActivitySchema,
   rosterRequestSchema,
@@ -63,8 +64,10 @@ export function addCourseRoutes(app: FastifyInstance, services: ServerServices):
   });
 
   app.post<ById>('/courses/:id/roster', { bodyLimit: MAX_ROSTER_BYTES }, async ({ params, body }) => {
-    const { id } = await getEditable(params.id);
-    await courses.roster.add(id, parseRequest(rosterRequestSchema, body).names);
+    const course = await getEditable(params.id);
+    const { names, lockAdmission = locksAdmissionOnImport(course) } = parseRequest(rosterRequestSchema, body);
+    await courses.roster.add(course.id, names);
+    if (lockAdmission && names.length > 0) await store.setLocked(course.id, true);
     return {};
   });
 

@@ -19,13 +19,13 @@ import { ClassUnavailablePage } from '../class-unavailable-page.tsx';
 import { FormDialog, NameField, SmallButton } from '../form-controls.tsx';
 import { type SendChange, useChanges, useInstructorQuery } from '../instructor-api.ts';
 import { ExpiryWarning, formatExpiry, RetentionButtons } from '../retention/retention-controls.tsx';
+import { RosterDialog } from '../roster/roster-dialog.tsx';
 import { ActivitySection } from './activity-section.tsx';
 import { GradebookSection } from './gradebook-section.tsx';
 import { gradebookSchema } from './instructor-schemas.ts';
 import { NEW_COURSE_ROUTE, storeDraft } from './plan-draft.ts';
 import { formatPlanFile } from './plan-file.ts';
 import { ReviewSection } from './review-section.tsx';
-import { RosterDialog } from './roster-dialog.tsx';
 
 const POLL_MS = 4000;
 
@@ -89,7 +89,7 @@ export function CourseDashboard({ courseId }: { readonly courseId: string }) {
 }
 
 function RosterTools({ gradebook, send }: { readonly gradebook: Gradebook; readonly send: SendChange }) {
-  const { t } = useTranslation(['courses', 'class']);
+  const { t } = useTranslation(['courses', 'roster']);
   const [isImporting, setImporting] = useState(false);
   const showGradebook = () => {
     const heading = document.getElementById('gradebook');
@@ -98,7 +98,7 @@ function RosterTools({ gradebook, send }: { readonly gradebook: Gradebook; reado
   };
   return (
     <div className="class-tools">
-      <SmallButton label={t('class:roster.title')} onClick={() => setImporting(true)} />
+      <SmallButton label={t('roster:title')} onClick={() => setImporting(true)} />
       <SmallButton label={t('gradebook.show')} onClick={showGradebook} />
       {isImporting && <RosterDialog gradebook={gradebook} send={send} onClose={() => setImporting(false)} />}
     </div>

@@ -1,0 +1,131 @@
+import { err, ok, type Result } from '#kernel';
+import { hasSeveralWords, looksLikeName } from './name-text.ts';
+import { findKnownHeaderRow, proposeColumns, proposeHeaderRows, scoreHeader } from './propose-layout.ts';
+import { decodeRoster, type Encoding, proposeEncodings } from './roster-encoding.ts';
+import { type Layout, listNames, type RosterRow, readRows } from './roster-rows.ts';
+import {
+  BYTES_PER_MB,
+  isBlank,
+  isMostly,
+  keepBest,
+  type RosterError,
+  type RosterSource,
+  type Row,
+  rosterLimits,
+  type Sheet,
+} from './roster-source.ts';
+import { proposeSeparator, type Separator, splitRows } from './split-rows.ts';
+
+/** How a roster is read. Each kind of source uses only some of the first three settings. */
+export interface RosterSettings extends Layout {
+  /** Counted from 0. */
+  readonly sheet: number;
+  readonly encoding: Encoding;
+  readonly separator: Separator;
+}
+
+/** The settings that the instructor has chosen. The others are proposed. */
+export type RosterChoices = Partial<RosterSettings>;
+
+const ambiguousSettings = ['sheet', 'encoding', 'headerRow', 'columns'] as const;
+type AmbiguousSetting = (typeof ambiguousSettings)[number];
+
+/** Asks for a setting whose plausible values give different names. */
+export interface RosterQuestion {
+  readonly setting: AmbiguousSetting;
+  readonly isAnswered: boolean;
+  readonly options: readonly {
+    readonly choice: RosterChoices;
+    readonly isChosen: boolean;
+    readonly names: readonly string[];
+  }[];
+}
+
+export interface RosterReading {
+  readonly settings: RosterSettings;
+  readonly rows: Result<readonly RosterRow[], RosterError>;
+  /** The answered questions, followed by the next one if there is one. */
+  readonly questions: readonly RosterQuestion[];
+}
+
+/** Reads a roster with the instructor's choices, proposes the other settings, and asks where it cannot tell. */
+export function interpretRoster(source: RosterSource, choices: RosterChoices = {}): RosterReading {
+  const { settings, rows, proposals } = applyChoices(source, choices);
+  const questions: RosterQuestion[] = [];
+  for (const setting of ambiguousSettings) {
+    if (proposals[setting].length < 2) continue;
+    const all = proposals[setting].map((value) => {
+      const choice = { [setting]: value };
+      const read = applyChoices(source, changeChoices(choices, choice)).rows;
+      const isChosen = String(value) === String(choices[setting]);
+      return { choice, isChosen, names: read.ok ? listNames(read.value) : [] };
+    });
+    const results = all.map(({ names }) => names.join('\n'));
+    const options = all.filter(
+      ({ names }, at) => names.length > 0 && results.indexOf(names.join('\n')) === at,
+    );
+    if (options.length < 2) continue;
+    questions.push({ setting, options, isAnswered: setting in choices });
+    if (!(setting in choices)) break;
+  }
+  return { settings, rows, questions };
+}
+
+/** Applies a change, and discards the earlier choices that depend on it. */
+export function changeChoices(choices: RosterChoices, change: RosterChoices): RosterChoices {
+  const { columns: _, ...withoutColumns } = choices;
+  const { headerRow: __, ...withoutLayout } = withoutColumns;
+  if ('sheet' in change || 'separator' in change) return { ...withoutLayout, ...change };
+  return { ...('headerRow' in change ? withoutColumns : choices), ...change };
+}
+
+function applyChoices(source: RosterSource, choices: RosterChoices) {
+  const sheets = source.kind === 'workbook' ? proposeSheets(source.sheets) : [];
+  const encodings = source.kind === 'bytes' ? proposeEncodings(source.bytes) : [];
+  const { sheet = sheets[0] ?? 0, encoding = encodings[0] ?? 'utf-8', reordersNames = true } = choices;
+  const text =
+    source.kind === 'bytes'
+      ? decodeRoster(source.bytes, encoding)
+      : source.kind === 'text'
+        ? source.text
+        : '';
+  const { separator = proposeSeparator(text) } = choices;
+  const table = toTable(
+    source.kind === 'workbook' ? ok(source.sheets[sheet]?.rows ?? []) : readText(text, separator),
+  );
+  const cells = table.ok ? table.value : [];
+  const headerRows = proposeHeaderRows(cells);
+  const { headerRow = headerRows[0] ?? 0 } = choices;
+  const columnSets = proposeColumns(cells, headerRow);
+  const { columns = columnSets[0] ?? [0] } = choices;
+  const settings = { sheet, encoding, separator, headerRow, columns, reordersNames };
+  return {
+    settings,
+    rows: table.ok ? ok(readRows(cells, settings)) : table,
+    proposals: { sheet: sheets, encoding: encodings, headerRow: headerRows, columns: columnSets },
+  };
+}
+
+const readText = (text: string, separator: Separator): Result<readonly Row[], RosterError> =>
+  text.length > rosterLimits.fileMb * BYTES_PER_MB ? err({ code: 'tooLarge' }) : splitRows(text, separator);
+
+/** Drops the blank rows at the end, and turns a single line of full names into a column. */
+function toTable(read: Result<readonly Row[], RosterError>): Result<readonly Row[], RosterError> {
+  if (!read.ok) return read;
+  const rows = read.value.slice(0, read.value.findLastIndex((row) => !isBlank(row)) + 1);
+  if (rows.length > rosterLimits.rows) return err({ code: 'tooManyRows' });
+  const [line = [], ...others] = rows.filter((row) => !isBlank(row));
+  const cells = line.filter((cell) => cell.trim() !== '');
+  const isList =
+    others.length === 0 &&
+    scoreHeader(cells) === 0 &&
+    cells.length > 2 &&
+    isMostly(cells, (cell) => looksLikeName(cell) && (cells.length > 3 || hasSeveralWords(cell)));
+  return ok(isList ? cells.map((cell) => [cell]) : rows);
+}
+
+/** Prefers the sheets that have a known header to those that merely have content. */
+function proposeSheets(sheets: readonly Sheet[]): readonly number[] {
+  const score = ({ rows }: Sheet) => (rows.every(isBlank) ? 0 : findKnownHeaderRow(rows) > 0 ? 2 : 1);
+  return keepBest([...sheets.entries()], ([, sheet]) => score(sheet)).map(([index]) => index);
+}

@@ -1,0 +1,154 @@
+import { type ColumnRole, getColumnRole, isNameRole, isStaffRole } from './column-roles.ts';
+import { cleanCell, hasSeveralWords, isPartOfName, looksLikeName } from './name-text.ts';
+import { countFilledCells, isBlank, isMostly, keepBest, type Row } from './roster-source.ts';
+
+/** Reports can have a title and a summary above the header. */
+export const MAX_HEADER_ROW = 50;
+const MAX_COLUMN_PROPOSALS = 6;
+/** A column with one value in more rows than this is not a last name. */
+const MAX_RELATIVES = 3;
+const TITLE_WORD = /\b(?:class|course|kurs|roster|training|seminar|workshop|attendance)|liste?\b/i;
+
+const ACCOUNT_NAME = /^\p{L}[^@]*\d/u;
+
+type Columns = readonly number[];
+
+/** Counts the known headers in a row. The score is 0 unless one of them stands for a name. */
+export function scoreHeader(row: Row): number {
+  const roles = row.map(getColumnRole).filter((role) => role !== null);
+  return roles.some(isNameRole) && !row.some((cell) => /\w@\w/.test(cell)) ? roles.length : 0;
+}
+
+export const getTableWidth = (rows: readonly Row[]): number =>
+  rows.reduce((width, row) => Math.max(width, row.findLastIndex((cell) => cell.trim() !== '') + 1), 0);
+
+const listValues = (rows: readonly Row[], column: number): readonly string[] =>
+  rows.map((row) => cleanCell(row[column])).filter(Boolean);
+
+/** Whether a row's only known header is really data: the last name Student, or the role in "Anna Berg, Student". */
+function isDataRow(rows: readonly Row[], index: number): boolean {
+  const [above = [], row = []] = [rows[index - 1], rows[index]];
+  const column = row.findIndex((cell) => getColumnRole(cell) === 'person');
+  if (column < 0 || scoreHeader(row) > 1) return false;
+  const continuesList =
+    countFilledCells(above) === countFilledCells(row) &&
+    above.every((cell) => looksLikeName(cell) && !TITLE_WORD.test(cell));
+  const below = listValues(rows.slice(index + 1), column);
+  const hasRoles =
+    below.length === 0 || below.some((cell) => getColumnRole(cell) === 'person' || isStaffRole(cell));
+  return continuesList || (countFilledCells(row) > 1 && hasRoles);
+}
+
+/** Returns the row that has known headers, counted from 1, or 0 if there is none. */
+export function findKnownHeaderRow(rows: readonly Row[]): number {
+  const candidates = rows
+    .slice(0, MAX_HEADER_ROW)
+    .filter((row, index) => scoreHeader(row) > 0 && !isDataRow(rows, index));
+  const [header] = keepBest(keepBest(candidates, scoreHeader), countFilledCells);
+  return header === undefined ? 0 : rows.indexOf(header) + 1;
+}
+
+/** Returns the possible header rows, counted from 1. A header of 0 means that the first row has a name. */
+export function proposeHeaderRows(rows: readonly Row[]): readonly number[] {
+  const known = findKnownHeaderRow(rows);
+  if (known > 0) return [known];
+  const filled = rows.filter((row) => !isBlank(row));
+  const isTable = isMostly(filled, (row) => countFilledCells(row) > 1);
+  const start = filled.findIndex((row) => !isTable || countFilledCells(row) > 1);
+  const [first, ...body] = filled.slice(start);
+  if (first === undefined || body.length === 0) return [0];
+  const row = rows.indexOf(first) + 1;
+  const withoutHeader = start === 0 ? 0 : row - 1;
+  const labels = first.map(cleanCell);
+  // A word above numbers or email addresses is a header, even in an unknown language.
+  const labelsData = labels.some(
+    (label, column) =>
+      getColumnRole(label) === 'other' ||
+      (isTable && looksLikeName(label) && isMostly(listValues(body, column), (cell) => !looksLikeName(cell))),
+  );
+  if (labelsData) return [row];
+  const isSetApart = isBlank(rows[row] ?? []) && !isBlank(rows[row + 2] ?? []);
+  const isOnlySingleWord =
+    body.length > 1 && !labels.some(hasSeveralWords) && body.every((cells) => cells.some(hasSeveralWords));
+  const mayBeTitle = isSetApart || isOnlySingleWord || TITLE_WORD.test(labels.join(' '));
+  return mayBeTitle ? [row, withoutHeader] : [withoutHeader];
+}
+
+/** Returns the possible sets of name columns, each in the order in which its cells are joined. */
+export function proposeColumns(rows: readonly Row[], headerRow: number): readonly Columns[] {
+  const body = rows.slice(headerRow).filter((row) => !isBlank(row));
+  const roles = (rows[headerRow - 1] ?? []).map(getColumnRole);
+  const all = Array.from({ length: getTableWidth(rows) }, (_, column) => column);
+  const unlabeled = all.filter((column) => (roles[column] ?? null) === null && holdsNames(body, column));
+  const labeled = proposeLabeledColumns(body, roles, unlabeled);
+  if (labeled !== null) return labeled;
+  const proposals = proposeUnlabeledColumns(body, unlabeled).slice(0, MAX_COLUMN_PROPOSALS);
+  // Account names such as "Student01" can be the names, unless the table has something better.
+  const hasFullNames =
+    unlabeled.length > 1 || isMostly(listValues(body, unlabeled[0] ?? -1), hasSeveralWords);
+  const accounts = all.find(
+    (column) => !roles[column] && isMostly(listValues(body, column), (cell) => ACCOUNT_NAME.test(cell)),
+  );
+  return hasFullNames || accounts === undefined ? proposals : [...proposals, [accounts]];
+}
+
+/** Excludes IDs, initials, and columns such as a group or a role, whose values repeat. */
+function holdsNames(body: readonly Row[], column: number): boolean {
+  const values = listValues(body, column);
+  const isVaried = new Set(values).size > 1 || body.length <= MAX_RELATIVES;
+  const isName = (cell: string) => looksLikeName(cell) && !/^[a-z]$/i.test(cell) && !getColumnRole(cell);
+  return isVaried && values.filter(isName).length * 2 >= Math.max(1, body.length);
+}
+
+function proposeLabeledColumns(
+  body: readonly Row[],
+  roles: readonly (ColumnRole | null)[],
+  unlabeled: Columns,
+): readonly Columns[] | null {
+  const hasText = (column: number) => !isMostly(listValues(body, column), (cell) => !/\p{L}/u.test(cell));
+  const find = (role: ColumnRole) => roles.flatMap((one, at) => (one === role && hasText(at) ? [at] : []));
+  const [[first], [last], [full], names] = [find('first'), find('last'), find('full'), find('name')];
+  const people = find('person').filter((column) => holdsNames(body, column) || unlabeled.length === 0);
+  const [name] = names.length > 0 ? names : people;
+  const join = (given: number, family: number) => [[given, ...find('prefix'), family, ...find('secondLast')]];
+  if (first !== undefined && last !== undefined) return join(first, last);
+  if (full !== undefined) return [[full]];
+  const part = first ?? last;
+  if (name !== undefined && part !== undefined) {
+    if (isMostly(body, (row) => isPartOfName(row[part] ?? '', row[name] ?? ''))) return [[name]];
+    return first === undefined ? join(name, part) : join(part, name);
+  }
+  const only = name ?? part;
+  if (only === undefined) return null;
+  if (names.length > 1) return proposeUnlabeledColumns(body, names);
+  // A column of single words may be completed by one whose header is not recognized.
+  const isComplete = part === undefined && listValues(body, only).some(hasSeveralWords);
+  const others = isComplete ? [] : [...unlabeled, ...people.filter((column) => column !== only)];
+  const pairs = others.slice(0, 2).flatMap((other) => [
+    [only, other],
+    [other, only],
+  ]);
+  return [...pairs, [only]];
+}
+
+function proposeUnlabeledColumns(body: readonly Row[], columns: Columns): readonly Columns[] {
+  const [left, right] = columns;
+  if (left === undefined || right === undefined) return columns.map((column) => [column]);
+  const hasFullNames = isMostly(listValues(body, left), hasSeveralWords);
+  // A typed list of "Berg, Anna" has a space after the comma, and a table does not.
+  const isLastCommaFirst = isMostly(
+    body,
+    (row) => countFilledCells(row) === 2 && /^\s/.test(row[right] ?? ''),
+  );
+  if (isLastCommaFirst && !hasFullNames) return [[right, left]];
+  const pairs = columns.slice(1, 3).flatMap((column, at) => {
+    const previous = columns[at] ?? left;
+    return [
+      [previous, column],
+      [column, previous],
+    ];
+  });
+  const singles = columns.map((column) => [column]);
+  if (isLastCommaFirst) return [[right, left], ...singles, ...pairs];
+  return hasFullNames ? [...singles.slice(0, 3), ...pairs] : [...pairs, ...singles];
+}

@@ -1,0 +1,144 @@
+import { useId, useMemo, useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { type Gradebook, locksAdmissionOnImport, MAX_ROSTER_SIZE } from '#classroom';
+import { ok, type Result } from '#kernel';
+import { Choice, Field, FormDialog } from '../form-controls.tsx';
+import type { SendChange } from '../instructor-api.ts';
+import { changeChoices, interpretRoster, type RosterChoices } from './interpret-roster.ts';
+import { readRosterFile } from './read-roster-file.ts';
+import { QuestionField } from './roster-question.tsx';
+import { isDoubtful, listNames, type RosterRow, type RowEdits, selectRows } from './roster-rows.ts';
+import { SettingsFields } from './roster-settings.tsx';
+import { type RosterError, type RosterSource, rosterLimits } from './roster-source.ts';
+import { RosterTable } from './roster-table.tsx';
+import './roster.css';
+
+/** Null until the instructor pastes text or selects a file. */
+type Input = Result<RosterSource, RosterError> | null;
+
+const NO_EDITS: RowEdits = new Map();
+
+/** Adds pasted or imported names to a course, after the instructor has checked how they are read. */
+export function RosterDialog(props: {
+  readonly gradebook: Gradebook;
+  readonly send: SendChange;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation('roster');
+  const { course, rows: trainees } = props.gradebook;
+  const [input, setInput] = useState<Input>(null);
+  const [choices, setChoices] = useState<RosterChoices>({});
+  const [edits, setEdits] = useState(NO_EDITS);
+  const [lockAdmission, setLockAdmission] = useState(locksAdmissionOnImport(course.settings.course ?? {}));
+  const reading = useMemo(() => (input?.ok ? interpretRoster(input.value, choices) : null), [input, choices]);
+  const knownNames = trainees.map(({ name }) => name);
+  const rows = reading?.rows.ok ? selectRows(reading.rows.value, knownNames, edits) : [];
+  const names = listNames(rows);
+  const error = input?.ok === false ? input.error : reading?.rows.ok === false ? reading.rows.error : null;
+  const isWaitingForAnswer = reading?.questions.some(({ isAnswered }) => !isAnswered) === true;
+  const load = (next: Input) => {
+    setInput(next);
+    setChoices({});
+    setEdits(NO_EDITS);
+  };
+  const choose = (change: RosterChoices) => {
+    setChoices(changeChoices(choices, change));
+    setEdits(NO_EDITS);
+  };
+  return (
+    <FormDialog
+      title={t('title')}
+      submit={t('add', { count: names.length })}
+      isWide
+      isIncomplete={names.length === 0 || names.length > MAX_ROSTER_SIZE || isWaitingForAnswer}
+      onSubmit={() => props.send('POST', `courses/${course.id}/roster`, { names, lockAdmission })}
+      onClose={props.onClose}
+    >
+      <SourceFields onChange={load} />
+      {error !== null && (
+        <p className="app-notice roster-error" data-kind="error" role="alert">
+          {t(`error.${error.code}`, { row: 0, file: '', ...error, ...rosterLimits })}
+        </p>
+      )}
+      {input?.ok && reading !== null && (
+        <>
+          {reading.questions.map((question) => (
+            <QuestionField
+              key={question.setting}
+              question={question}
+              source={input.value}
+              onAnswer={choose}
+            />
+          ))}
+          <SettingsFields source={input.value} settings={reading.settings} rows={rows} onChange={choose} />
+        </>
+      )}
+      {reading?.rows.ok && (
+        <RosterTable
+          rows={rows}
+          columns={reading.settings.columns}
+          edits={edits}
+          onEdit={(row, name) => setEdits(new Map(edits).set(row, name))}
+        />
+      )}
+      <p role="status" className="roster-summary">
+        {reading?.rows.ok && (isWaitingForAnswer ? t('summary.question') : <Summary rows={rows} />)}
+      </p>
+      {!course.isLocked && (
+        <Choice checked={lockAdmission} onChange={({ target }) => setLockAdmission(target.checked)}>
+          {t('admission.lock')}
+        </Choice>
+      )}
+      <p className="class-quiet">
+        {t(course.isLocked || lockAdmission ? 'admission.locked' : 'admission.open')}
+      </p>
+    </FormDialog>
+  );
+}
+
+/** The two ways to provide a roster. Using one clears the other. */
+function SourceFields({ onChange }: { readonly onChange: (input: Input) => void }) {
+  const { t } = useTranslation('roster');
+  const id = useId();
+  const [text, setText] = useState('');
+  const fileField = useRef<HTMLInputElement>(null);
+  const paste = (value: string) => {
+    setText(value);
+    if (fileField.current !== null) fileField.current.value = '';
+    onChange(value.trim() === '' ? null : ok({ kind: 'text', text: value }));
+  };
+  const open = async (file: File | undefined) => {
+    if (file === undefined) return;
+    setText('');
+    onChange(null);
+    const source = await readRosterFile(file);
+    if (fileField.current?.files?.[0] === file) onChange(source);
+  };
+  return (
+    <div className="roster-sources">
+      <div className="form-field">
+        <label htmlFor={id}>{t('paste')}</label>
+        <textarea id={id} rows={3} value={text} onChange={({ target }) => paste(target.value)} />
+      </div>
+      <Field
+        label={t('file')}
+        type="file"
+        ref={fileField}
+        onChange={({ target }) => void open(target.files?.[0])}
+      />
+    </div>
+  );
+}
+
+function Summary({ rows }: { readonly rows: readonly RosterRow[] }) {
+  const { t } = useTranslation('roster');
+  const added = listNames(rows).length;
+  const doubtful = rows.filter(isDoubtful).length;
+  if (added > MAX_ROSTER_SIZE) return t('summary.tooMany', { limit: MAX_ROSTER_SIZE });
+  if (added === 0) return t('summary.none');
+  return [
+    t('summary.added', { count: added }),
+    t('summary.skipped', { count: rows.length - added }),
+    ...(doubtful > 0 ? [t('summary.doubtful', { count: doubtful })] : []),
+  ].join(' ');
+}

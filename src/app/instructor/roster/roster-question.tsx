@@ -1,0 +1,51 @@
+import { useTranslation } from 'react-i18next';
+import { Choice } from '../form-controls.tsx';
+import type { RosterChoices, RosterQuestion } from './interpret-roster.ts';
+import { formatColumn } from './roster-settings.tsx';
+import type { RosterSource } from './roster-source.ts';
+
+const EXAMPLE_COUNT = 3;
+
+/** Asks how to read an ambiguous roster. Each answer shows names that result from it. */
+export function QuestionField(props: {
+  readonly question: RosterQuestion;
+  readonly source: RosterSource;
+  readonly onAnswer: (choice: RosterChoices) => void;
+}) {
+  const { t } = useTranslation('roster');
+  const { setting, options } = props.question;
+  const sheets = props.source.kind === 'workbook' ? props.source.sheets : [];
+  const describe = ({ sheet, encoding, headerRow, columns = [] }: RosterChoices) => {
+    if (sheet !== undefined) return sheets[sheet]?.name;
+    if (encoding !== undefined) return t(`encoding.${encoding}`);
+    if (headerRow !== undefined) return t('question.firstRow', { row: headerRow + 1 });
+    return t('question.columnList', {
+      count: columns.length,
+      columns: columns.map(formatColumn).join(' + '),
+    });
+  };
+  const nameSets = options.map(({ names }) => new Set(names));
+  // Only names that depend on the encoding help to choose it.
+  const isUseful = (name: string) => setting !== 'encoding' || nameSets.some((set) => !set.has(name));
+  return (
+    <div className="app-notice">
+      <fieldset>
+        <legend>
+          <strong>{t(`question.${setting}`)}</strong>
+        </legend>
+        {options.map(({ choice, isChosen, names }) => (
+          <Choice
+            key={JSON.stringify(choice)}
+            type="radio"
+            name={`answer-${setting}`}
+            checked={isChosen}
+            onChange={() => props.onAnswer(choice)}
+          >
+            {names.filter(isUseful).slice(0, EXAMPLE_COUNT).join(' · ')}{' '}
+            <span className="class-quiet roster-answer">{describe(choice)}</span>
+          </Choice>
+        ))}
+      </fieldset>
+    </div>
+  );
+}
