@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, inject, it } from 'vitest';
 import type { ClassRecord } from '#classroom';
 import type { ExamSessionOverview, HostedExamResult } from '#exam';
@@ -48,6 +48,18 @@ async function joinAndStartExam(page: Page, pin: string, name: string): Promise<
   await button(page, 'Start exam').press('Enter');
   await page.getByText(/^Task 1 of \d+$/).waitFor();
   expect(await page.getByRole('navigation', { name: 'Main navigation' }).count()).toBe(0);
+}
+
+/** Starts Bert's exam, which locks the practice page in a second tab. Returns that page's usual heading. */
+async function startBesidePractice(page: Page, pin: string): Promise<Locator> {
+  const tab = await page.context().newPage();
+  await tab.goto(`${server.url}/#/practice`);
+  const heading = tab.getByRole('heading', { level: 1, name: 'Practice questions' });
+  await heading.waitFor();
+  await joinAndStartExam(page, pin, 'Bert');
+  await tab.getByRole('heading', { name: 'This page is locked during your exam' }).waitFor();
+  expect(await findScreenProblems(tab, 'exam lock')).toEqual([]);
+  return heading;
 }
 
 /** Selects an option in the first question that has check boxes or radio buttons outside its exhibit. */
@@ -109,13 +121,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   const { id, pin } = await createExamSession(api, now);
   await desk.goto(`${server.url}/#/trainer/${id}/exam`);
   const [anna, bert] = await Promise.all([newPage(browser), newPage(browser)]);
-  const practice = await bert.context().newPage();
-  await practice.goto(`${server.url}/#/practice`);
-  const practiceHeading = practice.getByRole('heading', { level: 1, name: /^Practice/ });
-  await practiceHeading.waitFor();
-  await Promise.all([joinAndStartExam(anna, pin, 'Anna'), joinAndStartExam(bert, pin, 'Bert')]);
-  await practice.getByRole('heading', { name: 'This page is locked during your exam' }).waitFor();
-  expect(await findScreenProblems(practice, 'exam lock')).toEqual([]);
+  const [practice] = await Promise.all([startBesidePractice(bert, pin), joinAndStartExam(anna, pin, 'Anna')]);
   await button(desk, 'Extend time: Bert').press('Enter');
   await desk.keyboard.press('Enter');
   await desk.getByRole('cell', { name: '+15' }).waitFor();
@@ -138,7 +144,7 @@ it('an exam with ten candidates handles a tab crash, extra time and a question w
   await button(bert, 'End exam').press('Enter');
   await bert.getByRole('dialog').getByRole('button', { name: 'End exam' }).press('Enter');
   await bert.getByRole('heading', { name: 'Failed', exact: true }).waitFor();
-  await practiceHeading.waitFor();
+  await practice.waitFor();
   const { candidates } = await api.request<ExamSessionOverview>('GET', `trainer/exams/${id}`);
   expect(candidates).toHaveLength(10);
   const seat = candidates.find(({ name }) => name === 'Bert')?.id;
