@@ -15,19 +15,20 @@ export function ActivityItem(props: {
   readonly children: ReactNode;
 }) {
   const { t } = useTranslation(['timetable', 'courses']);
+  const { day, optional } = props.settings;
   return (
     <>
       {listInterludes(props.settings).map(({ kind, name, start, minutes }) => (
         <li key={kind} className="course-interlude class-quiet" data-kind={kind}>
-          {[start, name, t('courses:facts.minutes', { minutes })].filter(Boolean).join(' · ')}
+          {[day && t('courses:facts.day', { day }), start, name, t('courses:facts.minutes', { minutes })]
+            .filter(Boolean)
+            .join(' · ')}
         </li>
       ))}
-      <li className="app-card" data-state={props.state} data-optional={props.settings.optional || undefined}>
+      <li className="app-card" data-state={props.state} data-optional={optional || undefined}>
         <div>
           <strong>{props.name}</strong>
-          <p className="class-quiet">
-            {[...(props.settings.optional ? [t('optional')] : []), ...props.facts].join(' · ')}
-          </p>
+          <p className="class-quiet">{[...(optional ? [t('optional')] : []), ...props.facts].join(' · ')}</p>
           <p className="course-alert" aria-live="polite">
             {props.alert}
           </p>

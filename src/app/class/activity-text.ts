@@ -39,7 +39,8 @@ export const formatWeight = (weight: number): string =>
 export function listSettingTexts(settings: ActivitySettings): readonly string[] {
   const { day, start, minutes, dueAt, attempts, hints, coach, clusterView, realTime } = settings;
   const { answerHint, fixedSeed, weight = DEFAULT_WEIGHT } = settings;
-  const module = findModule(settings.introduction ?? '');
+  // Teaching time has its own row, which names the module.
+  const module = settings.teaching === undefined ? findModule(settings.introduction ?? '') : undefined;
   return [
     day !== undefined && t('courses:facts.day', { day }),
     start,

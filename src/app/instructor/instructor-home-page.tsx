@@ -95,8 +95,8 @@ function CreationForms({ onLoaded }: { readonly onLoaded: () => unknown }) {
         <a className="app-button" data-kind="primary" href={hrefOf(NEW_COURSE_ROUTE)}>
           {t('new')}
         </a>
-        <LoadArchiveButton onLoaded={onLoaded} />
         <span className="class-quiet">{t('about')}</span>
+        <LoadArchiveButton onLoaded={onLoaded} />
       </div>
       <div className="class-columns">
         <NewClassForm />

@@ -9,9 +9,11 @@ import {
   type Gradebook,
   getExpiryTime,
 } from '#classroom';
-import type { CandidatePaperReview, ExamSessionOverview, HostedExamResult } from '#exam';
+import type { Command } from '#domain';
+import { type CandidatePaperReview, type ExamSessionOverview, gradeRun, type HostedExamResult } from '#exam';
 import { initI18n, loadTranslations } from '#i18n';
 import { ClassStore, openPostgres } from '#server';
+import { createSession, type SaveFile } from '#session';
 import type { InstructorApi } from '../../../src/app/instructor/instructor-api.ts';
 import { createArchive } from '../../../src/app/instructor/retention/create-archive.ts';
 import { readArchive } from '../../../src/app/instructor/retention/read-archive.ts';
@@ -23,13 +25,16 @@ import {
   type ArchiveRecords,
   toArchiveRecords,
 } from '../../../src/server/archive/archive-records.ts';
+import { updateCourse } from '../../../src/server/store/class-rows.ts';
 import type { SqlRow } from '../../../src/server/store/database.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { readFixture, readJsonFixture } from '../../released/fixtures.ts';
 import type { CourseFixture } from '../../released/server-fixture.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
+import { play, solutionOf } from '../../support/class/solution.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import {
   outcomeOf,
@@ -226,6 +231,14 @@ describe('an archive', () => {
     }
   });
 
+  it('turns an LMS course into a course with a PIN, in which every activity counts', async () => {
+    const lms = await CourseClient.create(nina.client, ['00-first-five-minutes']);
+    await updateCourse(server.store.db, lms.record.id, () => ({ isLms: true }));
+    const loaded = await nina.gradebook((await nina.load(await nina.download(lms.record))).class);
+    expect(loaded.course.settings.course).not.toHaveProperty('isLms');
+    expect(loaded.activities).toMatchObject([{ state: 'open' }]);
+  });
+
   it('restores a deleted exam session with its certificate codes, but not its password', async () => {
     const session = await nina.client.createExamSession({ password: 'open sesame' });
     const candidate = new Candidate(server.url, 'Cleo');
@@ -402,6 +415,74 @@ describe('an archive from release 265d97c9', () => {
     const { class: record } = await nina.load(zipSync(archive));
     expect([record.settings.title, record.settings.course]).toEqual(['Spring term', undefined]);
     expect(listGrades(await nina.gradebook(record))).toEqual({ Anna: [grade, grade] });
+  });
+
+  it('loads an LMS course from a German workbook, with namesakes, a late attempt and an instructor’s action', async () => {
+    const level = getBuiltInLevel('00-first-five-minutes');
+    const solve = (seed: number) => play(createSession({ level, seed }), solutionOf(level, seed)).save();
+    const idle = (seed: number) =>
+      play(createSession({ level, seed }), { entries: [], endMs: DAY_MS }).save();
+    const helped = createSession({ level, seed: 2 });
+    helped.submit({ type: 'pressPowerButton', device: 'NODE2' } as Command, 'instructor');
+    const heading = 'Übung 1: Ihr erstes Failover';
+    const archive: Record<string, Uint8Array> = {};
+    const addAttempt = (
+      file: string,
+      name: string,
+      attempt: number,
+      save: SaveFile,
+      graded: string,
+      day?: number,
+    ) => {
+      archive[`01 Übung 1/${file} Anna B (${attempt}).json`] = strToU8(JSON.stringify(save));
+      const [date, points, minutes] = day
+        ? [new Date(2026, 0, day), gradeRun(save.report ?? expect.fail()), save.at / 60_000]
+        : ['', '', ''];
+      return [
+        name,
+        heading,
+        level.id,
+        attempt,
+        date,
+        'Status',
+        graded,
+        points,
+        '',
+        '',
+        '',
+        minutes,
+        '',
+        0,
+        0,
+      ];
+    };
+    const workbook = await createWorkbook({
+      Noten: [
+        ['Name', 'Gesamt', heading],
+        ['Anna B', 0, 0],
+        ['Anna B.', 0, ''],
+      ],
+      Versuche: [
+        Array(15).fill('Spalte'),
+        addAttempt('02', 'Anna B', 1, solve(1), 'nein', 1),
+        addAttempt('02', 'Anna B', 2, idle(1), 'ja', 2),
+        addAttempt('01', 'Anna B.', 1, solve(2), 'nicht gewertet: verspätet', 3),
+        addAttempt('01', 'Anna B.', 2, helped.save(), 'nein'),
+      ],
+    });
+    const sorted = Object.fromEntries(Object.entries(archive).sort(([a], [b]) => a.localeCompare(b)));
+    const { class: record } = await nina.load(
+      zipSync({ ...sorted, 'results.xlsx': new Uint8Array(await workbook.arrayBuffer()) }),
+    );
+    const loaded = await nina.gradebook(record);
+    expect(listGrades(loaded)).toEqual({ 'Anna B': [0, 0], 'Anna B.': [0, null] });
+    expect(loaded.activities).toMatchObject([{ grading: { rule: 'latest' } }]);
+    const desks = await nina.client.desks(loaded.activities[0]?.id ?? '');
+    expect(desks.find(({ name }) => name === 'Anna B.')).toMatchObject({
+      seed: 2,
+      doubt: null,
+      row: { helped: 1 },
+    });
   });
 
   it('is rejected if a save is missing or has been changed', async () => {
