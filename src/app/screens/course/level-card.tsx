@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
+import { readLmsPackage } from '../../routes/page-host.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
@@ -83,7 +84,8 @@ function LatestRunLink({ run, titleId }: { readonly run: RunRecord; readonly tit
   const { t } = useTranslation('app');
   const { levelId } = run;
   const isRunning = run.outcome === 'running';
-  const seed = getRunSeed(run);
+  // In a SCORM package, the run may be graded, and its seed would allow a rehearsal.
+  const seed = readLmsPackage() === null ? getRunSeed(run) : null;
   const resume = seed === null ? t('course.resume') : t('course.resumeSeed', { seed });
   return (
     <a
