@@ -43,7 +43,7 @@ async function importRoster(page: Page): Promise<void> {
   expect(await button(page, /^Add \d trainees/).isDisabled()).toBe(true);
   await page.getByRole('radio', { name: /^Kovač/ }).check();
   await page.getByText('Skipped: repeated name').waitFor();
-  for (const row of [3, 6, 4]) await tabAndPress(page.getByLabel(`Include row ${row}`), 'Space');
+  for (const row of [4, 3, 6]) await tabAndPress(page.getByLabel(`Include row ${row}`), 'Space');
   await type(page, 'Name in row 4', NAME);
   await expectClean(page, 'roster', 'dialog');
   await press(page, 'Add 2 trainees');
