@@ -1,5 +1,6 @@
 import type { TFunction } from 'i18next';
 import { z } from 'zod/mini';
+import { getPassGrade } from '#exam';
 import { selectTranslation } from '#i18n';
 import { titlesSchema } from '../api/response-schemas.ts';
 import { levelsInTeachingOrder } from '../progress/course-order.ts';
@@ -41,7 +42,7 @@ export function listCatalogEntries(
     selectTranslation(texts, language) ?? Object.values(texts)[0];
   const builtIn = levelsInTeachingOrder.filter(({ id }) => !customLevels.some((custom) => custom.id === id));
   return [
-    ...builtIn.map(({ id, course }) => ({
+    ...builtIn.map(({ id, course, isCase = false }) => ({
       kind: 'level' as const,
       id,
       topic: formatModuleTitleOfLevel(id),
@@ -52,6 +53,7 @@ export function listCatalogEntries(
           : [
               t('app:course.minutes', { minutes: course.minutes }),
               t(`app:course.difficulty.${course.difficulty}`),
+              t('picker.passGrade', { points: getPassGrade(isCase) }),
               course.skills.map((skill) => t(`app:course.skill.${skill}`)).join(', '),
             ].join(' · '),
     })),
