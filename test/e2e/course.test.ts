@@ -97,6 +97,43 @@ async function enterName(pin: string, name = NAME): Promise<Page> {
   return page;
 }
 
+async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void> {
+  const grades = String(await downloadWith(button(instructor, 'Export grades as CSV')));
+  expect(grades).toContain(`"'${NAME}",33.3,100,0,""\r\n"Jörg",0,"","",""`);
+  const attempts = String(await downloadWith(button(instructor, 'Export attempts as CSV')));
+  expect(attempts).toMatch(
+    /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,100,"Gold"/,
+  );
+  const buffer = await downloadWith(button(instructor, /^Download archive/));
+  const archive = unzipSync(buffer);
+  expect(Object.keys(archive)).toEqual([
+    'results.xlsx',
+    'plan.yaml',
+    expect.stringMatching(/^01 Lab 1 Your first failover\/\d\d Anna b \(1\)\.json$/),
+    expect.stringMatching(/^02 Lab 2/),
+    'records.json',
+  ]);
+  const save = JSON.parse(strFromU8(Object.values(archive)[2] ?? new Uint8Array()));
+  const opened = await openAnySave(save, getBuiltInLevel);
+  expect(opened.ok && opened.value.report().medal).toBe('gold');
+
+  // The debrief is opened from a copy of the course that is loaded from the archive.
+  await instructor.goto(`${fixture.server.url}/#/trainer`);
+  const [chooser] = await Promise.all([
+    instructor.waitForEvent('filechooser'),
+    press(instructor, 'Load archive'),
+  ]);
+  await chooser.setFiles({ name: 'Clustering.zip', mimeType: 'application/zip', buffer });
+  await instructor.getByText('“Clustering” has been loaded.').waitFor();
+  await expectClean(instructor, 'loaded archive', 'dialog');
+  await tabAndPress(instructor.getByRole('dialog').getByRole('link', { name: 'Open' }));
+  expect(String(await downloadWith(button(instructor, 'Export grades as CSV')))).toBe(grades);
+  expect(await readDisplayedPin(instructor)).not.toBe(pin);
+  await press(instructor, /^100 points/);
+  await tabAndPress(instructor.getByRole('link', { name: /Open debrief/ }));
+  await instructor.getByRole('heading', { name: 'Level complete' }).waitFor();
+}
+
 it('an instructor runs a course by keyboard, and a trainee follows it on two computers', {
   timeout: 400_000,
 }, async () => {
@@ -148,40 +185,7 @@ it('an instructor runs a course by keyboard, and a trainee follows it on two com
 
   await instructor.getByText(/^Objective not met/).waitFor();
   await expectClean(instructor, 'gradebook');
-  const grades = String(await downloadWith(button(instructor, 'Export grades as CSV')));
-  expect(grades).toContain(`"'${NAME}",33.3,100,0,""\r\n"Jörg",0,"","",""`);
-  const attempts = String(await downloadWith(button(instructor, 'Export attempts as CSV')));
-  expect(attempts).toMatch(
-    /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,100,"Gold"/,
-  );
-  const buffer = await downloadWith(button(instructor, /^Download archive/));
-  const archive = unzipSync(buffer);
-  expect(Object.keys(archive)).toEqual([
-    'results.xlsx',
-    'plan.yaml',
-    expect.stringMatching(/^01 Lab 1 Your first failover\/\d\d Anna b \(1\)\.json$/),
-    expect.stringMatching(/^02 Lab 2/),
-    'records.json',
-  ]);
-  const save = JSON.parse(strFromU8(Object.values(archive)[2] ?? new Uint8Array()));
-  const opened = await openAnySave(save, getBuiltInLevel);
-  expect(opened.ok && opened.value.report().medal).toBe('gold');
-
-  // The debrief is opened from a copy of the course that is loaded from the archive.
-  await instructor.goto(`${server.url}/#/trainer`);
-  const [chooser] = await Promise.all([
-    instructor.waitForEvent('filechooser'),
-    press(instructor, 'Load archive'),
-  ]);
-  await chooser.setFiles({ name: 'Clustering.zip', mimeType: 'application/zip', buffer });
-  await instructor.getByText('“Clustering” has been loaded.').waitFor();
-  await expectClean(instructor, 'loaded archive', 'dialog');
-  await tabAndPress(instructor.getByRole('dialog').getByRole('link', { name: 'Open' }));
-  expect(String(await downloadWith(button(instructor, 'Export grades as CSV')))).toBe(grades);
-  expect(await readDisplayedPin(instructor)).not.toBe(pin);
-  await press(instructor, /^100 points/);
-  await tabAndPress(instructor.getByRole('link', { name: /Open debrief/ }));
-  await instructor.getByRole('heading', { name: 'Level complete' }).waitFor();
+  await exportAndLoadArchive(instructor, pin);
   expect(pageProblems(home).filter((problem) => !problem.includes('401'))).toEqual([]);
 });
 
