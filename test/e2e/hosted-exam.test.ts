@@ -54,7 +54,7 @@ async function joinAndStartExam(page: Page, pin: string, name: string): Promise<
 async function startBesidePractice(page: Page, pin: string): Promise<Locator> {
   const tab = await page.context().newPage();
   await tab.goto(`${server.url}/#/practice`);
-  const heading = tab.getByRole('heading', { level: 1, name: 'Practice questions' });
+  const heading = tab.getByRole('heading', { level: 1, name: /^Practice/ });
   await heading.waitFor();
   await joinAndStartExam(page, pin, 'Bert');
   await tab.getByRole('heading', { name: 'This page is locked during your exam' }).waitFor();
