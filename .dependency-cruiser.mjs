@@ -120,6 +120,7 @@ export const FOLDERS = {
       'courseware/errors',
       'server',
       'server/verifier',
+      'classroom',
       'exam',
       'lms',
       'scenarios',

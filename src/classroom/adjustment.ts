@@ -2,7 +2,6 @@ import { z } from 'zod/mini';
 import type { GradingPolicy, LabOptions } from './class-record.ts';
 import { MAX_ATTEMPT_LIMIT } from './course-plan.ts';
 import { count, createTextLineSchema, MAX_TEXT_LENGTH } from './fields.ts';
-import type { CourseActivity } from './gradebook.ts';
 
 /** Validates the exceptions that an instructor makes for one trainee in one activity. */
 export const adjustmentSchema = z
@@ -58,21 +57,3 @@ export const adjustOptions = <Options extends { readonly [Name in keyof LabOptio
   ...(isRealTimeExempt && { realTime: false }),
   ...(isAnswerHintAllowed && { answerHint: true }),
 });
-
-/** Returns an activity as one trainee sees it at the wall-clock time `now`. */
-export function adjustActivity(
-  activity: CourseActivity,
-  adjustment: Adjustment | undefined,
-  now: number,
-): CourseActivity {
-  if (adjustment === undefined) return activity;
-  const grading = adjustPolicy(activity.grading, adjustment);
-  const { dueAt, attemptLimit: attempts } = grading;
-  const isReopened = activity.grading.closedAt !== grading.closedAt && now <= (dueAt ?? 0);
-  return {
-    ...activity,
-    grading,
-    state: isReopened ? 'open' : activity.state,
-    settings: { ...adjustOptions(activity.settings, adjustment), dueAt, attempts },
-  };
-}

@@ -1,3 +1,4 @@
+import { type Adjustment, adjustOptions, adjustPolicy } from './adjustment.ts';
 import type { AttemptResult, UngradedReason } from './attempt-result.ts';
 import type { GradingPolicy, GradingRule } from './class-record.ts';
 import type { CourseActivity, GradebookCell } from './gradebook.ts';
@@ -82,3 +83,21 @@ export const hasPassed = (cell: GradebookCell): boolean =>
   typeof cell.exam === 'object'
     ? cell.exam.isPassed
     : (getCountedAttempt(cell)?.score?.medal ?? 'none') !== 'none';
+
+/** Returns an activity as one trainee sees it at the wall-clock time `now`. */
+export function adjustActivity(
+  activity: CourseActivity,
+  adjustment: Adjustment | undefined,
+  now: number,
+): CourseActivity {
+  if (adjustment === undefined) return activity;
+  const grading = adjustPolicy(activity.grading, adjustment);
+  const { dueAt, attemptLimit: attempts } = grading;
+  const isReopened = activity.grading.closedAt !== grading.closedAt && now <= (dueAt ?? 0);
+  return {
+    ...activity,
+    grading,
+    state: isReopened ? 'open' : activity.state,
+    settings: { ...adjustOptions(activity.settings, adjustment), dueAt, attempts },
+  };
+}

@@ -7,9 +7,10 @@ import {
   selectCountedAttempt,
 } from '#classroom';
 import { getDiagnosisPoints, getMedalPoints } from '#exam';
+import type { AttemptVerifier } from './attempt-verifier.ts';
 import { isLabSeat, type Lab } from './class-kinds.ts';
-import type { ServerServices } from './services.ts';
 import { type Checkpoint, findCheckpoints, isStarted, saveCheckpointResult } from './store/checkpoints.ts';
+import type { ClassStore } from './store/class-store.ts';
 
 /** A seat's verified attempts, and the policy that applies to its trainee. */
 export interface LabWork {
@@ -20,7 +21,10 @@ export interface LabWork {
   readonly policy: GradingPolicy;
 }
 
-type Services = Pick<ServerServices, 'store' | 'attempts'>;
+interface Services {
+  readonly store: ClassStore;
+  readonly attempts: AttemptVerifier;
+}
 
 /** Only a course can close a lab. Elsewhere, a trainee can leave a run for good at any time. */
 const hasDeadlines = ({ parent }: Lab): boolean => parent !== undefined;
