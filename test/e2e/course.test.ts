@@ -78,6 +78,8 @@ async function createCourse(): Promise<Page> {
   await press(page, /^Settings: Lab 2/);
   await type(page, 'Attempt limit', '2');
   await type(page, 'Teaching time before (min)', '20');
+  // The headless client that finishes this lab cannot continue a run that the browser started in real time.
+  await page.getByLabel(/^Real-time mode/).uncheck();
   await page.getByLabel('Due date').fill('2099-03-01T18:00');
   await page.getByLabel('Introduction before this activity').selectOption('quorum');
   await expectClean(page, 'lab settings', 'dialog');
@@ -121,7 +123,7 @@ async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void
   await instructor.goto(`${fixture.server.url}/#/trainer`);
   const [chooser] = await Promise.all([
     instructor.waitForEvent('filechooser'),
-    press(instructor, 'Load archive'),
+    press(instructor, /^Load archive/),
   ]);
   await chooser.setFiles({ name: 'Clustering.zip', mimeType: 'application/zip', buffer });
   await instructor.getByText('“Clustering” has been loaded.').waitFor();
