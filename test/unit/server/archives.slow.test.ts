@@ -1,5 +1,4 @@
 import { gzipSync, strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import readXlsxFile from 'read-excel-file/universal';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import {
   ARCHIVE_LIMITS_MB,
@@ -9,17 +8,10 @@ import {
   type Gradebook,
   getExpiryTime,
 } from '#classroom';
-import type { Command } from '#domain';
-import { type CandidatePaperReview, type ExamSessionOverview, gradeRun, type HostedExamResult } from '#exam';
 import { initI18n, loadTranslations } from '#i18n';
 import { ClassStore, openPostgres } from '#server';
-import { createSession, type SaveFile } from '#session';
-import type { InstructorApi } from '../../../src/app/instructor/instructor-api.ts';
-import { createArchive } from '../../../src/app/instructor/retention/create-archive.ts';
 import { readArchive } from '../../../src/app/instructor/retention/read-archive.ts';
 import { replaySeatAttempt } from '../../../src/app/instructor/seat-runs.ts';
-import type { CellValue } from '../../../src/app/instructor/spreadsheet/table.ts';
-import { createWorkbook } from '../../../src/app/instructor/spreadsheet/xlsx.ts';
 import {
   ARCHIVE_TABLES,
   type ArchiveRecords,
@@ -28,13 +20,9 @@ import {
 import { updateCourse } from '../../../src/server/store/class-rows.ts';
 import type { SqlRow } from '../../../src/server/store/database.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
-import { getBuiltInLevel } from '../../levels/support.ts';
-import { readFixture, readJsonFixture } from '../../released/fixtures.ts';
-import type { CourseFixture } from '../../released/server-fixture.ts';
+import { Instructor, listGrades } from '../../support/class/archive-client.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
-import { InstructorClient } from '../../support/class/instructor-client.ts';
-import { play, solutionOf } from '../../support/class/solution.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import {
   outcomeOf,
@@ -46,60 +34,6 @@ import { findFreePort } from '../../support/serve-built-app.ts';
 
 const QUIZ = { quiz: 'Storage', topics: ['70-284.storage'], questions: 4, minutes: 10 };
 
-/** An instructor who makes the same calls as the browser. */
-class Instructor {
-  readonly client: InstructorClient;
-  private readonly url: string;
-  private readonly token: string;
-
-  constructor(url: string, token: string) {
-    this.url = url;
-    this.token = token;
-    this.client = new InstructorClient(url).setToken(token);
-  }
-
-  static async add({ url, trainer }: Pick<TestServer, 'url' | 'trainer'>, name: string): Promise<Instructor> {
-    const { password } = await trainer.addInstructor(name);
-    return new Instructor(url, await new InstructorClient(url).signIn(password, name));
-  }
-
-  readonly api: InstructorApi = async (method, path) => ({
-    ok: true,
-    value: await this.client.request(method, `trainer/${path}`),
-  });
-
-  get<T>(path: string): Promise<T> {
-    return this.client.request('GET', `trainer/${path}`);
-  }
-
-  gradebook({ id }: ClassRecord): Promise<Gradebook> {
-    return this.get(`classes/${id}/gradebook`);
-  }
-
-  async download({ id }: ClassRecord): Promise<Uint8Array> {
-    const archive = await createArchive(this.api, id, {
-      onProgress() {},
-      signal: new AbortController().signal,
-    });
-    return new Uint8Array(await ((archive.ok && archive.value) || expect.fail()).file.arrayBuffer());
-  }
-
-  async upload(body: Blob | Uint8Array) {
-    const headers = { authorization: `Bearer ${this.token}`, 'content-type': 'application/gzip' };
-    const response = await fetch(`${this.url}/class/trainer/archives`, {
-      method: 'POST',
-      headers,
-      body: body as Blob,
-    });
-    return (await response.json()) as { class: ClassRecord; isNew: boolean; code?: string };
-  }
-
-  async load(zip: Uint8Array) {
-    const body = await readArchive(new File([new Uint8Array(zip)], 'Spring term (1).zip'), () => {});
-    return this.upload(body.ok ? body.value : expect.fail(body.error.code));
-  }
-}
-
 /** Returns a gradebook without the values that loading an archive replaces. */
 function withoutIdentity({ activities, rows }: Gradebook): unknown {
   const sorted = rows.toSorted((a, b) => a.name.localeCompare(b.name));
@@ -108,11 +42,6 @@ function withoutIdentity({ activities, rows }: Gradebook): unknown {
     JSON.stringify({ activities, rows: sorted }, (key, value) => (isReplaced(key) ? undefined : value)),
   );
 }
-
-const listGrades = ({ rows }: Gradebook) =>
-  Object.fromEntries(
-    rows.map(({ name, total, cells }) => [name, [total, ...cells.map((cell) => cell?.percent ?? null)]]),
-  );
 
 const dump = ({ store }: TestServer) =>
   Promise.all(DATA_TABLES.map((table) => store.database.all(`select * from ${table}`)));
@@ -345,153 +274,5 @@ describe('an invalid archive', () => {
       'archiveDamaged',
       'archiveDamaged',
     ]);
-  });
-});
-
-describe('an archive from release 265d97c9', () => {
-  const { course: released, responses } = readJsonFixture<CourseFixture>('11/courses.json');
-  const original = responses[`trainer/classes/${released.id}/gradebook`] as Gradebook;
-  const files = unzipSync(readFixture('11/course-archive.zip'));
-
-  it('loads with the same attempts, grades and totals, under grading version 1', async () => {
-    const { class: record } = await nina.load(readFixture('11/course-archive.zip'));
-    const loaded = await nina.gradebook(record);
-    expect(listGrades(loaded)).toEqual(listGrades(original));
-    expect(record.settings).toMatchObject({
-      title: 'Clustering',
-      course: expect.not.objectContaining({ gradingVersion: 2 }),
-    });
-    expect(loaded.activities).toMatchObject(
-      original.activities.map(({ kind, titles }) => ({ kind, titles: { en: titles['en'] } })),
-    );
-    const cellsOf = ({ rows }: Gradebook) => rows.find(({ name }) => name === 'Anna')?.cells ?? [];
-    const [lab, quiz, unfinished, , exam] = cellsOf(loaded);
-    expect(lab?.attempts).toMatchObject(
-      cellsOf(original)[0]?.attempts.map(({ endedAt: _, ...attempt }) => attempt) ?? [],
-    );
-    expect(unfinished).toMatchObject({ attempt: 1, attempts: [] });
-    const debrief = await replaySeatAttempt(nina.api, lab?.seat ?? '', 2);
-    expect(debrief.ok && debrief.value.session.report().medal).toBe('gold');
-    expect((await nina.get<CandidatePaperReview>(`candidates/${quiz?.seat}/paper`)).items).toHaveLength(5);
-    const { evidence } = await nina.get<HostedExamResult>(`candidates/${exam?.seat}/result`);
-    expect(evidence).toEqual(JSON.parse(strFromU8(files['05 Exam Our exam/02 Anna.json'] ?? expect.fail())));
-    expect(
-      (await nina.get<ExamSessionOverview>(`exams/${loaded.activities[4]?.id}`)).candidates,
-    ).toMatchObject([{ points: 964 }]);
-    const preview = await nina.get<Gradebook>(`courses/${record.id}/grading/preview`);
-    expect(
-      cellsOf(preview)
-        .slice(0, 3)
-        .map((cell) => cell?.percent),
-    ).toEqual([100, 100, expect.any(Number)]);
-    expect((await nina.load(readFixture('11/course-archive.zip'))).isNew).toBe(false);
-  });
-
-  it.each([
-    ['class', 0, 100],
-    ['exam session', 4, 96.4],
-  ])('loads a single %s', async (_, column, grade) => {
-    const sheets = await readXlsxFile(new Blob([new Uint8Array(files['results.xlsx'] ?? [])]));
-    const [grades = [], attempts = []] = sheets.map(({ data }) =>
-      data.map((row) => row.map((cell) => (cell ?? '') as CellValue)),
-    );
-    const heading = grades[0]?.[column + 2] ?? '';
-    const workbook = await createWorkbook({
-      Grades: [
-        ['Name', 'Total (%)', heading],
-        ['Anna', grade, grade],
-      ],
-      Attempts: attempts.filter(
-        ([name, activity], index) => index === 0 || (name === 'Anna' && activity === heading),
-      ),
-    });
-    const own = Object.entries(files).filter(
-      ([path]) => path.startsWith(`0${column + 1} `) && path.includes('Anna'),
-    );
-    const archive = {
-      'results.xlsx': new Uint8Array(await workbook.arrayBuffer()),
-      ...Object.fromEntries(own.map(([path, file]) => [`01${path.slice(2)}`, file])),
-    };
-    const { class: record } = await nina.load(zipSync(archive));
-    expect([record.settings.title, record.settings.course]).toEqual(['Spring term', undefined]);
-    expect(listGrades(await nina.gradebook(record))).toEqual({ Anna: [grade, grade] });
-  });
-
-  it('loads an LMS course from a German workbook, with namesakes, a late attempt and an instructor’s action', async () => {
-    const level = getBuiltInLevel('00-first-five-minutes');
-    const solve = (seed: number) => play(createSession({ level, seed }), solutionOf(level, seed)).save();
-    const idle = (seed: number) =>
-      play(createSession({ level, seed }), { entries: [], endMs: DAY_MS }).save();
-    const helped = createSession({ level, seed: 2 });
-    helped.submit({ type: 'pressPowerButton', device: 'NODE2' } as Command, 'instructor');
-    const heading = 'Übung 1: Ihr erstes Failover';
-    const archive: Record<string, Uint8Array> = {};
-    const addAttempt = (
-      file: string,
-      name: string,
-      attempt: number,
-      save: SaveFile,
-      graded: string,
-      day?: number,
-    ) => {
-      archive[`01 Übung 1/${file} Anna B (${attempt}).json`] = strToU8(JSON.stringify(save));
-      const [date, points, minutes] = day
-        ? [new Date(2026, 0, day), gradeRun(save.report ?? expect.fail()), save.at / 60_000]
-        : ['', '', ''];
-      return [
-        name,
-        heading,
-        level.id,
-        attempt,
-        date,
-        'Status',
-        graded,
-        points,
-        '',
-        '',
-        '',
-        minutes,
-        '',
-        0,
-        0,
-      ];
-    };
-    const workbook = await createWorkbook({
-      Noten: [
-        ['Name', 'Gesamt', heading],
-        ['Anna B', 0, 0],
-        ['Anna B.', 0, ''],
-      ],
-      Versuche: [
-        Array(15).fill('Spalte'),
-        addAttempt('02', 'Anna B', 1, solve(1), 'nein', 1),
-        addAttempt('02', 'Anna B', 2, idle(1), 'ja', 2),
-        addAttempt('01', 'Anna B.', 1, solve(2), 'nicht gewertet: verspätet', 3),
-        addAttempt('01', 'Anna B.', 2, helped.save(), 'nein'),
-      ],
-    });
-    const sorted = Object.fromEntries(Object.entries(archive).sort(([a], [b]) => a.localeCompare(b)));
-    const { class: record } = await nina.load(
-      zipSync({ ...sorted, 'results.xlsx': new Uint8Array(await workbook.arrayBuffer()) }),
-    );
-    const loaded = await nina.gradebook(record);
-    expect(listGrades(loaded)).toEqual({ 'Anna B': [0, 0], 'Anna B.': [0, null] });
-    expect(loaded.activities).toMatchObject([{ grading: { rule: 'latest' } }]);
-    const desks = await nina.client.desks(loaded.activities[0]?.id ?? '');
-    expect(desks.find(({ name }) => name === 'Anna B.')).toMatchObject({
-      seed: 2,
-      doubt: null,
-      row: { helped: 1 },
-    });
-  });
-
-  it('is rejected if a save is missing or has been changed', async () => {
-    const path = '01 Lab 1 Your first failover/02 Anna (2).json';
-    const { [path]: save = expect.fail(), ...incomplete } = files;
-    const changed = { ...files, [path]: strToU8(strFromU8(save).replace('"gold"', '"none"')) };
-    for (const content of [incomplete, changed])
-      expect(
-        await readArchive(new File([new Uint8Array(zipSync(content))], 'a.zip'), () => {}),
-      ).toMatchObject({ error: { code: 'archiveDamaged' } });
   });
 });

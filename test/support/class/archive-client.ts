@@ -1,0 +1,66 @@
+import { expect } from 'vitest';
+import type { ClassRecord, Gradebook } from '#classroom';
+import type { InstructorApi } from '../../../src/app/instructor/instructor-api.ts';
+import { createArchive } from '../../../src/app/instructor/retention/create-archive.ts';
+import { readArchive } from '../../../src/app/instructor/retention/read-archive.ts';
+import { InstructorClient } from './instructor-client.ts';
+import type { TestServer } from './test-server.ts';
+
+/** An instructor who makes the same calls as the browser. */
+export class Instructor {
+  readonly client: InstructorClient;
+  private readonly url: string;
+  private readonly token: string;
+
+  constructor(url: string, token: string) {
+    this.url = url;
+    this.token = token;
+    this.client = new InstructorClient(url).setToken(token);
+  }
+
+  static async add({ url, trainer }: Pick<TestServer, 'url' | 'trainer'>, name: string): Promise<Instructor> {
+    const { password } = await trainer.addInstructor(name);
+    return new Instructor(url, await new InstructorClient(url).signIn(password, name));
+  }
+
+  readonly api: InstructorApi = async (method, path) => ({
+    ok: true,
+    value: await this.client.request(method, `trainer/${path}`),
+  });
+
+  get<T>(path: string): Promise<T> {
+    return this.client.request('GET', `trainer/${path}`);
+  }
+
+  gradebook({ id }: ClassRecord): Promise<Gradebook> {
+    return this.get(`classes/${id}/gradebook`);
+  }
+
+  async download({ id }: ClassRecord): Promise<Uint8Array> {
+    const archive = await createArchive(this.api, id, {
+      onProgress() {},
+      signal: new AbortController().signal,
+    });
+    return new Uint8Array(await ((archive.ok && archive.value) || expect.fail()).file.arrayBuffer());
+  }
+
+  async upload(body: Blob | Uint8Array) {
+    const headers = { authorization: `Bearer ${this.token}`, 'content-type': 'application/gzip' };
+    const response = await fetch(`${this.url}/class/trainer/archives`, {
+      method: 'POST',
+      headers,
+      body: body as Blob,
+    });
+    return (await response.json()) as { class: ClassRecord; isNew: boolean; code?: string };
+  }
+
+  async load(zip: Uint8Array) {
+    const body = await readArchive(new File([new Uint8Array(zip)], 'Spring term (1).zip'), () => {});
+    return this.upload(body.ok ? body.value : expect.fail(body.error.code));
+  }
+}
+
+export const listGrades = ({ rows }: Gradebook) =>
+  Object.fromEntries(
+    rows.map(({ name, total, cells }) => [name, [total, ...cells.map((cell) => cell?.percent ?? null)]]),
+  );
