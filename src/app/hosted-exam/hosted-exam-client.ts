@@ -295,9 +295,10 @@ export async function openHostedExamClient(
   onOver: () => void,
 ): Promise<Result<HostedExamClient, ApiError>> {
   const { storage } = services;
-  if (!(await hasHostedExamRecord(storage, pin, token))) await deleteHostedExamData(storage, pin);
-  const shared = await openHostedExamRecord(storage, pin);
   const response = await apiRequest<SeatResponse>('GET', 'exam', { token });
+  const status = response.ok ? response.value.now : undefined;
+  if (!(await hasHostedExamRecord(storage, pin, token, status))) await deleteHostedExamData(storage, pin);
+  const shared = await openHostedExamRecord(storage, pin);
   if (!response.ok && (response.error.code !== 'noServer' || shared.get() === null))
     return err(response.error);
   if (response.ok && shared.get() === null) {

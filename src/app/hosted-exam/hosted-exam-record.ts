@@ -50,13 +50,19 @@ export async function cacheExamPaper(
   await store.write(paperKey(pin), paper);
 }
 
-/** Whether this browser has an exam record for this PIN and token. */
+/**
+ * Whether this browser has an exam record for this PIN and token. A trainee who is removed from a course's exam
+ * returns with the same token, so the record must also have the start time in the server's `status`.
+ */
 export async function hasHostedExamRecord(
   store: KeyValueStore,
   pin: string,
   token: string,
+  status?: CandidateExamStatus,
 ): Promise<boolean> {
-  return parse(await store.read(recordKey(pin)))?.token === token;
+  const record = parse(await store.read(recordKey(pin)));
+  if (record?.token !== token) return false;
+  return status === undefined || record.now.begunAt === null || record.now.begunAt === status.begunAt;
 }
 
 /**

@@ -37,9 +37,12 @@ function listEntries(api: InstructorApi, { activities, rows }: Gradebook): reado
           load: () => loadSave(api, cell.seat, attempt),
         }));
       }
-      return typeof cell.exam === 'object'
-        ? [{ path: `${path}.json`, load: () => loadEvidence(api, cell.seat) }]
-        : [];
+      return (cell.sittings ?? [cell]).flatMap(({ seat, exam }, index, { length }) => {
+        const suffix = length > 1 ? ` (${index + 1})` : '';
+        return typeof exam === 'object'
+          ? { path: `${path}${suffix}.json`, load: () => loadEvidence(api, seat) }
+          : [];
+      });
     }),
   );
 }
