@@ -56,7 +56,7 @@ describe('an archive from release 265d97c9', () => {
     expect(evidence).toEqual(JSON.parse(strFromU8(files['05 Exam Our exam/02 Anna.json'] ?? expect.fail())));
     expect(
       (await nina.get<ExamSessionOverview>(`exams/${loaded.activities[4]?.id}`)).candidates,
-    ).toMatchObject([{ points: 964 }]);
+    ).toMatchObject([{ points: 964, done: 23, tasks: 24 }]);
     const preview = await nina.get<Gradebook>(`courses/${record.id}/grading/preview`);
     expect(
       cellsOf(preview)
@@ -64,6 +64,9 @@ describe('an archive from release 265d97c9', () => {
         .map((cell) => cell?.percent),
     ).toEqual([100, 100, expect.any(Number)]);
     expect((await nina.load(readFixture('11/course-archive.zip'))).isNew).toBe(false);
+    const anna = loaded.rows.find(({ name }) => name === 'Anna');
+    await nina.client.request('POST', `trainer/seats/${anna?.id}/name`, { name: 'Anne' });
+    expect(listGrades(await nina.gradebook(record))['Anne']).toEqual(listGrades(original)['Anna']);
   });
 
   it.each([

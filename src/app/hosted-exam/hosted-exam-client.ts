@@ -296,8 +296,8 @@ export async function openHostedExamClient(
 ): Promise<Result<HostedExamClient, ApiError>> {
   const { storage } = services;
   const response = await apiRequest<SeatResponse>('GET', 'exam', { token });
-  const status = response.ok ? response.value.now : undefined;
-  if (!(await hasHostedExamRecord(storage, pin, token, status))) await deleteHostedExamData(storage, pin);
+  const seatSeed = response.ok ? response.value.facts.seatSeed : undefined;
+  if (!(await hasHostedExamRecord(storage, pin, token, seatSeed))) await deleteHostedExamData(storage, pin);
   const shared = await openHostedExamRecord(storage, pin);
   if (!response.ok && (response.error.code !== 'noServer' || shared.get() === null))
     return err(response.error);

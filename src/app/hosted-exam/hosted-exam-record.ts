@@ -50,19 +50,16 @@ export async function cacheExamPaper(
   await store.write(paperKey(pin), paper);
 }
 
-/**
- * Whether this browser has an exam record for this PIN and token. A trainee who is removed from a course's exam
- * returns with the same token, so the record must also have the start time in the server's `status`.
- */
+/** Whether this browser has an exam record for this PIN and token and, if both seeds are known, this seat. */
 export async function hasHostedExamRecord(
   store: KeyValueStore,
   pin: string,
   token: string,
-  status?: CandidateExamStatus,
+  seatSeed?: number,
 ): Promise<boolean> {
   const record = parse(await store.read(recordKey(pin)));
-  if (record?.token !== token) return false;
-  return status === undefined || record.now.begunAt === null || record.now.begunAt === status.begunAt;
+  const storedSeed = record?.facts.seatSeed ?? seatSeed;
+  return record?.token === token && (seatSeed === undefined || storedSeed === seatSeed);
 }
 
 /**

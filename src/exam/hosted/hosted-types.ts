@@ -73,6 +73,8 @@ export interface ExamDetailsBeforeStart extends ExamAvailabilityWindow {
   readonly exam: Exam;
   /** Present if the session is an activity in a course. */
   readonly coursePin?: string;
+  /** In a course, a seat that is removed and created again has the same token, but a different seed. */
+  readonly seatSeed?: number;
 }
 
 /** The tasks that are sent to a candidate. Lab levels have no solution, hints or coach. */

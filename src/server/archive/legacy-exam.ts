@@ -7,20 +7,17 @@ import {
   type SignedExamEvidence,
   type StoredExamSettings,
 } from '#exam';
-import { hashOf } from '#kernel';
 import { loadArchivedQuestionBanks } from '#released';
 import type { ActivityDefinition } from '../class-kinds.ts';
 import { type ActivitySources, draftActivity } from '../course/create-activity.ts';
 import type { ExamSessionContent } from '../exam/exam-content.ts';
+import { ARCHIVED_RESULT_VERSION } from '../exam/exam-store.ts';
 import type { ClassDraft } from '../new-class.ts';
 import { HttpError } from '../requests.ts';
 import { newVerificationCode } from '../secrets.ts';
 import { fromJson, toJson } from '../store/json.ts';
 import { readOrReject, requireValid } from './archive-records.ts';
 import type { LegacyTarget } from './legacy-target.ts';
-
-/** The version of a result that came without the candidate's submissions. The server's own start at 1. */
-const ARCHIVED_RESULT_VERSION = 0;
 
 /** Rebuilds a quiz's or exam's session and its candidates' results, and returns the activity. */
 export async function convertLegacyExam(
@@ -69,8 +66,7 @@ export async function convertLegacyExam(
       version: ARCHIVED_RESULT_VERSION,
       code: newVerificationCode(),
       made: finishedAt,
-      // The grader's hash of the rows above, which tells it that the result is up to date.
-      basis: hashOf([1, [], withdrawn, extra, true]),
+      basis: '',
       evidence: toJson(evidence),
     });
   }

@@ -22,7 +22,7 @@ import { HttpError } from '../requests.ts';
 import { newVerificationCode } from '../secrets.ts';
 import type { VerifierProcess } from '../verifier/verifier-process.ts';
 import type { ExamSessionContent } from './exam-content.ts';
-import type { CandidateRecord, ResultRecord } from './exam-store.ts';
+import { ARCHIVED_RESULT_VERSION, type CandidateRecord, type ResultRecord } from './exam-store.ts';
 import type { ExamSeat, HostedExamService } from './hosted-exam-service.ts';
 import type { SigningKey } from './signing.ts';
 import { verifyLabs } from './verify-labs.ts';
@@ -119,6 +119,7 @@ export class ExamGrader {
     const submission = await this.submissionOf(seat);
     if (submission === null) return { result: null, unverified: [] };
     const previous = await this.exams.store.result(seat.id);
+    if (previous?.version === ARCHIVED_RESULT_VERSION) return { result: previous, unverified: [] };
     const isRenamed = previous?.evidence.version === 2 && previous.evidence.held.candidate !== seat.name;
     if (previous?.basis === submission.basis && !isRenamed)
       return { result: previous, unverified: undecided(omittedLabs(previous.evidence), submission) };

@@ -13,6 +13,7 @@ import type { ClassStore } from '../store/class-store.ts';
 import { toJson } from '../store/json.ts';
 import { collectExamSessionContent, type ExamSource } from './exam-content.ts';
 import type { ExamGrader } from './exam-grader.ts';
+import { ARCHIVED_RESULT_VERSION } from './exam-store.ts';
 import { getLiveSessionDetails, getRetentionEnd, type HostedExamService } from './hosted-exam-service.ts';
 import { isReviewHeld, listOpenExtensions } from './review-hold.ts';
 import { listSittings } from './sittings.ts';
@@ -47,7 +48,7 @@ export async function getExamSessionOverview(
   session: ExamSession,
 ): Promise<ExamSessionOverview> {
   const { id, pin, isLocked, parent } = session;
-  const [settings, { exam, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
+  const [settings, { exam, stock, levels }] = await Promise.all([exams.settings(id), exams.getContent(id)]);
   const [seats, requested, records, sittings] = await Promise.all([
     store.seatsOf(id),
     store.requestedSeats(id),
@@ -63,6 +64,10 @@ export async function getExamSessionOverview(
     const own = sittings.filter((one) => one.trainee === trainee);
     const { sitting, items } = await exams.getCandidatePaper(id, record);
     const { result, unverified } = await grader.gradingOf(seat);
+    // An archive can provide a result without its submissions.
+    const isArchived = result?.version === ARCHIVED_RESULT_VERSION;
+    const { tasks } = isArchived ? result.evidence.sitting : applyExamActions(sitting, submissions.acts);
+    const questions = isArchived ? stock.items : items;
     candidates.push({
       id: seat.id,
       name: seat.name,
@@ -70,9 +75,8 @@ export async function getExamSessionOverview(
       isAskedFor: requested.has(seat.id),
       now,
       heard: record.heard,
-      done: applyExamActions(sitting, submissions.acts).tasks.filter((task) => isTaskComplete(task, items))
-        .length,
-      tasks: sitting.tasks.length,
+      done: tasks.filter((task) => isTaskComplete(task, questions)).length,
+      tasks: tasks.length,
       points: result?.evidence.result.points ?? null,
       isPassed: result?.evidence.result.isPassed ?? false,
       unverified: unverified.map((task) => ({

@@ -40,6 +40,9 @@ export interface ReceivedLabRun extends LabRunReceipt {
   readonly run: LabRun;
 }
 
+/** The version of a result that an archive provided without its submissions. It cannot be regraded. */
+export const ARCHIVED_RESULT_VERSION = 0;
+
 /** One version of a candidate's graded result. */
 export interface ResultRecord {
   readonly version: number;

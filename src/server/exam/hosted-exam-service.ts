@@ -174,7 +174,7 @@ export class HostedExamService {
         exam: content.exam,
         from,
         until,
-        ...(parent && { coursePin: parent.coursePin }),
+        ...(parent && { coursePin: parent.coursePin, seatSeed: seat.seed }),
       },
       now: { ...now, session: getLiveSessionDetails(settings) },
       paper: candidate.begunAt === null ? null : await this.getCandidatePaper(seat.classId, candidate),

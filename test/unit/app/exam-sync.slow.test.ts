@@ -13,6 +13,7 @@ import { openCrossTabStore } from '../../../src/app/store/cross-tab-store.ts';
 import { EXAM_LOCKS_KEY, parseExamLocks } from '../../../src/app/store/exam-locks.ts';
 import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
+import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { play, solutionOf } from '../../support/class/solution.ts';
 import { startTestServer } from '../../support/class/test-server.ts';
 
@@ -35,11 +36,11 @@ async function startExam() {
   });
   const store = createInMemoryStore();
   const examLocks = await openCrossTabStore(store, EXAM_LOCKS_KEY, parseExamLocks);
-  const open = async () => {
+  const open = async (seat = { pin, token }) => {
     const opened = await openHostedExamClient(
       { storage: store, examLocks } as AppServices,
-      pin,
-      token,
+      seat.pin,
+      seat.token,
       () => {},
     );
     const page = opened.ok ? opened.value : expect.fail();
@@ -98,6 +99,23 @@ it('finished labs are resent to a server that was restored from an earlier backu
   await expect.poll(() => exam.record.get().now.isOver, POLL).toBe(true);
   for (const table of ['exam_acts', 'exam_runs']) await server.store.database.all(`delete from ${table}`);
   await expect.poll(() => labGrades(exam), POLL).toEqual([100, 100, 100, 100, 100]);
+});
+
+it('a trainee who is removed from a quiz starts again without their old answers', async () => {
+  const { server, open } = await startExam();
+  const course = await CourseClient.create(server.trainer, [
+    { quiz: 'Storage', topics: ['70-284.storage'], questions: 2, minutes: 10 },
+  ]);
+  await course.setState(0, 'open');
+  const anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+  const first = await open(await anna.enter(course.activities[0]));
+  await first.begin();
+  first.dispatch({ act: 'finish' });
+  await expect.poll(() => first.record.get().now.isOver, POLL).toBe(true);
+  first.close();
+  await server.trainer.request('DELETE', `trainer/seats/${(await anna.progress()).trainee.cells[0]?.seat}`);
+  const second = await open(await anna.enter(course.activities[0]));
+  expect([second.record.get().acts, second.paper.get()]).toEqual([[], null]);
 });
 
 describe('the exam lock', () => {
