@@ -79,7 +79,7 @@ async function createCourse(): Promise<Page> {
   await type(page, 'Attempt limit', '2');
   await type(page, 'Teaching time before (min)', '20');
   // The headless client that finishes this lab cannot continue a run that the browser started in real time.
-  await page.getByLabel(/^Real-time mode/).uncheck();
+  await page.getByRole('checkbox', { name: 'Real-time mode' }).uncheck();
   await page.getByLabel('Due date').fill('2099-03-01T18:00');
   await page.getByLabel('Introduction before this activity').selectOption('quorum');
   await expectClean(page, 'lab settings', 'dialog');
@@ -101,7 +101,7 @@ async function enterName(pin: string, name = NAME): Promise<Page> {
 
 async function exportAndLoadArchive(instructor: Page, pin: string): Promise<void> {
   const grades = String(await downloadWith(button(instructor, 'Export grades as CSV')));
-  expect(grades).toContain(`"'${NAME}",33.3,100,0,""\r\n"Jörg",0,"","",""`);
+  expect(grades).toContain(`"'${NAME}",50,100,0,"","","Quiz: Storage"\r\n"Jörg","","","","","","Lab 1: `);
   const attempts = String(await downloadWith(button(instructor, 'Export attempts as CSV')));
   expect(attempts).toMatch(
     /"Lab 1: [^"]+","00-first-five-minutes",1,[\d-]{10} [\d:]{5},"completed","yes",100,100,"Gold"/,

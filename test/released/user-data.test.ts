@@ -4,7 +4,6 @@ import { parseYaml } from '#authoring';
 import type { ExamEvidence } from '#exam';
 import { replayRun } from '#released';
 import { type SaveFile, saveToRecordedRun } from '#session';
-import { readSeat } from '../../src/app/store/stored-seat.ts';
 import { parseExamRecord } from '../../src/app/exam/exam-record.ts';
 import { hashQuestionBank, loadBankForRunningExam } from '../../src/app/exam/question-bank.ts';
 import { readPlan } from '../../src/app/instructor/course/plan-file.ts';
@@ -15,6 +14,7 @@ import { type ProgressFile, readStudyData } from '../../src/app/progress/progres
 import { parseReviewSchedule } from '../../src/app/progress/review-schedule.ts';
 import { createInMemoryStore } from '../../src/app/store/key-value-store.ts';
 import { parseRun, type RunRecord } from '../../src/app/store/runs.ts';
+import { readSeat } from '../../src/app/store/stored-seat.ts';
 import { evidenceVerdict } from '../support/class/evidence-verdict.ts';
 import { play } from '../support/class/solution.ts';
 import { readFixture, readJsonFixture } from './fixtures.ts';
