@@ -44,6 +44,8 @@ export interface GradingPolicy {
   readonly openedAt?: number | undefined;
   /** When the instructor closed the activity. Absent while it is open, and before it is first opened. */
   readonly closedAt?: number | undefined;
+  /** The closing times and due dates that had passed when the instructor changed them. */
+  readonly earlierCutoffs?: readonly number[];
   /** Present if nobody had started the activity when it was closed. */
   readonly isUnused?: true | undefined;
   /** The number of attempts that can be graded. */

@@ -41,7 +41,8 @@ export function getGradingOutlook(
   policy: GradingPolicy,
   now: number,
 ): { readonly notice?: UngradedReason; readonly attemptsLeft?: number } {
-  const used = attempts.filter(isGradableAttempt).length;
+  // A run that was graded as it stood can still be continued if the lab is open.
+  const used = attempts.filter((one) => isGradableAttempt(one) && one.ending !== 'unfinished').length;
   const notice = findUngradedReason(policy, now, used);
   if (notice !== null) return { notice };
   return policy.attemptLimit === undefined ? {} : { attemptsLeft: policy.attemptLimit - used };

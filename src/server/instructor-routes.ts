@@ -45,7 +45,6 @@ export function addClassRoutes(
     const draft = draftLab(deriveClassId('lab', ownership.owner, requestId), level, {
       ...options,
       ...ownership,
-      grading: { version: 2 },
     });
     return toClassRecord(await getOrCreateClass(store, draft));
   });

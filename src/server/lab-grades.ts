@@ -19,6 +19,17 @@ export interface LabWork {
   readonly attempt: number;
   readonly attempts: readonly AttemptResult[];
   readonly policy: GradingPolicy;
+  /**
+   * Wall-clock times at which the trainee was given a grade, such as a deadline that was later extended. Under
+   * grading version 2, work after such a time can raise the grade but cannot lower it.
+   */
+  readonly gradedAt: readonly number[];
+}
+
+export interface LabGrade {
+  /** The attempts with their points, including a run that is graded as it stood. */
+  readonly attempts: readonly AttemptResult[];
+  readonly counted: AttemptResult | null;
 }
 
 interface Services {
@@ -26,11 +37,8 @@ interface Services {
   readonly attempts: AttemptVerifier;
 }
 
-/** Only a course can close a lab. Elsewhere, a trainee can leave a run for good at any time. */
-const hasDeadlines = ({ parent }: Lab): boolean => parent !== undefined;
-
-const pointsOf = (attempts: readonly AttemptResult[], policy: GradingPolicy): number =>
-  selectCountedAttempt(attempts, policy.rule ?? 'best', policy)?.score?.points ?? -1;
+/** Returns the run that a seat had not finished at a wall-clock time. */
+type UnfinishedRuns = (seat: string, time: number | undefined) => AttemptResult | undefined;
 
 /** Converts a verified result, whose points depend on the medal alone, to the lab's grading version. */
 export function scoreAttempt({ grading, isCase }: Lab, result: AttemptResult): AttemptResult {
@@ -40,31 +48,47 @@ export function scoreAttempt({ grading, isCase }: Lab, result: AttemptResult): A
   return { ...result, score: { ...score, points: getMedalPoints(score.points) + diagnosis, diagnosis } };
 }
 
-/**
- * Returns each seat's attempts with their points, including a run that was unfinished at the seat's cutoff, and
- * with the reason for any attempt that the policy excludes.
- */
+/** Grades the work of a lab's seats at the wall-clock time `now`. */
 export async function gradeLabWork(
   services: Services,
   lab: Lab,
   work: readonly LabWork[],
   now: number,
-): Promise<ReadonlyMap<string, readonly AttemptResult[]>> {
-  const unfinished = await gradeUnfinishedRuns(services, lab, work, now);
+): Promise<ReadonlyMap<string, LabGrade>> {
+  const listTimes = ({ policy, gradedAt }: LabWork): readonly number[] => {
+    const cutoff = getCutoff(policy) ?? Number.POSITIVE_INFINITY;
+    return lab.grading?.version === 2
+      ? [cutoff, ...gradedAt].filter((time) => time <= Math.min(cutoff, now))
+      : [];
+  };
+  const runs = await gradeUnfinishedRuns(services, work, listTimes);
+  const pointsOf = ({ counted }: LabGrade) => counted?.score?.points ?? -1;
   return new Map(
-    work.map(({ seat, attempts, policy }) => {
-      const score = (results: readonly AttemptResult[]) => results.map((one) => scoreAttempt(lab, one));
-      const [ended, cutOff] = [score(attempts), score(withUnfinishedRun(attempts, unfinished.get(seat)))];
-      // Without a deadline, the trainee may still be playing, so their run must not lower an earlier grade.
-      const all = hasDeadlines(lab) || pointsOf(cutOff, policy) > pointsOf(ended, policy) ? cutOff : ended;
-      const reasons = findUngradedAttempts(all, policy);
-      const explain = (one: AttemptResult) => {
-        const ungraded = reasons.get(one.attempt);
-        return ungraded === undefined ? one : { ...one, ungraded };
-      };
-      return [seat, all.map(explain)];
+    work.map((one) => {
+      const best = [getCutoff(one.policy), ...listTimes(one)]
+        .map((time) => gradeUntil(lab, one, time, runs))
+        .reduce((kept, other) => (pointsOf(other) > pointsOf(kept) ? other : kept));
+      return [one.seat, { ...best, attempts: withUngradedReasons(best.attempts, one.policy) }];
     }),
   );
+}
+
+/** Grades the work that had arrived by a time, or all of it. */
+function gradeUntil(lab: Lab, work: LabWork, time: number | undefined, runs: UnfinishedRuns): LabGrade {
+  const { seat, policy } = work;
+  const attempts = withUnfinishedRun(work.attempts, runs(seat, time)).map((one) => scoreAttempt(lab, one));
+  return {
+    attempts,
+    counted: selectCountedAttempt(attempts, policy.rule ?? 'best', { ...policy, dueAt: time }),
+  };
+}
+
+function withUngradedReasons(attempts: readonly AttemptResult[], policy: GradingPolicy) {
+  const reasons = findUngradedAttempts(attempts, policy);
+  return attempts.map((one) => {
+    const ungraded = reasons.get(one.attempt);
+    return ungraded === undefined ? one : { ...one, ungraded };
+  });
 }
 
 /** The unfinished run takes the place of whatever became of it later. */
@@ -72,29 +96,31 @@ function withUnfinishedRun(attempts: readonly AttemptResult[], run: AttemptResul
   if (run === undefined) return attempts;
   const later = attempts.find(({ attempt }) => attempt === run.attempt);
   const isFinishedLate = later?.score != null && later.row?.outcome !== 'running';
-  return [
-    ...attempts.filter((one) => one !== later),
-    { ...run, ...(isFinishedLate && { isFinishedLate }) },
-  ].sort((a, b) => a.attempt - b.attempt);
+  const others = attempts.filter((one) => one !== later);
+  return [...others, { ...run, ...(isFinishedLate && { isFinishedLate }) }].sort(
+    (a, b) => a.attempt - b.attempt,
+  );
 }
 
-async function gradeUnfinishedRuns(services: Services, lab: Lab, work: readonly LabWork[], now: number) {
+async function gradeUnfinishedRuns(
+  services: Services,
+  work: readonly LabWork[],
+  listTimes: (work: LabWork) => readonly number[],
+): Promise<UnfinishedRuns> {
+  const byTime = new Map<number, Map<string, LabWork>>();
+  for (const one of work)
+    for (const time of listTimes(one))
+      if (!hasEndedBy(one, one.attempt, time))
+        byTime.set(time, (byTime.get(time) ?? new Map()).set(one.seat, one));
   const runs = new Map<string, AttemptResult>();
-  if (lab.grading?.version !== 2) return runs;
-  const byCutoff = new Map<number, Map<string, LabWork>>();
-  for (const one of work) {
-    const cutoff = hasDeadlines(lab) ? getCutoff(one.policy) : now;
-    if (cutoff === undefined || cutoff > now || hasEndedBy(one, one.attempt, cutoff)) continue;
-    byCutoff.set(cutoff, (byCutoff.get(cutoff) ?? new Map()).set(one.seat, one));
-  }
-  for (const [cutoff, seats] of byCutoff)
-    for (const checkpoint of await findCheckpoints(services.store.db, [...seats.keys()], cutoff)) {
+  for (const [time, seats] of byTime)
+    for (const checkpoint of await findCheckpoints(services.store.db, [...seats.keys()], time)) {
       const { seat, state } = checkpoint;
-      if (!isStarted(state) || hasEndedBy(seats.get(seat), state.attempt, cutoff)) continue;
+      if (!isStarted(state) || hasEndedBy(seats.get(seat), state.attempt, time)) continue;
       const result = checkpoint.result ?? (await gradeCheckpoint(services, checkpoint));
-      if (result !== null) runs.set(seat, { ...result, endedAt: Math.min(state.heard, cutoff) });
+      if (result !== null) runs.set(`${seat} ${time}`, { ...result, endedAt: Math.min(state.heard, time) });
     }
-  return runs;
+  return (seat, time) => runs.get(`${seat} ${time}`);
 }
 
 const hasEndedBy = (work: LabWork | undefined, attempt: number, time: number): boolean =>

@@ -36,7 +36,7 @@ export interface ClassDraft<Definition extends ClassDefinition = ClassDefinition
 export function draftLab(
   id: string,
   level: CompiledLevel,
-  options: Pick<LabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil' | 'grading'>,
+  options: Pick<LabDefinition, 'title' | 'owner' | 'levelId' | 'seeds' | 'clock' | 'keptUntil'>,
 ): ClassDraft<LabDefinition> {
   // Levels compiled on the server also contain their validation runs, which players do not need.
   const body = toJson({ ...level, blunders: undefined });

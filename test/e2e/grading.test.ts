@@ -40,8 +40,10 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
 
   for (const name of [/^Hint for/, /^Next hint/, /^Next hint/]) await button(anna, name).click();
   await dialog.getByText('you lose the 30 points for the diagnosis').waitFor();
+  await expectClean(anna, 'answer hint warning', 'dialog');
   await button(dialog, 'Show the answer').click();
   await anna.getByText('You have seen the answer').waitFor();
+  await anna.getByText('and none for the diagnosis').waitFor();
   await button(anna, /Menu/).click();
   expect(await anna.locator('.menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
   await button(anna, 'Restart level').click();

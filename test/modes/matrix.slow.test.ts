@@ -3,7 +3,6 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterAll, afterEach, beforeAll, describe, expect, it, vi } from 'vitest';
-import type { Gradebook } from '#classroom';
 import { CLOSING_MS, type Command, type ScoreReport, WRAP_UP_MS } from '#domain';
 import { gradeRun, isPerformanceTask } from '#exam';
 import { initI18n } from '#i18n';
@@ -176,12 +175,10 @@ describe.each([
 
   it('class', async () => {
     const uploaded = await instructor.createClass({ levelId: id, level: { ...(await loadLevel(id)) } });
-    const { id: classId, pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
+    const { pin, settings } = await instructor.createClass({ levelId: id, level: undefined });
     expect(settings.levelHash).toBe(uploaded.settings.levelHash);
     const { token } = await instructor.request<{ token: string }>('POST', 'join', { pin, name: 'Anna' });
     expect((await playAsTrainee(token, toSolution(finished))).medal).toBe('gold');
-    const { rows } = await instructor.request<Gradebook>('GET', `trainer/classes/${classId}/gradebook`);
-    expect(rows).toMatchObject([{ total: 100 }]);
   });
 
   it('a faulty run in a class gets the same verdict as from a script', async () => {

@@ -2,12 +2,12 @@ import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { getDiagnosisPoints, gradeLab } from '#exam';
 import { ok } from '#kernel';
-import { hasSeenAnswerHint, isCase } from '#session';
+import { isCase, type Session } from '#session';
 import { apiRequest } from '../api/api-request.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
-import type { Game } from '../game/game.ts';
 import { getRestartKind } from '../game/lab-rules.ts';
 import { useSessionValue } from '../game/use-frame.ts';
+import { useHasSeenAnswer } from '../game/use-seen-answer.ts';
 import { describePoints } from './grade-text.ts';
 import type { ActiveSeat } from './open-seat.ts';
 
@@ -58,21 +58,28 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const { notice, attemptsLeft } = useGradingOutlook(activeSeat);
   const { game, seat } = activeSeat;
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
+  const hasSeenAnswer = useHasSeenAnswer(game);
+  const kind = hasSeenAnswer ? 'forfeited' : isCase(game.session.level) ? 'case' : 'graded';
   const rule = seat.settings.grading?.rule;
   return (
     <>
       {game.grading !== null && isRunning && notice === undefined && (
-        <p className="class-quiet">
-          {t(isCase(game.session.level) ? 'grading:lab.case' : 'grading:lab.graded')}
-        </p>
+        <p className="class-quiet">{t(`grading:lab.${kind}`)}</p>
       )}
-      {game.grading !== null && !isRunning && <p>{t('grading:lab.result', { points: describeRun(game) })}</p>}
+      {game.grading !== null && !isRunning && (
+        <p>{t('grading:lab.result', { points: describeRun(game.session, hasSeenAnswer) })}</p>
+      )}
       {game.grading !== null && !isRunning && notice === undefined && rule !== undefined && (
         <p className="class-quiet">{t(`grading:rule.${rule}`)}</p>
       )}
       {notice !== undefined && (
         <p className="app-notice" role="status">
           {t(`strip.notGraded.${notice}`)}
+          {game.isReview &&
+            isRunning &&
+            game.grading !== null &&
+            kind === 'case' &&
+            ` ${t('grading:lab.review')}`}
         </p>
       )}
       {attemptsLeft !== undefined && <p>{t('strip.attemptsLeft', { count: attemptsLeft })}</p>}
@@ -80,10 +87,9 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   );
 }
 
-function describeRun({ session, director, grading }: Game): string {
+function describeRun(session: Session, hasSeenAnswer: boolean): string {
   const { level } = session;
   const report = session.report();
-  const hasSeenAnswer = grading?.hasSeenAnswer === true || hasSeenAnswerHint(level, director.shown());
   const points = gradeLab(report, { isCase: isCase(level), hasSeenAnswer });
   const diagnosis = isCase(level) ? { diagnosis: getDiagnosisPoints(report, hasSeenAnswer) } : {};
   return describePoints({ points, medal: report.medal, ...diagnosis }, hasSeenAnswer);

@@ -5,6 +5,7 @@ import {
   type DeskSyncState,
   type DisconnectReason,
   getAttemptNumber,
+  getGradingOutlook,
   type Seat,
 } from '#classroom';
 import type { Result } from '#kernel';
@@ -108,7 +109,14 @@ export async function openSeat(
   if (known !== null) await writeSeat(services.storage, pin, { ...stored, seat });
   const needsBriefing = isUnstarted(found.session, stored.seat === null);
   const run = needsBriefing && known !== null ? withCurrentMode(found, known) : found;
-  const open = await activateSeat(services, pin, { ...stored, seat }, run, onOver);
+  const { notice } = known ?? getGradingOutlook([], seat.settings.grading ?? {}, Date.now());
+  const open = await activateSeat(
+    services,
+    pin,
+    { token, seat, isReview: notice !== undefined },
+    run,
+    onOver,
+  );
   return { kind: 'seat', open: { ...open, needsBriefing } };
 }
 
@@ -131,7 +139,7 @@ function withCurrentMode(found: RestoredRun, response: SeatResponse): RestoredRu
 async function activateSeat(
   services: AppServices,
   pin: string,
-  { seat, token }: StoredSeat & { readonly seat: Seat },
+  { seat, token, isReview }: Pick<ActiveSeat, 'seat' | 'token'> & Pick<Game, 'isReview'>,
   { session, memory, run }: RestoredRun,
   onOver: (why: DisconnectReason) => void,
 ): Promise<Omit<ActiveSeat, 'needsBriefing'>> {
@@ -162,6 +170,7 @@ async function activateSeat(
     home: { screen: 'class', pin },
     debrief: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
     aids,
+    isReview,
     grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
     createPacer: (_session, host) =>
       new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
@@ -229,6 +238,9 @@ function syncOnChange(game: Game, desk: Desk, connection: DeskConnection): () =>
   };
   const reportView = () => {
     desk.view = view.get();
+    // The interim debrief of a closed lab names the cause, and the instructor may yet grant more time.
+    const isRunning = session.frame().world.goal.outcome === 'running';
+    if (grading !== null && isRunning && desk.view.kind === 'debrief') desk.markAnswerSeen();
   };
   countHints();
   reportView();

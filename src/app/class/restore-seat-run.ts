@@ -1,4 +1,11 @@
-import { getAttemptNumber, getRoundSeed, type Round, type SavedDeskState, type Seat } from '#classroom';
+import {
+  getAttemptNumber,
+  getRoundSeed,
+  type Round,
+  type SavedDeskState,
+  type Seat,
+  type UngradedReason,
+} from '#classroom';
 import type { CompiledLevel } from '#levels';
 import { openAnySave, replayRun } from '#released';
 import { createSession, fullLog, type RecordedRun, type Session } from '#session';
@@ -8,6 +15,8 @@ import { INITIAL_DESK_STATE, type StoredSeat } from '../store/stored-seat.ts';
 export interface SeatResponse extends RecordedRun, Round, Pick<SavedDeskState, 'hasSeenAnswer'> {
   readonly seat: Seat;
   readonly level: CompiledLevel;
+  /** Present if the current attempt can no longer be graded. */
+  readonly notice?: UngradedReason;
   readonly kept: { readonly attempt: number; readonly seq: number };
 }
 

@@ -47,6 +47,8 @@ export interface Game {
   readonly aids: Aids;
   /** Null unless the run is graded in a class or an LMS. */
   readonly grading: RunGrading | null;
+  /** Whether the run was opened after its deadline or over the attempt limit. */
+  readonly isReview: boolean;
   /** The screen that the user has open. */
   readonly view: Store<DeskView>;
   readonly director: ReturnType<typeof createObjectiveTracker>;
@@ -72,6 +74,7 @@ export interface GameModeContext {
   /** Defaults to all aids. */
   readonly aids?: Aids;
   readonly grading?: RunGrading | null;
+  readonly isReview?: boolean;
 }
 
 const alwaysFalse = createStore(false);
@@ -138,6 +141,7 @@ export function startGame(
     debrief: context.debrief ?? { screen: 'debrief', levelId: session.level.id },
     aids,
     grading: context.grading ?? null,
+    isReview: context.isReview ?? false,
     view: createStore<DeskView>({ kind: 'room' }),
     director,
     undoHistory,

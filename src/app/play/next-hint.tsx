@@ -1,7 +1,9 @@
 import { useMemo, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { findAnswerHints, hasSeenAnswerHint, type ObjectiveView } from '#session';
+import { findAnswerHints, type ObjectiveView } from '#session';
 import type { Game } from '../game/game.ts';
+import { useHasSeenAnswer } from '../game/use-seen-answer.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 
 /** The button that reveals an objective's next hint. In a graded case, it warns before it gives the answer. */
@@ -14,11 +16,10 @@ export function NextHint(props: {
   const { game, view, title: objective } = props;
   const { director, grading, aids, session } = game;
   const [isConfirming, setConfirming] = useState(false);
+  const hasForfeited = useHasSeenAnswer(game);
   const answerHint = useMemo(() => findAnswerHints(session.level)[view.id], [session, view.id]);
   const isAnswerNext = view.hintsShown + 1 === answerHint;
   if (isAnswerNext && !aids.answerHint) return <p className="hint-cost">{t('objectives.answer.off')}</p>;
-  const hasForfeited =
-    grading !== null && (grading.hasSeenAnswer || hasSeenAnswerHint(session.level, director.shown()));
   const hasCost = grading !== null && answerHint !== undefined && aids.answerHint;
   const warns = hasCost && isAnswerNext && !hasForfeited;
   const label = view.hintsShown === 0 ? 'hint' : 'moreHint';
@@ -48,15 +49,18 @@ export function NextHint(props: {
               : 'objectives.hintCost',
         )}
       </p>
-      {isConfirming && (
-        <ConfirmDialog
-          title={t('objectives.answer.title')}
-          body={t('objectives.answer.body')}
-          confirm={t('objectives.answer.confirm')}
-          onConfirm={reveal}
-          onCancel={() => setConfirming(false)}
-        />
-      )}
+      {/* A narrow window hides the side panel, which would also hide a modal dialog inside it. */}
+      {isConfirming &&
+        createPortal(
+          <ConfirmDialog
+            title={t('objectives.answer.title')}
+            body={t('objectives.answer.body')}
+            confirm={t('objectives.answer.confirm')}
+            onConfirm={reveal}
+            onCancel={() => setConfirming(false)}
+          />,
+          document.body,
+        )}
     </>
   );
 }

@@ -2,6 +2,7 @@ import {
   type ActivityUpdate,
   DAY_MS,
   type GradingRule,
+  getCutoff,
   getLatestDeletionTime,
   MAX_COURSE_ACTIVITIES,
   type NewCourseRequest,
@@ -100,13 +101,14 @@ export class CourseService {
     const now = sources.exams.now();
     await updateActivity(store.db, id, (stored) => {
       const updated = settings === undefined ? stored : withActivitySettings(stored, settings);
-      if (state === undefined || (state === 'closed' && wasClosed)) return updated;
+      if (state === undefined || (state === 'closed' && wasClosed))
+        return withEarlierCutoff(stored, updated, now);
       const changes = {
         openedAt: stored.grading?.openedAt ?? now,
         closedAt: state === 'closed' ? now : undefined,
         isUnused: closesUnused || undefined,
       };
-      return { ...updated, grading: { ...updated.grading, ...changes } };
+      return withEarlierCutoff(stored, { ...updated, grading: { ...updated.grading, ...changes } }, now);
     });
     if (state !== undefined || settings !== undefined) await this.syncExamWindow(course, id);
     // Releasing an exam's review locks admission until the exam is closed and opened again.
@@ -202,3 +204,12 @@ export class CourseService {
 }
 
 const without = (ids: readonly string[], id: string): readonly string[] => ids.filter((one) => one !== id);
+
+/** Records a lab's cutoff if it has passed and the update replaces it. */
+function withEarlierCutoff({ grading = {} }: Activity, updated: Activity, now: number): Activity {
+  const cutoff = getCutoff(grading);
+  const isReplaced = cutoff !== undefined && cutoff <= now && cutoff !== getCutoff(updated.grading ?? {});
+  if (updated.kind !== 'lab' || !isReplaced) return updated;
+  const earlierCutoffs = [...(grading.earlierCutoffs ?? []), cutoff];
+  return { ...updated, grading: { ...updated.grading, earlierCutoffs } };
+}

@@ -8,7 +8,7 @@ import {
   type Gradebook,
   type GradebookCell,
   type GradebookRow,
-  selectCountedAttempt,
+  getCutoff,
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
@@ -134,14 +134,21 @@ async function readLabCells(
     : readLabRecords(services, 'class', lab.id));
   const work = seats.flatMap(({ seat, trainee }) => {
     const record = records.get(seat);
-    const policy = adjustPolicy(grading, historyOf(trainee, lab.id).at(-1));
-    return record === undefined ? [] : [{ seat, trainee, policy, ...record }];
+    const history = historyOf(trainee, lab.id);
+    const policy = adjustPolicy(grading, history.at(-1));
+    const deadlines = [
+      ...(grading.earlierCutoffs ?? []),
+      getCutoff(grading),
+      ...history.map((one) => one.extendedUntil),
+    ];
+    // Only a course can close a lab. Elsewhere, a trainee can leave a run for good at any time.
+    const gradedAt = lab.parent === undefined ? [now] : deadlines.filter((time) => time !== undefined);
+    return record === undefined ? [] : [{ seat, trainee, policy, gradedAt, ...record }];
   });
   const graded = await gradeLabWork(services, lab, work, now);
   return new Map(
-    work.map(({ trainee, policy, ...cell }) => {
-      const attempts = graded.get(cell.seat) ?? [];
-      const counted = selectCountedAttempt(attempts, policy.rule, policy);
+    work.map(({ trainee, policy: _, gradedAt: __, ...cell }) => {
+      const { attempts = [], counted } = graded.get(cell.seat) ?? {};
       const percent = counted?.score?.points ?? null;
       return [trainee, { ...cell, attempts, counted: counted?.attempt ?? null, percent }];
     }),

@@ -25,10 +25,11 @@ export async function updateScore(context: LtiContext, stored: LtiSeat): Promise
 async function scoreLab({ services }: LtiContext, seat: SeatIn<Lab>, stored: LtiSeat): Promise<Score> {
   const newest = JSON.parse(stored.state) as ReportedDeskState;
   const attempts = await services.attempts.verifyThrough(seat, newest);
-  const { grading: policy = {} } = seat.class;
-  const work = { seat: seat.id, attempt: newest.attempt, attempts, policy };
+  const policy = { ...seat.class.grading, rule: seat.class.grading?.rule ?? 'latest' };
+  // An LMS reports no deadline, so the trainee can leave the run for good at any time.
+  const work = { seat: seat.id, attempt: newest.attempt, attempts, policy, gradedAt: [newest.heard] };
   const graded = await gradeLabWork(services, seat.class, [work], newest.heard);
-  const score = computeLabScore(stored.result, graded.get(seat.id) ?? [], policy);
+  const score = computeLabScore(stored.result, graded.get(seat.id)?.attempts ?? [], policy);
   if (score === null) return { result: stored.result, submittedAt: stored.submittedAt || newest.heard };
   return { result: score.result, submittedAt: score.endedAt ?? newest.heard };
 }

@@ -131,6 +131,25 @@ describe('an unfinished run', () => {
     expect(await gradeOf()).toBe(100);
   });
 
+  it('keeps its grade if the trainee spoils it after closing and the lab is then reopened', async () => {
+    const client = await openCase();
+    await playUntil(client, 'wrapUp');
+    await course.setState(CASE, 'closed');
+    const { session } = client.desk;
+    for (const device of ['NODE1', 'NODE2']) session.submit({ type: 'holdPowerButton', device });
+    session.submit({ type: 'closeIncident' });
+    await waitForSync(client);
+    client.close();
+    expect(session.report().medal).toBe('none');
+    for (const state of ['open', 'closed'] as const) {
+      await course.setState(CASE, state);
+      expect((await rowOf()).cells[CASE]).toMatchObject({
+        percent: 70,
+        attempts: [{ ending: 'unfinished' }],
+      });
+    }
+  });
+
   it('is graded as it stood at a due date that is set afterward, and an extension admits the rest', async () => {
     const client = await openCase();
     await playUntil(client, 'firstObjective');
