@@ -27,7 +27,7 @@ export type OpenGameResult =
   | { readonly kind: 'conflict'; readonly running: number; readonly wanted: number }
   /** The level's run is open in another tab. */
   | { readonly kind: 'otherTab' }
-  /** The level is being played for a grade, without hints, in the lab that has this PIN. */
+  /** The level is being played for a grade, with restricted hints, in the lab that has this PIN. */
   | { readonly kind: 'restricted'; readonly pin: string }
   | { readonly kind: 'saveProblem'; readonly error: SaveError; readonly save: unknown };
 

@@ -3,7 +3,7 @@ import { hrefOf } from '../routes/route.ts';
 import { CourseMapLink } from '../shell/course-map-link.tsx';
 import { NoticePage } from '../shell/notice-page.tsx';
 
-/** Shown instead of a level while the trainee has a graded attempt at it without hints. */
+/** Shown instead of a level while the trainee has a graded attempt at it with restricted hints. */
 export function RestrictedLevelNotice({ pin }: { readonly pin: string }) {
   const { t } = useTranslation('room');
   return (

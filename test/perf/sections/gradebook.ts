@@ -7,7 +7,7 @@ import { type BenchSection, median } from '../measure.ts';
 
 const LABS = 18;
 const QUIZZES = 2;
-const QUIZ = { quiz: 'Storage', topics: ['70-284.storage'], questions: 10, minutes: 15 };
+const QUIZ = { quiz: 'Storage', topics: ['70-284.storage'], questions: 10, minutes: 15, review: 'immediate' };
 const ROUNDS = 15;
 const LEVEL = '00-first-five-minutes';
 
