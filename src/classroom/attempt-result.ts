@@ -40,9 +40,9 @@ export interface AttemptResult {
   readonly score: { readonly points: number; readonly medal: Medal; readonly diagnosis?: number } | null;
   /** Present if the run was not played to the end and is graded as it stood. */
   readonly ending?: 'restarted' | 'unfinished';
-  /** Present if an unfinished run was played to the end after its cutoff. */
-  readonly isFinishedLate?: true;
-  /** Present if the trainee opened the hint that gives the answer, after a warning. */
+  /** The points that an unfinished run went on to earn. Absent until that run ends. */
+  readonly laterPoints?: number;
+  /** Present if the trainee revealed the answer, after a warning. */
   readonly hasSeenAnswer?: true;
   /** Present in a gradebook if the grading policy excludes the attempt. */
   readonly ungraded?: UngradedReason;

@@ -42,7 +42,9 @@ export function getGradingOutlook(
   now: number,
 ): { readonly notice?: UngradedReason; readonly attemptsLeft?: number } {
   // A run that was graded as it stood can still be continued if the lab is open.
-  const used = attempts.filter((one) => isGradableAttempt(one) && one.ending !== 'unfinished').length;
+  const isOpen = ({ ending, laterPoints }: AttemptResult) =>
+    ending === 'unfinished' && laterPoints === undefined;
+  const used = attempts.filter((one) => isGradableAttempt(one) && !isOpen(one)).length;
   const notice = findUngradedReason(policy, now, used);
   if (notice !== null) return { notice };
   return policy.attemptLimit === undefined ? {} : { attemptsLeft: policy.attemptLimit - used };

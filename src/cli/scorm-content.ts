@@ -10,7 +10,7 @@ import {
   readYamlFile,
   type UsageError,
 } from '#courseware';
-import { err, ok, type Result } from '#kernel';
+import { err, findClosestMatch, ok, type Result } from '#kernel';
 import { type LevelError, LevelErrorCollector, type LevelValuePath, parseWithSchema } from '#levels';
 import type { LmsPackageConfig, PackageLabSettings } from '#lms';
 
@@ -57,9 +57,13 @@ export function findPackageContent(id: string): ContentResult {
   const moduleIds = modules.map((one) => one.id);
   if (/\.ya?ml$/i.test(path) && existsSync(path)) return readPlanContent(path, moduleIds);
   const known = ['course', ...plans, ...moduleIds, ...levels, ...exams.map((one) => one.id)];
+  const meant = findClosestMatch(id, known);
   return err({
     message: `The plan, module, level or exam ${JSON.stringify(id)} was not found.`,
-    remedy: `Specify a plan file (.yaml) or one of the following: ${known.join(', ')}.`,
+    remedy:
+      meant === null
+        ? `Specify a plan file (.yaml) or one of the following: ${known.join(', ')}.`
+        : `Did you mean ${JSON.stringify(meant)}?`,
   });
 }
 

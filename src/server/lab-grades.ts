@@ -76,7 +76,9 @@ export async function gradeLabWork(
 /** Grades the work that had arrived by a time, or all of it. */
 function gradeUntil(lab: Lab, work: LabWork, time: number | undefined, runs: UnfinishedRuns): LabGrade {
   const { seat, policy } = work;
-  const attempts = withUnfinishedRun(work.attempts, runs(seat, time)).map((one) => scoreAttempt(lab, one));
+  const run = runs(seat, time);
+  const ended = work.attempts.map((one) => scoreAttempt(lab, one));
+  const attempts = run === undefined ? ended : withUnfinishedRun(ended, scoreAttempt(lab, run));
   return {
     attempts,
     counted: selectCountedAttempt(attempts, policy.rule ?? 'best', { ...policy, dueAt: time }),
@@ -92,12 +94,11 @@ function withUngradedReasons(attempts: readonly AttemptResult[], policy: Grading
 }
 
 /** The unfinished run takes the place of whatever became of it later. */
-function withUnfinishedRun(attempts: readonly AttemptResult[], run: AttemptResult | undefined) {
-  if (run === undefined) return attempts;
+function withUnfinishedRun(attempts: readonly AttemptResult[], run: AttemptResult) {
   const later = attempts.find(({ attempt }) => attempt === run.attempt);
-  const isFinishedLate = later?.score != null && later.row?.outcome !== 'running';
+  const laterPoints = later !== undefined && isGradableAttempt(later) ? later.score?.points : undefined;
   const others = attempts.filter((one) => one !== later);
-  return [...others, { ...run, ...(isFinishedLate && { isFinishedLate }) }].sort(
+  return [...others, { ...run, ...(laterPoints !== undefined && { laterPoints }) }].sort(
     (a, b) => a.attempt - b.attempt,
   );
 }

@@ -20,6 +20,23 @@ const button = (within: Page | Locator, name: string | RegExp) => within.getByRo
 const expectClean = async (page: Page, screen: string, part?: string) =>
   expect(await findScreenProblems(page, screen, part)).toEqual([]);
 
+/** Checks that the debrief and solo play are blocked, except while the lab is closed. */
+async function expectSealedWhileOpen(anna: Page, course: CourseClient): Promise<void> {
+  const lab = anna.url();
+  await anna.goto(`${lab}/debrief`);
+  await anna.waitForURL(lab);
+  await anna.goto(`${fixture.server.url}/#/play/${CASE}`);
+  await anna.getByRole('heading', { name: 'Graded attempt in progress' }).waitFor();
+
+  await course.setState(0, 'closed');
+  await anna.goto(lab);
+  await anna.getByText('The interim debrief in the menu shows the cause').waitFor({ state: 'attached' });
+  await course.setState(0, 'open');
+  await anna.getByText('Its debrief is available when it ends').waitFor({ state: 'attached' });
+  await anna.goto(`${lab}/debrief`);
+  await anna.waitForURL(lab);
+}
+
 it('a graded case warns before it costs points, and the instructor adjusts and explains the total', {
   timeout: 300_000,
 }, async () => {
@@ -54,13 +71,10 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await anna.getByText('1 graded attempt left').waitFor();
   for (const name of [/^Hint for/, /^Next hint/]) await button(anna, name).click();
   await anna.getByText('The hint that gives the answer is turned off').waitFor();
-  const lab = anna.url();
-  await anna.goto(`${lab}/debrief`);
-  await anna.waitForURL(lab);
-  await anna.goto(`${server.url}/#/play/${CASE}`);
-  await anna.getByRole('heading', { name: 'Graded attempt in progress' }).waitFor();
-  const [desk] = await api.desks(course.activities[0] ?? '');
-  expect(desk?.attempts).toMatchObject([{ ending: 'restarted', hasSeenAnswer: true }, { doubt: null }]);
+  await expect
+    .poll(async () => (await api.desks(course.activities[0] ?? ''))[0]?.attempts, { timeout: 20_000 })
+    .toMatchObject([{ ending: 'restarted', hasSeenAnswer: true }, { doubt: null }]);
+  await expectSealedWhileOpen(anna, course);
 
   const elsewhere = await CourseTrainee.join(server.url, course.record.pin, 'Anna', code);
   await elsewhere.play(course.activities[1], 1, true);

@@ -21,7 +21,11 @@ export function ActivityResult(props: {
       </span>
     );
   const score = cell && getCountedAttempt(cell)?.score;
-  if (score == null) return <span className="class-quiet">{formatMissingGrade(activity, cell)}</span>;
+  // Once a grade is due, any run that was started has one. Without it, the trainee has only read the briefing.
+  const isUnstarted =
+    activity.grading.version === 2 && props.grade?.status === 'missing' && cell?.attempts.length === 0;
+  if (score == null)
+    return <span className="class-quiet">{formatMissingGrade(activity, isUnstarted ? null : cell)}</span>;
   return (
     <span className="course-result">
       {formatPoints(score.points)}

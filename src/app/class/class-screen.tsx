@@ -45,7 +45,7 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
   const [attempt, setAttempt] = useState(0);
   const [entry, setEntry] = useState<OpenSeatResult | null>(null);
   const enterAgain = useCallback(() => setAttempt((count) => count + 1), []);
-  const onRestarted = () => {
+  const onReopen = () => {
     setEntry(null);
     if (path.length > 0) navigate({ screen: 'class', pin }, 'replace');
     enterAgain();
@@ -79,7 +79,7 @@ function SeatView({ pin, path }: TraineeClassScreenProps) {
     case undefined:
       return <LoadingScreen />;
     case 'seat':
-      return <SeatPages activeSeat={entry.open} showsDebrief={showsDebrief} onRestarted={onRestarted} />;
+      return <SeatPages activeSeat={entry.open} showsDebrief={showsDebrief} onReopen={onReopen} />;
     case 'exam':
       return (
         <HostedExamScreen

@@ -21,23 +21,34 @@ const outlookSchema = z.object({
 });
 
 /** Loads the prospects of a course's lab. Other labs have no deadline or limit. */
-function useGradingOutlook({ token, game, seat }: ActiveSeat): z.infer<typeof outlookSchema> {
+function useGradingOutlook({
+  token,
+  game,
+  seat,
+  openedAt,
+}: ActiveSeat): z.infer<typeof outlookSchema> | undefined {
   const outcome = useSessionValue(game.session, ({ goal }) => goal.outcome);
   const isInCourse = seat.settings.parent !== undefined;
   // Finishing uses up an attempt, so a new outcome reloads the status. The panel already reports being offline.
   const { data } = useApiQuery(
-    ['grading', token, outcome],
+    ['grading', token, String(openedAt), outcome],
     async () => (isInCourse ? apiRequest('GET', 'seat/grading', { token }) : ok({})),
     outlookSchema,
     isInCourse ? POLL_MS : 0,
   );
-  return data ?? {};
+  return data;
+}
+
+/** Whether a run that was opened for review can earn a grade again, because the trainee was given more time. */
+export function useIsGradedAgain(activeSeat: ActiveSeat): boolean {
+  const outlook = useGradingOutlook(activeSeat);
+  return activeSeat.game.isReview && outlook !== undefined && outlook.notice === undefined;
 }
 
 /** Returns the warning that precedes a restart, or undefined if a restart costs nothing. */
 export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
   const { t } = useTranslation('grading');
-  const { notice, attemptsLeft } = useGradingOutlook(activeSeat);
+  const { notice, attemptsLeft } = useGradingOutlook(activeSeat) ?? {};
   const isRunning = useSessionValue(activeSeat.game.session, ({ goal }) => goal.outcome === 'running');
   const { settings } = activeSeat.seat;
   const kind = getRestartKind(settings);
@@ -55,12 +66,12 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
 /** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
 export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSeat }) {
   const { t } = useTranslation(['class', 'grading']);
-  const { notice, attemptsLeft } = useGradingOutlook(activeSeat);
+  const { notice, attemptsLeft } = useGradingOutlook(activeSeat) ?? {};
   const { game, seat } = activeSeat;
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
   const hasSeenAnswer = useHasSeenAnswer(game);
   const kind = hasSeenAnswer ? 'forfeited' : isCase(game.session.level) ? 'case' : 'graded';
-  const rule = seat.settings.grading?.rule;
+  const rule = seat.settings.grading?.rule ?? 'best';
   return (
     <>
       {game.grading !== null && isRunning && notice === undefined && (
@@ -69,8 +80,10 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
       {game.grading !== null && !isRunning && (
         <p>{t('grading:lab.result', { points: describeRun(game.session, hasSeenAnswer) })}</p>
       )}
-      {game.grading !== null && !isRunning && notice === undefined && rule !== undefined && (
-        <p className="class-quiet">{t(`grading:rule.${rule}`)}</p>
+      {game.grading !== null && !isRunning && (
+        <p className="class-quiet">
+          {t(notice === undefined ? `grading:rule.${rule}` : 'grading:lab.seeOverview')}
+        </p>
       )}
       {notice !== undefined && (
         <p className="app-notice" role="status">

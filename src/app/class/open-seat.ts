@@ -45,6 +45,8 @@ export interface ActiveSeat {
   readonly seat: Seat;
   readonly token: string;
   readonly game: Game;
+  /** When this browser opened the seat, in wall-clock ms. */
+  readonly openedAt: number;
   /** Whether the trainee has yet to begin this attempt, and therefore sees the briefing first. */
   readonly needsBriefing: boolean;
   readonly line: ReadableStore<DeskSyncState>;
@@ -193,6 +195,7 @@ async function activateSeat(
     seat,
     token,
     game,
+    openedAt: Date.now(),
     line: state,
     instructorChannel: channel,
     inbox: createMessageInbox(channel.messages, memory.restarts, receipts, saveReceipts),

@@ -11,7 +11,7 @@ import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { TraineeClassPanel } from './class-panel.tsx';
 import { InstructorBanner } from './instructor-banner.tsx';
-import { useRestartWarning } from './lab-status.tsx';
+import { useIsGradedAgain, useRestartWarning } from './lab-status.tsx';
 import type { ActiveSeat } from './open-seat.ts';
 
 const DebriefView = lazyView(async () => (await import('../debrief/debrief-view.tsx')).DebriefView);
@@ -20,20 +20,24 @@ const DebriefView = lazyView(async () => (await import('../debrief/debrief-view.
 export function SeatPages(props: {
   readonly activeSeat: ActiveSeat;
   readonly showsDebrief: boolean;
-  /** Called when the next attempt can be opened. */
-  readonly onRestarted: () => void;
+  /** Opens the seat again, after a restart or when its rules have changed. */
+  readonly onReopen: () => void;
 }) {
-  const { activeSeat } = props;
+  const { activeSeat, onReopen } = props;
   const { game } = activeSeat;
   const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
   const showsDebrief = props.showsDebrief && !isWithheld;
   useEffect(() => {
     if (props.showsDebrief && isWithheld) navigate(getResumeRoute(game.session), 'replace');
   }, [props.showsDebrief, isWithheld, game]);
+  const isGradedAgain = useIsGradedAgain(activeSeat);
+  useEffect(() => {
+    if (isGradedAgain) onReopen();
+  }, [isGradedAgain, onReopen]);
   const restartWarning = useRestartWarning(activeSeat);
   const [needsBriefing, setNeedsBriefing] = useState(activeSeat.needsBriefing);
   if (showsDebrief && needsBriefing) setNeedsBriefing(false);
-  const restart = () => void activeSeat.restart().then(props.onRestarted);
+  const restart = () => void activeSeat.restart().then(onReopen);
   return (
     <>
       <Suspense fallback={<LoadingScreen />}>

@@ -3,7 +3,7 @@ import type { AttemptResult, DeskOverview } from '#classroom';
 import { attemptStatus, isGradableAttempt } from '#classroom';
 import { formatClock, formatNumber } from '#i18n';
 import { formatDateTime } from '../class/activity-text.ts';
-import { describePoints } from '../class/grade-text.ts';
+import { describePoints, formatPoints } from '../class/grade-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
@@ -27,7 +27,8 @@ export function AttemptsDialog(props: {
           const facts = [
             endedAt && formatDateTime(endedAt),
             props.noteOf?.(result),
-            result.isFinishedLate && t('grading:finishedLate'),
+            result.laterPoints !== undefined &&
+              t('grading:endedLater', { points: formatPoints(result.laterPoints) }),
             row?.helped && t('courses:gradebook.helped', { count: row.helped }),
           ].filter(Boolean);
           const diagnosis = formatDiagnosis(result);

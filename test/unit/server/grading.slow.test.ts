@@ -126,7 +126,7 @@ describe('an unfinished run', () => {
     expect(replays).not.toHaveBeenCalled();
     await finish(client);
     client.close();
-    expect((await rowOf()).cells[CASE]?.attempts).toMatchObject([{ ...expected, isFinishedLate: true }]);
+    expect((await rowOf()).cells[CASE]?.attempts).toMatchObject([{ ...expected, laterPoints: 100 }]);
     await course.setState(CASE, 'open');
     expect(await gradeOf()).toBe(100);
   });
@@ -145,7 +145,7 @@ describe('an unfinished run', () => {
       await course.setState(CASE, state);
       expect((await rowOf()).cells[CASE]).toMatchObject({
         percent: 70,
-        attempts: [{ ending: 'unfinished' }],
+        attempts: [{ ending: 'unfinished', laterPoints: 48.3 }],
       });
     }
   });

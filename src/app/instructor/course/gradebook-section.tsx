@@ -21,6 +21,7 @@ export function GradebookSection({
     id,
     settings: { title, course },
   } = gradebook.course;
+  const about = course?.isLms ? 'grading:total.aboutLms' : 'grading:total.about';
   return (
     <>
       <h2 id="gradebook" tabIndex={-1}>
@@ -64,9 +65,7 @@ export function GradebookSection({
         ))}
       </div>
       <GradebookTable activities={gradebook.activities} rows={gradebook.rows} send={send} />
-      <p className="class-quiet">
-        {t(course?.gradingVersion === 2 ? 'grading:total.about' : 'gradebook.totalHint')}
-      </p>
+      <p className="class-quiet">{t(course?.gradingVersion === 2 ? about : 'gradebook.totalHint')}</p>
     </>
   );
 }
