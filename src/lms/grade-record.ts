@@ -100,3 +100,9 @@ export function computePackageResult(lmsPackage: LmsPackageConfig, record: Grade
     status: isPassed ? 'passed' : isFailed ? 'failed' : 'incomplete',
   };
 }
+
+/** Whether the package is passed regardless of how its unfinished runs end. */
+export const hasFinalPass = (lmsPackage: LmsPackageConfig, record: GradeRecord): boolean =>
+  lmsPackage.levels.every(
+    (id) => getLabWeight(lmsPackage, record, id) === 0 || getLabGrade(record, id).status === 'passed',
+  );

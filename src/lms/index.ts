@@ -7,6 +7,7 @@ export {
   getLabResult,
   getLabWeight,
   getRemainingRuns,
+  hasFinalPass,
   type LabGrade,
   type LabResult,
   mergeLabGrades,

@@ -116,9 +116,11 @@ it.each(RUNS)(
       const credits = ['resumed', 'new'] as ('new' | 'resumed')[];
       await playRun(session, trainee, () => savePackageRun(store, session, credits.pop(), hints));
       await browser.dispatch('pagehide');
+      // SCORM 1.2 has a single status, which must stay incomplete for a run to be resumed.
+      const isResumable = version === '1.2' && session.report().outcome === 'running';
       expect([Number(activity.result.score), activity.result.status === 'passed']).toEqual([
         points,
-        isPassed,
+        isPassed && !isResumable,
       ]);
     }
   },

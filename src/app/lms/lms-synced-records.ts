@@ -1,4 +1,11 @@
-import { computePackageResult, type LmsPackageConfig, packValue, type ScormResult, toCompactRun } from '#lms';
+import {
+  computePackageResult,
+  hasFinalPass,
+  type LmsPackageConfig,
+  packValue,
+  type ScormResult,
+  toCompactRun,
+} from '#lms';
 import { type SaveFile, saveToRecordedRun } from '#session';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { meetsPassingScore } from '../exam/passing-score.ts';
@@ -72,8 +79,8 @@ export class LmsSyncedRecords {
     if (exam !== null)
       return { ...examResult(this.pastAttempts(exam)), isResumable: Boolean(this.exam(exam)?.running) };
     const grades = parseGradeRecord(this.records.get(GRADES_KEY)?.value);
-    // SCORM 1.2 has a single status, so replaying a lab would withdraw the pass for as long as the run lasts.
-    const canStayOpen = version === '2004' && grades.policy === 2;
+    // SCORM 1.2 has a single status, so staying open would withdraw a final pass for as long as the run lasts.
+    const canStayOpen = grades.policy === 2 && (version === '2004' || !hasFinalPass(lmsPackage, grades));
     const isResumable = canStayOpen && this.runs().some(([, { value }]) => isGradedRunInProgress(value));
     return { ...computePackageResult(lmsPackage, grades), isResumable };
   }

@@ -62,8 +62,8 @@ describe.each(['1.2', '2004'] as const)('SCORM %s lab grades', (version) => {
   it('grades a wrap-up as it stands, and adds the diagnosis when the incident is closed', async () => {
     const activity = new MoodleActivity(version);
     await savePackageRun(await visit(activity), wrappingUp);
-    expect(activity.result).toEqual({ score: '70', status: 'passed' });
-    expect(activity.isComplete).toBe(version === '1.2');
+    expect(activity.result).toEqual({ score: '70', status: version === '1.2' ? 'incomplete' : 'passed' });
+    expect(activity.isComplete).toBe(false);
     await savePackageRun(await visit(activity), closed, 'resumed');
     expect([activity.result, activity.isComplete]).toEqual([{ score: '100', status: 'passed' }, true]);
   });
