@@ -10,7 +10,7 @@ export interface Round {
   readonly seedRound?: number | undefined;
 }
 
-/** Keeps derived seeds in the range of the seeds that the server draws. */
+/** Keeps derived seeds short. Stored runs depend on this value, so it must not change. */
 const SEED_COUNT = 1_000_000;
 
 /** Returns the seed of a round. The first is the seat's own, and later ones are derived from it. */

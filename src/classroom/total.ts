@@ -12,6 +12,10 @@ export const getWeight = ({ weight = DEFAULT_WEIGHT }: GradingPolicy = {}): numb
 export const isCounted = ({ status }: Pick<Grade, 'status'>): boolean =>
   status === 'graded' || status === 'overridden' || status === 'missing';
 
+/** Returns the weight with which a grade enters the total. */
+export const getCountedWeight = (policy: GradingPolicy | undefined, grade: Grade): number =>
+  isCounted(grade) ? getWeight(policy) : 0;
+
 function getStatusWithoutGrade(
   activity: CourseActivity,
   cell: GradebookCell | null,
@@ -55,7 +59,7 @@ export function sumGrades(
 ): { readonly points: number; readonly weight: number } {
   let [points, weight] = [0, 0];
   for (const [index, grade] of grades.entries()) {
-    const share = isCounted(grade) ? getWeight(activities[index]?.grading) : 0;
+    const share = getCountedWeight(activities[index]?.grading, grade);
     points += share * (grade.percent ?? 0);
     weight += share;
   }

@@ -65,7 +65,7 @@ export async function gradeLabWork(
   const pointsOf = ({ counted }: LabGrade) => counted?.score?.points ?? -1;
   return new Map(
     work.map((one) => {
-      const best = [getCutoff(one.policy), ...listTimes(one)]
+      const best = [...new Set([getCutoff(one.policy), ...listTimes(one)])]
         .map((time) => gradeUntil(lab, one, time, runs))
         .reduce((kept, other) => (pointsOf(other) > pointsOf(kept) ? other : kept));
       return [one.seat, { ...best, attempts: withUngradedReasons(best.attempts, one.policy) }];

@@ -8,7 +8,6 @@ import {
   getWeight,
   hasPassed,
   isAssigned,
-  isCounted,
   sumGrades,
 } from '#classroom';
 import { t } from '#i18n';
@@ -71,10 +70,6 @@ export function describeWeight(activity: CourseActivity): string {
   if (!isAssigned(activity)) return `${text} · ${t('grading:notOpened')}`;
   return activity.grading.version === 2 && activity.grading.isUnused ? t('grading:status.unused') : text;
 }
-
-/** Returns the weight with which a grade enters the total. */
-export const getCountedWeight = ({ grading }: CourseActivity, grade: Grade): number =>
-  isCounted(grade) ? getWeight(grading) : 0;
 
 /** Shows the division that gives a total. */
 export function describeTotal(

@@ -78,12 +78,12 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
         <p className="class-quiet">{t(`grading:lab.${kind}`)}</p>
       )}
       {game.grading !== null && !isRunning && (
-        <p>{t('grading:lab.result', { points: describeRun(game.session, hasSeenAnswer) })}</p>
-      )}
-      {game.grading !== null && !isRunning && (
-        <p className="class-quiet">
-          {t(notice === undefined ? `grading:rule.${rule}` : 'grading:lab.seeOverview')}
-        </p>
+        <>
+          <p>{t('grading:lab.result', { points: describeRun(game.session, hasSeenAnswer) })}</p>
+          <p className="class-quiet">
+            {t(notice === undefined ? `grading:rule.${rule}` : 'grading:lab.seeOverview')}
+          </p>
+        </>
       )}
       {notice !== undefined && (
         <p className="app-notice" role="status">

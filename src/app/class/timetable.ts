@@ -3,7 +3,7 @@ import { t } from '#i18n';
 import { findModule } from '../progress/course-order.ts';
 import { localize } from '../shell/module-title.ts';
 
-/** A break of at least this length is a lunch break. */
+/** The duration from which the timetable labels a rest period as lunch. */
 const LUNCH_MINUTES = 45;
 const MINUTES_PER_DAY = 24 * 60;
 

@@ -1,7 +1,7 @@
 import { useTranslation } from 'react-i18next';
-import { type CourseActivity, type GradebookRow, getWeight, isAssigned, isCounted } from '#classroom';
+import { type CourseActivity, type GradebookRow, getCountedWeight, isAssigned, isCounted } from '#classroom';
 import { formatDecimal, withNames } from './activity-text.ts';
-import { describeTotal, getCountedWeight } from './grade-text.ts';
+import { describeTotal } from './grade-text.ts';
 import './grading.css';
 
 /** Shows how a trainee's total is calculated. Activities that have never been opened are left out. */
@@ -32,6 +32,7 @@ export function TotalBreakdown(props: {
             {lines.map(({ activity, grade }) => {
               const counts = isCounted(grade);
               const percent = grade.percent ?? (counts ? 0 : null);
+              const weight = getCountedWeight(activity.grading, grade);
               const reason = grade.history?.at(-1)?.reason;
               return (
                 <tr key={activity.id} data-counted={counts}>
@@ -43,8 +44,8 @@ export function TotalBreakdown(props: {
                     </small>
                   </th>
                   <td>{percent === null ? '–' : formatDecimal(percent)}</td>
-                  <td>{counts ? formatDecimal(getWeight(activity.grading)) : '–'}</td>
-                  <td>{counts ? formatDecimal((percent ?? 0) * getCountedWeight(activity, grade)) : '–'}</td>
+                  <td>{counts ? formatDecimal(weight) : '–'}</td>
+                  <td>{counts ? formatDecimal((percent ?? 0) * weight) : '–'}</td>
                 </tr>
               );
             })}

@@ -1,6 +1,7 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
+import { isCase } from '#session';
 import { lazyView } from '#ui';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
@@ -26,8 +27,6 @@ function useRequest(game: Game) {
   return [stored?.game.deref() === game ? stored.isOn : null, setRequest] as const;
 }
 
-const isCase = ({ session }: Game): boolean => session.level.setup.causes !== undefined;
-
 /**
  * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox, the level
  * editor or a lab without a coach. In a case and in a level that only offers it, the coach ignores the saved
@@ -40,7 +39,7 @@ export function useCoachToggle(game: Game) {
   if (!game.aids.coach) return null;
   // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
   if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
-  if (isCase(game) || session.level.coach === 'offered') {
+  if (isCase(game.session.level) || session.level.coach === 'offered') {
     const isOn = isAsked === true;
     return { isOn, label: isOn ? 'coach:switchOff' : 'coach:ask', toggle: () => setAsked(!isOn) } as const;
   }
@@ -61,7 +60,7 @@ export function LazyCoach(props: {
   return (
     <ErrorBoundary name={t('title')}>
       <Suspense>
-        {isCase(props.game) ? (
+        {isCase(props.game.session.level) ? (
           <CaseCoach game={props.game} onClose={coach.toggle} />
         ) : (
           <Coach {...props} onClose={coach.toggle} />
@@ -82,7 +81,7 @@ export function CoachOffer({ game }: { readonly game: Game }) {
     document.querySelector('h1')?.focus();
   };
   const isOffered = game.aids.coach && game.session.level.coach === 'offered';
-  if (!isOffered || isCase(game) || isAsked !== null || settings.coach === 'off') return null;
+  if (!isOffered || isCase(game.session.level) || isAsked !== null || settings.coach === 'off') return null;
   return (
     <p className="coach-offer" role="status">
       {t('offer')}{' '}

@@ -1,7 +1,7 @@
-import { type GradebookRow, getWeight, hasPassed, isCounted } from '#classroom';
+import { type GradebookRow, getCountedWeight, getWeight, hasPassed, isCounted } from '#classroom';
 import { t } from '#i18n';
 import type { NamedActivity } from '../../class/activity-text.ts';
-import { describeAdjustment, formatYesNo, getCountedWeight } from '../../class/grade-text.ts';
+import { describeAdjustment, formatYesNo } from '../../class/grade-text.ts';
 import type { Table } from '../spreadsheet/table.ts';
 
 const CALCULATION_COLUMNS = [
@@ -38,7 +38,7 @@ export function buildCalculationTable(
 ): Table {
   const lines = listGrades(activities, rows).map(({ name, activity, grade, cell }) => {
     const adjustment = grade.history?.at(-1);
-    const weight = getCountedWeight(activity, grade);
+    const weight = getCountedWeight(activity.grading, grade);
     const percent = grade.percent ?? (isCounted(grade) ? 0 : null);
     return [
       name,
