@@ -51,25 +51,25 @@ it('a graded case warns before it costs points, and the instructor adjusts and e
   await course.setState(1, 'open');
   const anna = await joinClass(await newPage(browser), server, course.record.pin, 'Anna');
   const code = (await anna.locator('.course-code code').textContent()) ?? '';
-  await button(anna, /^Enter lab: Lab 1/).click();
+  await tabAndPress(button(anna, /^Enter lab: Lab 1/));
   await closeBriefing(anna);
   const dialog = anna.getByRole('dialog');
 
-  for (const name of [/^Hint for/, /^Next hint/, /^Next hint/]) await button(anna, name).click();
+  for (const name of [/^Hint for/, /^Next hint/, /^Next hint/]) await tabAndPress(button(anna, name));
   await dialog.getByText('you lose the 30 points for the diagnosis').waitFor();
   await expectClean(anna, 'answer hint warning', 'dialog');
-  await button(dialog, 'Show the answer').click();
+  await tabAndPress(button(dialog, 'Show the answer'));
   await anna.getByText('You have seen the answer').waitFor();
   await anna.getByText('and none for the diagnosis').waitFor();
-  await button(anna, /Menu/).click();
+  await tabAndPress(button(anna, /Menu/));
   expect(await anna.locator('.menu-list').textContent()).not.toMatch(/Interim debrief|Export run/);
-  await button(anna, 'Restart level').click();
+  await tabAndPress(button(anna, 'Restart level'));
   await dialog.getByText('You will have 1 graded attempt left.').waitFor();
   await course.update(0, { settings: { attempts: 2, weight: 3, answerHint: false } });
-  await button(dialog, 'Restart').click();
+  await tabAndPress(button(dialog, 'Restart'));
   await closeBriefing(anna);
   await anna.getByText('1 graded attempt left').waitFor();
-  for (const name of [/^Hint for/, /^Next hint/]) await button(anna, name).click();
+  for (const name of [/^Hint for/, /^Next hint/]) await tabAndPress(button(anna, name));
   await anna.getByText('The hint that gives the answer is turned off').waitFor();
   await expect
     .poll(async () => (await api.desks(course.activities[0] ?? ''))[0]?.attempts, { timeout: 20_000 })
