@@ -165,6 +165,7 @@ export const SUBJECTS = [
   'balancing',
   'cluster',
   'shelf',
+  'design',
   'exchange',
   'disks',
   'records',

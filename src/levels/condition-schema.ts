@@ -25,6 +25,7 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('evsOnline'), count }),
   z.strictObject({ kind: z.literal('everyoneServed') }),
   z.strictObject({ kind: z.literal('shiftOver') }),
+  z.strictObject({ kind: z.literal('designSubmitted') }),
   z.strictObject({
     kind: z.literal('groupOnline'),
     group: groupNameSchema,

@@ -120,7 +120,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
     metAt: null,
     lapse: null,
   }));
-  const { colleagues, causes, constraints = [] } = setup;
+  const { colleagues, causes, challenge, constraints = [] } = setup;
   tx.setGoal({
     ...world.goal,
     objectives,
@@ -128,6 +128,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
     unsafeActs: [],
     ...(colleagues === undefined ? {} : { colleagues }),
     ...(causes === undefined ? {} : { incident: openIncident(causes) }),
+    ...(challenge === undefined ? {} : { challenge: { sheet: challenge.sheet, attempts: [], submitted: null } }),
   });
   tx.setLedger(emptyLedger);
   for (const fault of setup.faults)

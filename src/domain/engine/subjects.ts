@@ -1,6 +1,7 @@
 import { balancingSubject } from '../balancing/subject.ts';
 import { defineClusterSubject } from '../cluster/subject.ts';
 import type { Subject } from '../core/subject.ts';
+import { designSubject } from '../design/subject.ts';
 import { disksSubject } from '../disks/subject.ts';
 import { databasesSubject } from '../exchange/databases/subject.ts';
 import { exchangeResourceDll } from '../exchange/resource-dll.ts';
@@ -21,6 +22,7 @@ const orderedSubjects = [
   exchangeSubject,
   goExchangeSubject,
   databasesSubject,
+  designSubject,
   runSubject,
 ] as const;
 

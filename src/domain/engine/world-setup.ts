@@ -1,5 +1,6 @@
 import type { NetworkEnvironment } from '../core/network-environment.ts';
 import type { TimingProfile } from '../core/timing.ts';
+import type { ChallengeRules } from '../design/challenge-rules.ts';
 import type { ClientShares } from '../exchange/client-shares.ts';
 import type { BackupPolicy } from '../exchange/databases/world.ts';
 import type { InitialMailboxLayout } from '../exchange/world.ts';
@@ -71,4 +72,6 @@ export interface WorldSetup {
   readonly colleagues?: readonly ColleagueAction[];
   /** The problems that the trainee must diagnose. A level that declares them is a case. */
   readonly causes?: readonly CauseSetup[];
+  /** The customer's requirements. A level that has them is a design challenge. */
+  readonly challenge?: ChallengeRules;
 }

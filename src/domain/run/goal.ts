@@ -2,6 +2,7 @@ import type { SimTime } from '#kernel';
 import type { Cause } from '../core/domain-event.ts';
 import type { FaultKind, FaultTarget } from '../core/faults.ts';
 import type { FaultId } from '../core/ids.ts';
+import type { ChallengeState } from '../design/world.ts';
 import type { Constraint, UnsafeAct } from './conduct/unsafe-act.ts';
 import type { Incident } from './incident/incident.ts';
 import type { Predicate } from './predicate.ts';
@@ -38,6 +39,8 @@ export interface Goal {
   readonly colleagues?: readonly ColleagueAction[];
   /** The state of a case. Absent if the level declares no causes. */
   readonly incident?: Incident;
+  /** The state of a design challenge. Absent in any other level. */
+  readonly challenge?: ChallengeState;
 }
 
 /**

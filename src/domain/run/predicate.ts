@@ -23,6 +23,7 @@ export type Predicate =
   | { readonly kind: 'evsOnline'; readonly count: number }
   | { readonly kind: 'everyoneServed' }
   | { readonly kind: 'shiftOver' }
+  | { readonly kind: 'designSubmitted' }
   /** The group is online. If `on` is present, its owner must be one of the nodes named there. */
   | {
       readonly kind: 'groupOnline';

@@ -97,6 +97,7 @@ const onNode =
  */
 const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
   nodeCabled: onNode((world, node, { cables }) => isCabledRedundantly(world, node, cables)),
+  designSubmitted: ({ goal }) => goal.challenge !== undefined && goal.challenge.submitted !== null,
   nodeRunning: onNode((world, { id }) => isWindowsRunning(world, id)),
   runsOnOnePath: onNode(
     (world, node, { cables }) =>

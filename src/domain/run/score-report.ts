@@ -57,6 +57,13 @@ export interface Assessment {
   readonly undoneObjectives: readonly string[];
 }
 
+/** The two scores of a design. */
+export interface DesignScores {
+  readonly cost: number;
+  /** The expected downtime in minutes per user and year. Null if the design cannot be built. */
+  readonly downtimeMinutes: number | null;
+}
+
 /** The score of a run so far: its outcome, downtime, availability, time at risk and medal. */
 export interface ScoreReport {
   readonly outcome: 'running' | 'won' | 'lost';
@@ -88,6 +95,8 @@ export interface ScoreReport {
   readonly unfixedCauses?: readonly string[];
   /** The graded incident report. Absent if the trainee gave no diagnosis. */
   readonly diagnosis?: GradedDiagnosis;
+  /** The scores of the submitted design. Present only in a design challenge, where they decide the medal. */
+  readonly design?: DesignScores;
   /** Present if the run was played without pause and undo. */
   readonly realTime?: true;
   /** The number of times that the trainee used undo. Absent if they never did. */
