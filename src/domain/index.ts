@@ -64,6 +64,7 @@ export { faultKinds, faultSpecs, findAffectedObjectName, findFaultSpec } from '.
 export { type FaultOccurrence, pinFaultsToOccurrences, pinFaultTarget } from './run/faults/pin-faults.ts';
 export { type FaultOnTarget, listInjectableFaults } from './run/faults/possible-faults.ts';
 export { listUnrepairedFaults } from './run/faults/unrepaired-faults.ts';
+export { forecastDowntime, isBackgroundEvent, type LossInterval } from './run/forecast.ts';
 export type * from './run/goal.ts';
 export type * from './run/incident/incident.ts';
 export { causeKinds, causeRoles, incidentStatuses } from './run/incident/incident.ts';

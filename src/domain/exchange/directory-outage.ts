@@ -48,6 +48,18 @@ function findCurrentProblem(
 const runsWithoutDirectory = (world: World, evs: ExchangeVirtualServer): boolean =>
   findCurrentProblem(world, evs) !== null && mailServiceState(world, evs.id) === 'up';
 
+/** Whether an outage will continue and do nothing but count its minutes, unless something else changes. */
+export function isDirectoryOutageSteady(world: World, evs: ExchangeVirtualServer): boolean {
+  return runsWithoutDirectory(world, evs) && findCurrentProblem(world, evs) !== 'directoryAccessDenied';
+}
+
+/** Yields the EVS as each further minute of a steady outage leaves it, until its impact stops growing. */
+export function* projectDirectoryOutage(evs: ExchangeVirtualServer): Generator<ExchangeVirtualServer> {
+  const elapsed = evs.directoryAway?.minutes ?? TICKET_LIFETIME_MINUTES;
+  for (let minutes = elapsed + 1; minutes <= TICKET_LIFETIME_MINUTES; minutes += 1)
+    yield { ...evs, directoryAway: { minutes } };
+}
+
 const timerOf = (id: EvsId): string => `directory:${id}`;
 
 const scheduleTick = (tx: Tx, id: EvsId): void =>

@@ -29,7 +29,7 @@ export const emptyLedger: Ledger = {
 };
 
 /** Returns the number of affected users, and the weighted count if it differs. */
-function currentImpact(
+export function currentImpact(
   world: World,
   evs: EvsId,
 ): Pick<OngoingOutage, 'users' | 'counted' | 'hasEmptyMailboxes'> {

@@ -1,0 +1,104 @@
+import {
+  advanceWorldTo,
+  CopyOnWriteTables,
+  executeCommand,
+  forecastDowntime,
+  isBackgroundEvent,
+  type LossInterval,
+  type World,
+} from '#domain';
+import { getLossWeightedUserCount, rows } from '#domain/selectors';
+import { invariant, ms, type QueueItem } from '#kernel';
+import type { Failure } from './list-failures.ts';
+
+/** The service that the users of one EVS lost during a trial. */
+export interface TrialOutage {
+  /** The name of the EVS. */
+  readonly evs: string;
+  /** The most users who could not access their mailboxes at one time. It is 0 if mail was only delayed. */
+  readonly users: number;
+  /** The highest user count, weighted by how much service each user lost. */
+  readonly weightedUsers: number;
+  /** The time from the failure until users were first affected. */
+  readonly startsAfterMs: number;
+  readonly durationMs: number;
+  readonly lostUserMs: number;
+  /** Whether service had returned when the trial ended. */
+  readonly recovered: boolean;
+}
+
+/** The result of one failure with nobody intervening. An outage that was already in progress is included. */
+export type Trial = Failure & {
+  readonly lostUserMs: number;
+  readonly lostUserMinutes: number;
+  /** Whether all users had service when the trial ended. */
+  readonly recovered: boolean;
+  readonly outages: readonly TrialOutage[];
+};
+
+/** The Cluster service restarts forever (N-23). This many intervals without effect show that it cannot start. */
+const FUTILE_RESTART_INTERVALS = 4;
+
+const isServiceRestart = ({ to }: QueueItem): boolean => to.startsWith('clussvc:') || to === 'quorum';
+
+/** Injects the failure as an instructor would. */
+export function injectFailure(fork: World, { fault, target }: Failure, own?: CopyOnWriteTables): World {
+  const command = { type: 'injectFault', fault, target } as const;
+  const { world, verdict } = executeCommand(
+    fork,
+    { seq: 0, at: fork.now, actor: 'instructor', command },
+    own,
+  );
+  invariant(verdict.ok, `the ${fault} fault has no target in this world`);
+  return world;
+}
+
+/** Delivers events until `until`, or until the only events left are those that repeat without effect. */
+export function simulateAftermath(start: World, until: number, own = new CopyOnWriteTables()): World {
+  const futileAfterMs = FUTILE_RESTART_INTERVALS * start.timing.serviceRestartMs;
+  let world = start;
+  let activeUntil = world.now;
+  for (let next = world.queue[0]; next !== undefined && next.at <= until; next = world.queue[0]) {
+    const current = world;
+    const isDue = (item: QueueItem): boolean => item.at <= until && !isBackgroundEvent(current, item);
+    const isActive = world.queue.some((item) => !isServiceRestart(item) && isDue(item));
+    if (isActive) activeUntil = next.at;
+    else if (world.now - activeUntil > futileAfterMs || !world.queue.some(isDue)) break;
+    world = advanceWorldTo(world, next.at, own);
+  }
+  return world;
+}
+
+function summarize(
+  evs: string,
+  intervals: readonly LossInterval[],
+  failedAt: number,
+  recovered: boolean,
+): TrialOutage {
+  const outage = { evs, users: 0, weightedUsers: 0, durationMs: 0, lostUserMs: 0, recovered };
+  for (const interval of intervals) {
+    const [weighted, durationMs] = [getLossWeightedUserCount(interval), interval.to - interval.from];
+    outage.users = Math.max(outage.users, interval.users);
+    outage.weightedUsers = Math.max(outage.weightedUsers, weighted);
+    outage.durationMs += durationMs;
+    outage.lostUserMs += weighted * durationMs;
+  }
+  return { ...outage, startsAfterMs: (intervals[0]?.from ?? failedAt) - failedAt };
+}
+
+/** Injects one failure into a world from `forkForFailureTest`, and measures the loss over the next `limitMs`. */
+export function runTrial(fork: World, failure: Failure, limitMs: number): Trial {
+  const until = ms(fork.now + Math.round(limitMs));
+  const own = new CopyOnWriteTables();
+  const world = simulateAftermath(injectFailure(fork, failure, own), until, own);
+  const forecast = forecastDowntime(world, until);
+  const intervals = [...world.ledger.entries, ...forecast];
+  const outages = rows(world, 'evs').flatMap(({ id, name }) => {
+    const lost = intervals.filter(({ evs }) => evs === id);
+    const isOngoing = forecast.some(({ evs, to }) => evs === id && to === until);
+    return lost.length === 0 ? [] : summarize(name, lost, fork.now, !isOngoing);
+  });
+  const lostUserMs = outages.reduce((sum, outage) => sum + outage.lostUserMs, 0);
+  const recovered = outages.every((outage) => outage.recovered);
+  return { ...failure, lostUserMs, lostUserMinutes: lostUserMs / 60_000, recovered, outages };
+}
