@@ -1,5 +1,6 @@
 import { type CableKind, faultSpecs, type PortKind } from '#domain';
 import { findClosestMatch } from '#kernel';
+import { checkChallenge } from './challenge/compile-challenge.ts';
 import { findDeviceModel } from './device-models.ts';
 import type { LevelErrorCollector, LevelValuePath } from './level-error.ts';
 import type { LevelFile } from './level-schema.ts';
@@ -33,6 +34,7 @@ export function checkLevelConsistency(level: LevelFile, errors: LevelErrorCollec
       );
   checkShelf(level, errors, at);
   checkObjectives(level, errors, at);
+  checkChallenge(level, errors);
   checkVariants(level, errors);
   checkSchedules(level, errors);
   checkFaults(level, errors);

@@ -11,6 +11,7 @@ import {
 } from '#domain';
 import { err, ok, type Result } from '#kernel';
 import { applyCausesToTexts } from './cause-text.ts';
+import { compileChallenge } from './challenge/compile-challenge.ts';
 import { checkLevelConsistency } from './check-level-consistency.ts';
 import { checkMistakeTexts, parseLevelTextsOrReport } from './check-texts.ts';
 import { compileCauses, compileClues } from './compile-causes.ts';
@@ -154,6 +155,7 @@ export function toSetup(level: LevelFile): WorldSetup {
     })),
     ...(level.constraints === undefined ? {} : { constraints: level.constraints }),
     ...(level.diagnosisTime === undefined ? {} : { diagnosisMs: durationToMs(level.diagnosisTime) }),
+    ...(level.challenge === undefined ? {} : { challenge: compileChallenge(level, level.challenge) }),
     deadlineMs: durationToMs(level.deadline),
     faults: level.faults.map(toScheduledFault),
   };

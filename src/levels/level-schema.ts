@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
 import { causeSchema } from './cause-schema.ts';
+import { challengeSchema } from './challenge/challenge-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
 import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
 import { consoleIds } from './console-ids.ts';
@@ -211,6 +212,7 @@ export const levelSchema = z.strictObject({
     .describe(
       'Whether the "At risk" indicator reports all risks (the default), only risks that raise alarms, or none.',
     ),
+  challenge: challengeSchema.optional(),
   past: setupSteps.optional(),
   timing: timing.optional().describe('Overrides for the default operation durations.'),
   devices: z.array(device).min(1).max(40),
@@ -275,7 +277,6 @@ export const levelSchema = z.strictObject({
           .describe('The offset of the system clock. By default, the clock is correct.'),
       }),
     )
-    .min(1)
     .max(8),
   windowsCds: z
     .array(z.enum(windowsEditions))

@@ -55,6 +55,10 @@ export const levelTextSchema = z.strictObject({
     .record(z.string(), paragraph)
     .optional()
     .describe('The debrief explanation for each faulty run marked as "tempting", keyed by its ID.'),
+  designs: z
+    .record(z.string(), line)
+    .optional()
+    .describe('The description of each reference design of a challenge, keyed by "solution" or by alternative ID.'),
   lessons: z.array(paragraph).default([]).describe('The key lessons shown in the debrief.'),
 });
 

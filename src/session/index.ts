@@ -1,4 +1,14 @@
 export { type AnswerHints, findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
+export * from './challenge/index.ts';
+export { listClusterCommands, toSetupSteps } from './cluster-plan/cluster-commands.ts';
+export {
+  addressOf,
+  type ClusterPlan,
+  createDomainSetup,
+  evsName,
+  listDiskSizesMb,
+  standardNames,
+} from './cluster-plan/cluster-plan.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,

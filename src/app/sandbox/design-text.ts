@@ -1,8 +1,8 @@
 import type { TFunction } from 'i18next';
 import type { LevelText } from '#levels';
+import { addressOf, evsName, standardNames } from '#session';
 import type { DesignId } from '../routes/sandbox-designs.ts';
 import { designs, listDevices } from './designs/catalog.ts';
-import { addressOf, evsName, site } from './designs/setup-commands.ts';
 
 /** Returns a design's title and its list of names and addresses. */
 export function createDesignText(id: DesignId, t: TFunction<'sandbox'>): LevelText {
@@ -11,7 +11,7 @@ export function createDesignText(id: DesignId, t: TFunction<'sandbox'>): LevelTe
   const planned = design.hasShelf ? designs['active-passive'] : design;
   const lines = (['account', 'domain', 'masks', 'cluster'] as const).map((key) => ({
     label: t(`plan.${key}.label`),
-    value: t(`plan.${key}.value`, site),
+    value: t(`plan.${key}.value`, standardNames),
   }));
   const nodes = listDevices(planned, 'NODE').map((label, index) => ({
     label,

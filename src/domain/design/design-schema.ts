@@ -5,6 +5,7 @@ export const designLimits = {
   devices: 40,
   cables: 160,
   nodes: 8,
+  controllers: 8,
   virtualServers: 7,
   consoleChanges: 50,
   attempts: 30,

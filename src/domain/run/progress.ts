@@ -101,6 +101,7 @@ const measures: { readonly [K in PredicateKind]?: Measure<K> } & {
   }),
   evsOnline: (world, { count }) => ({ parts: evsItems(world, isMailServiceUp), wanted: count }),
   everyoneServed: (world) => ({ parts: evsItems(world, servesEveryone) }),
+  designSubmitted: () => ({ parts: [] }),
   shiftOver: (world) => ({
     parts: evsItems(world, servesEveryone),
     isAwaited: world.now < world.goal.deadlineMs && evaluatePredicate(world, { kind: 'everyoneServed' }),

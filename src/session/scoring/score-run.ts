@@ -1,4 +1,6 @@
 import { areObjectivesMet, buildScoreReport, type ScoreReport } from '#domain';
+import { isChallenge } from '../challenge/design-parts.ts';
+import { scoreChallenge } from '../challenge/score-design.ts';
 import type { Session } from '../session-types.ts';
 import { assessRun, getParUnderEarlierRules } from './assess-run.ts';
 
@@ -6,6 +8,7 @@ import { assessRun, getParUnderEarlierRules } from './assess-run.ts';
 export function scoreRun(session: Session): ScoreReport {
   const { world } = session.frame();
   const { horizonMs } = session.level;
+  if (isChallenge(session.level)) return scoreChallenge(session.level, world);
   if (world.goal.outcome === 'running') return buildScoreReport(world, { horizonMs, floorUserMs: null });
   const { margins, floorUserMs: originalPar = null } = session.base?.criteria ?? {};
   if (world.goal.usesEarlierScoring === true)
@@ -18,10 +21,9 @@ export function scoreRun(session: Session): ScoreReport {
   return buildScoreReport(world, { horizonMs, floorUserMs, margins, assessment });
 }
 
-/** Returns the outcome in the run's report. The report is built only if users were down at closing. */
+/** Returns the outcome in the run's report. The report is built only if the engine cannot know the outcome. */
 export function getOutcome(session: Session): ScoreReport['outcome'] {
   const { world } = session.frame();
-  return world.goal.outcome === 'lost' && areObjectivesMet(world)
-    ? session.report().outcome
-    : world.goal.outcome;
+  const needsReport = world.goal.outcome === 'lost' || isChallenge(session.level);
+  return needsReport && areObjectivesMet(world) ? session.report().outcome : world.goal.outcome;
 }

@@ -7,10 +7,11 @@ import { openAnySave } from '#released';
 import { openSave, runScript, type Session } from '#session';
 import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import { standardNames } from '#session';
 import { designs, listDevices } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { createCables } from '../../../src/app/sandbox/designs/hardware.ts';
-import { listSetupCommands, site } from '../../../src/app/sandbox/designs/setup-commands.ts';
+import { listSetupCommands } from '../../../src/app/sandbox/designs/setup-commands.ts';
 import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
 
@@ -82,7 +83,7 @@ describe('a sandbox run', () => {
       ...['ARRAY1', ...servers].map((device): Command => ({ type: 'pressPowerButton', device })),
       ...setup.slice(0, afterNetworks),
       ...servers.flatMap((node): readonly Command[] => [
-        { type: 'joinDomain', node, domain: site.domain },
+        { type: 'joinDomain', node, domain: standardNames.domain },
         { type: 'restartComputer', node },
       ]),
       ...setup.slice(afterNetworks),

@@ -1,0 +1,62 @@
+import { type Catalog, type ChallengeRules, emptyDesignSheet, type Reliability } from '#domain';
+import { reportIfUnknownName } from '../compile-script.ts';
+import type { LevelErrorCollector } from '../level-error.ts';
+import type { LevelFile } from '../level-schema.ts';
+import { durationToMs } from '../units.ts';
+import type { ChallengeFile } from './challenge-schema.ts';
+import { defaultCatalog } from './default-catalog.ts';
+
+type Overrides = ChallengeFile['catalog']['siteLink'];
+
+function override<T extends Reliability>(defaults: T, { repair, ...numbers }: Overrides = {}): T {
+  return { ...defaults, ...numbers, ...(repair === undefined ? {} : { repairMs: durationToMs(repair) }) };
+}
+
+/** Lists only the parts that the level has or offers. */
+function compileCatalog({ devices, shelf }: LevelFile, { catalog, siteFailure }: ChallengeFile): Catalog {
+  const models = [...(shelf?.devices ?? []), ...devices].map(({ model }) => model);
+  return {
+    ...defaultCatalog,
+    devices: Object.fromEntries(
+      models.map((model) => [model, override(defaultCatalog.devices[model], catalog[model])]),
+    ),
+    cards: Object.fromEntries((shelf?.cards ?? []).map(({ card }) => [card, defaultCatalog.cards[card]])),
+    siteLink: override(defaultCatalog.siteLink, catalog.siteLink),
+    site: override(defaultCatalog.site, siteFailure),
+  };
+}
+
+export function compileChallenge(level: LevelFile, challenge: ChallengeFile): ChallengeRules {
+  const { virtualServers, maintenance, catalog: _catalog, siteFailure: _siteFailure, ...limits } = challenge;
+  return {
+    ...limits,
+    maintenance: maintenance.map(({ device, ...state }) => (device === undefined ? state : { ...state, device })),
+    sheet: { ...emptyDesignSheet, virtualServers },
+    catalog: compileCatalog(level, challenge),
+  };
+}
+
+/** The keys that describe a running cluster. In a challenge, the build creates the cluster instead. */
+const conflictingKeys = ['past', 'twists', 'causes', 'constraints', 'mailboxes', 'frontEnds'] as const;
+
+/** Checks the rules that distinguish a design challenge from any other level. */
+export function checkChallenge(level: LevelFile, errors: LevelErrorCollector): void {
+  const { challenge, objectives, computers, shelf, devices } = level;
+  const submissions = objectives.filter(({ need }) => need.kind === 'designSubmitted').length;
+  if (challenge === undefined) {
+    if (submissions > 0) errors.add(['level'], 'key.missing', { key: 'challenge' });
+    if (computers.length === 0) errors.add(['level', 'computers'], 'challenge.noComputers', {});
+    return;
+  }
+  if (submissions !== 1 || objectives.length > 1) errors.add(['level', 'objectives'], 'challenge.objective', {});
+  if (shelf === undefined) errors.add(['level'], 'key.missing', { key: 'shelf' });
+  const conflicts = [
+    ...conflictingKeys.filter((key) => level[key] !== undefined),
+    ...(['faults', 'colleagues', 'disks'] as const).filter((key) => level[key].length > 0),
+  ];
+  for (const key of conflicts) errors.add(['level', key], 'challenge.conflict', { key });
+  const names = devices.map(({ name }) => name);
+  for (const [index, { device }] of challenge.maintenance.entries())
+    if (device !== undefined)
+      reportIfUnknownName(device, names, 'device', ['level', 'challenge', 'maintenance', index, 'device'], errors);
+}

@@ -1,0 +1,84 @@
+import type { Design, DesignScores, Reliability } from '#domain';
+import { invariant } from '#kernel';
+import type { CompiledLevel } from '#levels';
+import { type FailedPart, listFailures } from '../failure-test/list-failures.ts';
+import { runTrial, type Trial } from '../failure-test/run-trial.ts';
+import { getBill } from './bill.ts';
+import { buildDesign } from './build-design.ts';
+import { type DesignParts, getChallengeRules, isSiteLink, listDesignParts } from './design-parts.ts';
+import { type DesignProblem, problemIf } from './design-problem.ts';
+import { listTestStates, type TestState } from './test-states.ts';
+
+/** A trial together with its contribution to the expected downtime. */
+export type RatedTrial = Trial &
+  Reliability &
+  Pick<TestState, 'maintenance'> & {
+    /** The failure rate, times the share of the year in this state, times the loss per user. */
+    readonly minutesPerYear: number;
+  };
+
+export interface DesignEvaluation {
+  readonly scores: DesignScores;
+  /** Empty if the design was built and tested. */
+  readonly problems: readonly DesignProblem[];
+  readonly trials: readonly RatedTrial[];
+}
+
+export interface EvaluationProgress {
+  readonly trial: RatedTrial;
+  readonly done: number;
+  readonly of: number;
+}
+
+function getReliability(level: CompiledLevel, parts: DesignParts, part: FailedPart): Reliability {
+  const { catalog } = getChallengeRules(level);
+  if (part.kind === 'cable')
+    return isSiteLink(level.setup, parts, part) ? catalog.siteLink : catalog.cables[part.cableKind];
+  if (part.kind !== 'device') return catalog[part.kind];
+  const device = catalog.devices[part.model];
+  invariant(device !== undefined, `the catalog has no ${part.model}`);
+  return device;
+}
+
+const checkMaintenance = ({ maintenance, fork }: TestState): readonly DesignProblem[] =>
+  problemIf(Object.keys(fork.ledger.open).length > 0, 'design.maintenanceOutage', {
+    device: maintenance?.device ?? '',
+  });
+
+/** A device that is down for maintenance cannot fail. */
+const listStateFailures = ({ maintenance, fork }: TestState) =>
+  listFailures(fork).filter(({ part }) => part.kind !== 'device' || part.name !== maintenance?.device);
+
+/** Builds a design and tests every failure in every state. Yields after each trial. */
+export function* evaluateDesignStepwise(
+  level: CompiledLevel,
+  design: Design,
+): Generator<EvaluationProgress, DesignEvaluation> {
+  const cost = getBill(level, design).total;
+  const built = buildDesign(level, design);
+  const states = built.ok ? listTestStates(level, design, built.value) : [];
+  const problems = built.ok ? states.flatMap(checkMaintenance) : built.error;
+  if (problems.length > 0) return { scores: { cost, downtimeMinutes: null }, problems, trials: [] };
+  const parts = listDesignParts(level.setup, design);
+  const planned = states.flatMap((state) => listStateFailures(state).map((failure) => ({ state, failure })));
+  const trials: RatedTrial[] = [];
+  for (const { state, failure } of planned) {
+    const { failuresPerYear, repairMs } = getReliability(level, parts, failure.part);
+    const result = runTrial(state.fork, failure, repairMs);
+    const minutesPerYear = (failuresPerYear * state.share * result.lostUserMinutes) / level.setup.mailUsers;
+    const trial = { ...result, failuresPerYear, repairMs, maintenance: state.maintenance, minutesPerYear };
+    trials.push(trial);
+    yield { trial, done: trials.length, of: planned.length };
+  }
+  const total = trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
+  // The medal follows from the figure that the trainee sees.
+  return { scores: { cost, downtimeMinutes: Math.round(total * 10) / 10 }, problems, trials };
+}
+
+export function evaluateDesign(level: CompiledLevel, design: Design): DesignEvaluation {
+  const steps = evaluateDesignStepwise(level, design);
+  for (;;) {
+    const step = steps.next();
+    if (step.done) return step.value;
+  }
+}

@@ -1,0 +1,93 @@
+import { type Design, deviceId, nodeId, type World } from '#domain';
+import {
+  domainControllerSegments,
+  getPortSegmentId,
+  hasPower,
+  hasStoragePath,
+  rows,
+  segmentHasUplink,
+} from '#domain/selectors';
+import type { ClusterPlan, PlannedNode } from '../cluster-plan/cluster-plan.ts';
+import { type DesignParts, listExchangeNodes } from './design-parts.ts';
+import { type DesignProblem, problemIf } from './design-problem.ts';
+
+interface Adapter {
+  readonly name: string;
+  readonly segment: string;
+  readonly isPublic: boolean;
+}
+
+/** Lists a server's network adapters that have a link. Those that reach an uplink are public. */
+function listLinkedAdapters(world: World, server: string): readonly Adapter[] {
+  return rows(world, 'port').flatMap(({ id, device, portKind }) => {
+    const segment = device === deviceId(server) && portKind === 'rj45' ? getPortSegmentId(world, id) : null;
+    const name = id.slice(server.length + 1);
+    return segment === null ? [] : { name, segment, isPublic: segmentHasUplink(world, segment) };
+  });
+}
+
+const findPublicAdapter = (world: World, server: string): Adapter | undefined =>
+  listLinkedAdapters(world, server).find(({ isPublic }) => isPublic);
+
+const findPrivateAdapter = (world: World, server: string): Adapter | undefined =>
+  listLinkedAdapters(world, server).find(({ isPublic }) => !isPublic);
+
+export function checkPower(world: World): readonly DesignProblem[] {
+  const unpowered = rows(world, 'device').flatMap(({ id, name }) => (hasPower(world, id) ? [] : name));
+  return problemIf(unpowered.length > 0, 'design.unpowered', { devices: unpowered.join(', ') });
+}
+
+/** Checks that all servers share one client network, and that the nodes also have a second network (W-41). */
+function checkNetworks(world: World, { nodes, frontEnds, controllers }: DesignParts): readonly DesignProblem[] {
+  const lans = domainControllerSegments(world).filter((segment) => segmentHasUplink(world, segment));
+  const isOnLan = (server: string) => lans.includes(findPublicAdapter(world, server)?.segment ?? '');
+  const isolated = [...controllers, ...nodes, ...frontEnds].filter((server) => !isOnLan(server));
+  const heartbeat = nodes.map((node) => findPrivateAdapter(world, node)?.segment).find(Boolean);
+  const withoutHeartbeat = nodes.filter(
+    (node) => heartbeat === undefined || findPrivateAdapter(world, node)?.segment !== heartbeat,
+  );
+  if (isolated.length > 0) return problemIf(true, 'design.notOnClientNetwork', { devices: isolated.join(', ') });
+  return problemIf(nodes.length > 1 && withoutHeartbeat.length > 0, 'design.noHeartbeatNetwork', {
+    devices: withoutHeartbeat.join(', '),
+  });
+}
+
+/** Every owner of a virtual server needs the disks. With a quorum disk, every node does. */
+function checkStorage(world: World, design: Design, { nodes }: DesignParts): readonly DesignProblem[] {
+  const owners = design.sheet.quorum === 'disk' ? nodes : listExchangeNodes(design);
+  const isolated = owners.filter((node) => !hasStoragePath(world, nodeId(node), 'disk:1'));
+  return problemIf(isolated.length > 0, 'design.noStoragePath', { devices: isolated.join(', ') });
+}
+
+/** Finds the cabling problems in a world whose devices are all on. */
+export const checkCabling = (world: World, design: Design, parts: DesignParts): readonly DesignProblem[] => [
+  ...checkNetworks(world, parts),
+  ...checkStorage(world, design, parts),
+];
+
+function planNode(world: World, name: string, hasExchange: boolean): PlannedNode {
+  const publicAdapters = listLinkedAdapters(world, name).flatMap((one) => (one.isPublic ? one.name : []));
+  const heartbeat = findPrivateAdapter(world, name);
+  return { name, publicAdapters, ...(heartbeat && { privateAdapter: heartbeat.name }), hasExchange };
+}
+
+/** Derives the configuration from the design sheet, and the role of each adapter from its cable. */
+export function planCluster(world: World, design: Design, parts: DesignParts): ClusterPlan {
+  const { quorum, virtualServers, failoverThreshold, allowsFailback } = design.sheet;
+  const exchangeNodes = listExchangeNodes(design);
+  const nodes = [...new Set([...exchangeNodes.slice(0, 1), ...parts.nodes])];
+  return {
+    nodes: nodes.map((name) => planNode(world, name, exchangeNodes.includes(name))),
+    controllers: parts.controllers,
+    frontEnds: parts.frontEnds.map((name) => ({ name, adapter: findPublicAdapter(world, name)?.name ?? '' })),
+    quorum,
+    virtualServers: virtualServers.map(({ activeNode, standbyNodes }) => {
+      const owners = [activeNode, ...new Set(standbyNodes.filter((node) => node !== activeNode))] as const;
+      return {
+        preferredOwners: owners,
+        possibleOwners: owners,
+        policy: { failoverThreshold, failback: { kind: allowsFailback ? 'immediate' : 'prevent' } },
+      };
+    }),
+  };
+}
