@@ -28,7 +28,7 @@ const MIN_RACK_UNITS = 24;
 /** The level's time limit while authoring: longer than any session, but within the 30-day limit for saves. */
 const DEADLINE = '480h';
 /** Models that the parts shelf omits, unless the level already has a removable device of that model. */
-const NOT_ON_SHELF: readonly DeviceModelName[] = ['server-1u', 'server-2u-pci'];
+const NOT_ON_SHELF: readonly DeviceModelName[] = ['server-1u', 'controller-2u', 'server-2u-pci'];
 
 /** Overrides that keep the run going indefinitely: an unreachable objective and no interference. */
 const endless = {

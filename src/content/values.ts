@@ -101,6 +101,16 @@ const models = [
   'storage-array-iscsi',
   'power-strip-8',
   'ups-2u',
+  'web-server-1u',
+  'controller-2u',
+  'uplink-switch-16',
+  'core-switch-24',
+  'fc-switch-16',
+  'storage-array-mirror',
+  'building-feed',
+  'pdu-12',
+  'ups-small',
+  'ups-large',
 ];
 const states = [
   'online',

@@ -198,7 +198,7 @@ function checkDisksAndComputers(level: LevelFile, errors: LevelErrorCollector, a
 }
 
 /**
- * Checks that the parts shelf has no duplicates or domain controllers, that only storage arrays have disks,
+ * Checks that the parts shelf has no duplicates, that only storage arrays have disks,
  * and that the installed devices fit the rack height.
  */
 function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
@@ -209,16 +209,8 @@ function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrorCollector, 
     const kind = findDeviceModel(model)?.deviceKind ?? '';
     if (seen.has(model)) errors.add(path, 'name.duplicate', { name: model });
     seen.add(model);
-    const isWrong = kind === 'domainController' || (disks.length > 0 && kind !== 'storageArray');
-    if (isWrong)
-      errors.add(path, 'device.kind', {
-        name: model,
-        kind,
-        expected:
-          disks.length > 0
-            ? 'storageArray'
-            : 'server, lanSwitch, hub, fcSwitch, storageArray, powerStrip, ups',
-      });
+    if (disks.length > 0 && kind !== 'storageArray')
+      errors.add(path, 'device.kind', { name: model, kind, expected: 'storageArray' });
   }
   for (const [index, { card }] of shelf.cards.entries()) {
     if (seen.has(card)) errors.add(at('shelf', 'cards', index, 'card'), 'name.duplicate', { name: card });

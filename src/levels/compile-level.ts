@@ -18,7 +18,7 @@ import { compileFaultyRuns, compileScriptVariation, compileSteps } from './compi
 import { compileColleagueActions, compileVariantPools, toScheduledFault } from './compile-variant-pools.ts';
 import type { LevelSetupSteps, LevelWithFaultyRuns, UncheckedLevelData } from './compiled-level.ts';
 import { consoleIds } from './console-ids.ts';
-import { cardModels, deviceModels, findDeviceModel } from './device-models.ts';
+import { cardModels, createDeviceSetup, deviceModels } from './device-models.ts';
 import { type LevelError, LevelErrorCollector, type SourceLocator } from './level-error.ts';
 import { levelHashOf } from './level-hash.ts';
 import { withFallbackTexts } from './level-languages.ts';
@@ -130,7 +130,7 @@ export function toSetup(level: LevelFile): WorldSetup {
     levelId: level.id,
     startsAtMs: weekdayOffsetMs(level.weekday) + timeOfDayToMs(level.starts),
     timing: toTiming(level.timing ?? {}),
-    devices: level.devices.map(toDevice),
+    devices: level.devices.map(createDeviceSetup),
     ...(level.shelf === undefined ? {} : { shelf: toShelf(level.shelf) }),
     cables: level.cables.map(({ kind, from, to }) => ({ cableKind: kind, from, to })),
     disks: level.disks.map(toDisk),
@@ -210,23 +210,6 @@ function toComputer({
     ...(clock === undefined
       ? {}
       : { clockOffsetMs: 'ahead' in clock ? durationToMs(clock.ahead) : -durationToMs(clock.behind) }),
-  };
-}
-
-function toDevice(device: LevelFile['devices'][number]): WorldSetup['devices'][number] {
-  const model = findDeviceModel(device.model);
-  return {
-    name: device.name,
-    deviceKind: model?.deviceKind ?? 'server',
-    model: device.model,
-    rack: device.rack,
-    unit: device.unit,
-    heightUnits: model?.heightUnits ?? 1,
-    ports: model?.ports ?? [],
-    switchedOn: device.on,
-    uplink: device.uplink ?? model?.uplink ?? false,
-    ...(model?.listing === 'alone' || model?.listing === 'none' ? { listing: model.listing } : {}),
-    ...(model?.slots === undefined ? {} : { slots: model.slots }),
   };
 }
 

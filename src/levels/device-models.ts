@@ -1,4 +1,5 @@
-import type { DeviceKind, HardwareCertification, PartPort, ShelfCard } from '#domain';
+import type { DeviceKind, DeviceSetup, HardwareCertification, PartPort, ShelfCard } from '#domain';
+import { minutes } from '#kernel';
 
 /** The properties shared by all devices of a model. The model's drawing uses the same port names. */
 export interface DeviceModel {
@@ -11,6 +12,12 @@ export interface DeviceModel {
   readonly listing?: HardwareCertification;
   /** The number of accessible PCI slots. Defaults to none. */
   readonly slots?: number;
+  /** The runtime of a UPS on a full battery [SIM]. */
+  readonly batteryMs?: number;
+  /** Whether a storage array can be one half of a mirrored pair. */
+  readonly canMirror?: true;
+  /** Whether a server from the parts shelf becomes a front-end server. */
+  readonly isFrontEnd?: true;
 }
 
 const port = (name: string, portKind: PartPort['portKind'], label = name.toUpperCase()): PartPort => ({
@@ -128,12 +135,102 @@ export const deviceModels = {
     uplink: true,
     ports: numberedPorts('out', 6, 'outlet', 'OUT'),
   },
+  'web-server-1u': {
+    deviceKind: 'server',
+    heightUnits: 1,
+    uplink: false,
+    isFrontEnd: true,
+    ports: [...networkCards, ...oneSupply],
+  },
+  'controller-2u': {
+    deviceKind: 'domainController',
+    heightUnits: 2,
+    uplink: false,
+    ports: [...networkCards, ...twoSupplies],
+  },
+  'uplink-switch-16': {
+    deviceKind: 'lanSwitch',
+    heightUnits: 1,
+    uplink: true,
+    ports: [...numberedPorts('', 16, 'rj45', ''), ...oneSupply],
+  },
+  'core-switch-24': {
+    deviceKind: 'lanSwitch',
+    heightUnits: 1,
+    uplink: true,
+    ports: [...numberedPorts('', 24, 'rj45', ''), ...twoSupplies],
+  },
+  'fc-switch-16': {
+    deviceKind: 'fcSwitch',
+    heightUnits: 1,
+    uplink: false,
+    ports: [...numberedPorts('', 16, 'fc', ''), ...twoSupplies],
+  },
+  'storage-array-mirror': {
+    deviceKind: 'storageArray',
+    heightUnits: 3,
+    uplink: false,
+    canMirror: true,
+    ports: [...fibreControllers, ...twoSupplies],
+  },
+  // Each device is one independent utility feed. The three models that follow need a cable to a feed.
+  'building-feed': {
+    deviceKind: 'powerFeed',
+    heightUnits: 1,
+    uplink: true,
+    ports: numberedPorts('out', 4, 'outlet', 'OUT'),
+  },
+  'pdu-12': {
+    deviceKind: 'powerStrip',
+    heightUnits: 1,
+    uplink: false,
+    ports: [...numberedPorts('out', 12, 'outlet', 'OUT'), ...oneSupply],
+  },
+  'ups-small': {
+    deviceKind: 'ups',
+    heightUnits: 2,
+    uplink: false,
+    batteryMs: minutes(10),
+    ports: [...numberedPorts('out', 6, 'outlet', 'OUT'), ...oneSupply],
+  },
+  'ups-large': {
+    deviceKind: 'ups',
+    heightUnits: 3,
+    uplink: false,
+    batteryMs: minutes(40),
+    ports: [...numberedPorts('out', 12, 'outlet', 'OUT'), ...oneSupply],
+  },
 } as const satisfies Readonly<Record<string, DeviceModel>>;
 
 export type DeviceModelName = keyof typeof deviceModels;
 
 export function findDeviceModel(name: string): DeviceModel | undefined {
   return Object.hasOwn(deviceModels, name) ? deviceModels[name as DeviceModelName] : undefined;
+}
+
+/** A device of a known model in a rack. `uplink` overrides the model's default. */
+export interface DevicePlacement {
+  readonly name: string;
+  readonly model: DeviceModelName;
+  readonly rack: string;
+  readonly unit: number;
+  readonly on: boolean;
+  readonly uplink?: boolean | undefined;
+}
+
+/** Combines a placement with the properties of its model. */
+export function createDeviceSetup({ name, model, rack, unit, on, uplink }: DevicePlacement): DeviceSetup {
+  const { listing, isFrontEnd: _, ...part }: DeviceModel = deviceModels[model];
+  return {
+    name,
+    model,
+    rack,
+    unit,
+    ...part,
+    switchedOn: on,
+    uplink: uplink ?? part.uplink,
+    ...(listing === 'alone' || listing === 'none' ? { listing } : {}),
+  };
 }
 
 type CardModel = Omit<ShelfCard, 'card' | 'left'>;

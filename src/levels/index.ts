@@ -9,6 +9,7 @@ export * from './deprecated.ts';
 export {
   type CardModelName,
   cardModels,
+  createDeviceSetup,
   type DeviceModel,
   type DeviceModelName,
   deviceModels,

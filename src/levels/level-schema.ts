@@ -73,7 +73,7 @@ const shelf = z
           disks: z.array(size).max(14).default([]).describe('The sizes of the disks in a storage array.'),
         }),
       )
-      .max(20)
+      .max(40)
       .default([]),
     cards: z
       .array(z.strictObject({ card: z.enum(cardNames), count: shelfCount }))

@@ -29,6 +29,12 @@ export const fullShelf: Shelf = {
     part('lan-switch-16', 1),
     part('power-strip-8', null),
     part('ups-2u', 1),
+    part('building-feed', 2),
+    part('pdu-12', 2),
+    part('ups-small', 2),
+    part('controller-2u', 2),
+    part('web-server-1u', 2),
+    part('storage-array-mirror', 2, [1_024]),
   ],
   cards: [card('network', 4), card('scsi', 2), card('scsi-raid', null), card('hba', 2)],
 };

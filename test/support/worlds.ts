@@ -9,14 +9,13 @@ import {
   type WorldSetup,
 } from '#domain';
 import { hours } from '#kernel';
-import { type DeviceModelName, deviceModels } from '#levels';
+import { createDeviceSetup, type DeviceModelName } from '#levels';
 import { exampleActiveDirectory } from '../../src/scenarios/lab-directory.ts';
 
 /** Creates the setup for a catalog device in rack A. */
 function device(name: string, model: DeviceModelName, unit: number, switchedOn: boolean): DeviceSetup {
-  const { deviceKind, heightUnits, ports, uplink } = deviceModels[model];
-  const hasUplink = uplink || deviceKind === 'lanSwitch';
-  return { name, model, rack: 'A', unit, deviceKind, heightUnits, ports, switchedOn, uplink: hasUplink };
+  const uplink = model === 'lan-switch-16' ? true : undefined;
+  return createDeviceSetup({ name, model, rack: 'A', unit, on: switchedOn, uplink });
 }
 
 /**
@@ -36,7 +35,7 @@ export function twoNodeRoom(): WorldSetup {
       device('ARRAY1', 'storage-array', 6, false),
       device('PDU-A', 'power-strip-8', 4, true),
       device('UPS-A', 'ups-2u', 1, true),
-    ].map((row) => (row.name === 'DC1' ? { ...row, deviceKind: 'domainController' } : row)),
+    ],
     cables: [
       { cableKind: 'power', from: 'PDU-A/out1', to: 'LAN-SW1/psu1' },
       { cableKind: 'power', from: 'UPS-A/out1', to: 'DC1/psu1' },

@@ -194,6 +194,12 @@ export class Tx {
     this.touched = true;
   }
 
+  /** Replaces the list of front-end servers. Without any, browsers connect directly to the EVS. */
+  setFrontEnds(names: readonly string[]): void {
+    this.update({ frontEnds: names.length === 0 ? undefined : names });
+    this.touched = true;
+  }
+
   /** Replaces the parts that are left on the shelf. */
   setShelf(shelf: Shelf): void {
     this.update({ shelf });

@@ -4,11 +4,13 @@ import type { Device, PartPort } from './world.ts';
 
 type SharedWithDevice =
   | ('name' | 'deviceKind' | 'model' | 'rack' | 'unit' | 'heightUnits')
-  | ('switchedOn' | 'uplink' | 'listing' | 'slots');
+  | ('switchedOn' | 'uplink' | 'listing' | 'slots' | 'canMirror');
 
 /** A device as defined in a level. */
 export interface DeviceSetup extends Pick<Device, SharedWithDevice> {
   readonly ports: readonly PartPort[];
+  /** The runtime of a UPS on a full battery. */
+  readonly batteryMs?: number;
 }
 
 /** Adds a device and its ports to a rack. */
@@ -16,6 +18,7 @@ export function addDevice(tx: Tx, setup: DeviceSetup): DeviceId {
   const id = deviceId(setup.name);
   const ports: PortId[] = setup.ports.map((port) => portId(setup.name, port.name));
   const { name, deviceKind, model, rack, unit, heightUnits, switchedOn, uplink, listing, slots } = setup;
+  const { batteryMs, canMirror } = setup;
   tx.put('device', id, {
     id,
     name,
@@ -30,6 +33,10 @@ export function addDevice(tx: Tx, setup: DeviceSetup): DeviceId {
     broken: false,
     ...(listing === undefined ? {} : { listing }),
     ...(slots === undefined ? {} : { slots }),
+    ...(canMirror === undefined ? {} : { canMirror }),
+    ...(batteryMs === undefined
+      ? {}
+      : { battery: { state: 'off', capacityMs: batteryMs, chargeMs: batteryMs, since: tx.world.now } }),
   });
   for (const port of setup.ports) addPort(tx, id, port);
   return id;

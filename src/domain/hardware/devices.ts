@@ -19,9 +19,14 @@ export function hasPower(world: World, device: DeviceId): boolean {
   return getDerivedWiringState(world).powered.has(device);
 }
 
+/** Whether power arrives at the device's inlet. Unlike `hasPower`, this is false for a UPS on battery. */
+export function hasInputPower(world: World, device: DeviceId): boolean {
+  return getDerivedWiringState(world).supplied.has(device);
+}
+
 /**
- * Returns the distinct live power strips and UPSs that supply a device. Power is redundant if two of them
- * have independent paths to the building supply.
+ * Returns the independent live feeds that supply a device: building feeds, and strips and UPSs that have their
+ * own building supply. Two strips on one feed count as that one feed, and a battery is not a feed.
  */
 export function listLiveFeedsForDevice(world: World, device: DeviceId): readonly DeviceId[] {
   return getDerivedWiringState(world).feeds.get(device) ?? [];

@@ -10,4 +10,8 @@ export interface HardwareEvents {
   /** A device joined or left the Fibre Channel loop, which pauses all traffic on it (T-16). */
   'loop.initialising': { device: string };
   'loop.ready': { device: string };
+  /** A UPS lost its input power. `minutes` is the remaining runtime, rounded down. */
+  'ups.onBattery': { device: string; minutes: number };
+  'ups.depleted': { device: string };
+  'ups.powerRestored': { device: string };
 }

@@ -4,7 +4,7 @@ import { computerTargetKinds } from '../core/fault-spec.ts';
 import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
-import { hasPower } from './devices.ts';
+import { hasInputPower } from './devices.ts';
 import type { Device } from './world.ts';
 
 /** Resolves a node name or device name to its device. */
@@ -38,7 +38,7 @@ const powerFault: FaultSpec = {
   },
   healed(world, hit) {
     const device = findTargetDevice(world, hit);
-    return device !== undefined && hasPower(world, device.id);
+    return device !== undefined && hasInputPower(world, device.id);
   },
   isPresent(world, hit) {
     const device = findTargetDevice(world, hit);

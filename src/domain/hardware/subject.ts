@@ -1,5 +1,6 @@
 import type { DeviceId } from '../core/ids.ts';
 import type { Subject } from '../core/subject.ts';
+import { depleteBattery, settleBatteries } from './batteries.ts';
 import { connectCable } from './commands/connect-cable.ts';
 import { disconnectCable } from './commands/disconnect-cable.ts';
 import { holdPowerButton } from './commands/hold-power-button.ts';
@@ -18,5 +19,9 @@ export const hardwareSubject = {
     setZones,
     holdPowerButton,
   },
-  handlers: { loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId) },
+  handlers: {
+    loops: (tx, event) => finishLoopInitialization(tx, event.device as DeviceId),
+    batteries: (tx, event) => depleteBattery(tx, event.device as DeviceId),
+  },
+  settle: [settleBatteries],
 } satisfies Subject;

@@ -9,8 +9,10 @@ import type { Cable, Device, Port, PortKind } from './world.ts';
 /** Power and connectivity state derived from devices, ports and cables. */
 export interface DerivedWiringState {
   readonly cableAt: ReadonlyMap<PortId, Cable>;
-  /** The live power strips and UPSs that supply each device. */
+  /** The live building supplies from which each device draws power, directly or through strips and UPSs. */
   readonly feeds: ReadonlyMap<DeviceId, readonly DeviceId[]>;
+  /** The devices that have input power. A UPS on battery is powered, but not supplied. */
+  readonly supplied: ReadonlySet<DeviceId>;
   readonly powered: ReadonlySet<DeviceId>;
   readonly on: ReadonlySet<DeviceId>;
   readonly link: ReadonlyMap<PortId, PortLinkState>;
@@ -44,7 +46,7 @@ export function isSwitchOrHub(device: Device): boolean {
 
 /** Whether the device supplies power to other devices. */
 export function isPowerSource(device: Device): boolean {
-  return device.deviceKind === 'powerStrip' || device.deviceKind === 'ups';
+  return ['powerFeed', 'powerStrip', 'ups'].includes(device.deviceKind);
 }
 
 /** Whether the device has a power button, as servers, domain controllers and storage arrays do. */
@@ -61,7 +63,7 @@ function buildGraph(tables: HardwareTables): DerivedWiringState {
   const cables = Object.values(tables.cable) as Cable[];
   const cableAt = new Map<PortId, Cable>();
   for (const cable of cables) cableAt.set(cable.from, cable).set(cable.to, cable);
-  const { feeds, powered } = findPower(tables, devices, cables);
+  const { feeds, supplied, powered } = findPower(tables, devices, cables);
   const on = new Set<DeviceId>();
   for (const device of devices) {
     const isSwitchedOn = device.switchedOn || !hasPowerButton(device);
@@ -71,7 +73,7 @@ function buildGraph(tables: HardwareTables): DerivedWiringState {
   const link = findLinks(tables, cables, powered, on, busProblem);
   const reach = reachableArraysByPort(tables, devices, cableAt, link);
   const segments = findSegments(tables, devices, cables, link, on);
-  return { cableAt, feeds, powered, on, link, busProblem, reach, ...segments };
+  return { cableAt, feeds, supplied, powered, on, link, busProblem, reach, ...segments };
 }
 
 function cableEnds(tables: HardwareTables, cable: Cable): readonly [Port, Port] | null {
@@ -90,26 +92,36 @@ function powerConnection(tables: HardwareTables, cable: Cable): { source: Device
   return source === undefined || source.broken ? null : { source, sink: inlet.device };
 }
 
-/** Traces power from the building supply through strips and UPSs. An isolated ring of strips has no power. */
+/**
+ * Traces power from the building supply and from batteries through strips and UPSs. An isolated ring of strips
+ * has no power, and a UPS cannot supply its own inlet.
+ */
 function findPower(tables: HardwareTables, devices: readonly Device[], cables: readonly Cable[]) {
-  const lines = cables.map((cable) => powerConnection(tables, cable)).filter((line) => line !== null);
-  const powered = new Set<DeviceId>();
-  for (const device of devices) {
-    const fedByBuilding = isPowerSource(device) && device.uplink;
-    const hasInlet = device.ports.some((id) => tables.port[id]?.portKind === 'inlet');
-    if (fedByBuilding || !hasInlet) powered.add(device.id);
-  }
-  for (let before = -1; before !== powered.size; ) {
-    before = powered.size;
-    for (const { source, sink } of lines) if (powered.has(source.id)) powered.add(sink);
+  const sinks = new Map<DeviceId, DeviceId[]>();
+  for (const cable of cables) {
+    const line = powerConnection(tables, cable);
+    if (line !== null) sinks.set(line.source.id, [...(sinks.get(line.source.id) ?? []), line.sink]);
   }
   const feeds = new Map<DeviceId, DeviceId[]>();
-  for (const { source, sink } of lines) {
-    if (!powered.has(source.id)) continue;
-    const cached = feeds.get(sink) ?? [];
-    if (!cached.includes(source.id)) feeds.set(sink, [...cached, source.id]);
+  const supplied = new Set<DeviceId>();
+  const powered = new Set<DeviceId>();
+  for (const device of devices) {
+    const isFedByBuilding =
+      (isPowerSource(device) && device.uplink) ||
+      !device.ports.some((id) => tables.port[id]?.portKind === 'inlet');
+    if (!isFedByBuilding && (device.battery?.state ?? 'off') === 'off') continue;
+    powered.add(device.id);
+    if (isFedByBuilding) supplied.add(device.id);
+    const downstream = new Set(sinks.get(device.id));
+    for (const id of downstream) for (const next of sinks.get(id) ?? []) downstream.add(next);
+    const isRing = downstream.has(device.id);
+    for (const id of downstream) {
+      powered.add(id);
+      if (!isRing) supplied.add(id);
+      if (isFedByBuilding) feeds.set(id, [...(feeds.get(id) ?? []), device.id]);
+    }
   }
-  return { feeds, powered };
+  return { feeds, supplied, powered };
 }
 
 function findLinks(

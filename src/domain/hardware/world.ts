@@ -10,6 +10,7 @@ export type DeviceKind =
   | 'fcSwitch'
   | 'fcHub'
   | 'storageArray'
+  | 'powerFeed'
   | 'powerStrip'
   | 'ups';
 
@@ -35,7 +36,7 @@ export interface Device {
   readonly switchedOn: boolean;
   /** Whether the device has a hardware failure. */
   readonly broken: boolean;
-  /** Whether a LAN switch connects to the users, or a power strip to the building supply. */
+  /** Whether a LAN switch connects to the users, or a power source to the building supply. */
   readonly uplink: boolean;
   /** The hardware certification (L-49). Absent if certified as part of a cluster solution. */
   readonly listing?: 'alone' | 'none';
@@ -51,6 +52,21 @@ export interface Device {
   readonly silentUntil?: SimTime;
   /** Set while a storage array's cache battery is dead, which turns off its write cache (H-40). */
   readonly cacheDisabled?: true;
+  /** The battery of a UPS that has an inlet. */
+  readonly battery?: Battery;
+  /** Set for a storage array that can be one half of a mirrored pair. */
+  readonly canMirror?: true;
+}
+
+/** A UPS battery. The current charge is computed from the charge at the last change of state. */
+export interface Battery {
+  /** `off` means that the UPS has never had input power, has run out or has failed. */
+  readonly state: 'off' | 'online' | 'onBattery';
+  /** The runtime on a full charge. */
+  readonly capacityMs: number;
+  /** The runtime that remained at `since`. */
+  readonly chargeMs: number;
+  readonly since: SimTime;
 }
 
 /** A physical connector on a device. */

@@ -1,15 +1,20 @@
 import { clusterServiceMachineSpec } from '../cluster/membership/cluster-service-actions.ts';
 import { spawnStatechart } from '../core/chart-runner.ts';
 import { clusterServiceChartId, computerChartId } from '../core/charts.ts';
+import { assertDefined } from '../core/checks.ts';
 import { type DeviceId, nicId, type PortId } from '../core/ids.ts';
 import { rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import { addPort } from '../hardware/device-setup.ts';
 import type { PartPort } from '../hardware/world.ts';
+import { isAddressInUse } from '../windows/address-conflicts.ts';
 import { addNic } from '../windows/clean-install.ts';
+import { finishControllerRestart, isControllerRestarting } from '../windows/directory/controllers.ts';
 import { dissolveNicTeam, removeNic } from '../windows/nic-team-changes.ts';
 import { findTeamByPort } from '../windows/nic-teams.ts';
 import { initialHardwareStatecharts } from '../windows/settle-hardware.ts';
+
+const HOSTS_PER_SUBNET = 254;
 
 /**
  * Adds a card's port to an existing device. An Ethernet port on a computer also gets a Windows network
@@ -33,6 +38,24 @@ export function startMissingStatecharts(tx: Tx): void {
   for (const { id } of rows(tx.world, 'node'))
     if (tx.world.charts[clusterServiceChartId(id)] === undefined)
       spawnStatechart(tx, clusterServiceChartId(id), clusterServiceMachineSpec);
+}
+
+/** Registers a further domain controller, with the first unused address that follows the first controller's. */
+export function addDomainController(tx: Tx, device: DeviceId): void {
+  const { controllerAddress, otherControllers = [] } = tx.world.directory;
+  const octets = controllerAddress.split('.');
+  const address = Array.from({ length: HOSTS_PER_SUBNET }, (_, index) =>
+    [...octets.slice(0, 3), ((Number(octets[3]) + index) % HOSTS_PER_SUBNET) + 1].join('.'),
+  ).find((one) => !isAddressInUse(tx.world, one));
+  tx.patchDirectory({ otherControllers: [...otherControllers, { device, address: assertDefined(address) }] });
+}
+
+function removeDomainController(tx: Tx, id: DeviceId): void {
+  const { otherControllers = [], ...directory } = tx.world.directory;
+  const remaining = otherControllers.filter(({ device }) => device !== id);
+  if (remaining.length === otherControllers.length) return;
+  if (isControllerRestarting(tx.world, id)) finishControllerRestart(tx, id);
+  tx.setDirectory(remaining.length === 0 ? directory : { ...directory, otherControllers: remaining });
 }
 
 /** Deletes a port and its Windows network connection. */
@@ -62,7 +85,11 @@ export function deleteDevice(tx: Tx, id: DeviceId): void {
     tx.setChart(computerChartId(computer.id), null);
     tx.setChart(clusterServiceChartId(computer.id), null);
     tx.remove('node', computer.id);
+    const { frontEnds } = tx.world;
+    if (frontEnds !== undefined) tx.setFrontEnds(frontEnds.filter((name) => name !== computer.name));
   }
+  removeDomainController(tx, id);
+  tx.cancel('batteries', id);
   tx.setChart(`device:${id}`, null);
   tx.remove('device', id);
 }

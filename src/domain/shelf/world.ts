@@ -18,6 +18,12 @@ export interface ShelfDevice {
   readonly windowsComponents: ComputerNode['windowsComponents'];
   /** Storage arrays only: the disk sizes in MB. */
   readonly disksMb: readonly number[];
+  /** Storage arrays only: whether the array can be one half of a mirrored pair. */
+  readonly canMirror?: true;
+  /** UPSs only: the runtime on a full battery. */
+  readonly batteryMs?: number;
+  /** Servers only: whether the server becomes a front-end server when it is installed. */
+  readonly isFrontEnd?: true;
 }
 
 /** An expansion card model on the parts shelf. */

@@ -219,7 +219,6 @@ describe('error reporting for an invalid level', () => {
     ...(
       [
         ['disks in a UPS', 'devices: [{ model: ups-2u, disks: [1GB] }]', 'devices[0].model device.kind'],
-        ['a domain controller', 'devices: [{ model: server-1u }]', 'devices[0].model device.kind'],
         [
           'a duplicate model',
           'devices: [{ model: ups-2u }, { model: ups-2u }]',

@@ -104,7 +104,7 @@ export function getCabling(level: HandoutLevel, isForInstructor: boolean): Cabli
 /** Lists each power source with the power supplies that it feeds, by outlet. */
 export function listPowerFeeds({ devices, links }: Cabling) {
   return devices
-    .filter(({ deviceKind }) => deviceKind === 'ups' || deviceKind === 'powerStrip')
+    .filter(({ deviceKind }) => ['powerFeed', 'powerStrip', 'ups'].includes(deviceKind))
     .map(({ name }) => ({
       source: name,
       outlets: links

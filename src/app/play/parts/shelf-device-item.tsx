@@ -35,15 +35,17 @@ const prefixes: Readonly<Record<ShelfDevice['deviceKind'], string>> = {
   fcSwitch: 'FC-SW',
   fcHub: 'FC-HUB',
   storageArray: 'ARRAY',
+  powerFeed: 'FEED-',
   powerStrip: 'PDU-',
   ups: 'UPS-',
 };
 
 /** Returns the first unused default name for this kind of device, such as `NODE3`. */
-function freeName(world: World, { deviceKind }: ShelfDevice): string {
+function freeName(world: World, { deviceKind, isFrontEnd }: ShelfDevice): string {
+  const prefix = isFrontEnd === true ? 'WEB' : prefixes[deviceKind];
   let number = 1;
-  while (findDeviceByName(world, `${prefixes[deviceKind]}${number}`) !== undefined) number += 1;
-  return `${prefixes[deviceKind]}${number}`;
+  while (findDeviceByName(world, `${prefix}${number}`) !== undefined) number += 1;
+  return `${prefix}${number}`;
 }
 
 function InstallDeviceForm({ session, world, part, onDone }: ShelfItemProps<ShelfDevice>) {

@@ -5,7 +5,7 @@ import {
   type Shelf,
   type WorldSetup,
 } from '#domain';
-import { cardModels, type DeviceModel, type DeviceModelName, deviceModels } from '#levels';
+import { cardModels, createDeviceSetup, type DeviceModel, type DeviceModelName, deviceModels } from '#levels';
 import { type Design, listDevices, listOtherControllers } from './catalog.ts';
 
 type Cable = WorldSetup['cables'][number];
@@ -41,11 +41,17 @@ export function createDevices({ racks }: Design): readonly DeviceSetup[] {
     let nextUnit = 1;
     return [`UPS-${rack}`, `PDU-${rack}`, ...names.toReversed()].map((name) => {
       const model = modelOf(name);
-      const { deviceKind, heightUnits, ports, uplink } = deviceModels[model];
+      const { deviceKind, heightUnits, uplink } = deviceModels[model];
       const unit = nextUnit;
       nextUnit += heightUnits;
-      const hasUplink = uplink || deviceKind === 'lanSwitch';
-      return { name, deviceKind, model, rack, unit, heightUnits, ports, switchedOn: true, uplink: hasUplink };
+      return createDeviceSetup({
+        name,
+        model,
+        rack,
+        unit,
+        on: true,
+        uplink: uplink || deviceKind === 'lanSwitch',
+      });
     });
   });
 }
@@ -108,17 +114,15 @@ function storageCables(design: Design): readonly Cable[] {
 /** An unlimited supply of every part. Servers have Windows and the Exchange prerequisites installed. */
 export const fullShelf: Shelf = {
   units: 24,
-  devices: Object.entries<DeviceModel>(deviceModels)
-    .filter(([, { deviceKind }]) => deviceKind !== 'domainController')
-    .map(([model, part]) => ({
-      listing: 'cluster',
-      slots: 0,
-      ...part,
-      model,
-      edition: 'enterprise',
-      windowsComponents: exchangePrerequisiteComponents,
-      left: null,
-      disksMb: part.deviceKind === 'storageArray' ? [QUORUM_DISK_MB, ...Array(7).fill(DATA_DISK_MB)] : [],
-    })),
+  devices: Object.entries<DeviceModel>(deviceModels).map(([model, part]) => ({
+    listing: 'cluster',
+    slots: 0,
+    ...part,
+    model,
+    edition: 'enterprise',
+    windowsComponents: exchangePrerequisiteComponents,
+    left: null,
+    disksMb: part.deviceKind === 'storageArray' ? [QUORUM_DISK_MB, ...Array(7).fill(DATA_DISK_MB)] : [],
+  })),
   cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),
 };

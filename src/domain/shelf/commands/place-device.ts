@@ -8,7 +8,7 @@ import type { World } from '../../core/world.ts';
 import { addDevice, addDisk } from '../../hardware/device-setup.ts';
 import { addComputer } from '../../windows/clean-install.ts';
 import { checkNetbiosName } from '../../windows/commands/computer-checks.ts';
-import { startMissingStatecharts } from '../hardware-lifecycle.ts';
+import { addDomainController, startMissingStatecharts } from '../hardware-lifecycle.ts';
 import {
   adjustPartQuantity,
   certificationWarnings,
@@ -55,7 +55,7 @@ function addDisks(tx: Tx, array: DeviceId, disksMb: readonly number[]): void {
 
 /**
  * Installs a device from the parts shelf in a rack. A server comes with Windows installed but is not joined
- * to a domain. A storage array comes with its disks (L-60, L-61).
+ * to a domain. A storage array comes with its disks (L-60, L-61). A domain controller is already promoted [SIM].
  */
 export const placeDevice: CommandSpec<PlaceDevice> = {
   type: 'placeDevice',
@@ -79,6 +79,7 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
   execute(tx, { model, name, rack, unit }) {
     const part = assertDefined(findShelfDevice(tx.world, model));
     const { deviceKind, heightUnits, ports, uplink, listing, slots, edition, windowsComponents } = part;
+    const { batteryMs, canMirror } = part;
     const id = addDevice(tx, {
       name,
       model,
@@ -91,10 +92,14 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
       switchedOn: false,
       ...(listing === 'cluster' ? {} : { listing }),
       ...(slots === 0 ? {} : { slots }),
+      ...(batteryMs === undefined ? {} : { batteryMs }),
+      ...(canMirror === undefined ? {} : { canMirror }),
     });
     tx.patch('device', id, { fromShelf: true });
     if (deviceKind === 'server')
       addComputer(tx, { name, device: name, edition, windowsComponents, domain: null });
+    if (deviceKind === 'domainController') addDomainController(tx, id);
+    if (part.isFrontEnd === true) tx.setFrontEnds([...(tx.world.frontEnds ?? []), name]);
     addDisks(tx, id, part.disksMb);
     startMissingStatecharts(tx);
     const shelf = getPartsShelf(tx.world);

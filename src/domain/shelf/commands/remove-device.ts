@@ -1,3 +1,4 @@
+import { findNlbHostByName } from '../../balancing/hosts.ts';
 import {
   assertDefined,
   type CheckResult,
@@ -28,15 +29,20 @@ export interface RemoveDevice {
 }
 
 /**
- * Rejects the removal if the cluster, Exchange or a running job still uses the server or the array's disks.
+ * Rejects the removal if a cluster, Exchange or a running job still uses the server or the array's disks.
  */
 function checkDeviceUnused(world: World, device: Device): CheckResult {
   const node = findComputerByDevice(world, device.id);
   const isNode =
-    node !== undefined && (node.clusterMember || node.staleConfiguration || node.exchange !== null);
+    node !== undefined &&
+    (node.clusterMember ||
+      node.staleConfiguration ||
+      node.exchange !== null ||
+      findNlbHostByName(world, node.name) !== undefined);
+  const isDirectoryServer = rows(world, 'evs').some((evs) => evs.directoryServers?.includes(device.id));
   const disks = rows(world, 'disk').filter(({ array }) => array === device.id);
   return (
-    rejectIf(isNode, 'device.stillNeeded', { device: device.name }) ??
+    rejectIf(isNode || isDirectoryServer, 'device.stillNeeded', { device: device.name }) ??
     (node === undefined ? null : checkNoRunningJob(world, node.name)) ??
     rejectIf(
       disks.some(({ id }) => findDiskResource(world, id) !== undefined),

@@ -1,13 +1,23 @@
 import type { DrawingAnchors } from '../anchor-types.ts';
 import type { RackSide } from '../view-model.ts';
 import { extractAnchors } from './anchors.ts';
-import { BLUE_STEEL, VIOLET_STEEL, WARM_GRAY } from './metal.ts';
-import { drawFcSwitchRear, drawHubRear, drawLanSwitchRear, drawNetworkDeviceFront } from './network.ts';
+import { BLUE_STEEL, TEAL_STEEL, VIOLET_STEEL, WARM_GRAY } from './metal.ts';
+import {
+  drawCoreSwitchRear,
+  drawFcSwitchRear,
+  drawHubRear,
+  drawLanSwitchRear,
+  drawLargeFcSwitchRear,
+  drawNetworkDeviceFront,
+} from './network.ts';
 import { drawPciServerRear } from './pci-server.ts';
 import { drawCableTray, drawCeilingLight, drawEmptyRackUnit, drawRackBase, drawRackTop } from './rack.ts';
 import { drawServerFront, drawServerRear, drawSmallServerFront, drawSmallServerRear } from './servers.ts';
 import {
+  drawBuildingFeedRear,
   drawGenericDevice,
+  drawInletUpsRear,
+  drawPduRear,
   drawPowerStripFront,
   drawPowerStripRear,
   drawStorageArrayFront,
@@ -31,7 +41,11 @@ const models: Readonly<Record<string, ModelDrawings>> = {
   'server-2u-scsi': { units: 2, front: drawServerFront, rear: () => drawServerRear('scsi') },
   'server-2u-pci': { units: 2, front: drawServerFront, rear: drawPciServerRear },
   'server-1u': { units: 1, front: drawSmallServerFront, rear: drawSmallServerRear },
-  'lan-switch-16': { units: 1, front: () => drawNetworkDeviceFront(BLUE_STEEL), rear: drawLanSwitchRear },
+  'lan-switch-16': {
+    units: 1,
+    front: () => drawNetworkDeviceFront(BLUE_STEEL),
+    rear: () => drawLanSwitchRear(),
+  },
   'hub-8': { units: 1, front: () => drawNetworkDeviceFront(WARM_GRAY), rear: drawHubRear },
   'fc-switch-8': {
     units: 1,
@@ -52,7 +66,25 @@ const models: Readonly<Record<string, ModelDrawings>> = {
     rear: () => drawStorageArrayRear('iscsi'),
   },
   'power-strip-8': { units: 1, front: drawPowerStripFront, rear: drawPowerStripRear },
-  'ups-2u': { units: 2, front: drawUpsFront, rear: drawUpsRear },
+  'ups-2u': { units: 2, front: () => drawUpsFront(2), rear: drawUpsRear },
+  'web-server-1u': { units: 1, front: drawSmallServerFront, rear: drawSmallServerRear },
+  'controller-2u': { units: 2, front: drawServerFront, rear: () => drawServerRear('none') },
+  'uplink-switch-16': {
+    units: 1,
+    front: () => drawNetworkDeviceFront(TEAL_STEEL),
+    rear: () => drawLanSwitchRear(TEAL_STEEL),
+  },
+  'core-switch-24': { units: 1, front: () => drawNetworkDeviceFront(TEAL_STEEL), rear: drawCoreSwitchRear },
+  'fc-switch-16': {
+    units: 1,
+    front: () => drawNetworkDeviceFront(VIOLET_STEEL),
+    rear: drawLargeFcSwitchRear,
+  },
+  'storage-array-mirror': { units: 3, front: drawStorageArrayFront, rear: () => drawStorageArrayRear('fc') },
+  'building-feed': { units: 1, front: drawPowerStripFront, rear: drawBuildingFeedRear },
+  'pdu-12': { units: 1, front: drawPowerStripFront, rear: drawPduRear },
+  'ups-small': { units: 2, front: () => drawUpsFront(2), rear: () => drawInletUpsRear(2) },
+  'ups-large': { units: 3, front: () => drawUpsFront(3), rear: () => drawInletUpsRear(3) },
   'plain-1u': { units: 1, front: () => drawGenericDevice(1), rear: () => drawGenericDevice(1) },
   'plain-2u': { units: 2, front: () => drawGenericDevice(2), rear: () => drawGenericDevice(2) },
   'plain-3u': { units: 3, front: () => drawGenericDevice(3), rear: () => drawGenericDevice(3) },

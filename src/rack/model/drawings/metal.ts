@@ -40,6 +40,13 @@ export const BLUE_STEEL: MetalPalette = {
   middle: '#3f6488',
   bottom: '#2c4965',
 };
+/** Used for LAN switches that come with an uplink. */
+export const TEAL_STEEL: MetalPalette = {
+  light: '#9cd6dc',
+  top: '#478a94',
+  middle: '#346c76',
+  bottom: '#254f58',
+};
 /** Used for Fibre Channel switches. */
 export const VIOLET_STEEL: MetalPalette = {
   light: '#b8abe2',

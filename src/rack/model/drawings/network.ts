@@ -7,6 +7,7 @@ import {
   getCommonSvgDefs,
   type MetalPalette,
   RACK_UNIT_MM,
+  TEAL_STEEL,
   VIOLET_STEEL,
   WARM_GRAY,
 } from './metal.ts';
@@ -19,19 +20,19 @@ import {
   drawRj45Port,
   drawRj45PortWithLeds,
 } from './parts.ts';
-import { createDrawing, line, rect, type SvgDrawing } from './svg.ts';
+import { createDrawing, line, rect, type ShapeTree, type SvgDrawing } from './svg.ts';
 
 /** The cable lane along the bottom edge of a 1U device, in mm. */
 const LANE_1U = { y: 35, room: 4 };
 
 /** Draws the rear of a LAN switch, with 16 ports in groups of four and a power inlet on the right. */
-export function drawLanSwitchRear(): SvgDrawing {
+export function drawLanSwitchRear(metal: MetalPalette = BLUE_STEEL): SvgDrawing {
   const sockets = Array.from({ length: 16 }, (_, index) => {
     const key = String(index + 1);
     const x = 112 + index * 18.6 + Math.floor(index / 4) * 4;
     return [drawLabelAnchor(key, x + 8.2, 6.8, 8.8), drawRj45PortWithLeds(key, x, 11, 16.4, 19.6, LANE_1U)];
   });
-  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLUE_STEEL), [
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(metal), [
     ...drawChassis(1),
     drawNamePlate(21, 3.2, 82, 28, false),
     drawRecessedPanel(108, 2, 318, 30.5, '#1d3145'),
@@ -39,6 +40,44 @@ export function drawLanSwitchRear(): SvgDrawing {
     drawPowerInlet('psu1', 434, 10.5, 24, 20, LANE_1U),
     drawLabelAnchor('psu1', 446, 5.8, 7.4),
   ]);
+}
+
+/** Draws the name plate, the port panel and the two power inlets of a switch with redundant power supplies. */
+function drawRedundantSwitch(metal: MetalPalette, recessColor: string, sockets: ShapeTree): SvgDrawing {
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(metal), [
+    ...drawChassis(1),
+    drawNamePlate(18, 3.2, 66, 28, false),
+    drawRecessedPanel(86, 2, 330, 30.5, recessColor),
+    sockets,
+    ...['psu1', 'psu2'].map((key, index) => [
+      drawPowerInlet(key, 418.5 + index * 23.5, 11.5, 21, 19, LANE_1U),
+      drawLabelAnchor(key, 429 + index * 23.5, 6, 6.8),
+    ]),
+  ]);
+}
+
+/** Draws the rear of a core switch, with 24 ports in groups of eight. */
+export function drawCoreSwitchRear(): SvgDrawing {
+  const sockets = Array.from({ length: 24 }, (_, index) => {
+    const key = String(index + 1);
+    const x = 88 + index * 13.4 + Math.floor(index / 8) * 2.6;
+    return [drawLabelAnchor(key, x + 6.3, 7.4, 7.6), drawRj45PortWithLeds(key, x, 13, 12.6, 17, LANE_1U)];
+  });
+  return drawRedundantSwitch(TEAL_STEEL, '#1d3145', sockets);
+}
+
+/** Draws the rear of a Fibre Channel switch with 16 ports in groups of four. */
+export function drawLargeFcSwitchRear(): SvgDrawing {
+  const sockets = Array.from({ length: 16 }, (_, index) => {
+    const key = String(index + 1);
+    const x = 88.5 + index * 20 + Math.floor(index / 4) * 2.2;
+    return [
+      drawLed(`link-${key}`, x + 2.6, 8, 1.8),
+      drawLabelAnchor(key, x + 11.6, 7.6, 7.6),
+      drawFibreChannelPort(key, x, 14.5, 18.6, 15, LANE_1U),
+    ];
+  });
+  return drawRedundantSwitch(VIOLET_STEEL, '#2a2544', sockets);
 }
 
 /** Draws the rear of an eight-port Fibre Channel switch. A hub uses the same drawing in different colors. */

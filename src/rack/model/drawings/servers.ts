@@ -27,22 +27,23 @@ const HEIGHT_2U = RACK_UNIT_MM * 2 - 1;
 /** The cable lane in the empty strip along the bottom edge of a 2U device, in mm. */
 const LANE_2U = { y: 69.5, room: 13 };
 
-/** Draws the rear of a 2U server, with two power supplies, two network adapters and its storage adapters. */
-export function drawServerRear(storage: 'fc' | 'scsi'): SvgDrawing {
-  const adapters =
-    storage === 'fc'
-      ? [
-          card(290, 'hba1'),
-          drawFibreChannelPort('hba1', 297, 34, 28, 19, LANE_2U),
-          card(334, 'hba2'),
-          drawFibreChannelPort('hba2', 341, 34, 28, 19, LANE_2U),
-        ]
-      : [
-          drawRaisedPanel(290, 8, 80, 56),
-          drawLabelAnchor('scsi1', 330, 16, 10),
-          drawLed('link-scsi1', 330, 26),
-          drawScsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
-        ];
+/** Draws the rear of a 2U server, with two power supplies, two network adapters and any storage adapters. */
+export function drawServerRear(storage: 'fc' | 'scsi' | 'none'): SvgDrawing {
+  const adapters = {
+    none: () => [drawVents(292, 10, 78, 52, 'slots')],
+    fc: () => [
+      card(290, 'hba1'),
+      drawFibreChannelPort('hba1', 297, 34, 28, 19, LANE_2U),
+      card(334, 'hba2'),
+      drawFibreChannelPort('hba2', 341, 34, 28, 19, LANE_2U),
+    ],
+    scsi: () => [
+      drawRaisedPanel(290, 8, 80, 56),
+      drawLabelAnchor('scsi1', 330, 16, 10),
+      drawLed('link-scsi1', 330, 26),
+      drawScsiPort('scsi1', 302, 34, 56, 18, LANE_2U),
+    ],
+  }[storage]();
   return createDrawing(DEVICE_WIDTH, HEIGHT_2U, getCommonSvgDefs(GRAPHITE), [
     ...drawChassis(2),
     drawPowerSupply('psu1', 22, 6, 62, LANE_2U),

@@ -8,6 +8,7 @@ import {
   GRAPHITE,
   getCommonSvgDefs,
   RACK_UNIT_MM,
+  WARM_GRAY,
 } from './metal.ts';
 import {
   drawDynamicTextAnchor,
@@ -15,6 +16,7 @@ import {
   drawLabelAnchor,
   drawLed,
   drawNamePlate,
+  drawPowerInlet,
   drawPowerOutlet,
   drawPowerSupply,
   drawRj45Port,
@@ -140,9 +142,33 @@ export function drawUpsRear(): SvgDrawing {
   ]);
 }
 
-export function drawUpsFront(): SvgDrawing {
-  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * 2 - 1, getCommonSvgDefs(BLACK_STEEL), [
-    ...drawChassis(2),
+/** Draws the rear of a UPS that has an inlet. It has one row of six outlets at 2U, and two rows at 3U. */
+export function drawInletUpsRear(units: 2 | 3): SvgDrawing {
+  const lanes = units === 2 ? [LANE_2U] : [LANE_UPPER, LANE_LOWER];
+  const rows = lanes.map((lane, row) => {
+    const top = 6 + row * 62;
+    const outlets = Array.from({ length: 6 }, (_, index) => {
+      const [key, x] = [`out${row * 6 + index + 1}`, 164 + index * 35];
+      return [drawLabelAnchor(key, x + 14.5, top + 9, 9.4), drawPowerOutlet(key, x, top + 19, 29, 28, lane)];
+    });
+    return [drawRecessedPanel(158, top, 216, 52, '#1b2126'), outlets];
+  });
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * units - 1, getCommonSvgDefs(BLACK_STEEL), [
+    ...drawChassis(units),
+    drawLabelAnchor('psu1', 35, 15, 9.4),
+    drawPowerInlet('psu1', 21, 27, 28, 24, units === 2 ? LANE_2U : LANE_UPPER),
+    lcd(57, 12, 94, 36),
+    rows,
+    drawNamePlate(382, 8, 78, 52, false),
+    units === 2 ? [] : [drawVents(24, 74, 126, 42, 'slots'), drawVents(386, 74, 70, 42)],
+  ]);
+}
+
+/** Draws the front of a UPS. The 3U model has a battery drawer below the display. */
+export function drawUpsFront(units: 2 | 3): SvgDrawing {
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM * units - 1, getCommonSvgDefs(BLACK_STEEL), [
+    ...drawChassis(units),
+    units === 2 ? [] : [drawRaisedPanel(24, 86, 436, 36), drawVents(34, 93, 416, 22, 'slots')],
     drawVents(24, 10, 190, 66, 'slots'),
     lcd(232, 14, 132, 40),
     ...[0, 1, 2].map((index) =>
@@ -167,6 +193,42 @@ export function drawPowerStripRear(): SvgDrawing {
     drawRecessedPanel(108, 2, 322, 30.5, '#1b2126'),
     ...outlets,
     rocker(437, 8),
+  ]);
+}
+
+/** Draws the rear of a PDU, with 12 outlets and an inlet. */
+export function drawPduRear(): SvgDrawing {
+  const outlets = Array.from({ length: 12 }, (_, index) => {
+    const [key, x] = [`out${index + 1}`, 110 + index * 26.6];
+    return [drawLabelAnchor(key, x + 12, 6.4, 7), drawPowerOutlet(key, x, 11.4, 24, 20, LANE_1U)];
+  });
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(BLACK_STEEL), [
+    ...drawChassis(1),
+    drawNamePlate(21, 3.2, 82, 28, false),
+    drawRecessedPanel(107, 2, 323, 30.5, '#1b2126'),
+    ...outlets,
+    drawPowerInlet('psu1', 435, 10.5, 24, 20, LANE_1U),
+    drawLabelAnchor('psu1', 447, 5.8, 7.4),
+  ]);
+}
+
+/** Draws the rear of a building feed, with four outlets, a circuit breaker for each, and a voltage warning. */
+export function drawBuildingFeedRear(): SvgDrawing {
+  const outlets = Array.from({ length: 4 }, (_, index) => {
+    const [key, x] = [`out${index + 1}`, 120 + index * 74];
+    return [
+      drawLabelAnchor(key, x + 13, 6.4, 8.6),
+      drawPowerOutlet(key, x, 11.4, 26, 20, LANE_1U),
+      rocker(x + 33, 6),
+    ];
+  });
+  return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(WARM_GRAY), [
+    ...drawChassis(1),
+    drawNamePlate(21, 3.2, 82, 28, false),
+    drawRecessedPanel(108, 2, 300, 30.5, '#1b2126'),
+    ...outlets,
+    path('M436 6l15 25h-30Z', { fill: '#e8c23a', stroke: '#14181b', 'stroke-width': 1.4 }),
+    path('M437.5 13l-5 9h3.5l-1.5 7 5.5-9.5h-3.5Z', { fill: '#14181b' }),
   ]);
 }
 

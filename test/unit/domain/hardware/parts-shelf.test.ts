@@ -206,3 +206,27 @@ describe('randomly installing and removing parts', () => {
     }
   });
 });
+
+describe('a part with a role', () => {
+  it('is registered as a further domain controller, with an unused address, until it is removed', () => {
+    const run = new EngineHarness(roomWithShelf());
+    const { directory } = run.world;
+    run.do(place('controller-2u', 'DC2', 26));
+    run.do(place('controller-2u', 'DC3', 28));
+    expect(run.world.directory.otherControllers).toEqual([
+      { device: 'dev:DC2', address: '10.1.0.11' },
+      { device: 'dev:DC3', address: '10.1.0.12' },
+    ]);
+    for (const device of ['DC2', 'DC3']) run.do({ type: 'removeDevice', device });
+    expect(run.world.directory).toEqual(directory);
+  });
+
+  it('is registered as a front-end server until it is removed', () => {
+    const run = new EngineHarness(roomWithShelf());
+    run.do(place('server-2u-scsi', 'NODE3', 26));
+    run.do(place('web-server-1u', 'WEB1', 28));
+    expect(run.world.frontEnds).toEqual(['WEB1']);
+    run.do({ type: 'removeDevice', device: 'WEB1' });
+    expect(run.world.frontEnds).toBeUndefined();
+  });
+});
