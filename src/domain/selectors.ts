@@ -97,6 +97,7 @@ export * from './exchange/protocol-services.ts';
 export { exchangeServices } from './exchange/protocol-services.ts';
 export { listUsersWithoutAddress } from './exchange/recipient-updates.ts';
 export * from './exchange/server-roles.ts';
+export { serverLoadParameters } from './exchange/load-model.ts';
 export * from './exchange/stores.ts';
 export * from './exchange/versions.ts';
 export * from './goexchange/agents.ts';

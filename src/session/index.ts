@@ -1,6 +1,7 @@
 export { type AnswerHints, findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
 export * from './challenge/index.ts';
-export { listClusterCommands, toSetupSteps } from './cluster-plan/cluster-commands.ts';
+export { listClusterCommands } from './cluster-plan/cluster-commands.ts';
+export { createFreePlayLevel, freePlayGoal } from './cluster-plan/free-play-level.ts';
 export {
   addressOf,
   type ClusterPlan,

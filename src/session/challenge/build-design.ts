@@ -7,10 +7,11 @@ import {
   type World,
   type WorldSetup,
 } from '#domain';
-import { countScoredUsers } from '#domain/selectors';
+import { countScoredUsers, MAX_STORAGE_GROUPS } from '#domain/selectors';
 import { err, ms, ok, type Result } from '#kernel';
-import { type CompiledLevel, consoleIds, levelHashOf } from '#levels';
-import { listClusterCommands, toSetupSteps } from '../cluster-plan/cluster-commands.ts';
+import type { CompiledLevel } from '#levels';
+import { createFreePlayLevel, freePlayGoal } from '../cluster-plan/free-play-level.ts';
+import { listClusterCommands } from '../cluster-plan/cluster-commands.ts';
 import { createDomainSetup, evsName, listDiskSizesMb } from '../cluster-plan/cluster-plan.ts';
 import { getInitialWorld, runSetupSteps } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
@@ -23,12 +24,7 @@ import { checkCabling, checkPower, planCluster } from './survey-cabling.ts';
 /** Every design is built and tested with this seed, so that it always gets the same scores. */
 export const DESIGN_SEED = 1;
 
-const DAY_MS = 86_400_000;
-/** The engine requires a deadline, but a built design is free play. */
-const DEADLINE_MS = 36_500 * DAY_MS;
-const MAX_STORAGE_GROUPS = 4;
-
-export type BuildResult = Result<CompiledLevel, readonly DesignProblem[]>;
+type BuildResult = Result<CompiledLevel, readonly DesignProblem[]>;
 
 /** Divides the users evenly among the virtual servers. */
 function listMailboxes(setup: WorldSetup, { sheet }: Design): NonNullable<WorldSetup['mailboxes']> {
@@ -72,8 +68,7 @@ function createSetup(brief: WorldSetup, design: Design, parts: DesignParts): Wor
     mailUsers: 0,
     mailboxes: listMailboxes(brief, design),
     ...(parts.frontEnds.length === 0 ? {} : { frontEnds: parts.frontEnds }),
-    objectives: [],
-    deadlineMs: DEADLINE_MS,
+    ...freePlayGoal,
   };
 }
 
@@ -124,21 +119,6 @@ function assemble(setup: WorldSetup, design: Design, parts: DesignParts): Result
   return ok(target.world());
 }
 
-function toFreePlayLevel(challenge: CompiledLevel, setup: WorldSetup, commands: readonly Command[]): CompiledLevel {
-  const rules = { setup, horizonMs: DAY_MS, past: { steps: toSetupSteps(commands), lengthMs: DAY_MS } };
-  return {
-    id: challenge.id,
-    hash: levelHashOf(rules),
-    ...rules,
-    tools: consoleIds,
-    objectives: [],
-    certification: [],
-    showsInternals: true,
-    reference: [],
-    texts: {},
-  };
-}
-
 /** Runs the setup steps, and checks that every user is served afterward. */
 function checkBuild(built: CompiledLevel, users: number, consoleChanges: number): readonly DesignProblem[] {
   const steps = built.past?.steps.length ?? 0;
@@ -169,7 +149,7 @@ export function buildDesign(challenge: CompiledLevel, design: Design): BuildResu
   const setup = createSetup(challenge.setup, design, parts);
   const assembled = assemble(setup, design, parts);
   if (!assembled.ok) return assembled;
-  const built = toFreePlayLevel(challenge, setup, [
+  const built = createFreePlayLevel(setup, [
     ...listAssemblyCommands(design),
     ...listStartCommands(design, parts),
     ...listClusterCommands(planCluster(assembled.value, design, parts)),

@@ -1,5 +1,4 @@
 import type { Command, CommandOf } from '#domain';
-import type { CompiledScriptStep } from '#levels';
 import {
   addressOf,
   type ClusterPlan,
@@ -9,24 +8,7 @@ import {
   standardNames,
 } from './cluster-plan.ts';
 
-const HOUR_MS = 3_600_000;
-
 const evsDriveLetter = (index: number): string => String.fromCharCode('S'.charCodeAt(0) + index);
-
-/** Converts commands to setup steps, each of which waits until its command is allowed. */
-export const toSetupSteps = (commands: readonly Command[]): readonly CompiledScriptStep[] =>
-  commands.map((command, index) => ({
-    name: '',
-    // System Manager accepts the move while the server is still starting, but the move would then fail.
-    // Likewise, service pack Setup must finish and restart its node before the next step.
-    waitMs:
-      command.type === 'setStorageGroupPaths' || commands[index - 1]?.type === 'installExchangeServicePack'
-        ? HOUR_MS
-        : 0,
-    patienceMs: 2 * HOUR_MS,
-    untilObjective: null,
-    command,
-  }));
 
 /** Returns the commands that build the plan's clusters, in the order that an administrator would use. */
 export function listClusterCommands(plan: ClusterPlan): readonly Command[] {

@@ -6,6 +6,7 @@ import {
   type WorldSetup,
 } from '#domain';
 import { cardModels, createDeviceSetup, type DeviceModel, type DeviceModelName, deviceModels } from '#levels';
+import { listDiskSizesMb } from '#session';
 import { type Design, listDevices, listOtherControllers } from './catalog.ts';
 
 type Cable = WorldSetup['cables'][number];
@@ -29,8 +30,6 @@ const cable = (cableKind: CableKind, from: string, to: string): Cable => ({ cabl
 
 /** The number of nodes that share a pair of Fibre Channel switches. */
 const NODES_PER_SWITCH_PAIR = 4;
-export const QUORUM_DISK_MB = 1_024;
-export const DATA_DISK_MB = 102_400;
 /** Without backups, the logs of 300 users fill this disk in less than a week. */
 export const LOG_DISK_MB = 3_072;
 
@@ -122,7 +121,7 @@ export const fullShelf: Shelf = {
     edition: 'enterprise',
     windowsComponents: exchangePrerequisiteComponents,
     left: null,
-    disksMb: part.deviceKind === 'storageArray' ? [QUORUM_DISK_MB, ...Array(7).fill(DATA_DISK_MB)] : [],
+    disksMb: part.deviceKind === 'storageArray' ? listDiskSizesMb(7) : [],
   })),
   cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),
 };
