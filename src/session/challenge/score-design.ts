@@ -25,8 +25,8 @@ export const listDesignMedalLimits = ({
   targetMinutes,
 }: Pick<ChallengeRules, 'budget' | 'targetMinutes'>): readonly DesignMedalLimit[] => [
   { medal: 'gold', cost: budget, downtimeMinutes: targetMinutes },
-  { medal: 'silver', cost: Math.round(budget * 1.1), downtimeMinutes: targetMinutes * 1.25 },
-  { medal: 'bronze', cost: Math.round(budget * 1.25), downtimeMinutes: targetMinutes * 1.5 },
+  { medal: 'silver', cost: Math.round(budget * 1.1), downtimeMinutes: targetMinutes * 1.5 },
+  { medal: 'bronze', cost: Math.round(budget * 1.25), downtimeMinutes: targetMinutes * 3 },
 ];
 
 export function awardDesignMedal(rules: ChallengeRules, { cost, downtimeMinutes }: DesignScores): Medal {
