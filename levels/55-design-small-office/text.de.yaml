@@ -8,7 +8,7 @@ briefing:
     hat die Kanzlei wegen eines E-Mail-Ausfalls eine Gerichtsfrist versäumt. Die Partner haben nun ein Budget
     für ein neues Exchange-System bewilligt.
   - >-
-    Standort: Im Serverraum gibt es ein Rack, einen Domänencontroller und eine Gebäudeeinspeisung. Noch ist
+    Standort: Im Serverraum gibt es ein Rack, einen Domänencontroller und eine Stromeinspeisung. Noch ist
     nichts verkabelt. Der Strom fällt etwa viermal im Jahr für jeweils eine halbe Stunde aus. Die Benutzer
     erreichen den Raum nur über einen Switch mit Uplink.
   - >-
@@ -41,7 +41,7 @@ objectives:
           Reserveknoten hinzu.
 designs:
   solution: Zwei Switches und eine große USV
-  two-feeds: Zwei Switches und zwei Gebäudeeinspeisungen
+  two-feeds: Zwei Switches und zwei Stromeinspeisungen
   core-switch: Ein Core-Switch und eine große USV
 lessons:
   - >-

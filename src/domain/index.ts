@@ -21,13 +21,13 @@ export type * from './core/timing.ts';
 export { CopyOnWriteTables } from './core/tx.ts';
 export type * from './core/world.ts';
 export * from './deprecated.ts';
+export * from './deprecated-databases.ts';
+export * from './deprecated-exchange.ts';
+export * from './deprecated-windows.ts';
 export type * from './design/challenge-rules.ts';
 export { designLimits, designSchema } from './design/design-schema.ts';
 export { emptyDesignSheet, findLatestAttempt, getChallengeState, readDesign } from './design/read-design.ts';
 export type * from './design/world.ts';
-export * from './deprecated-databases.ts';
-export * from './deprecated-exchange.ts';
-export * from './deprecated-windows.ts';
 export {
   type Command,
   type CommandOf,

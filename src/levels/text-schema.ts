@@ -58,7 +58,9 @@ export const levelTextSchema = z.strictObject({
   designs: z
     .record(z.string(), line)
     .optional()
-    .describe('The description of each reference design of a challenge, keyed by "solution" or by alternative ID.'),
+    .describe(
+      'The description of each reference design of a challenge, keyed by "solution" or by alternative ID.',
+    ),
   lessons: z.array(paragraph).default([]).describe('The key lessons shown in the debrief.'),
 });
 

@@ -1,7 +1,6 @@
 export { type AnswerHints, findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
 export * from './challenge/index.ts';
 export { listClusterCommands } from './cluster-plan/cluster-commands.ts';
-export { createFreePlayLevel, freePlayGoal } from './cluster-plan/free-play-level.ts';
 export {
   addressOf,
   type ClusterPlan,
@@ -10,6 +9,7 @@ export {
   listDiskSizesMb,
   standardNames,
 } from './cluster-plan/cluster-plan.ts';
+export { createFreePlayLevel, freePlayGoal } from './cluster-plan/free-play-level.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,

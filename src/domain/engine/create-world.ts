@@ -128,7 +128,9 @@ export function beginRun(world: World, setup: WorldSetup): World {
     unsafeActs: [],
     ...(colleagues === undefined ? {} : { colleagues }),
     ...(causes === undefined ? {} : { incident: openIncident(causes) }),
-    ...(challenge === undefined ? {} : { challenge: { sheet: challenge.sheet, attempts: [], submitted: null } }),
+    ...(challenge === undefined
+      ? {}
+      : { challenge: { sheet: challenge.sheet, attempts: [], submitted: null } }),
   });
   tx.setLedger(emptyLedger);
   for (const fault of setup.faults)

@@ -34,7 +34,10 @@ export const challengeSchema = z
     targetMinutes: z.int().min(1).describe('The highest expected downtime per year that earns gold.'),
     maxUsersPerVirtualServer: userCount.default(4_000),
     usersPerStorageGroup: userCount.default(1_000),
-    needsFrontEnds: z.boolean().default(false).describe('Whether the design must include a front-end server.'),
+    needsFrontEnds: z
+      .boolean()
+      .default(false)
+      .describe('Whether the design must include a front-end server.'),
     maintenance: z
       .array(maintenanceState)
       .max(3)

@@ -30,7 +30,9 @@ export function compileChallenge(level: LevelFile, challenge: ChallengeFile): Ch
   const { virtualServers, maintenance, catalog: _catalog, siteFailure: _siteFailure, ...limits } = challenge;
   return {
     ...limits,
-    maintenance: maintenance.map(({ device, ...state }) => (device === undefined ? state : { ...state, device })),
+    maintenance: maintenance.map(({ device, ...state }) =>
+      device === undefined ? state : { ...state, device },
+    ),
     sheet: { ...emptyDesignSheet, virtualServers },
     catalog: compileCatalog(level, challenge),
   };
@@ -48,7 +50,8 @@ export function checkChallenge(level: LevelFile, errors: LevelErrorCollector): v
     if (computers.length === 0) errors.add(['level', 'computers'], 'challenge.noComputers', {});
     return;
   }
-  if (submissions !== 1 || objectives.length > 1) errors.add(['level', 'objectives'], 'challenge.objective', {});
+  if (submissions !== 1 || objectives.length > 1)
+    errors.add(['level', 'objectives'], 'challenge.objective', {});
   if (shelf === undefined) errors.add(['level'], 'key.missing', { key: 'shelf' });
   const conflicts = [
     ...conflictingKeys.filter((key) => level[key] !== undefined),
@@ -58,5 +61,11 @@ export function checkChallenge(level: LevelFile, errors: LevelErrorCollector): v
   const names = devices.map(({ name }) => name);
   for (const [index, { device }] of challenge.maintenance.entries())
     if (device !== undefined)
-      reportIfUnknownName(device, names, 'device', ['level', 'challenge', 'maintenance', index, 'device'], errors);
+      reportIfUnknownName(
+        device,
+        names,
+        'device',
+        ['level', 'challenge', 'maintenance', index, 'device'],
+        errors,
+      );
 }

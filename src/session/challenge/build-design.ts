@@ -10,9 +10,9 @@ import {
 import { countScoredUsers, MAX_STORAGE_GROUPS } from '#domain/selectors';
 import { err, ms, ok, type Result } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { createFreePlayLevel, freePlayGoal } from '../cluster-plan/free-play-level.ts';
 import { listClusterCommands } from '../cluster-plan/cluster-commands.ts';
 import { createDomainSetup, evsName, listDiskSizesMb } from '../cluster-plan/cluster-plan.ts';
+import { createFreePlayLevel, freePlayGoal } from '../cluster-plan/free-play-level.ts';
 import { getInitialWorld, runSetupSteps } from '../initial-world.ts';
 import { worldToScriptTarget } from '../play-script.ts';
 import { checkSheet, findPrimaryArray } from './check-sheet.ts';
@@ -99,7 +99,11 @@ function listStartCommands(design: Design, parts: DesignParts): readonly Command
 }
 
 /** Assembles and starts the hardware in a scratch world, which shows where each cable leads. */
-function assemble(setup: WorldSetup, design: Design, parts: DesignParts): Result<World, readonly DesignProblem[]> {
+function assemble(
+  setup: WorldSetup,
+  design: Design,
+  parts: DesignParts,
+): Result<World, readonly DesignProblem[]> {
   const target = worldToScriptTarget(createBaseWorld(setup, DESIGN_SEED, ms(0)));
   const submitAll = (commands: readonly Command[]): readonly DesignProblem[] =>
     commands.flatMap((command) => {

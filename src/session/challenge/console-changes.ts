@@ -22,7 +22,9 @@ const settingCommands: ReadonlySet<string> = new Set<CommandType>([
 /** Whether a command that the trainee issued in a console can be kept as a part of the design. */
 export const isConsoleChange = ({ type }: { readonly type: string }): boolean => settingCommands.has(type);
 
-export function parseConsoleChanges({ consoleChanges }: DesignSheet): Result<readonly Command[], DesignProblem> {
+export function parseConsoleChanges({
+  consoleChanges,
+}: DesignSheet): Result<readonly Command[], DesignProblem> {
   const commands: Command[] = [];
   for (const [index, change] of consoleChanges.entries()) {
     const parsed = parseCommand(change);

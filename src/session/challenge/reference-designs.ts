@@ -8,8 +8,13 @@ export interface ReferenceDesign {
 }
 
 /** Lists the designs that a challenge's reference solution and its alternatives load. */
-export function listReferenceDesigns({ reference, alternatives = [] }: CompiledLevel): readonly ReferenceDesign[] {
+export function listReferenceDesigns({
+  reference,
+  alternatives = [],
+}: CompiledLevel): readonly ReferenceDesign[] {
   return [{ id: 'solution', script: reference }, ...alternatives].flatMap(({ id, script }) =>
-    script.flatMap(({ command }) => (command.type === 'loadDesign' ? { id, design: command.design } : [])).slice(-1),
+    script
+      .flatMap(({ command }) => (command.type === 'loadDesign' ? { id, design: command.design } : []))
+      .slice(-1),
   );
 }

@@ -39,7 +39,8 @@ const MAX_CACHED_SCORES = 500;
 const cachedScores = new Map<string, DesignScores>();
 
 /** Identifies everything that determines a design's scores under the current rules. */
-export const getDesignKey = (level: CompiledLevel, design: Design): string => `${level.hash}:${hashOf(design)}`;
+export const getDesignKey = (level: CompiledLevel, design: Design): string =>
+  `${level.hash}:${hashOf(design)}`;
 
 /** Stores scores that were computed on another thread, so that a report does not have to test the design again. */
 export function rememberDesignScores(key: string, scores: DesignScores): void {

@@ -38,7 +38,10 @@ export function checkPower(world: World): readonly DesignProblem[] {
 }
 
 /** Checks that all servers share one client network, and that the nodes also have a second network (W-41). */
-function checkNetworks(world: World, { nodes, frontEnds, controllers }: DesignParts): readonly DesignProblem[] {
+function checkNetworks(
+  world: World,
+  { nodes, frontEnds, controllers }: DesignParts,
+): readonly DesignProblem[] {
   const lans = domainControllerSegments(world).filter((segment) => segmentHasUplink(world, segment));
   const isOnLan = (server: string) => lans.includes(findPublicAdapter(world, server)?.segment ?? '');
   const isolated = [...controllers, ...nodes, ...frontEnds].filter((server) => !isOnLan(server));
@@ -46,7 +49,8 @@ function checkNetworks(world: World, { nodes, frontEnds, controllers }: DesignPa
   const withoutHeartbeat = nodes.filter(
     (node) => heartbeat === undefined || findPrivateAdapter(world, node)?.segment !== heartbeat,
   );
-  if (isolated.length > 0) return problemIf(true, 'design.notOnClientNetwork', { devices: isolated.join(', ') });
+  if (isolated.length > 0)
+    return problemIf(true, 'design.notOnClientNetwork', { devices: isolated.join(', ') });
   return problemIf(nodes.length > 1 && withoutHeartbeat.length > 0, 'design.noHeartbeatNetwork', {
     devices: withoutHeartbeat.join(', '),
   });

@@ -58,7 +58,9 @@ const publicConnection = (
 
 function configureNetworks(plan: ClusterPlan, planned: PlannedNode, index: number): readonly Command[] {
   const { name: node, publicAdapters, privateAdapter } = planned;
-  const commands: Command[] = [publicConnection(plan, node, publicAdapters[0] ?? '', addressOf.public(index))];
+  const commands: Command[] = [
+    publicConnection(plan, node, publicAdapters[0] ?? '', addressOf.public(index)),
+  ];
   if (publicAdapters.length > 1)
     commands.push({ type: 'teamAdapters', node, adapters: [...publicAdapters], name: 'Public' });
   if (privateAdapter !== undefined)

@@ -1,5 +1,11 @@
 import type { CableKind, Design, PortKind } from '#domain';
-import { type CardModelName, type CompiledLevel, cardModels, type DeviceModelName, deviceModels } from '#levels';
+import {
+  type CardModelName,
+  type CompiledLevel,
+  cardModels,
+  type DeviceModelName,
+  deviceModels,
+} from '#levels';
 
 /** Thrown if a recipe needs more ports or rack space than there are, or a part that is not on the shelf. */
 export class DoesNotFit extends Error {}
@@ -63,7 +69,12 @@ export class DesignDraft {
     if (!this.level.setup.shelf?.devices.some((part) => part.model === model)) throw new DoesNotFit(model);
     const prefix = model === 'web-server-1u' ? 'WEB' : namePrefixes[deviceModels[model].deviceKind];
     const name = `${prefix}${this.devices.filter((one) => one.name.startsWith(prefix)).length + 1}`;
-    const device = { name, model, ...this.findSpace(model, racks), freePorts: [...deviceModels[model].ports] };
+    const device = {
+      name,
+      model,
+      ...this.findSpace(model, racks),
+      freePorts: [...deviceModels[model].ports],
+    };
     this.devices.push(device);
     return device;
   }
@@ -71,7 +82,10 @@ export class DesignDraft {
   /** Installs power equipment from the bottom of a rack, and everything else from the top. */
   private findSpace(model: DeviceModelName, racks: readonly string[]): { rack: string; unit: number } {
     const { heightUnits, deviceKind } = deviceModels[model];
-    const units = Array.from({ length: (this.level.setup.shelf?.units ?? 0) - heightUnits + 1 }, (_, at) => at + 1);
+    const units = Array.from(
+      { length: (this.level.setup.shelf?.units ?? 0) - heightUnits + 1 },
+      (_, at) => at + 1,
+    );
     const isPower = ['ups', 'powerStrip', 'powerFeed'].includes(deviceKind);
     const positions = racks.flatMap((rack) => units.map((unit) => ({ rack, unit })));
     const isFree = ({ rack, unit }: (typeof positions)[number]) =>
@@ -89,7 +103,8 @@ export class DesignDraft {
   /** Installs cards until the server has `count` ports of the card's kind. It must not be cabled yet. */
   ensurePorts(server: DraftDevice, card: CardModelName, count: number): void {
     const { portKind, prefix } = cardModels[card];
-    const { slots = 0 }: { readonly slots?: number; readonly heightUnits: number } = deviceModels[server.model];
+    const { slots = 0 }: { readonly slots?: number; readonly heightUnits: number } =
+      deviceModels[server.model];
     for (let number = countFreePorts(server, portKind) + 1; number <= count; number++) {
       const slot = this.cards.filter(({ device }) => device === server.name).length + 1;
       if (slot > slots) throw new DoesNotFit('slots');

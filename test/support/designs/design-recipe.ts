@@ -43,18 +43,22 @@ const repeat = <T>(count: number, create: (index: number) => T): readonly T[] =>
 
 const cycle = <T>(items: readonly T[], index: number): T => items[index % items.length] as T;
 
-const listAt = (devices: readonly DraftDevice[], site: Site) => devices.filter(({ rack }) => site.includes(rack));
+const listAt = (devices: readonly DraftDevice[], site: Site) =>
+  devices.filter(({ rack }) => site.includes(rack));
 
 /** Connects each device to the next one. */
 function chain(draft: DesignDraft, kind: 'lan' | 'fc', devices: readonly DraftDevice[]): void {
-  for (const [index, device] of devices.slice(1).entries()) draft.connect(kind, cycle(devices, index), device);
+  for (const [index, device] of devices.slice(1).entries())
+    draft.connect(kind, cycle(devices, index), device);
 }
 
 function cableClientNetwork(draft: DesignDraft, recipe: Recipe, sites: readonly Site[]): void {
   const servers = draft.devices.filter(({ model }) =>
     ['server', 'domainController'].includes(deviceModels[model].deviceKind),
   );
-  const switches = sites.flatMap((site) => repeat(recipe.lanSwitches, () => draft.acquire(recipe.lanSwitch, site)));
+  const switches = sites.flatMap((site) =>
+    repeat(recipe.lanSwitches, () => draft.acquire(recipe.lanSwitch, site)),
+  );
   chain(draft, 'lan', switches);
   for (const site of sites)
     for (const [index, server] of listAt(servers, site).entries()) {
@@ -98,7 +102,8 @@ function cableStorage(
 
 /** Gives dual power supplies both circuits. Of two like devices with one supply, each gets its own circuit. */
 function cablePower(draft: DesignDraft, recipe: Recipe, site: Site): void {
-  const isSource = (model: DeviceModelName) => deviceModels[model].ports.some((one) => one.portKind === 'outlet');
+  const isSource = (model: DeviceModelName) =>
+    deviceModels[model].ports.some((one) => one.portKind === 'outlet');
   const loads = listAt(draft.devices, site).filter(({ model }) => !isSource(model));
   const feeds = repeat(recipe.feeds, () => draft.acquire('building-feed', site));
   const extend = (source: DraftDevice, model: DeviceModelName): DraftDevice => {
@@ -114,7 +119,8 @@ function cablePower(draft: DesignDraft, recipe: Recipe, site: Site): void {
     });
     let source = extend(cycle(feeds, circuit), model);
     for (const [index, load] of assigned.entries()) {
-      if (countFreePorts(source, 'outlet') === 1 && index < assigned.length - 1) source = extend(source, 'pdu-12');
+      if (countFreePorts(source, 'outlet') === 1 && index < assigned.length - 1)
+        source = extend(source, 'pdu-12');
       draft.connect('power', source, load);
     }
   }
@@ -131,7 +137,9 @@ function planVirtualServers(recipe: Recipe, nodes: readonly string[]): DesignShe
 
 function assemble(level: CompiledLevel, recipe: Recipe): Design {
   const draft = new DesignDraft(level);
-  const allSites = Object.values(level.setup.sites ?? { only: [...new Set(draft.devices.map(({ rack }) => rack))] });
+  const allSites = Object.values(
+    level.setup.sites ?? { only: [...new Set(draft.devices.map(({ rack }) => rack))] },
+  );
   if (allSites.length < recipe.sites) throw new DoesNotFit('sites');
   const sites = allSites.slice(0, recipe.sites);
   const count = recipe.virtualServers + recipe.passiveNodes;

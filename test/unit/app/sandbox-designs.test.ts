@@ -4,10 +4,9 @@ import { groupState, listClusterNodes, listReachableControllers, nodeState, rows
 import { ms } from '#kernel';
 import { consoleIds } from '#levels';
 import { openAnySave } from '#released';
-import { openSave, runScript, type Session } from '#session';
+import { openSave, runScript, type Session, standardNames } from '#session';
 import { createUndoHistory, listSandboxActions } from '../../../src/app/game/undo-history.ts';
 import { designIds } from '../../../src/app/routes/sandbox-designs.ts';
-import { standardNames } from '#session';
 import { designs, listDevices } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { createCables } from '../../../src/app/sandbox/designs/hardware.ts';

@@ -1,14 +1,17 @@
 import { defaultTiming, exchangePrerequisiteComponents, type WorldSetup, windowsEditions } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { createDomainSetup, createFreePlayLevel, createSession, evsName, freePlayGoal, listDiskSizesMb, type Session } from '#session';
+import {
+  createDomainSetup,
+  createFreePlayLevel,
+  createSession,
+  evsName,
+  freePlayGoal,
+  listDiskSizesMb,
+  type Session,
+} from '#session';
 import { type DesignId, toSandboxLevelId } from '../../routes/sandbox-designs.ts';
 import { type Design, designs, listDevices } from './catalog.ts';
-import {
-  createCables,
-  createDevices,
-  fullShelf,
-  LOG_DISK_MB,
-} from './hardware.ts';
+import { createCables, createDevices, fullShelf, LOG_DISK_MB } from './hardware.ts';
 import { listSetupCommands } from './setup-commands.ts';
 
 const HOUR_MS = 3_600_000;

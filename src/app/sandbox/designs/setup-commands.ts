@@ -7,7 +7,12 @@ function toClusterPlan(design: Design): ClusterPlan {
   const nodes = listDevices(design, 'NODE');
   const passiveNodes = nodes.filter((node) => !design.evsOwners.includes(node));
   return {
-    nodes: nodes.map((name) => ({ name, publicAdapters: ['nic1'], privateAdapter: 'nic2', hasExchange: true })),
+    nodes: nodes.map((name) => ({
+      name,
+      publicAdapters: ['nic1'],
+      privateAdapter: 'nic2',
+      hasExchange: true,
+    })),
     controllers: listDevices(design, 'DC'),
     frontEnds: listDevices(design, 'WEB').map((name) => ({ name, adapter: 'nic1' })),
     quorum: design.isMultiSite ? 'majorityNodeSet' : 'disk',

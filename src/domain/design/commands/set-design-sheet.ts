@@ -18,5 +18,6 @@ export const setDesignSheet: CommandSpec<SetDesignSheet> = {
   schema: () => z.strictObject({ sheet: z.partial(designSheetSchema()) }),
   place: 'Design challenge ▸ Design sheet',
   query: (world) => runChecks([() => checkIsChallenge(world)]),
-  execute: (tx, { sheet }) => updateChallenge(tx, { sheet: { ...getChallengeState(tx.world).sheet, ...sheet } }),
+  execute: (tx, { sheet }) =>
+    updateChallenge(tx, { sheet: { ...getChallengeState(tx.world).sheet, ...sheet } }),
 };
