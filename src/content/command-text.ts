@@ -48,6 +48,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   setScsiId: ({ port, id }, portLabel) => joinWithArrow(portLabel(port), String(id)),
   setTermination: ({ port }, portLabel) => portLabel(port),
   setZones: ({ device, zones }) => joinWithArrow(device, zones.map(({ name }) => name).join(', ')),
+  mirrorArray: ({ array, mirror }) => joinWithArrow(array, mirror),
   setLunMask: ({ disk, nodes }) => joinWithArrow(String(disk), (nodes ?? []).join(', ')),
   setPortalAddress: ({ port, address }, portLabel) => joinWithArrow(portLabel(port), address),
   pressPowerButton: ({ device }) => device,

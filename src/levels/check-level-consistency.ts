@@ -31,6 +31,7 @@ export function checkLevelConsistency(level: LevelFile, errors: LevelErrorCollec
         at('constraints', index, 'node'),
         errors,
       );
+  checkSites(level, errors, at);
   checkShelf(level, errors, at);
   checkObjectives(level, errors, at);
   checkVariants(level, errors);
@@ -227,6 +228,19 @@ function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrorCollector, 
   }
 }
 
+/** Checks that site names differ by more than their case, and that no rack is at two sites. */
+function checkSites({ sites = {} }: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
+  const [names, racks] = [new Set<string>(), new Set<string>()];
+  for (const [site, letters] of Object.entries(sites)) {
+    if (names.has(site.toLowerCase())) errors.add(at('sites', site), 'name.duplicate', { name: site });
+    names.add(site.toLowerCase());
+    for (const [index, rack] of letters.entries()) {
+      if (racks.has(rack)) errors.add(at('sites', site, index), 'name.duplicate', { name: rack });
+      racks.add(rack);
+    }
+  }
+}
+
 const computerNames = (level: LevelFile): readonly string[] => level.computers.map(({ name }) => name);
 
 function checkCondition(
@@ -306,6 +320,8 @@ function checkFaults(level: LevelFile, errors: LevelErrorCollector): void {
     if ('node' in target && target.node !== undefined)
       checkKnownName(target.node, computerNames(level), 'computer', [...path, 'node'], errors);
     if (target.kind === 'port') checkPort(level, target.port, [...path, 'port'], errors);
+    if (target.kind === 'site')
+      checkKnownName(target.site, Object.keys(level.sites ?? {}), 'site', [...path, 'site'], errors);
     if ('between' in target)
       for (const [side, names] of (target.between ?? []).entries())
         for (const [place, name] of names.entries())

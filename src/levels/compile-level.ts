@@ -132,6 +132,7 @@ export function toSetup(level: LevelFile): WorldSetup {
     timing: toTiming(level.timing ?? {}),
     devices: level.devices.map(createDeviceSetup),
     ...(level.shelf === undefined ? {} : { shelf: toShelf(level.shelf) }),
+    ...(level.sites === undefined ? {} : { sites: level.sites }),
     cables: level.cables.map(({ kind, from, to }) => ({ cableKind: kind, from, to })),
     disks: level.disks.map(toDisk),
     computers: level.computers.map(toComputer),

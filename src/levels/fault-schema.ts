@@ -6,6 +6,7 @@ import {
   groupNameSchema,
   machineNameSchema,
   portNameSchema,
+  siteNameSchema,
 } from './field-schemas.ts';
 import { durationToMs } from './units.ts';
 
@@ -19,6 +20,7 @@ const targets = {
   ownerOfGroup: z.strictObject({ kind: z.literal('ownerOfGroup'), group: groupNameSchema }),
   port: z.strictObject({ kind: z.literal('port'), port: portNameSchema }),
   device: z.strictObject({ kind: z.literal('device'), device: machineNameSchema }),
+  site: z.strictObject({ kind: z.literal('site'), site: siteNameSchema }),
   disk: z.strictObject({ kind: z.literal('disk'), letter: z.string().regex(/^[A-Z]$/, 'driveLetter') }),
   resource: z.strictObject({
     kind: z.literal('resource'),

@@ -18,6 +18,8 @@ export const portNameSchema = z
   .regex(/^[^/\s]+\/[^/\s]+$/, 'portName')
   .describe('A port in the format DEVICE/port, such as NODE1/nic1.');
 
+export const siteNameSchema = z.string().min(1).max(24);
+
 export const groupNameSchema = z
   .string()
   .min(1)

@@ -13,6 +13,7 @@ import {
   durationSchema,
   machineNameSchema,
   portNameSchema,
+  siteNameSchema,
   slugSchema,
 } from './field-schemas.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
@@ -30,10 +31,12 @@ const address = z
 const cardNames = Object.keys(cardModels) as [CardModelName, ...CardModelName[]];
 const modelNames = Object.keys(deviceModels) as [DeviceModelName, ...DeviceModelName[]];
 
+const rackLetter = z.string().regex(/^[A-Z]$/, 'rackLetter');
+
 const device = z.strictObject({
   name: machineNameSchema,
   model: z.enum(modelNames),
-  rack: z.string().regex(/^[A-Z]$/, 'rackLetter'),
+  rack: rackLetter,
   unit: z
     .int()
     .min(1)
@@ -213,6 +216,12 @@ export const levelSchema = z.strictObject({
     ),
   past: setupSteps.optional(),
   timing: timing.optional().describe('Overrides for the default operation durations.'),
+  sites: z
+    .record(siteNameSchema, z.array(rackLetter).min(1))
+    .optional()
+    .describe(
+      'The racks at each site, keyed by site name. A site fault takes down all devices in those racks.',
+    ),
   devices: z.array(device).min(1).max(40),
   shelf: shelf.optional(),
   cables: z

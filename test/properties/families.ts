@@ -157,6 +157,7 @@ const parts = [
   'setScsiId',
   'setTermination',
   'setZones',
+  'mirrorArray',
   'setLunMask',
   'setPortalAddress',
 ] as const;

@@ -23,6 +23,7 @@ const groupByTargetKind = {
   port: 'node',
   network: 'network',
   device: 'device',
+  site: 'environment',
   disk: 'disk',
   resource: 'resource',
   evs: 'group',

@@ -17,6 +17,7 @@ export type FaultTarget =
   | { readonly kind: 'ownerOfGroup'; readonly group: string }
   | { readonly kind: 'port'; readonly port: string }
   | { readonly kind: 'device'; readonly device: string }
+  | { readonly kind: 'site'; readonly site: string }
   | { readonly kind: 'disk'; readonly letter: string }
   | {
       readonly kind: 'resource';

@@ -5,7 +5,7 @@ import type { ClientShares } from '../exchange/client-shares.ts';
 import type { BackupPolicy } from '../exchange/databases/world.ts';
 import type { ExchangeVirtualServer, InitialMailboxLayout } from '../exchange/world.ts';
 import type { IssuedLicense, PurchasedLicenses } from '../goexchange/world.ts';
-import type { Cable, Device, Disk, Port } from '../hardware/world.ts';
+import type { Cable, Device, Disk, Port, Sites } from '../hardware/world.ts';
 import type { Goal, PlannedFault } from '../run/goal.ts';
 import type { Ledger } from '../run/ledger.ts';
 import type { Shelf } from '../shelf/world.ts';
@@ -65,6 +65,8 @@ export interface World {
   readonly entities: Entities;
   /** The parts that the trainee can install. Absent if the level offers none. */
   readonly shelf?: Shelf | undefined;
+  /** The racks of each site. Absent if the level does not define sites. */
+  readonly sites?: Sites | undefined;
   /**
    * Statechart states by ID: `computer:…`, `clussvc:…`, `resource:…`, `group:…`, `quorum`, `membership`,
    * `interface:…`.

@@ -12,6 +12,7 @@ import {
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { getDiskSignature, getExpectedSignature } from '../hardware/disk-signatures.ts';
+import { failRedundantCopy, repairFailedCopy } from '../hardware/mirrors.ts';
 import type { Disk } from '../hardware/world.ts';
 import { findDiskResource, listNodesWithDiskMounted } from '../windows/storage.ts';
 import { createSignature, eraseDisk, replaceWithEmptyDisk, writeSignature } from './disk-changes.ts';
@@ -21,6 +22,7 @@ const diskConsoles = [...clusterConsoles, 'disk-management'];
 /** Repairs a failed disk. A disk whose RAID set is destroyed can only be replaced with an empty one. */
 function repairDisk(tx: Tx, letter: string): void {
   const disk = findDiskByLetter(tx.world, letter);
+  if (disk !== undefined) repairFailedCopy(tx, disk);
   if (disk?.destroyed === true) replaceWithEmptyDisk(tx, disk.id);
   else if (disk !== undefined) tx.patch('disk', disk.id, { broken: false });
 }
@@ -29,17 +31,20 @@ const failedDisk = {
   hits: ['disk'],
   targets: 'disks',
   heal: repairDisk,
-  healed: (world, hit) => findDiskByLetter(world, hit)?.broken !== true,
+  healed(world, hit) {
+    const disk = findDiskByLetter(world, hit);
+    return disk?.broken !== true && disk?.mirror?.failed !== true;
+  },
 } satisfies Partial<FaultSpec>;
 
-/** A shared disk fails (F-16, F-17). */
+/** A shared disk fails (F-16, F-17). A mirrored disk loses one copy. */
 const diskFault: FaultSpec = {
   ...failedDisk,
   visitMs: minutes(30),
   handbookPage: 'requirements-storage',
   inject(tx, hit) {
     const disk = findDiskByLetter(tx.world, hit);
-    if (disk !== undefined) tx.patch('disk', disk.id, { broken: true });
+    if (disk !== undefined && !failRedundantCopy(tx, disk)) tx.patch('disk', disk.id, { broken: true });
   },
 };
 
@@ -51,7 +56,7 @@ const raidFailureFault: FaultSpec = {
   repairResult: 'lunReplaced',
   inject(tx, hit) {
     const disk = findDiskByLetter(tx.world, hit);
-    if (disk === undefined) return;
+    if (disk === undefined || failRedundantCopy(tx, disk)) return;
     tx.patch('disk', disk.id, { broken: true, destroyed: true });
     tx.emit(
       'array.raidFailed',

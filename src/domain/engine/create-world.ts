@@ -42,6 +42,7 @@ function emptyWorld(setup: WorldSetup, seed: number, at: SimTime): World {
     timing: setup.timing,
     entities: noEntities,
     ...(setup.shelf === undefined ? {} : { shelf: setup.shelf }),
+    ...(setup.sites === undefined ? {} : { sites: setup.sites }),
     charts: {},
     queue: [],
     directory: setup.directory,

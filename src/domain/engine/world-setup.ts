@@ -5,7 +5,7 @@ import type { BackupPolicy } from '../exchange/databases/world.ts';
 import type { InitialMailboxLayout } from '../exchange/world.ts';
 import type { PurchasedLicenses } from '../goexchange/world.ts';
 import type { DeviceSetup } from '../hardware/device-setup.ts';
-import type { CableKind } from '../hardware/world.ts';
+import type { CableKind, Sites } from '../hardware/world.ts';
 import type { Constraint } from '../run/conduct/unsafe-act.ts';
 import type { ColleagueAction, Objective, PlannedFault } from '../run/goal.ts';
 import type { CauseSetup } from '../run/incident/incident.ts';
@@ -34,6 +34,8 @@ export interface WorldSetup {
   readonly devices: readonly DeviceSetup[];
   /** The parts that the trainee can install. If absent, hardware cannot be added or removed. */
   readonly shelf?: Shelf;
+  /** The racks of each site, if the level defines sites. */
+  readonly sites?: Sites;
   readonly cables: readonly { readonly cableKind: CableKind; readonly from: string; readonly to: string }[];
   readonly disks: readonly DiskSetup[];
   readonly computers: readonly InitialComputerConfig[];

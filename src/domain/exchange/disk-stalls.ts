@@ -1,7 +1,8 @@
 import { listGroupResources } from '../cluster/resources/resources.ts';
-import type { DeviceId, NodeId } from '../core/ids.ts';
+import type { DeviceId, DiskId, NodeId } from '../core/ids.ts';
 import { memoizeByIdentity } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
+import { listCurrentArrays } from '../hardware/mirrors.ts';
 import { reachableArraysByPort } from '../hardware/storage-reachability.ts';
 import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import type { Device } from '../hardware/world.ts';
@@ -17,6 +18,12 @@ const initializingHubs = memoizeByIdentity(
       ),
     ),
 );
+
+/** Returns the arrays that must acknowledge each write to a disk. */
+function arraysOf(world: World, id: DiskId | undefined): readonly DeviceId[] {
+  const disk = world.entities.disk[id ?? 'disk:'];
+  return disk === undefined ? [] : listCurrentArrays(disk);
+}
 
 /** Whether I/O from a node to an array is stalled because every path uses a loop that is initializing. */
 function waitsForLoop(world: World, node: NodeId, array: DeviceId): boolean {
@@ -34,10 +41,9 @@ function waitsForLoop(world: World, node: NodeId, array: DeviceId): boolean {
 export function isDiskIoStalled(world: World, evs: ExchangeVirtualServer): boolean {
   const group = world.entities.group[evs.group];
   if (group === undefined || initializingHubs(world.entities.device).size === 0) return false;
-  return listGroupResources(world, group).some(({ parameters }) => {
-    const array = world.entities.disk[parameters.disk ?? 'disk:']?.array;
-    return array !== undefined && waitsForLoop(world, group.owner, array);
-  });
+  return listGroupResources(world, group).some(({ parameters }) =>
+    arraysOf(world, parameters.disk).some((array) => waitsForLoop(world, group.owner, array)),
+  );
 }
 
 const hasDisabledCache = memoizeByIdentity((table: object): boolean =>
@@ -50,9 +56,8 @@ export function isDiskIoSlow(world: World, evs: ExchangeVirtualServer): boolean 
   return (
     group !== undefined &&
     hasDisabledCache(world.entities.device) &&
-    listGroupResources(world, group).some(({ parameters }) => {
-      const array = world.entities.disk[parameters.disk ?? 'disk:']?.array;
-      return array !== undefined && world.entities.device[array]?.cacheDisabled === true;
-    })
+    listGroupResources(world, group).some(({ parameters }) =>
+      arraysOf(world, parameters.disk).some((array) => world.entities.device[array]?.cacheDisabled === true),
+    )
   );
 }

@@ -25,11 +25,11 @@ function setBatteryState(tx: Tx, id: DeviceId, battery: Battery, state: Battery[
 }
 
 /** Updates one UPS, and returns whether its state changed. */
-function settleBattery(tx: Tx, { id, name, broken, battery }: Device): boolean {
+function settleBattery(tx: Tx, { id, name, broken, siteDown, battery }: Device): boolean {
   if (battery === undefined) return false;
   const withoutInput = battery.state === 'off' ? 'off' : 'onBattery';
   const working = hasInputPower(tx.world, id) ? 'online' : withoutInput;
-  const state = broken ? 'off' : working;
+  const state = broken || siteDown === true ? 'off' : working;
   if (state === battery.state) return false;
   const chargeMs = setBatteryState(tx, id, battery, state);
   if (state === 'onBattery')

@@ -14,4 +14,11 @@ export interface HardwareEvents {
   'ups.onBattery': { device: string; minutes: number };
   'ups.depleted': { device: string };
   'ups.powerRestored': { device: string };
+  'site.lost': { site: string };
+  'site.restored': { site: string };
+  'mirror.created': { array: string; mirror: string };
+  /** A copy of a mirrored disk has fallen behind or has failed, and no longer serves data. */
+  'mirror.copyStale': { array: string; disk: number };
+  'mirror.copyFailed': { array: string; disk: number };
+  'mirror.synchronized': { array: string; disk: number };
 }

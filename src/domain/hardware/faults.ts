@@ -5,6 +5,7 @@ import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } fr
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { hasInputPower } from './devices.ts';
+import { listSiteDevices } from './sites.ts';
 import type { Device } from './world.ts';
 
 /** Resolves a node name or device name to its device. */
@@ -96,10 +97,29 @@ const switchFault: FaultSpec = {
   healed: (world, hit) => findDeviceByName(world, hit)?.broken === false,
 };
 
-/** Power, cable, port and device faults. */
+/** A whole site is lost. Every device there stops immediately, even one on a UPS [SIM]. */
+const siteFault: FaultSpec = {
+  hits: ['site'],
+  targets: 'sites',
+  handbookPage: 'hardware',
+  appliesTo: (world, site) => listSiteDevices(world, site).length > 0,
+  inject(tx, site) {
+    if (siteFault.healed(tx.world, site)) tx.emit('site.lost', site, { site }, 'error');
+    for (const { id } of listSiteDevices(tx.world, site)) tx.patch('device', id, { siteDown: true });
+  },
+  heal(tx, site) {
+    if (!siteFault.healed(tx.world, site)) tx.emit('site.restored', site, { site });
+    for (const { siteDown: _, ...device } of listSiteDevices(tx.world, site))
+      tx.put('device', device.id, device);
+  },
+  healed: (world, site) => listSiteDevices(world, site).every(({ siteDown }) => siteDown !== true),
+};
+
+/** Power, cable, port, device and site faults. */
 export const hardwareFaults = {
   power: powerFault,
   cable: cableFault,
   nic: nicFault,
   switch: switchFault,
+  site: siteFault,
 };

@@ -22,25 +22,27 @@ export function reachableArraysByPort(
   silent: ReadonlySet<DeviceId> = new Set(),
 ): ReadonlyMap<PortId, ReadonlySet<DeviceId>> {
   const reach = new Map<PortId, ReadonlySet<DeviceId>>();
-  const peerPort = (port: PortId): Port | undefined => {
-    const cable = link.get(port) === 'up' ? cableAt.get(port) : undefined;
-    return cable === undefined ? undefined : tables.port[cable.from === port ? cable.to : cable.from];
-  };
   for (const device of devices.filter(({ deviceKind }) => deviceKind === 'server')) {
     for (const id of device.ports) {
       const kind = tables.port[id]?.portKind;
-      if (kind === 'fc' || kind === 'scsi') reach.set(id, arraysFrom(tables, id, peerPort, silent));
+      if (kind === 'fc' || kind === 'scsi') reach.set(id, arraysFrom(tables, id, cableAt, link, silent));
     }
   }
   return reach;
 }
 
-function arraysFrom(
+/** Returns the arrays that one port can reach. */
+export function arraysFrom(
   tables: HardwareTables,
   start: PortId,
-  peerPort: (port: PortId) => Port | undefined,
-  silent: ReadonlySet<DeviceId>,
+  cableAt: ReadonlyMap<PortId, Cable>,
+  link: ReadonlyMap<PortId, PortLinkState>,
+  silent: ReadonlySet<DeviceId> = new Set(),
 ): ReadonlySet<DeviceId> {
+  const peerPort = (port: PortId): Port | undefined => {
+    const cable = link.get(port) === 'up' ? cableAt.get(port) : undefined;
+    return cable === undefined ? undefined : tables.port[cable.from === port ? cable.to : cable.from];
+  };
   const arrays = new Set<DeviceId>();
   const queue: PortId[] = [start];
   for (const from of queue) {

@@ -82,14 +82,15 @@ function cableEnds(tables: HardwareTables, cable: Cable): readonly [Port, Port] 
   return from === undefined || to === undefined ? null : [from, to];
 }
 
-/** Returns the devices at the ends of a power cable, or null if a port or the source is broken. */
+/** Returns the devices at the ends of a power cable, or null if a port or the source is broken or a site is down. */
 function powerConnection(tables: HardwareTables, cable: Cable): { source: Device; sink: DeviceId } | null {
   if (cable.cableKind !== 'power') return null;
   const pair = cableEnds(tables, cable);
   if (pair === null || pair[0].broken || pair[1].broken) return null;
   const [outlet, inlet] = pair[0].portKind === 'outlet' ? pair : [pair[1], pair[0]];
   const source = tables.device[outlet.device];
-  return source === undefined || source.broken ? null : { source, sink: inlet.device };
+  const isSiteDown = source?.siteDown ?? tables.device[inlet.device]?.siteDown ?? false;
+  return source === undefined || source.broken || isSiteDown ? null : { source, sink: inlet.device };
 }
 
 /**
@@ -109,7 +110,8 @@ function findPower(tables: HardwareTables, devices: readonly Device[], cables: r
     const isFedByBuilding =
       (isPowerSource(device) && device.uplink) ||
       !device.ports.some((id) => tables.port[id]?.portKind === 'inlet');
-    if (!isFedByBuilding && (device.battery?.state ?? 'off') === 'off') continue;
+    const hasBatteryPower = device.battery !== undefined && device.battery.state !== 'off';
+    if (device.siteDown === true || !(isFedByBuilding || hasBatteryPower)) continue;
     powered.add(device.id);
     if (isFedByBuilding) supplied.add(device.id);
     const downstream = new Set(sinks.get(device.id));

@@ -56,11 +56,16 @@ export interface Device {
   readonly battery?: Battery;
   /** Set for a storage array that can be one half of a mirrored pair. */
   readonly canMirror?: true;
+  /** Set while the device's site is down. The device has no power, whatever its cables and battery. */
+  readonly siteDown?: true;
 }
+
+/** The rack letters of each site, by site name. */
+export type Sites = Readonly<Record<string, readonly string[]>>;
 
 /** A UPS battery. The current charge is computed from the charge at the last change of state. */
 export interface Battery {
-  /** `off` means that the UPS has never had input power, has run out or has failed. */
+  /** `off` means that the UPS has never had input power, has run out, has failed or has lost its site. */
   readonly state: 'off' | 'online' | 'onBattery';
   /** The runtime on a full charge. */
   readonly capacityMs: number;
@@ -122,6 +127,17 @@ export interface Disk {
   readonly destroyed?: true;
   /** The LUN mask: the computers that can see the disk (T-17). Defaults to all computers. */
   readonly presentedTo?: readonly NodeId[];
+  /** Set if a second array holds a copy of the disk. */
+  readonly mirror?: DiskMirror;
+}
+
+/** The second copy of a mirrored disk. At least one of the two copies is always current. */
+export interface DiskMirror {
+  readonly array: DeviceId;
+  /** The array whose copy has missed writes. That copy serves no data until it is synchronized. */
+  readonly stale?: DeviceId;
+  /** Set if the stale copy has failed, and must be repaired before it can be synchronized. */
+  readonly failed?: true;
 }
 
 /** The single partition on a shared disk. */

@@ -73,6 +73,8 @@ export function deletePort(tx: Tx, port: PortId): void {
 export function deleteDevice(tx: Tx, id: DeviceId): void {
   for (const port of tx.get('device', id).ports) deletePort(tx, port);
   for (const disk of rows(tx.world, 'disk').filter(({ array }) => array === id)) tx.remove('disk', disk.id);
+  for (const { mirror, ...disk } of rows(tx.world, 'disk'))
+    if (mirror?.array === id) tx.put('disk', disk.id, disk);
   for (const { id: node, iscsi } of rows(tx.world, 'node')) {
     const targets = iscsi?.targets.filter(({ array }) => array !== id) ?? [];
     if (iscsi !== undefined && targets.length < iscsi.targets.length)

@@ -3,12 +3,14 @@ import { resourceState } from '../core/resource-state.ts';
 import { type Row, rows } from '../core/tables.ts';
 import type { World } from '../core/world.ts';
 import { isSignatureRecognized } from '../hardware/disk-signatures.ts';
+import { listCurrentArrays } from '../hardware/mirrors.ts';
 import type { ScsiBusProblem } from '../hardware/scsi-bus.ts';
 import { getDerivedWiringState } from '../hardware/wiring-graph.ts';
 import type { Disk } from '../hardware/world.ts';
 import { isWindowsRunning } from './computers.ts';
 import { findIscsiTarget, iscsiPathCount, listReachableArrayPortals } from './iscsi.ts';
 import { isWindowsResponsive } from './network.ts';
+import type { ComputerNode } from './world.ts';
 
 /** Returns a device's Fibre Channel and SCSI ports. */
 export function fcAndScsiPorts(world: World, device: DeviceId): readonly PortId[] {
@@ -25,12 +27,17 @@ export function storagePathCount(world: World, node: NodeId, disk: DiskId): numb
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 0;
   if (row.presentedTo !== undefined && !row.presentedTo.includes(node)) return 0;
+  return countPathsToCopies(world, computer, row);
+}
+
+/** Counts the paths to the arrays that hold a current copy of the disk, regardless of LUN masking. */
+function countPathsToCopies(world: World, computer: ComputerNode, disk: Disk): number {
   const { reach } = getDerivedWiringState(world);
-  const serverPorts = fcAndScsiPorts(world, computer.device);
-  return (
-    serverPorts.filter((port) => reach.get(port)?.has(row.array) === true).length +
-    iscsiPathCount(world, node, row.array)
+  const arrays = listCurrentArrays(disk);
+  const ports = fcAndScsiPorts(world, computer.device).filter((port) =>
+    arrays.some((array) => reach.get(port)?.has(array) === true),
   );
+  return ports.length + iscsiPathCount(world, computer.id, disk.array);
 }
 
 /**
@@ -48,11 +55,9 @@ export function diskUnreachableReason(
   const row = world.entities.disk[disk];
   const computer = world.entities.node[node];
   if (row === undefined || computer === undefined) return 'noPath';
-  const { reach, segment, busProblem } = getDerivedWiringState(world);
+  const { segment, busProblem } = getDerivedWiringState(world);
   const serverPorts = fcAndScsiPorts(world, computer.device);
-  const isReachable =
-    serverPorts.some((port) => reach.get(port)?.has(row.array) === true) ||
-    iscsiPathCount(world, node, row.array) > 0;
+  const isReachable = countPathsToCopies(world, computer, row) > 0;
   if (isReachable) return row.presentedTo === undefined || row.presentedTo.includes(node) ? null : 'masked';
   if (
     listReachableArrayPortals(world, node, row.array).length > 0 &&
@@ -61,7 +66,9 @@ export function diskUnreachableReason(
     return 'notLoggedOn';
   const [problem] = serverPorts.flatMap((port) => busProblem.get(port) ?? []);
   if (problem !== undefined) return problem;
-  const arraySegments = fcAndScsiPorts(world, row.array).flatMap((port) => segment.get(port) ?? []);
+  const arraySegments = listCurrentArrays(row)
+    .flatMap((array) => fcAndScsiPorts(world, array))
+    .flatMap((port) => segment.get(port) ?? []);
   return serverPorts.some((port) => arraySegments.includes(segment.get(port) ?? '')) ? 'zoned' : 'noPath';
 }
 

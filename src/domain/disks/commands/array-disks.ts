@@ -2,6 +2,7 @@ import { z } from 'zod/mini';
 import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
+import { listCurrentArrays } from '../../hardware/mirrors.ts';
 import { getDerivedWiringState } from '../../hardware/wiring-graph.ts';
 import { findDiskByNumber, getDiskByNumber } from '../../windows/commands/disk-support.ts';
 import { volumeAccessPath } from '../../windows/volumes.ts';
@@ -13,8 +14,9 @@ const MAX_DISK_MB = 2_097_152;
 function checkArrayDisk(world: World, number: number): CheckResult {
   const disk = findDiskByNumber(world, number);
   if (disk === undefined) return rejectIf(true, 'disk.unknown', { disk: number });
-  const array = world.entities.device[disk.array]?.name ?? '';
-  return rejectIf(!getDerivedWiringState(world).on.has(disk.array), 'array.notRunning', { array });
+  const [id = disk.array] = listCurrentArrays(disk);
+  const array = world.entities.device[id]?.name ?? '';
+  return rejectIf(!getDerivedWiringState(world).on.has(id), 'array.notRunning', { array });
 }
 
 export interface GrowArrayDisk {

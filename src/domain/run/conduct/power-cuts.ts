@@ -3,6 +3,7 @@ import type { DiskId } from '../../core/ids.ts';
 import { rows } from '../../core/tables.ts';
 import type { Entities, World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
+import { listCurrentArrays } from '../../hardware/mirrors.ts';
 import type { Device } from '../../hardware/world.ts';
 import { computerState, findComputerByDevice } from '../../windows/computers.ts';
 import { isDiskVisible, listNodesWithDiskMounted } from '../../windows/storage.ts';
@@ -21,7 +22,7 @@ function isInUse(world: World, { id, deviceKind }: Device): boolean {
   if (computer !== undefined) return computerState(world, computer.id) === 'running';
   return (
     deviceKind === 'domainController' ||
-    rows(world, 'disk').some((disk) => disk.array === id && isDiskInUse(world, disk.id))
+    rows(world, 'disk').some((disk) => listCurrentArrays(disk).includes(id) && isDiskInUse(world, disk.id))
   );
 }
 

@@ -52,4 +52,5 @@ export const faultTargetSets = {
     rows(world, 'device')
       .filter(({ deviceKind }) => deviceKind === 'storageArray')
       .map(({ name }) => ({ kind: 'device', device: name })),
+  sites: ({ sites = {} }) => Object.keys(sites).map((site) => ({ kind: 'site', site })),
 } satisfies Record<string, TargetSet>;

@@ -15,6 +15,7 @@ import {
 import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
 import { listTargetStores } from '../../exchange/target-stores.ts';
+import { findSiteName } from '../../hardware/sites.ts';
 
 type TargetKind = FaultTarget['kind'];
 type Named = { readonly name: string } | null | undefined;
@@ -39,6 +40,10 @@ const resolvers: {
   ownerOfGroup: (world, { group }) => ownerOf(world, findGroupByName(world, group)),
   port: (world, { port }) => (world.entities.port[port as PortId] === undefined ? null : { name: port }),
   device: (world, { device }) => findDeviceByName(world, device),
+  site(world, { site }) {
+    const name = findSiteName(world, site);
+    return name === undefined ? null : { name };
+  },
   disk: (world, { letter }) => (findDiskByLetter(world, letter) === undefined ? null : { name: letter }),
   resource: (world, { resource, node }) =>
     node !== undefined && findNodeByName(world, node) === undefined

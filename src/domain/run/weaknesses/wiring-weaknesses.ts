@@ -3,6 +3,7 @@ import type { CableId, DeviceId, PortId } from '../../core/ids.ts';
 import { findCableAtPort, findDeviceByName, findNodeByName, listDevicePorts } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
 import { evaluatePlugCandidates, listLiveFeedsForDevice } from '../../hardware/devices.ts';
+import { listCurrentArrays } from '../../hardware/mirrors.ts';
 import type { CableKind } from '../../hardware/world.ts';
 import { fcAndScsiPorts, storagePathCount } from '../../windows/storage.ts';
 import type { ComputerNode } from '../../windows/world.ts';
@@ -56,7 +57,9 @@ function withoutCableAt(world: World, port: PortId): World {
 /** A node or array has two power supplies but is connected to fewer than two power feeds (L-65, F-28). */
 export const singlePowerFeedWeakness: WeaknessSpec = {
   standing: (world) => {
-    const arrays = listCriticalDisks(world).flatMap((disk) => world.entities.disk[disk]?.array ?? []);
+    const arrays = listCriticalDisks(world)
+      .flatMap((disk) => world.entities.disk[disk] ?? [])
+      .flatMap(listCurrentArrays);
     const devices = new Set<DeviceId>([...listClusterNodes(world).map(({ device }) => device), ...arrays]);
     return [...devices]
       .filter((id) => powerInletsOf(world, id).length >= 2 && listLiveFeedsForDevice(world, id).length < 2)

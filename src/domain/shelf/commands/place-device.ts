@@ -95,7 +95,8 @@ export const placeDevice: CommandSpec<PlaceDevice> = {
       ...(batteryMs === undefined ? {} : { batteryMs }),
       ...(canMirror === undefined ? {} : { canMirror }),
     });
-    tx.patch('device', id, { fromShelf: true });
+    const isSiteDown = rows(tx.world, 'device').some((other) => other.rack === rack && other.siteDown);
+    tx.patch('device', id, { fromShelf: true, ...(isSiteDown ? { siteDown: true } : {}) });
     if (deviceKind === 'server')
       addComputer(tx, { name, device: name, edition, windowsComponents, domain: null });
     if (deviceKind === 'domainController') addDomainController(tx, id);

@@ -40,9 +40,12 @@ function checkDeviceUnused(world: World, device: Device): CheckResult {
       node.exchange !== null ||
       findNlbHostByName(world, node.name) !== undefined);
   const isDirectoryServer = rows(world, 'evs').some((evs) => evs.directoryServers?.includes(device.id));
+  const holdsOnlyCopy = rows(world, 'disk').some(
+    ({ array, mirror }) => mirror?.array === device.id && mirror.stale === array,
+  );
   const disks = rows(world, 'disk').filter(({ array }) => array === device.id);
   return (
-    rejectIf(isNode || isDirectoryServer, 'device.stillNeeded', { device: device.name }) ??
+    rejectIf(isNode || isDirectoryServer || holdsOnlyCopy, 'device.stillNeeded', { device: device.name }) ??
     (node === undefined ? null : checkNoRunningJob(world, node.name)) ??
     rejectIf(
       disks.some(({ id }) => findDiskResource(world, id) !== undefined),

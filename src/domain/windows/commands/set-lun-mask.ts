@@ -3,6 +3,7 @@ import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import type { World } from '../../core/world.ts';
 import { isDeviceOn } from '../../hardware/devices.ts';
+import { listCurrentArrays } from '../../hardware/mirrors.ts';
 import { fcAndScsiPorts } from '../storage.ts';
 import { checkNodeExists, getNodeByName } from './computer-checks.ts';
 import { findDiskByNumber, getDiskByNumber } from './disk-support.ts';
@@ -16,7 +17,7 @@ export interface SetLunMask {
 
 /** Checks that the storage array is on and supports LUN masking, which is unavailable on a SCSI bus. */
 function checkMaskingAvailable(world: World, disk: number): CheckResult {
-  const array = world.entities.device[getDiskByNumber(world, disk).array];
+  const array = world.entities.device[listCurrentArrays(getDiskByNumber(world, disk))[0] ?? 'dev:'];
   const supportsMasking =
     array !== undefined &&
     fcAndScsiPorts(world, array.id).every((port) => world.entities.port[port]?.portKind !== 'scsi');
