@@ -20,6 +20,7 @@ import {
   LAB_BUILD_START_MS,
   type LabInventory,
 } from './lab-setup.ts';
+import { withMirrorAndSites } from './lab-sites.ts';
 import { runLongAgoSteps } from './long-ago.ts';
 import { expandNlbHosts } from './nlb-schema.ts';
 import { groupPropertiesCommand, omitUndefined, scriptResourceCommand } from './properties.ts';
@@ -66,7 +67,7 @@ export function buildInitialLab(
 ): Result<ScenarioLab, string> & { readonly because?: Reason | undefined } {
   const { given } = scenario;
   const plan = createLabPlan(scenario);
-  const setup = createLabWorldSetup(plan);
+  const setup = withMirrorAndSites(createLabWorldSetup(plan), plan);
   const groups = (given.groups ?? []).flatMap(expandNumberedGroups);
   const services = withNamedServicesInstalled({}, [scenario, listDefaultServices([groups, scenario])]);
   const inputs = { given, plan, services };
@@ -185,6 +186,8 @@ export function createLabPlan({ given, steps }: Pick<TestScenario, 'given' | 'st
     }),
     storage:
       given.storage ?? (Object.values(hardwareOf(given)).includes('endsWhilePowered') ? 'scsi' : 'fabric'),
+    hasMirror: given.mirror === true,
+    ...omitUndefined({ sites: given.sites }),
     hardware: hardwareOf(given),
     nlbHosts: listDedicatedNlbHosts({ given, steps }),
     spareDisks: given.spareDisks ?? [],

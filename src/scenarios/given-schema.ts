@@ -112,6 +112,10 @@ export const givenSchema = z.strictObject({
   quorum: quorumSchema.optional(),
   prepared: z.enum(['none', 'forest', 'all']).optional(),
   storage: z.enum(['fabric', 'loop', 'hub', 'scsi', 'iscsi']).optional(),
+  /** Whether a second array, MIRROR, is connected to the fabric. The `array` step starts the mirroring. */
+  mirror: z.boolean().optional(),
+  /** The computers and other devices at each site. */
+  sites: z.record(nameSchema, namesSchema).optional(),
   recipientPolicies: namesSchema.optional(),
   editions: z.record(nameSchema, z.enum(windowsEditions)).optional(),
   networks: z

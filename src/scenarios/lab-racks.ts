@@ -1,5 +1,5 @@
-import type { DeviceSetup } from '#domain';
-import { type DeviceModel, deviceModels } from '#levels';
+import type { DeviceSetup, Shelf } from '#domain';
+import { cardModels, type DeviceModel, deviceModels } from '#levels';
 
 /** The first rack to be filled. Parts from the shelf are also installed here. */
 export const FIRST_RACK_NAME = 'A';
@@ -55,3 +55,19 @@ function selectModel({ deviceKind, model, ports }: DeviceSetup): Pick<DeviceSetu
     return { model, heightUnits: plainUnits[deviceKind] ?? 1 };
   return { model: match[0], heightUnits: match[1].heightUnits };
 }
+
+/** An unlimited supply of every part, for a full-height rack. */
+export const labShelf: Shelf = {
+  units: RACK_UNITS,
+  devices: Object.entries(deviceModels).map(([model, part]) => ({
+    listing: 'cluster' as const,
+    slots: 0,
+    ...part,
+    model,
+    edition: 'enterprise' as const,
+    windowsComponents: [],
+    left: null,
+    disksMb: part.deviceKind === 'storageArray' ? [1_024] : [],
+  })),
+  cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),
+};

@@ -10,15 +10,14 @@ import {
   type InitialMailboxLayout,
   type PartPort,
   type PortKind,
-  type Shelf,
   type WindowsComponent,
   type WindowsEdition,
   type WorldSetup,
 } from '#domain';
-import { cardModels, deviceModels, timeOfDayToMs } from '#levels';
+import { timeOfDayToMs } from '#levels';
 import type { InitialState } from './given-schema.ts';
 import { DOMAIN_CONTROLLER_NAME, exampleActiveDirectory, listLabControllers } from './lab-directory.ts';
-import { assignRackPositions, placeholderPlacement } from './lab-racks.ts';
+import { assignRackPositions, labShelf, placeholderPlacement } from './lab-racks.ts';
 
 const dayMs = 86_400_000;
 /** The time at which building the lab begins. It is negative so that the scenario starts at time 0. */
@@ -72,6 +71,10 @@ export interface LabInventory {
    * bus or iSCSI (T-15 to T-18).
    */
   readonly storage: 'fabric' | 'loop' | 'hub' | 'scsi' | 'iscsi';
+  /** Whether a second array, to which the first can be mirrored, is connected to the fabric. */
+  readonly hasMirror?: boolean;
+  /** The names of the devices at each site. */
+  readonly sites?: InitialState['sites'];
   /** Computers with nonstandard hardware (L-49, L-53). */
   readonly hardware: Readonly<Record<string, 'listedAlone' | 'unlisted' | 'different' | 'endsWhilePowered'>>;
   readonly webAccess?: WorldSetup['webAccess'];
@@ -316,22 +319,6 @@ function storageOf(plan: LabInventory): readonly DeviceSetup[] {
     ? []
     : [{ ...array, ports: [...array.ports, isBetween ? { ...a0, terminated: false } : a0, b0] }];
 }
-
-/** An unlimited supply of every part, for a full-height rack. */
-const labShelf: Shelf = {
-  units: 42,
-  devices: Object.entries(deviceModels).map(([model, part]) => ({
-    listing: 'cluster' as const,
-    slots: 0,
-    ...part,
-    model,
-    edition: 'enterprise' as const,
-    windowsComponents: [],
-    left: null,
-    disksMb: part.deviceKind === 'storageArray' ? [1_024] : [],
-  })),
-  cards: Object.entries(cardModels).map(([card, part]) => ({ card, ...part, left: null })),
-};
 
 /** The port count of a Fibre Channel switch or hub: one per computer plus the array, and at least eight. */
 const fibrePortCount = ({ nodes }: LabInventory): number => Math.max(8, nodes.length + 1);

@@ -42,6 +42,12 @@ export const partCommandGenerators = {
       device,
       zones: [[], [{ name: 'Zone', ports: ['1', '2', String(pick % 9)] }]][pick % 2] ?? [],
     })),
+  mirrorArray: (world) => {
+    const arrays = rows(world, 'device').filter(({ deviceKind }) => deviceKind === 'storageArray');
+    return arrays.flatMap(({ name: array }) =>
+      arrays.map(({ name: mirror }) => ({ type: 'mirrorArray' as const, array, mirror })),
+    );
+  },
   setLunMask: (world, pick) => {
     const nodes = rows(world, 'node').map(({ name }) => name);
     return rows(world, 'disk').map(({ number }) => ({

@@ -38,7 +38,7 @@ export function eraseDisk(tx: Tx, id: DiskId): void {
 /** Replaces a disk with an empty, uninitialized one that has the same number, size and LUN mask (H-29, H-32). */
 export function replaceWithEmptyDisk(tx: Tx, id: DiskId): void {
   eraseDisk(tx, id);
-  const { array, number, sizeMb, unallocatedMb = 0, presentedTo } = tx.get('disk', id);
+  const { array, number, sizeMb, unallocatedMb = 0, presentedTo, mirror } = tx.get('disk', id);
   tx.put('disk', id, {
     id,
     array,
@@ -49,6 +49,7 @@ export function replaceWithEmptyDisk(tx: Tx, id: DiskId): void {
     volume: null,
     broken: false,
     ...(presentedTo === undefined ? {} : { presentedTo }),
+    ...(mirror === undefined ? {} : { mirror }),
   });
   tx.emit('disk.replaced', id, { disk: number, array: tx.get('device', array).name });
 }

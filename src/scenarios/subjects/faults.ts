@@ -32,13 +32,14 @@ import {
   STORAGE_ARRAY_NAME,
   switchPortFor,
 } from '../lab-setup.ts';
+import { MIRROR_ARRAY_NAME } from '../lab-sites.ts';
 import { omitUndefined } from '../properties.ts';
 import type { Validator } from '../validator.ts';
 import { isNlbNetwork } from './balancing.ts';
 import { findUnknownStore } from './databases.ts';
 
 /** Scenario-only fault kinds, which are shorthand for a device failure or for disconnected cables. */
-const labFaults = ['array', 'domainController', 'hba', 'path'] as const;
+const labFaults = ['array', 'mirror', 'domainController', 'hba', 'path'] as const;
 
 type ScenarioFaultKind = FaultKind | (typeof labFaults)[number];
 
@@ -61,6 +62,7 @@ const faultSchema = z.strictObject({
   seenBy: z.enum(['looksAlive', 'isAlive']).optional(),
   inDirectoryOnly: z.boolean().optional(),
   evs: nameSchema.optional(),
+  site: nameSchema.optional(),
   storageGroup: nameSchema.optional(),
   store: nameSchema.optional(),
   writes: sizeSchema.optional(),
@@ -70,7 +72,7 @@ const faultSchema = z.strictObject({
 /** The value of a `fault` or `heal` step. */
 export type ScenarioFault = z.output<typeof faultSchema>;
 
-type Field = 'node' | 'network' | 'resource' | 'evs' | 'between';
+type Field = 'node' | 'network' | 'resource' | 'evs' | 'site' | 'between';
 
 /** The scenario fields that identify each kind of fault target, such as `node` and `network` for a port. */
 const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = {
@@ -79,6 +81,7 @@ const fieldsByTarget: Readonly<Record<FaultTarget['kind'], readonly Field[]>> = 
   ownerOfGroup: [],
   port: ['node', 'network'],
   device: ['network'],
+  site: ['site'],
   disk: ['resource'],
   resource: ['resource'],
   network: ['network'],
@@ -145,6 +148,7 @@ const targetBuilders: {
   ownerOfGroup: () => ({ kind: 'ownerOfGroup', group: '' }),
   port: (fault, { plan }) => ({ kind: 'port', port: portOf(plan, fault) }),
   device: ({ network = '' }) => ({ kind: 'device', device: getNetworkSwitchName(network) }),
+  site: ({ site = '' }) => ({ kind: 'site', site }),
   disk: (fault, { world }) => ({ kind: 'disk', letter: letterOf(world, fault) }),
   resource: ({ resource = '', seenBy, node, takes }) => ({
     kind: 'resource',
@@ -186,6 +190,8 @@ function toEngineFault(
       return createDeviceFailureFault(getDevicePowerStripName(fault.node ?? ''));
     case 'array':
       return createDeviceFailureFault(STORAGE_ARRAY_NAME);
+    case 'mirror':
+      return createDeviceFailureFault(MIRROR_ARRAY_NAME);
     case 'domainController':
       return createDeviceFailureFault(fault.node ?? '');
     default: {

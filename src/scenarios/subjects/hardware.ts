@@ -4,6 +4,7 @@ import { defineExpectation, defineStep } from '../definitions.ts';
 import { nameSchema, namesSchema, scenarioSizeToMb, sizeSchema } from '../fields.ts';
 import { FIRST_RACK_NAME } from '../lab-racks.ts';
 import { FC_SWITCH_NAMES, getNodeFibreCableEnds, STORAGE_ARRAY_NAME } from '../lab-setup.ts';
+import { MIRROR_ARRAY_NAME, MIRROR_SWITCH_PORT } from '../lab-sites.ts';
 import { haveSameNames } from '../states.ts';
 
 /** The name that scenarios use for the storage array. */
@@ -47,6 +48,7 @@ export const hardwareSteps = {
       zones: Object.entries(zones).map(([name, members]) => ({
         name,
         ports: members.flatMap((member) => {
+          if (member === MIRROR_ARRAY_NAME) return [MIRROR_SWITCH_PORT];
           const socket =
             member === ARRAY_ALIAS ? `${device}/1` : getNodeFibreCableEnds(plan.nodes, member)[index]?.[1];
           return socket === undefined ? [] : [socket.slice(socket.indexOf('/') + 1)];
@@ -74,8 +76,11 @@ export const hardwareSteps = {
     z.discriminatedUnion('do', [
       z.strictObject({ do: z.literal('grow'), disk: lun, by: sizeSchema }),
       z.strictObject({ do: z.literal('replace'), disk: lun }),
+      z.strictObject({ do: z.literal('mirror') }),
     ]),
     (step, { world }) => {
+      if (step.do === 'mirror')
+        return [{ type: 'mirrorArray', array: STORAGE_ARRAY_NAME, mirror: MIRROR_ARRAY_NAME }];
       const disk = typeof step.disk === 'number' ? step.disk : getDiskNumber(world, step.disk);
       return step.do === 'grow'
         ? [{ type: 'growArrayDisk', disk, byMb: scenarioSizeToMb(step.by) }]

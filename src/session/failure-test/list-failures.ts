@@ -10,7 +10,8 @@ export type FailedPart =
       readonly deviceKind: DeviceKind;
     }
   | { readonly kind: 'cable'; readonly cableKind: CableKind; readonly from: PortId; readonly to: PortId }
-  | { readonly kind: 'disk'; readonly letter: string };
+  | { readonly kind: 'disk'; readonly letter: string }
+  | { readonly kind: 'site'; readonly name: string };
 
 /** A part and the fault that makes it fail. `fault` and `target` are the fields of `injectFault`. */
 export interface Failure extends FaultOnTarget {
@@ -40,9 +41,16 @@ const toDiskFailure = (letter: string): Failure => ({
   part: { kind: 'disk', letter },
 });
 
-/** Lists one failure for each device, each shared disk with a volume, and each cable, in that order. */
+const toSiteFailure = (name: string): Failure => ({
+  fault: 'site',
+  target: { kind: 'site', site: name },
+  part: { kind: 'site', name },
+});
+
+/** Lists one failure for each site, each device, each shared disk with a volume, and each cable, in that order. */
 export function listFailures(world: World): readonly Failure[] {
   return [
+    ...Object.keys(world.sites ?? {}).map(toSiteFailure),
     ...rows(world, 'device').map((device) => toDeviceFailure(world, device)),
     ...rows(world, 'disk').flatMap(({ volume }) => (volume?.letter ? toDiskFailure(volume.letter) : [])),
     ...rows(world, 'cable').map(toCableFailure),

@@ -6,6 +6,7 @@ const kinds = Object.keys(faultSpecs) as FaultKind[];
 
 const given = {
   nodes: ['A', 'B'],
+  sites: { Leeds: ['B'] },
   evs: [{ name: 'EVS1', owner: 'A', users: 10 }],
 };
 
@@ -15,6 +16,7 @@ const faultFields = {
   network: 'Public',
   resource: 'Disk (EVS1)',
   evs: 'EVS1',
+  site: 'Leeds',
   between: [['A'], ['B']],
 };
 

@@ -70,6 +70,7 @@ function createSetup(levelId: string, design: Design): WorldSetup {
     timing: defaultTiming,
     devices: createDevices(design),
     ...(design.hasShelf ? { shelf: fullShelf } : {}),
+    ...(design.isMultiSite ? { sites: { London: ['A'], Leeds: ['B'] } } : {}),
     cables: createCables(design),
     disks: diskSizes.map((sizeMb, index) => ({ array: 'ARRAY1', number: index + 1, sizeMb })),
     computers: [...listDevices(design, 'NODE'), ...frontEnds].map((name) => ({

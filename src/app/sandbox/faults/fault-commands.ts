@@ -7,6 +7,7 @@ import {
   hasPowerButton,
   isDeviceOn,
   isKeptDismounted,
+  listSiteDevices,
   storesOf,
 } from '#domain/selectors';
 import type { Session } from '#session';
@@ -41,6 +42,7 @@ export function repairFault(session: Session, { id, fault, target }: ActiveFault
     const verdict = submitAll(session, heal);
     return verdict.ok ? mountStores(session, target.evs) : verdict;
   }
+  if (target.kind === 'site') return restoreSite(session, heal, target.site);
   // The engine explains why a fault on a server has no automatic repair.
   if (heal.length > 0 || target.kind === 'evs')
     return submitAll(session, [{ type: 'healFault', fault, target }]);
@@ -59,6 +61,20 @@ export function repairFault(session: Session, { id, fault, target }: ActiveFault
   return verdict.ok && canTurnOn
     ? submitAll(session, [{ type: 'pressPowerButton', device: device.name }])
     : verdict;
+}
+
+/** Restores a site and turns on its servers, which stay off after a power loss. */
+function restoreSite(session: Session, heal: readonly Command[], site: string): Verdict {
+  const verdict = submitAll(session, heal);
+  if (!verdict.ok) return verdict;
+  const { world } = session.frame();
+  const commands = listSiteDevices(world, site)
+    .filter(({ deviceKind, switchedOn }) => deviceKind === 'server' && !switchedOn)
+    .map(({ name }): Command => ({ type: 'pressPowerButton', device: name }));
+  return submitAll(
+    session,
+    commands.filter((command) => session.query(command).ok),
+  );
 }
 
 /** Mounts the dismounted stores that can be mounted. A store without files would come back empty, so it is left. */

@@ -68,7 +68,7 @@ function canTakeEffect(world: World, { fault, target }: FaultOnTarget): boolean 
 
 /** Returns a test for whether a fault affects the selected object or one of its parts. */
 function createTargetFilter(world: World, selection: Selection | null): (one: FaultOnTarget) => boolean {
-  if (selection === null) return ({ target }) => target.kind === 'cluster';
+  if (selection === null) return ({ target }) => target.kind === 'cluster' || target.kind === 'site';
   const keys = new Set(listRelatedTargets(world, selection).map(keyOf));
   const diskResource = findSelectedDiskResource(world, selection);
   return ({ fault, target }) => {
