@@ -194,6 +194,7 @@ export const APP_LAYERS = [
   'pager',
   'cluster-view',
   'rack-room',
+  'design-results',
   'briefing',
   'coach',
   'handbook',

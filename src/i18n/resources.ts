@@ -21,6 +21,7 @@ import type consolesWindows from './locales/en/consoles-windows.json';
 import type consolesWorkstation from './locales/en/consoles-workstation.json';
 import type courses from './locales/en/courses.json';
 import type debrief from './locales/en/debrief.json';
+import type designResults from './locales/en/design-results.json';
 import type editor from './locales/en/editor.json';
 import type eventReference from './locales/en/event-reference.json';
 import type events from './locales/en/events.json';
@@ -60,6 +61,7 @@ export interface Resources {
   archive: typeof archive;
   audio: typeof audio;
   debrief: typeof debrief;
+  'design-results': typeof designResults;
   editor: typeof editor;
   glossary: typeof glossary;
   handbook: typeof handbook;

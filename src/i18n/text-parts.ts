@@ -3,13 +3,14 @@ import type { Namespace } from './resources.ts';
 /**
  * A group of namespaces that load together: `shell` (title screen and course map), `game` (briefing, rack room
  * and debrief), `consoles` (server screens), `practice` (questions and exams), `class` (classes and LMS),
- * `editor` (level editor), `glossary`, `handbook`, `inspector` and `sandbox`.
+ * `challenge` (design challenges), `editor` (level editor), `glossary`, `handbook`, `inspector` and `sandbox`.
  */
 export type TranslationChunkName =
   | 'practice'
   | 'shell'
   | 'game'
   | 'consoles'
+  | 'challenge'
   | 'class'
   | 'editor'
   | 'glossary'
@@ -50,6 +51,7 @@ export const chunkByNamespace = {
   exam: 'practice',
   study: 'practice',
   learn: 'practice',
+  'design-results': 'challenge',
   glossary: 'glossary',
   handbook: 'handbook',
   inspector: 'inspector',
@@ -75,6 +77,7 @@ export const chunkByNamespace = {
 
 /** The chunks that load along with a chunk. */
 export const requiredChunks: Partial<Record<TranslationChunkName, readonly TranslationChunkName[]>> = {
+  challenge: ['game'],
   consoles: ['game'],
   handbook: ['glossary'],
   inspector: ['game'],

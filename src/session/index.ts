@@ -43,7 +43,7 @@ export { continueSession, createSession, restoreSessionFromLog } from './create-
 export * from './deprecated.ts';
 export { forkForFailureTest } from './failure-test/fork.ts';
 export { type FailedPart, type Failure, listFailures } from './failure-test/list-failures.ts';
-export { runTrial, type Trial, type TrialOutage } from './failure-test/run-trial.ts';
+export { injectFailure, runTrial, type Trial, type TrialOutage } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { closeOpenIncident, getStage, isRealTime, reportAsItStands, withoutRealTime } from './incident.ts';

@@ -14,11 +14,18 @@ export interface Autosaver {
   stop(): Promise<void>;
 }
 
+interface AutosaveSources {
+  readonly director: ObjectiveTracker;
+  readonly undoHistory: UndoHistory;
+  /** Does the slow part of the report off the main thread. The save of a finished run includes the report. */
+  readonly prepareReport?: () => Promise<void>;
+}
+
 /** Saves after every command, and once per second while the clock runs. Writes are serialized. */
 export function startAutosave(
   persist: (run: RunRecord) => Promise<void>,
   session: Session,
-  { director, undoHistory }: { readonly director: ObjectiveTracker; readonly undoHistory: UndoHistory },
+  { director, undoHistory, prepareReport }: AutosaveSources,
 ): Autosaver {
   const pinnedOutput = getPinnedOutputStore(session);
   let savedWorld: unknown = null;
@@ -29,6 +36,7 @@ export function startAutosave(
   const write = async () => {
     clearTimeout(timer);
     timer = undefined;
+    if (session.frame().world.goal.outcome !== 'running') await prepareReport?.();
     const { world } = session.frame();
     // Do not save an untouched run, because it would overwrite the previous one.
     const isUntouched = world.now === 0 && session.log().length === 0 && session.takenBack() === 0;

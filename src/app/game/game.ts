@@ -10,6 +10,7 @@ import { createStore, type ReadableStore, type Store } from '../store/external-s
 import { type RunExtras, type RunRecord, writeCurrentRun } from '../store/runs.ts';
 import { type Autosaver, startAutosave } from './autosave.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
+import { prepareDesignScores } from './prepare-design-scores.ts';
 import { getRunDisclosure } from './run-disclosure.ts';
 import { createUndoHistory, listSandboxActions, type UndoHistory } from './undo-history.ts';
 
@@ -119,7 +120,11 @@ export function startGame(
   applySpeedSettings();
   const unsubscribeSettings = settings.subscribe(applySpeedSettings);
   getPinnedOutputStore(session).set(pinnedOutput);
-  const autosaver = startAutosave(context.saveRun, session, { director, undoHistory });
+  const autosaver = startAutosave(context.saveRun, session, {
+    director,
+    undoHistory,
+    prepareReport: () => prepareDesignScores(services.storage, session),
+  });
   const stopRecording =
     context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, autosaver) : () => {};
   const onVisibility = () => {
@@ -170,6 +175,7 @@ function recordResultOnEnd(services: AppServices, session: Session, autosaver: A
     stop();
     // The report plays the reference solution to compute par, so defer it until after this frame.
     setTimeout(async () => {
+      await prepareDesignScores(services.storage, session);
       const report = session.report();
       // Save the finished run first. Otherwise a reload could finish it again and count it twice.
       await autosaver.flush();

@@ -25,6 +25,7 @@ export interface DesignEvaluation {
 }
 
 export interface EvaluationProgress {
+  readonly state: TestState;
   readonly trial: RatedTrial;
   readonly done: number;
   readonly of: number;
@@ -68,7 +69,7 @@ export function* evaluateDesignStepwise(
     const minutesPerYear = (failuresPerYear * state.share * result.lostUserMinutes) / level.setup.mailUsers;
     const trial = { ...result, failuresPerYear, repairMs, maintenance: state.maintenance, minutesPerYear };
     trials.push(trial);
-    yield { trial, done: trials.length, of: planned.length };
+    yield { state, trial, done: trials.length, of: planned.length };
   }
   const total = trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
   // The medal follows from the figure that the trainee sees.

@@ -49,6 +49,8 @@ export function rememberDesignScores(key: string, scores: DesignScores): void {
   if (cachedScores.size > MAX_CACHED_SCORES && oldest !== undefined) cachedScores.delete(oldest);
 }
 
+export const findDesignScores = (key: string): DesignScores | undefined => cachedScores.get(key);
+
 export function getDesignScores(level: CompiledLevel, design: Design): DesignScores {
   const key = getDesignKey(level, design);
   const scores = cachedScores.get(key) ?? evaluateDesign(level, design).scores;
