@@ -3,6 +3,7 @@ import {
   findCableAtPort,
   findComputerByDevice,
   findNicOnNetwork,
+  listCurrentArrays,
   listDevicePorts,
   rows,
 } from '#domain/selectors';
@@ -104,8 +105,8 @@ function withCables(world: World, devices: readonly DeviceId[], ports: readonly 
 
 /** Returns the disk's array and the servers, with the storage cables of the servers or else of the array. */
 function storagePath(world: World, disk: DiskId, servers: readonly DeviceId[]): RelatedHardware {
-  const array = world.entities.disk[disk]?.array;
-  const devices = array === undefined ? servers : [array, ...servers];
+  const row = world.entities.disk[disk];
+  const devices = row === undefined ? servers : [...listCurrentArrays(row), ...servers];
   const ports = rows(world, 'device')
     .filter(({ id }) => (servers.length > 0 ? servers : devices).includes(id))
     .flatMap((device) => listDevicePorts(world, device))

@@ -44,7 +44,7 @@ export function projectNodes(
     const reported = {
       id: node.id,
       name: node.name,
-      site: sites.find(({ rack }) => rack === world.entities.device[node.device]?.rack) ?? null,
+      site: sites.find(({ racks }) => racks.includes(world.entities.device[node.device]?.rack ?? '')) ?? null,
       state,
       interfaces: Object.fromEntries(networks.map(({ id }) => [id, interfaceState(world, node.id, id)])),
     } as const;
@@ -62,13 +62,16 @@ export function projectNodes(
   });
 }
 
-/** Treats each rack whose switch has a client uplink as a site. Returns none if there is only one. */
+/**
+ * Lists the level's sites. A level without the `sites` key marks a site by giving an uplink to a plain switch in
+ * its rack. Purchased uplink switches do not count, and neither does a single uplink.
+ */
 function listSites(world: World): readonly SiteView[] {
-  const switches = rows(world, 'device').filter(
-    ({ deviceKind, uplink }) => deviceKind === 'lanSwitch' && uplink,
-  );
+  if (world.sites !== undefined)
+    return Object.entries(world.sites).map(([name, racks], index) => ({ number: index + 1, name, racks }));
+  const switches = rows(world, 'device').filter(({ model, uplink }) => model === 'lan-switch-16' && uplink);
   const racks = [...new Set(switches.map(({ rack }) => rack))].toSorted();
-  return racks.length < 2 ? [] : racks.map((rack, index) => ({ number: index + 1, rack }));
+  return racks.length < 2 ? [] : racks.map((rack, index) => ({ number: index + 1, racks: [rack] }));
 }
 
 /** Matches the servers that are neither cluster nodes nor front-end servers. */

@@ -9,6 +9,7 @@ import {
   isWindowsResponsive,
   listClusterNodes,
   listClusterPartitions,
+  listCurrentArrays,
   quorumKind,
   quorumOwner,
   quorumResource,
@@ -84,9 +85,14 @@ function projectDisk(
 /** Returns the arrays that provide disks. Cluster Administrator shows neither arrays nor storage paths. */
 export function projectArrays(world: World, disclosure: Disclosure): readonly StorageArrayView[] {
   if (!showsServers(disclosure)) return [];
-  return rows(world, 'device').flatMap(({ id, name, cacheDisabled }) => {
-    const disks = rows(world, 'disk').flatMap((disk) => (disk.array === id ? [disk.id] : []));
-    if (disks.length === 0) return [];
+  return rows(world, 'device').flatMap(({ id, cacheDisabled }) => {
+    const own = rows(world, 'disk').filter(({ array }) => array === id);
+    if (own.length === 0) return [];
+    const disks = own.map((disk) => disk.id);
+    // A mirrored pair is one panel, which names the arrays that hold current copies.
+    const name = [...new Set(own.flatMap(listCurrentArrays))]
+      .map((array) => world.entities.device[array]?.name)
+      .join(' + ');
     const nodes = rows(world, 'node')
       .map((node) => node.id)
       .filter((node) => disks.some((disk) => storagePathCount(world, node, disk) > 0));

@@ -97,7 +97,9 @@ export interface NodeView {
 export interface SiteView {
   /** Counted from 1, in rack order. */
   readonly number: number;
-  readonly rack: string;
+  /** Absent if the level does not name its sites. */
+  readonly name?: string;
+  readonly racks: readonly string[];
 }
 
 export interface GroupView {

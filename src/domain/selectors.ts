@@ -103,6 +103,7 @@ export * from './goexchange/agents.ts';
 export { buildMaintenanceSchedule } from './goexchange/commands/plan-maintenance-job.ts';
 export { predictMaintenanceRunStatus } from './goexchange/readiness.ts';
 export * from './goexchange/scripts.ts';
+export { getBatteryChargeMs } from './hardware/batteries.ts';
 export * from './hardware/devices.ts';
 export { getDiskSignature, getExpectedSignature, isSignatureRecognized } from './hardware/disk-signatures.ts';
 export { findTargetDevice } from './hardware/faults.ts';

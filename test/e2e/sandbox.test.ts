@@ -1,13 +1,16 @@
 import type { Page } from 'playwright-core';
 import { afterEach, beforeEach, describe, expect, inject, it } from 'vitest';
 import { openSave } from '#session';
+import { createDesignSession } from '../../src/app/sandbox/designs/design-level.ts';
 import germanValues from '../../src/i18n/locales/de/values.json' with { type: 'json' };
 import englishValues from '../../src/i18n/locales/en/values.json' with { type: 'json' };
 import { pageProblems, VIEWPORTS, workerBrowser } from '../support/browser.ts';
+import { tabAndPress } from '../support/class/pages.ts';
 import { isInView } from '../support/layout.ts';
 import {
   blockRackScene,
   exportRun,
+  importRun,
   importText,
   openGamePage,
   reloadAtRoute,
@@ -174,5 +177,41 @@ it('explains that the empty racks have no server screens yet', async () => {
   expect(await findScreenProblems(page, 'no servers', '.kvm-panel')).toEqual([]);
   await button(page, 'Open parts shelf').press('Enter');
   await page.getByRole('dialog', { name: 'Parts shelf' }).waitFor();
+  await page.context().close();
+});
+
+it('mirrors a storage array by keyboard, and explains a missing path', async () => {
+  const session = createDesignSession('empty-racks');
+  for (const [index, name] of ['ARRAY1', 'ARRAY2'].entries()) {
+    session.submit({
+      type: 'placeDevice',
+      model: 'storage-array-mirror',
+      name,
+      rack: 'B',
+      unit: 5 + 3 * index,
+    });
+    session.submit({
+      type: 'connectCable',
+      cableKind: 'power',
+      from: `PDU-B/out${index + 1}`,
+      to: `${name}/psu1`,
+    });
+    session.submit({ type: 'pressPowerButton', device: name });
+  }
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
+  await blockRackScene(page);
+  const startMirroring = async () => {
+    await importRun(page, session);
+    await button(page, 'Open wiring list').first().press('Enter');
+    await button(page, 'Settings for ARRAY1').press('Enter');
+    await tabAndPress(button(page, 'Start mirroring'));
+  };
+  await startMirroring();
+  await page.getByText('ARRAY1 has no Fibre Channel path to ARRAY2.').first().waitFor();
+  session.submit({ type: 'connectCable', cableKind: 'fc', from: 'ARRAY1/a1', to: 'ARRAY2/a1' });
+  await reloadAtRoute(page, inject('baseUrl'), '#/sandbox');
+  await startMirroring();
+  await page.getByText('LUN 1 is mirrored from ARRAY1 to ARRAY2.').waitFor();
+  expect(await findScreenProblems(page, 'mirroring', 'dialog[open]')).toEqual([]);
   await page.context().close();
 });

@@ -2,7 +2,7 @@ import { createWorld, type World } from '#domain';
 import { createSession, runScript } from '#session';
 import { getFirstLevel } from '../levels/support.ts';
 import { buildExchangeCluster } from '../support/build-cluster.ts';
-import { roomWithShelf } from '../support/shelf.ts';
+import { buildMirroredCluster, twoSiteRoom } from '../support/two-sites.ts';
 import { twoNodeRoom } from '../support/worlds.ts';
 
 /**
@@ -33,10 +33,8 @@ export function createStartingWorlds(seed: number): {
   return {
     built: [
       buildExchangeCluster(twoNodeRoom(), seed).world,
-      buildExchangeCluster(
-        { ...roomWithShelf(), clients: { outlook: 3, outlookCached: 3, owa: 2 } },
-        seed + 1,
-      ).world,
+      buildMirroredCluster({ ...twoSiteRoom(), clients: { outlook: 3, outlookCached: 3, owa: 2 } }, seed + 1)
+        .world,
     ],
     stages: [createWorld(twoNodeRoom(), seed), ...captureSolutionWorlds(seed)],
   };

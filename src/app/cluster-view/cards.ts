@@ -83,7 +83,10 @@ export function describeNetwork(model: ClusterViewModel, network: NetworkView): 
   return { title: network.name, status, tone: stateTones[network.state], detail: '', description };
 }
 
-export const describeSite = ({ number, rack }: SiteView): string => t('cluster-view:site', { number, rack });
+export const describeSite = ({ number, name, racks }: SiteView): string =>
+  name === undefined
+    ? t('cluster-view:site', { number, rack: racks.join(', ') })
+    : t('cluster-view:namedSite', { name, rack: racks.join(', ') });
 
 export function describeNode(model: ClusterViewModel, node: NodeView): Card {
   const { name, state, condition, side, isSilent } = node;

@@ -7,7 +7,7 @@ const HEADING_HEIGHT = 22;
 /** Draws a heading across each run of nodes that share a site. Returns the height that the headings use. */
 export function drawSiteHeadings(sketch: Sketch, row: readonly NodeColumn[], y: number): number {
   if (row.every(({ node }) => node.site === null)) return 0;
-  const starts = row.filter(({ node }, index) => node.site?.rack !== row[index - 1]?.node.site?.rack);
+  const starts = row.filter(({ node }, index) => node.site?.number !== row[index - 1]?.node.site?.number);
   starts.forEach((first, index) => {
     if (first.node.site === null) return;
     const last = row.findLast(({ x }) => x < (starts[index + 1]?.x ?? Number.POSITIVE_INFINITY)) ?? first;

@@ -1,12 +1,15 @@
-import type { ComputerNode, DeviceId, DiskId, NodeId } from '#domain';
+import type { Battery, ComputerNode, DeviceId, DiskId, NodeId, World } from '#domain';
 import {
   clusterServiceChartId,
   computerChartId,
   findDiskResource,
+  findSiteOfRack,
+  getBatteryChargeMs,
   groupState,
   hasPower,
   interfaceState,
   listClusterNodes,
+  listCurrentArrays,
   listLiveFeedsForDevice,
   listNodesWithDiskMounted,
   nlbHostChartId,
@@ -17,7 +20,7 @@ import {
   storagePathCount,
   volumeAccessPath,
 } from '#domain/selectors';
-import { formatNumber, t } from '#i18n';
+import { formatDuration, formatNumber, t } from '#i18n';
 import { describeNlbHost } from './inspect-nlb.ts';
 import {
   describeStatus,
@@ -95,7 +98,7 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
         shows.internals,
         fact('volume', volumeAccessPath(world, disk) || t('inspector:none')),
         fact('mountedOn', formatNodeNames(world, listNodesWithDiskMounted(world, id))),
-        fact('array', formatNames([world.entities.device[disk.array]])),
+        fact('array', formatNames(listCurrentArrays(disk).map((array) => world.entities.device[array]))),
         ...paths,
       ),
     ],
@@ -107,17 +110,25 @@ export function inspectDisk({ world, shows }: InspectionContext, id: DiskId): In
   };
 }
 
+const describeBattery = ({ now }: World, battery: Battery): string =>
+  t(`inspector:battery.${battery.state}`, { runtime: formatDuration(getBatteryChargeMs(battery, now)) });
+
 export function inspectDevice({ world, shows }: InspectionContext, id: DeviceId): Inspection | null {
   const device = world.entities.device[id];
   if (device === undefined) return null;
   const feeds = listLiveFeedsForDevice(world, id).map((feed) => world.entities.device[feed]);
+  const site = findSiteOfRack(world, device.rack);
   const powerProblem = hasPower(world, id) ? null : 'noPower';
   const problem = device.broken ? 'broken' : powerProblem;
   return {
     name: device.name,
     status: shows.internals ? problem : null,
     charts: when(shows.internals, `device:${id}`),
-    facts: when(shows.internals && feeds.length > 0, fact('feeds', formatNames(feeds))),
+    facts: [
+      ...when(site !== undefined, fact('site', site ?? '')),
+      ...when(shows.internals && feeds.length > 0, fact('feeds', formatNames(feeds))),
+      ...(device.battery === undefined ? [] : [fact('battery', describeBattery(world, device.battery))]),
+    ],
     console: null,
     page: 'hardware',
   };

@@ -3,6 +3,7 @@ import {
   cableStatusAtPort,
   findCableAtPort,
   findComputerByDevice,
+  findSiteOfRack,
   getScsiPortStatus,
   hasPower,
   hasPowerButton,
@@ -27,8 +28,8 @@ import type {
 
 const MIN_RACK_UNITS = 8;
 
-/** The UPS load shown for each connected device. It is an estimate that does not affect the simulation. */
-const LOAD_PER_DEVICE_PERCENT = 14;
+/** The UPS load shown when every outlet is in use. It is an estimate that does not affect the simulation. */
+const ALL_OUTLETS_LOAD_PERCENT = 84;
 
 /**
  * Builds the rack room's view model from the world. This function is pure. `annotations` holds the cluster
@@ -44,7 +45,7 @@ export function buildRackViewModel(
     deviceView(world, device, annotations.get(device.id), showsInternals),
   );
   return {
-    racks: buildRacks(devices, world.shelf?.units ?? 0),
+    racks: buildRacks(world, devices),
     devices,
     cables: rows(world, 'cable').map(cableView),
   };
@@ -54,11 +55,11 @@ export function buildRackViewModel(
  * Gives every rack the smallest height that fits the topmost device and the space reserved for installing
  * more. Shorter racks can be displayed at a larger scale.
  */
-function buildRacks(devices: readonly DeviceView[], minUnits: number): readonly SingleRackView[] {
+function buildRacks(world: World, devices: readonly DeviceView[]): readonly SingleRackView[] {
   const tops = devices.map((device) => device.unit + device.heightUnits - 1);
-  const units = Math.max(MIN_RACK_UNITS, minUnits, ...tops);
+  const units = Math.max(MIN_RACK_UNITS, world.shelf?.units ?? 0, ...tops);
   const ids = new Set(devices.map((device) => device.rack));
-  return [...ids].toSorted().map((id) => ({ id, units }));
+  return [...ids].toSorted().map((id) => ({ id, units, site: findSiteOfRack(world, id) }));
 }
 
 function cableView(cable: Cable): CableView {
@@ -73,6 +74,7 @@ function deviceView(
 ): DeviceView {
   const status = statusOf(world, device, annotation, showsInternals);
   const powered = hasPower(world, device.id);
+  const { battery } = device;
   return {
     id: device.id,
     name: device.name,
@@ -89,10 +91,13 @@ function deviceView(
     ports: listDevicePorts(world, device).map((port) => portView(world, port)),
     slots: slotsOf(device),
     disks: rows(world, 'disk')
-      .filter((disk) => disk.array === device.id)
+      .filter((disk) => disk.array === device.id || disk.mirror?.array === device.id)
       .map((disk) => diskView(world, disk, device)),
     systemDisk: systemDiskOf(world, device),
     loadPercent: device.deviceKind === 'ups' ? getUpsLoad(world, device) : null,
+    ...(battery?.state === 'onBattery'
+      ? { batteryEndsAtMs: world.startsAtMs + battery.since + battery.chargeMs }
+      : {}),
     groups: annotation?.groups ?? [],
   };
 }
@@ -177,18 +182,21 @@ function hasTraffic(world: World, cable: Cable): boolean {
 }
 
 function diskView(world: World, disk: Disk, array: Device): DiskView {
-  const led: LedState = disk.broken
-    ? 'fault'
-    : isDeviceOn(world, array.id)
-      ? disk.volume === null
-        ? 'good'
-        : 'activity'
-      : 'off';
-  return { number: disk.number, letter: disk.volume?.letter ?? '', led };
+  return { number: disk.number, letter: disk.volume?.letter ?? '', led: getDiskLed(world, disk, array) };
+}
+
+/** Returns the LED of the copy that this array holds. */
+function getDiskLed(world: World, { broken, mirror, volume }: Disk, array: Device): LedState {
+  const isStale = mirror?.stale === array.id;
+  if (isStale ? mirror.failed : broken) return 'fault';
+  if (!isDeviceOn(world, array.id)) return 'off';
+  if (isStale) return 'warning';
+  return volume === null ? 'good' : 'activity';
 }
 
 /** Returns the UPS load as a percentage. Every connected device contributes equally. */
 function getUpsLoad(world: World, ups: Device): number {
-  const fed = listDevicePorts(world, ups).filter((port) => portLinkState(world, port.id) === 'up').length;
-  return Math.min(100, fed * LOAD_PER_DEVICE_PERCENT);
+  const outlets = listDevicePorts(world, ups).filter(({ portKind }) => portKind === 'outlet');
+  const fed = outlets.filter((port) => portLinkState(world, port.id) === 'up').length;
+  return Math.round((fed / outlets.length) * ALL_OUTLETS_LOAD_PERCENT);
 }

@@ -1,7 +1,7 @@
 import type { DeviceId, PortId } from '#domain';
 import type { PortAnchor, RectMm } from './anchor-types.ts';
 import { DEVICE_WIDTH, getDeviceAnchors, getPortAnchors, UNIT_HEIGHT } from './device-anchors.ts';
-import type { DeviceView, RackSide, RackViewModel } from './view-model.ts';
+import type { DeviceView, RackSide, RackViewModel, SingleRackView } from './view-model.ts';
 
 /** Rack dimensions in mm. They must match `drawings/rack.ts`. */
 export const rackDimensions = {
@@ -27,9 +27,7 @@ export const rackDimensions = {
 const CABLE_CLEARANCE = 6;
 
 /** A rack's position in the room. `unitsBottom` is the bottom edge of unit 1. */
-export interface PlacedRack extends RectMm {
-  readonly id: string;
-  readonly units: number;
+export interface PlacedRack extends RectMm, SingleRackView {
   readonly unitsTop: number;
   readonly unitsBottom: number;
 }
@@ -81,8 +79,7 @@ export function layoutRoom(viewModel: RackViewModel, side: RackSide): RoomLayout
     const height = m.top + rack.units * UNIT_HEIGHT + m.base;
     const y = floorY - height;
     return {
-      id: rack.id,
-      units: rack.units,
+      ...rack,
       x: m.margin + index * (m.width + m.gap),
       y,
       width: m.width,

@@ -85,6 +85,8 @@ export interface DeviceView {
   readonly systemDisk: 'none' | 'good' | 'dead';
   /** The load as a percentage of capacity, or null if the device is not a UPS. */
   readonly loadPercent: number | null;
+  /** Set while a UPS is on battery: the clock time, in ms since midnight, at which its battery runs out. */
+  readonly batteryEndsAtMs?: number;
   /** The cluster groups that the server hosts. */
   readonly groups: ClusterAnnotation['groups'];
 }
@@ -99,6 +101,8 @@ export interface CableView {
 export interface SingleRackView {
   readonly id: string;
   readonly units: number;
+  /** The name of the rack's site, if the level defines sites. */
+  readonly site?: string | undefined;
 }
 
 /** Everything that the rack room displays, as plain data in a stable order. */

@@ -51,6 +51,7 @@ function labelSignature(device: DeviceView): string {
     led === 'fault',
     powered,
     loadPercent,
+    device.batteryEndsAtMs,
     groups,
     disks.map((disk) => disk.letter),
     ports.map((port) => port.label),

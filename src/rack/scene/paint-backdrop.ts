@@ -201,8 +201,9 @@ function paintRack(
   context.textBaseline = 'middle';
   context.fillStyle = '#e3ecf2';
   context.font = `600 16px ${MONO_FONT}`;
+  const title = text('rack.title', { rack: rack.id, side: text(`side.${layout.side}`) });
   context.fillText(
-    text('rack.title', { rack: rack.id, side: text(`side.${layout.side}`) }),
+    rack.site === undefined ? title : `${rack.site.toUpperCase()} · ${title}`,
     rack.x + rack.width / 2,
     rack.y + 20,
   );

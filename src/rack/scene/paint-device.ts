@@ -1,3 +1,4 @@
+import { formatClock } from '#i18n';
 import { type DeviceView, getDeviceAnchors, getPortAnchors, type RackSide, type RectMm } from '#rack/model';
 import { MONO_FONT, statusColors } from './colors.ts';
 import type { RackTranslator } from './rack-text.ts';
@@ -156,6 +157,12 @@ function paintLcd(
   context.fillStyle = glow;
   context.fillRect(box.x - 4, box.y - 2, box.width + 8, box.height + 4);
   const half = { ...box, height: box.height / 2 };
+  if (device.batteryEndsAtMs !== undefined) {
+    const until = text('lcd.until', { time: formatClock(device.batteryEndsAtMs).slice(0, 5) });
+    drawFittedText(context, text('lcd.onBattery'), half, '#ffc857', zoom, 600, 13);
+    drawFittedText(context, until, { ...half, y: half.y + half.height }, '#ffc857', zoom, 600, 13);
+    return;
+  }
   const load = device.loadPercent ?? 0;
   drawFittedText(context, text('lcd.load', { percent: load }), half, '#6dffae', zoom, 600, 13);
   const bars = 12;

@@ -6,7 +6,7 @@ export type RackTextKey =
   | `side.${'front' | 'rear'}`
   | `cable.${CableKind}`
   | `link.${PortLinkState}`
-  | 'lcd.load'
+  | `lcd.${'load' | 'onBattery' | 'until'}`
   | 'plate.screen'
   | 'rack.title'
   | 'tip.port'

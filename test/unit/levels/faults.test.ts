@@ -9,6 +9,7 @@ const targets: Readonly<Record<FaultTarget['kind'], string>> = {
   ownerOfGroup: '{ kind: ownerOfGroup, group: Cluster Group }',
   port: '{ kind: port, port: NODE1/nic1 }',
   device: '{ kind: device, device: LAN-SW1 }',
+  site: '{ kind: site, site: Leeds }',
   disk: '{ kind: disk, letter: Q }',
   resource: '{ kind: resource, resource: EVS1 Network Name, seenBy: isAlive }',
   network: '{ kind: network, network: Private, between: [[NODE1], [NODE2]] }',
@@ -22,7 +23,7 @@ function compiled(kind: FaultKind, target: string) {
     `kind: ${kind}\n    target: ${target}\n`,
   );
   expect(text).toContain(`target: ${target}\n`);
-  const { level, errors } = compileWithFile('level', text);
+  const { level, errors } = compileWithFile('level', `${text}sites: { Leeds: [A] }\n`);
   return {
     fault: level?.setup.faults[0],
     errors: errors.map(({ path, code }) => `${path} ${code}`),
@@ -61,6 +62,25 @@ describe('a level can schedule', () => {
   it('a firewall that blocks specific traffic between specific nodes', () => {
     const { fault } = compiled('firewall', '{ kind: cluster, between: [[node1], [NODE2]], blocks: [ping] }');
     expect(fault?.target).toEqual({ kind: 'cluster', between: [['NODE1'], ['NODE2']], blocks: ['ping'] });
+  });
+});
+
+describe('the sites key', () => {
+  const compileWith = (value: string) =>
+    compileWithFile('level', `${readLevelFile('level')}sites: ${value}\n`);
+
+  it('is passed to the engine', () => {
+    expect(compileWith('{ London: [A, B] }').level?.setup.sites).toEqual({ London: ['A', 'B'] });
+  });
+
+  it.each(['{ London: [A], Leeds: [A] }', '{ London: [A], LONDON: [B] }'])('rejects %s', (value) => {
+    expect(compileWith(value).errors.map(({ code }) => code)).toEqual(['name.duplicate']);
+  });
+
+  it('must define the site that a fault names', () => {
+    expect(compiled('site', '{ kind: site, site: Bristol }').errors).toEqual([
+      'faults[0].target.site name.unknown',
+    ]);
   });
 });
 

@@ -8,6 +8,7 @@ import type { Session } from '#session';
 import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { IscsiPortEditor } from './iscsi-ports.tsx';
 import { LunList, RecreateLunDialog } from './lun-list.tsx';
+import { MirrorSettings } from './mirror-settings.tsx';
 import { ScsiSettingsEditor } from './scsi-settings.tsx';
 import { SlotList } from './slot-list.tsx';
 import { ZoneEditor } from './zone-editor.tsx';
@@ -18,6 +19,7 @@ const sectionsOf = (world: World, device: Device) => ({
   scsi: device.ports.some((port) => getScsiPortStatus(world, port) !== null),
   iscsi: listStorageArrayPortals(world, device.id).length > 0,
   zones: device.deviceKind === 'fcSwitch',
+  mirror: device.canMirror === true,
   disks: rows(world, 'disk').some(({ array }) => array === device.id),
   remove: device.fromShelf === true,
 });
@@ -27,7 +29,7 @@ export function hasDeviceSettings(world: World, device: Device): boolean {
   return Object.values(sectionsOf(world, device)).includes(true);
 }
 
-/** Edits a device's hardware settings: cards, SCSI, iSCSI ports, zones and LUNs. */
+/** Edits a device's hardware settings: cards, SCSI, iSCSI ports, zones, mirroring and LUNs. */
 export function DeviceSettingsDialog(props: {
   readonly session: Session;
   readonly world: World;
@@ -53,6 +55,7 @@ export function DeviceSettingsDialog(props: {
           {has.scsi && <ScsiSettingsEditor {...section} />}
           {has.iscsi && <IscsiPortEditor {...section} />}
           {has.zones && <ZoneEditor {...section} />}
+          {has.mirror && <MirrorSettings {...section} />}
           {has.disks && <LunList {...section} onRecreate={setRecreating} />}
         </div>
         <p className="parts-reason" role="status" data-ok={lastVerdict?.ok}>
