@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { clientKinds, exchangePrerequisiteComponents, riskReportingModes, windowsEditions } from '#domain';
 import { causeSchema } from './cause-schema.ts';
+import { challengeSchema } from './challenge/challenge-schema.ts';
 import { chapters, defaultChapter } from './chapters.ts';
 import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
 import { consoleIds } from './console-ids.ts';
@@ -214,6 +215,7 @@ export const levelSchema = z.strictObject({
     .describe(
       'Whether the "At risk" indicator reports all risks (the default), only risks that raise alarms, or none.',
     ),
+  challenge: challengeSchema.optional(),
   past: setupSteps.optional(),
   timing: timing.optional().describe('Overrides for the default operation durations.'),
   sites: z
@@ -284,7 +286,6 @@ export const levelSchema = z.strictObject({
           .describe('The offset of the system clock. By default, the clock is correct.'),
       }),
     )
-    .min(1)
     .max(8),
   windowsCds: z
     .array(z.enum(windowsEditions))
