@@ -194,6 +194,7 @@ export const APP_LAYERS = [
   'pager',
   'cluster-view',
   'rack-room',
+  'print',
   'design-results',
   'briefing',
   'coach',

@@ -1,5 +1,6 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { CompiledLevel } from '#levels';
 import { loadAnyLevel } from '../custom-levels/load-any-level.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { findModuleOfLevel } from '../progress/course-order.ts';
@@ -44,7 +45,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
         </header>
         <BriefingContent level={level} explainsTerms />
         <div className="briefing-column">
-          <StartForm key={seed} levelId={levelId} seed={seed} isCase={level.setup.causes !== undefined} />
+          <StartForm key={seed} levelId={levelId} seed={seed} setup={level.setup} />
           <BriefingTopologyAndObjectives level={level} explainsTerms />
         </div>
       </main>
@@ -52,7 +53,7 @@ export function BriefingScreen({ levelId, seed }: BriefingProps) {
   );
 }
 
-function StartForm({ levelId, seed: linkedSeed, isCase }: BriefingProps & { readonly isCase: boolean }) {
+function StartForm({ levelId, seed: linkedSeed, setup }: BriefingProps & Pick<CompiledLevel, 'setup'>) {
   const { t } = useTranslation('app');
   const runs = useLatestRuns();
   const [realTime, setRealTime] = useState(false);
@@ -62,6 +63,8 @@ function StartForm({ levelId, seed: linkedSeed, isCase }: BriefingProps & { read
   const outcome = runs?.find((run) => run.levelId === levelId)?.outcome;
   const isFinished = outcome === 'won' || outcome === 'lost';
   const isRunning = outcome === 'running' && linkedSeed === undefined;
+  // A design gets the same scores with every seed.
+  const hasSeed = setup.challenge === undefined;
   const isValid = seed.trim() === '' || (/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= MAX_SEED);
   const start = async () => {
     if (!isValid) return;
@@ -80,23 +83,27 @@ function StartForm({ levelId, seed: linkedSeed, isCase }: BriefingProps & { read
       <button type="submit" className="app-button briefing-enter" data-kind="primary">
         {isRunning ? t('brief.goOn') : t(isFinished ? 'brief.again' : 'brief.start')}
       </button>
-      {!isRunning && (
+      {!isRunning && (hasSeed || isFinished) && (
         <div className="briefing-seed">
-          <label htmlFor={id}>{t('brief.seed')}</label>
-          <input
-            id={id}
-            className="app-select"
-            inputMode="numeric"
-            autoComplete="off"
-            value={seed}
-            aria-describedby={`${id}-hint`}
-            aria-invalid={!isValid}
-            onChange={(event) => setSeed(event.target.value)}
-          />
-          <p id={`${id}-hint`} className="briefing-hint" role={isValid ? undefined : 'alert'}>
-            {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
-          </p>
-          {isCase && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
+          {hasSeed && (
+            <>
+              <label htmlFor={id}>{t('brief.seed')}</label>
+              <input
+                id={id}
+                className="app-select"
+                inputMode="numeric"
+                autoComplete="off"
+                value={seed}
+                aria-describedby={`${id}-hint`}
+                aria-invalid={!isValid}
+                onChange={(event) => setSeed(event.target.value)}
+              />
+              <p id={`${id}-hint`} className="briefing-hint" role={isValid ? undefined : 'alert'}>
+                {isValid ? t('brief.seedHint') : t('brief.seedInvalid', { max: MAX_SEED })}
+              </p>
+            </>
+          )}
+          {setup.causes !== undefined && <RealTimeChoice isOn={realTime} onChange={setRealTime} />}
           {isFinished && (
             <a className="app-button briefing-debrief" href={hrefOf({ screen: 'debrief', levelId })}>
               {t('course.lastDebrief')}

@@ -1,12 +1,25 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeConstraint } from '#content';
-import { translate } from '#i18n';
+import { loadTranslations, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
+import { isChallenge } from '#session';
+import { lazyView } from '#ui';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { GlossaryScope, GlossaryText } from '../glossary/glossary-text.tsx';
 import { TopologyDiagram } from './topology.tsx';
 import './briefing.css';
+
+async function loadChallengeBrief() {
+  const [module] = await Promise.all([
+    import('../design-results/challenge-brief.tsx'),
+    loadTranslations('challenge'),
+  ]);
+  return module;
+}
+
+const ChallengeRequirements = lazyView(async () => (await loadChallengeBrief()).ChallengeRequirements);
+const ChallengeScoring = lazyView(async () => (await loadChallengeBrief()).ChallengeScoring);
 
 interface SectionProps {
   readonly level: CompiledLevel;
@@ -53,24 +66,40 @@ export function BriefingContent(
       )}
       {props.isPlanFirst !== true && plan}
       <BriefingCard area="score" title={t('brief.score')}>
-        <ol className="briefing-rules">
-          <li>{t('brief.question.service')}</li>
-          <li>{t('brief.question.downtime')}</li>
-          <li>{t('brief.question.safety')}</li>
-          <li>{t(level.setup.causes === undefined ? 'brief.question.job' : 'brief.question.caseJob')}</li>
-        </ol>
-        <p>{t('brief.scoreBody')}</p>
+        {isChallenge(level) ? (
+          <Suspense>
+            <ChallengeScoring level={level} />
+          </Suspense>
+        ) : (
+          <>
+            <ol className="briefing-rules">
+              <li>{t('brief.question.service')}</li>
+              <li>{t('brief.question.downtime')}</li>
+              <li>{t('brief.question.safety')}</li>
+              <li>{t(level.setup.causes === undefined ? 'brief.question.job' : 'brief.question.caseJob')}</li>
+            </ol>
+            <p>{t('brief.scoreBody')}</p>
+          </>
+        )}
       </BriefingCard>
     </div>
   );
 }
 
-/** The target topology and the list of objectives. */
+/** The target topology and the list of objectives. A challenge has requirements instead, which suggest no design. */
 export function BriefingTopologyAndObjectives({ level, explainsTerms = false }: SectionProps) {
   const { t, i18n } = useTranslation('app');
   const text = getLocalizedLevelText(level, i18n.language);
   const objectives = level.objectives.map(({ id }) => ({ id, title: text?.objectives[id]?.title ?? id }));
   const texts = [...(text?.briefing ?? []), ...objectives.map(({ title }) => title)];
+  if (isChallenge(level))
+    return (
+      <BriefingCard area="objectives" title={t('brief.requirements')}>
+        <Suspense>
+          <ChallengeRequirements level={level} />
+        </Suspense>
+      </BriefingCard>
+    );
   return (
     <>
       <BriefingCard area="picture" title={t('brief.picture')}>

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { ScoreReport } from '#domain';
+import type { Medal, ScoreReport } from '#domain';
 import type { Session } from '#session';
 import { closeAndArchiveRun, getResumeRoute } from '../game/active-game.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
@@ -25,39 +25,60 @@ interface Props {
 /** Shows the outcome, the medal, a case's root cause and diagnosis, and what the trainee can do next. */
 export function DebriefHeader({ session, report, rootCauses, back, classControls }: Props) {
   const { t } = useTranslation('debrief');
-  const { title, lang } = useLevelTitleLookup()(session.level.id);
   const { outcome, medal, diagnosis } = report;
+  const summary = rootCauses[0] !== undefined && (
+    <p>
+      {t('verdict.rootCause', { cause: rootCauses[0], count: rootCauses.length })}{' '}
+      {diagnosis !== undefined && t(`verdict.diagnosis.${diagnosis.grade}`)}
+    </p>
+  );
+  return (
+    <DebriefHeading
+      levelId={session.level.id}
+      title={t(`outcome.${outcome}`)}
+      medal={outcome === 'won' ? medal : null}
+      summary={summary}
+    >
+      {back}
+      {outcome === 'running' && back === undefined && (
+        <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
+          {t('actions.goOn')}
+        </a>
+      )}
+      {classControls}
+      {back === undefined && classControls === undefined && <SoloActions session={session} report={report} />}
+    </DebriefHeading>
+  );
+}
+
+/** The heading of any debrief. `children` are its actions. */
+export function DebriefHeading(props: {
+  readonly levelId: string;
+  readonly title: string;
+  readonly medal: Medal | null;
+  readonly summary: ReactNode;
+  readonly children: ReactNode;
+}) {
+  const { t } = useTranslation('debrief');
+  const { title, lang } = useLevelTitleLookup()(props.levelId);
+  const { medal } = props;
   return (
     <header className="app-page-header">
       <div className="verdict-head">
-        {outcome === 'won' && <span className="medal verdict-disc" data-medal={medal} />}
+        {medal !== null && <span className="medal verdict-disc" data-medal={medal} />}
         <div>
           <p className="app-eyebrow" lang={lang}>
             {title}
           </p>
           <div className="debrief-outcome">
-            <h1>{t(`outcome.${outcome}`)}</h1>
-            {outcome === 'won' && <MedalBadge medal={medal} size="large" />}
+            <h1>{props.title}</h1>
+            {medal !== null && <MedalBadge medal={medal} size="large" />}
           </div>
-          {rootCauses[0] !== undefined && (
-            <p>
-              {t('verdict.rootCause', { cause: rootCauses[0], count: rootCauses.length })}{' '}
-              {diagnosis !== undefined && t(`verdict.diagnosis.${diagnosis.grade}`)}
-            </p>
-          )}
+          {props.summary}
         </div>
       </div>
       <nav className="app-row" aria-label={t('actions.label')}>
-        {back}
-        {outcome === 'running' && back === undefined && (
-          <a className="app-button" data-kind="primary" href={hrefOf(getResumeRoute(session))}>
-            {t('actions.goOn')}
-          </a>
-        )}
-        {classControls}
-        {back === undefined && classControls === undefined && (
-          <SoloActions session={session} report={report} />
-        )}
+        {props.children}
       </nav>
     </header>
   );

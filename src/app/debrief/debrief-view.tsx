@@ -1,17 +1,21 @@
-import { type ReactNode, useMemo, useState } from 'react';
+import { Suspense, useMemo, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
+import { loadTranslations } from '#i18n';
 import { ms } from '#kernel';
-import type { Session } from '#session';
+import { isChallenge } from '#session';
+import { lazyView } from '#ui';
 import { activateSession } from '../game/active-game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
+import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { analyzeCase } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import { DebriefHeader } from './debrief-header.tsx';
+import type { DebriefViewProps } from './debrief-props.ts';
 import { DebriefSection, type DebriefSectionId, debriefSectionIds } from './debrief-section.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter } from './event-formatter.ts';
@@ -25,22 +29,22 @@ import { useBackgroundReplays } from './use-replays.ts';
 import { Verdict } from './verdict.tsx';
 import './debrief.css';
 
-interface DebriefViewProps {
-  readonly session: Session;
-  /** A link to the previous page, when showing another person's run. */
-  readonly back?: ReactNode;
-  /** Present for the trainee's own run in a class. */
-  readonly classRun?: {
-    /** The class status, shown below the heading. */
-    readonly panel: ReactNode;
-    /** The controls that replace the retry buttons. */
-    readonly retry: ReactNode;
-    readonly hasClusterView: boolean;
-  };
+const ChallengeDebrief = lazyView(async () => {
+  const [module] = await Promise.all([import('./challenge-debrief.tsx'), loadTranslations('challenge')]);
+  return module.ChallengeDebrief;
+});
+
+export function DebriefView(props: DebriefViewProps) {
+  if (!isChallenge(props.session.level)) return <LabDebrief {...props} />;
+  return (
+    <Suspense fallback={<LoadingScreen />}>
+      <ChallengeDebrief {...props} />
+    </Suspense>
+  );
 }
 
 /** Shows the verdict on a run. The causes, mistakes, timeline and figures open on request. */
-export function DebriefView(props: DebriefViewProps) {
+function LabDebrief(props: DebriefViewProps) {
   const { session, back, classRun } = props;
   const { t, i18n } = useTranslation('debrief');
   const services = useServices();

@@ -84,7 +84,7 @@ export function ActionCards(props: Props) {
   );
 }
 
-function TextListCard({
+export function TextListCard({
   id,
   lines,
 }: {

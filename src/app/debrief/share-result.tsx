@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import { formatDuration, formatNumber } from '#i18n';
 import type { Session } from '#session';
 import { hrefOf } from '../routes/route.ts';
+import { formatDesignScores } from '../shell/design-scores-text.ts';
 import { useLevelTitle } from '../shell/level-title.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 
@@ -16,18 +17,19 @@ export function ShareResultCard({ session }: { readonly session: Session }) {
   const report = session.report();
   // A link to a custom level would not work in another browser.
   if (!levelIndex.some(({ id }) => id === session.level.id)) return null;
-  // A case cannot be understood without its briefing.
-  const screen = session.level.setup.causes === undefined ? 'play' : 'briefing';
+  // A case or a challenge cannot be understood without its briefing.
+  const screen =
+    session.level.setup.causes === undefined && report.design === undefined ? 'play' : 'briefing';
   const link = new URL(hrefOf({ screen, levelId: session.level.id, seed: session.seed }), location.href);
-  const text = [
-    `Cluster Room · ${title}`,
-    t('debrief:share.result', {
-      medal: report.outcome === 'won' ? t(`app:medal.${report.medal}`) : t('debrief:share.lost'),
-      minutes: formatNumber(report.lostUserMs / USER_MS_PER_MINUTE),
-      duration: formatDuration(report.endedAtMs),
-    }),
-    link.href,
-  ].join('\n');
+  const medal = report.outcome === 'won' ? t(`app:medal.${report.medal}`) : t('debrief:share.lost');
+  const result = report.design
+    ? `${medal} · ${formatDesignScores(report.design)}`
+    : t('debrief:share.result', {
+        medal,
+        minutes: formatNumber(report.lostUserMs / USER_MS_PER_MINUTE),
+        duration: formatDuration(report.endedAtMs),
+      });
+  const text = [`Cluster Room · ${title}`, result, link.href].join('\n');
   const copy = () => {
     field.current?.select();
     // The Clipboard API is unavailable over plain HTTP.

@@ -83,18 +83,16 @@ function explainCause(world: World, trial: RatedTrial): string {
   return t(`design-results:risk.${part.kind === 'site' ? 'site' : 'device'}`, { name });
 }
 
-/** Explains the failure that contributes the most downtime. Returns null if no failure affects users. */
-export function explainLargestRisk(test: Pick<DesignTest, 'states' | 'trials'>): string | null {
-  const [trial] = sortByRisk(test.trials);
-  const world = trial && findTrialWorld(test, trial);
-  if (trial === undefined || world === undefined || trial.minutesPerYear === 0) return null;
+/** Explains why a failure causes downtime, and how much. */
+export function explainRisk(test: Pick<DesignTest, 'states' | 'trials'>, trial: RatedTrial): string {
+  const world = findTrialWorld(test, trial);
   const total = test.trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
   const weight = t('design-results:risk.weight', {
     rate: formatFailureRate(trial.failuresPerYear),
     downtime: formatDowntime(trial.minutesPerYear),
-    share: formatPercent(trial.minutesPerYear / total, 0),
+    share: formatPercent(trial.minutesPerYear / (total || 1), 0),
   });
   const state =
     trial.maintenance && t('design-results:risk.maintenance', { device: trial.maintenance.device });
-  return [explainCause(world, trial), state ?? [], weight].flat().join(' ');
+  return [world ? explainCause(world, trial) : [], state ?? [], weight].flat().join(' ');
 }

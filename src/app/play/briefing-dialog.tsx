@@ -1,5 +1,5 @@
 import { useTranslation } from 'react-i18next';
-import { isRealTime } from '#session';
+import { isChallenge, isRealTime } from '#session';
 import { BriefingContent, BriefingTopologyAndObjectives } from '../briefing/briefing-sections.tsx';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
@@ -17,7 +17,9 @@ export function BriefingDialog(props: { readonly game: Game; readonly onClose: (
   const clockNote = t(getClockNoteKey(game, useStore(game.isLed)));
   return (
     <ModalDialog title={<span lang={lang}>{title}</span>} onClose={onClose} size="page">
-      <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
+      {!isChallenge(level) && (
+        <p className="app-notice briefing-clock">{game.isExam ? <ExamClockNote /> : clockNote}</p>
+      )}
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable regions must be keyboard focusable */}
       <section className="briefing-sheet" tabIndex={0} aria-label={t('room:play.menuBriefing')}>
         <BriefingContent level={level} explainsTerms={!game.isExam} isPlanFirst />

@@ -5,6 +5,7 @@ import {
   type LevelProgress,
   mergePathProgress,
   type Progress,
+  pickBestDesign,
 } from './progress.ts';
 
 /** Keeps the better result for each level, so that an import never removes progress. */
@@ -19,6 +20,7 @@ export function mergeProgress(mine: Progress, theirs: Progress): Progress {
       runs: Math.max(own.runs, their.runs),
       wins: Math.max(own.wins, their.wins),
       ...bestCaseResults(own, their),
+      ...pickBestDesign(own, their),
     };
   }
   return { version: 1, levels, ...mergePathProgress(mine, theirs) };

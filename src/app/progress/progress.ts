@@ -1,10 +1,10 @@
-import type { Medal, ScoreReport } from '#domain';
+import type { DesignScores, Medal, ScoreReport } from '#domain';
 import { isRecord } from '../store/parse.ts';
 
 /** The trainee's best result and run counts for one level. */
 export interface LevelProgress {
   readonly medal: Medal;
-  /** The lowest downtime of any successful run, in user-milliseconds. Null until the level is completed. */
+  /** The lowest downtime of any successful run, in user-milliseconds. Null until then, and in a challenge. */
   readonly bestLostUserMs: number | null;
   readonly runs: number;
   readonly wins: number;
@@ -12,6 +12,8 @@ export interface LevelProgress {
   readonly diagnosis?: DiagnosisGrade;
   /** The best medal earned in real-time mode. Absent until a real-time run is completed. */
   readonly realTimeMedal?: Medal;
+  /** The scores of the cheapest design that earned the best medal. Present only for a completed challenge. */
+  readonly bestDesign?: DesignScores;
 }
 
 type DiagnosisGrade = NonNullable<ScoreReport['diagnosis']>['grade'];
@@ -44,15 +46,17 @@ export function addRunToProgress(progress: Progress, levelId: string, report: Sc
   const before = getLevelProgress(progress, levelId);
   const won = report.outcome === 'won';
   const best = before.bestLostUserMs;
+  const isBest = won && report.design === undefined && (best === null || report.lostUserMs < best);
   const after: LevelProgress = {
     medal: won ? betterMedal(before.medal, report.medal) : before.medal,
-    bestLostUserMs: won && (best === null || report.lostUserMs < best) ? report.lostUserMs : best,
+    bestLostUserMs: isBest ? report.lostUserMs : best,
     runs: before.runs + 1,
     wins: before.wins + (won ? 1 : 0),
     ...bestCaseResults(before, {
       diagnosis: report.diagnosis?.grade,
       realTimeMedal: won && report.realTime ? report.medal : undefined,
     }),
+    ...pickBestDesign(before, { medal: report.medal, bestDesign: won ? report.design : undefined }),
   };
   return { ...progress, levels: { ...progress.levels, [levelId]: after } };
 }
@@ -91,6 +95,20 @@ export function bestCaseResults(
   return { ...(diagnosis && { diagnosis }), ...(realTimeMedal && { realTimeMedal }) };
 }
 
+/** Returns the valid design with the best medal, and among those the lowest cost and then the lowest downtime. */
+export function pickBestDesign(
+  ...results: readonly { readonly medal: Medal; readonly bestDesign?: unknown }[]
+): Pick<LevelProgress, 'bestDesign'> {
+  const [best] = results
+    .flatMap(({ medal, bestDesign }) => {
+      const { cost, downtimeMinutes } = isRecord(bestDesign) ? bestDesign : {};
+      const isValid = typeof cost === 'number' && typeof downtimeMinutes === 'number';
+      return isValid ? { rank: medals.indexOf(medal), cost, downtimeMinutes } : [];
+    })
+    .sort((a, b) => b.rank - a.rank || a.cost - b.cost || a.downtimeMinutes - b.downtimeMinutes);
+  return best === undefined ? {} : { bestDesign: { cost: best.cost, downtimeMinutes: best.downtimeMinutes } };
+}
+
 function parseLevelProgress(value: unknown): LevelProgress | null {
   if (!isRecord(value)) return null;
   const count = (key: string): number => {
@@ -105,5 +123,6 @@ function parseLevelProgress(value: unknown): LevelProgress | null {
     runs: count('runs'),
     wins: count('wins'),
     ...bestCaseResults(value),
+    ...pickBestDesign({ medal, bestDesign: value['bestDesign'] }),
   };
 }

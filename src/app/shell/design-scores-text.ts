@@ -1,3 +1,4 @@
+import type { DesignScores } from '#domain';
 import { formatNumber, formatPercent, t } from '#i18n';
 
 const MINUTES_PER_YEAR = 525_600;
@@ -15,6 +16,9 @@ export function formatMinutes(minutes: number): string {
 /** Formats an expected downtime. Null is the score of a design that could not be built. */
 export const formatDowntime = (minutes: number | null): string =>
   minutes === null ? t('app:design.notBuilt') : t('app:design.downtime', { minutes: formatMinutes(minutes) });
+
+export const formatDesignScores = ({ cost, downtimeMinutes }: DesignScores): string =>
+  `${formatDollars(cost)} · ${formatDowntime(downtimeMinutes)}`;
 
 export const formatAvailability = (minutesPerYear: number): string =>
   formatPercent(Math.max(0, 1 - minutesPerYear / MINUTES_PER_YEAR), 3);

@@ -9,10 +9,10 @@ import { createSession, fillRunPlaceholders, getInitialWorld, runScript } from '
 import { getAddressPlan } from '../../../src/app/instructor/handout/address-plan.ts';
 import { getCabling } from '../../../src/app/instructor/handout/cabling.ts';
 import { listCommonMistakes } from '../../../src/app/instructor/handout/common-mistakes.ts';
-import { layOutDiagram, SOCKET } from '../../../src/app/instructor/handout/diagram-layout.ts';
 import { type HandoutLevel, isTroubleshootingLab } from '../../../src/app/instructor/handout/lab-scripts.ts';
 import { LabSheet } from '../../../src/app/instructor/handout/lab-sheet.tsx';
 import { listDiscussionQuestions } from '../../../src/app/instructor/handout/teaching-notes.ts';
+import { layOutDiagram, SOCKET } from '../../../src/app/print/diagram-layout.ts';
 import { listBuiltInLevelIds } from '../../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 

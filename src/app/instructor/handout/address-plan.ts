@@ -1,5 +1,5 @@
 import type { Command, CommandOf } from '#domain';
-import { networkAddress } from '#domain/selectors';
+import { type AddressRow, completeAddressPlan, EMPTY_ROW } from '../../print/address-rows.ts';
 import {
   type HandoutLevel,
   isTroubleshootingLab,
@@ -7,23 +7,6 @@ import {
   listSetupSteps,
   listTargetSteps,
 } from './lab-scripts.ts';
-
-const ROW_ORDER = ['network', 'controller', 'adapter', 'cluster', 'virtualServer', 'nlb'] as const;
-
-export interface AddressRow {
-  readonly kind: (typeof ROW_ORDER)[number];
-  readonly name: string;
-  /** The adapter and its connection name, such as "NIC1 (Public)". Empty for other kinds of row. */
-  readonly adapter: string;
-  readonly address: string;
-  readonly mask: string;
-  readonly gateway: string;
-  readonly dns: string;
-  /** The trainee must configure these values. */
-  readonly isPlanned: boolean;
-}
-
-const EMPTY = { name: '', adapter: '', address: '', mask: '', gateway: '', dns: '', isPlanned: false };
 
 /** Collects the names and addresses that a sequence of commands assigns. */
 class AddressCollector {
@@ -70,7 +53,7 @@ class AddressCollector {
 
   #set(kind: AddressRow['kind'], id: string, values: Partial<AddressRow>): void {
     const key = `${kind}:${id}`;
-    this.rows.set(key, { kind, ...EMPTY, ...this.rows.get(key), ...values });
+    this.rows.set(key, { kind, ...EMPTY_ROW, ...this.rows.get(key), ...values });
   }
 }
 
@@ -82,18 +65,6 @@ function collectRows(commands: readonly Command[]): readonly AddressRow[] {
     const [groupKey = ''] = key.split('/');
     return { ...row, name: row.name || collector.rows.get(groupKey)?.name || groupKey.replace(/^\w+:/, '') };
   });
-}
-
-/** Returns one row for each subnet, named after the first connection in it. */
-function listNetworks(rows: readonly AddressRow[]): readonly AddressRow[] {
-  const networks = new Map<string, AddressRow>();
-  for (const { adapter, address, mask } of rows.filter(({ kind }) => kind === 'adapter')) {
-    const subnet = networkAddress(address, mask);
-    const name = adapter.replace(/^\S+ \((.*)\)$/, '$1');
-    if (!networks.has(subnet))
-      networks.set(subnet, { ...EMPTY, kind: 'network', name, address: subnet, mask });
-  }
-  return [...networks.values()];
 }
 
 /**
@@ -111,14 +82,11 @@ export function getAddressPlan(level: HandoutLevel): readonly AddressRow[] {
   }));
   const controllers = [{ device: controller, address: controllerAddress }, ...otherControllers].map(
     ({ device, address }): AddressRow => ({
-      ...EMPTY,
+      ...EMPTY_ROW,
       kind: 'controller',
       name: `${device.replace('dev:', '')} (${domain})`,
       address,
     }),
   );
-  const sortKey = (row: AddressRow) => `${ROW_ORDER.indexOf(row.kind)} ${row.name} ${row.adapter}`;
-  return [...listNetworks(rows), ...controllers, ...rows].sort((a, b) =>
-    sortKey(a).localeCompare(sortKey(b)),
-  );
+  return completeAddressPlan([...controllers, ...rows]);
 }

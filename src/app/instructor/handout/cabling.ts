@@ -1,6 +1,6 @@
-import type { CableKind, DeviceSetup } from '#domain';
 import type { CompiledScriptStep } from '#levels';
 import { getSetupWithSolutionHardware } from '../../briefing/target-setup.ts';
+import { type Cabling, type Link, toEnd } from '../../print/cabling.ts';
 import {
   type HandoutLevel,
   isTroubleshootingLab,
@@ -8,32 +8,6 @@ import {
   listSetupSteps,
   listTargetSteps,
 } from './lab-scripts.ts';
-
-export interface CableEnd {
-  readonly device: string;
-  /** Empty if the handout does not disclose the port. */
-  readonly port: string;
-}
-
-export interface Link {
-  readonly kind: CableKind;
-  readonly ends: readonly [CableEnd, CableEnd];
-  /** The trainee has yet to make this connection. */
-  readonly isPlanned: boolean;
-}
-
-/** The hardware and cabling that a handout shows. */
-export interface Cabling {
-  /** `start` and `solved` show individual cables. `design` shows only which devices are connected. */
-  readonly view: 'start' | 'solved' | 'design';
-  readonly devices: readonly (DeviceSetup & { readonly isPlanned: boolean })[];
-  readonly links: readonly Link[];
-}
-
-function toEnd(id: string): CableEnd {
-  const [device = '', port = ''] = id.toUpperCase().split('/');
-  return { device, port };
-}
 
 /** Returns the cables that are connected after the steps have run. */
 function listLinksAfter({ setup }: HandoutLevel, steps: readonly CompiledScriptStep[]): readonly Link[] {
@@ -99,19 +73,4 @@ export function getCabling(level: HandoutLevel, isForInstructor: boolean): Cabli
   const connected = new Set(start.map(devicePairOf));
   const planned = toDeviceLinks(solved, true).filter((link) => !connected.has(devicePairOf(link)));
   return { view, devices, links: [...start, ...planned] };
-}
-
-/** Lists each power source with the power supplies that it feeds, by outlet. */
-export function listPowerFeeds({ devices, links }: Cabling) {
-  return devices
-    .filter(({ deviceKind }) => ['powerFeed', 'powerStrip', 'ups'].includes(deviceKind))
-    .map(({ name }) => ({
-      source: name,
-      outlets: links
-        .flatMap(({ ends: [a, b] }) => (a.device === name ? [[a, b]] : b.device === name ? [[b, a]] : []))
-        .map(([outlet, supply]) =>
-          `${outlet?.port} → ${supply?.device} ${supply?.port}`.replaceAll(' ', '\u00a0'),
-        )
-        .sort(),
-    }));
 }

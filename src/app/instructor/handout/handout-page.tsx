@@ -11,7 +11,7 @@ import { useInstructorQuery } from '../instructor-api.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
 import { LabSheet } from './lab-sheet.tsx';
 import { TimetableSheet } from './timetable-sheet.tsx';
-import './handout.css';
+import '../../print/handout.css';
 
 const list = z.array(z.unknown());
 const levelShape = z.object({

@@ -1,8 +1,8 @@
 import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
+import { SheetSection, StepList } from '../../print/sheet-section.tsx';
 import { type CommonMistake, describeStep, listCommonMistakes } from './common-mistakes.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
-import { SheetSection, StepList } from './sheet-section.tsx';
 import { listCauseGroups, listDiscussionQuestions, listSolutionSteps } from './teaching-notes.ts';
 
 interface Props {

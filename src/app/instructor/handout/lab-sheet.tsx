@@ -3,12 +3,13 @@ import { describeConstraint } from '#content';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
+import { AddressPlan } from '../../print/address-plan.tsx';
+import { CablingDiagram } from '../../print/cabling-diagram.tsx';
+import { SheetSection, StepList } from '../../print/sheet-section.tsx';
 import { getAddressPlan } from './address-plan.ts';
 import { getCabling } from './cabling.ts';
-import { CablingDiagram } from './cabling-diagram.tsx';
 import { InstructorNotes } from './instructor-notes.tsx';
 import { type HandoutLevel, isTroubleshootingLab } from './lab-scripts.ts';
-import { SheetSection, StepList } from './sheet-section.tsx';
 
 interface Props {
   readonly level: HandoutLevel;
@@ -56,7 +57,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
       <SheetSection title={t('diagram.title')}>
         <CablingDiagram cabling={getCabling(level, isForInstructor)} />
       </SheetSection>
-      <AddressPlan level={level} />
+      <AddressPlan rows={getAddressPlan(level)} />
       <LabDetails text={text} />
       <SheetSection title={t('sheet.ownNotes')}>
         <div className="handout-lines">
@@ -93,45 +94,6 @@ function CourseFacts({ level, plannedMinutes, isForInstructor }: Omit<Props, 'co
           </div>
         ))}
     </dl>
-  );
-}
-
-const COLUMNS = ['address', 'mask', 'gateway', 'dns'] as const;
-
-function AddressPlan({ level }: Pick<Props, 'level'>) {
-  const { t } = useTranslation('handout');
-  const rows = getAddressPlan(level);
-  return (
-    <SheetSection title={t('addresses.title')}>
-      <table className="handout-addresses">
-        <thead>
-          <tr>
-            {(['name', 'use', ...COLUMNS] as const).map((column) => (
-              <th key={column} scope="col">
-                {t(`addresses.${column}`)}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {rows.map((row) => (
-            <tr key={`${row.kind} ${row.name} ${row.address}`}>
-              <th scope="row">
-                {row.name}
-                {row.isPlanned && ' *'}
-              </th>
-              <td>{row.kind === 'adapter' ? row.adapter : t(`addresses.kind.${row.kind}`)}</td>
-              {COLUMNS.map((column) => (
-                <td key={column} data-label={t(`addresses.${column}`)}>
-                  {row[column]}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-      {rows.some(({ isPlanned }) => isPlanned) && <p className="handout-small">{t('addresses.planned')}</p>}
-    </SheetSection>
   );
 }
 

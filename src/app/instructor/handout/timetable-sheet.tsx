@@ -2,9 +2,9 @@ import { useTranslation } from 'react-i18next';
 import type { CourseActivity } from '#classroom';
 import { withNames } from '../../class/activity-text.ts';
 import { addMinutes, listInterludes } from '../../class/timetable.ts';
+import { SheetSection } from '../../print/sheet-section.tsx';
 import { catalogSchema } from '../course/instructor-schemas.ts';
 import { useInstructorQuery } from '../instructor-api.ts';
-import { SheetSection } from './sheet-section.tsx';
 
 interface Row {
   readonly name: string;

@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Session } from '#session';
+import { isChallenge, type Session } from '#session';
 import { findMilestone, type Milestone } from './milestones.ts';
 import './milestones.css';
 
@@ -39,7 +39,8 @@ function useMilestone(session: Session): Milestone | null {
       timer = setTimeout(() => setMilestone(null), DISPLAY_MS);
     };
     const stop = session.subscribe(({ world, events, jump }) => {
-      if (jump) return;
+      // Submitting a design ends the run even if it earns no medal, and the debrief gives the verdict.
+      if (jump || isChallenge(session.level)) return;
       const won = events.some((event) => event.type === 'level.ended' && event.data.outcome === 'won');
       const next = findMilestone(world, events);
       if (next !== null) show(next);

@@ -4,6 +4,7 @@ import { formatNumber } from '#i18n';
 import { readLmsPackage } from '../../routes/page-host.ts';
 import { hrefOf } from '../../routes/route.ts';
 import { useServices } from '../../services/services.ts';
+import { formatDesignScores } from '../../shell/design-scores-text.ts';
 import { LevelMetadataLine } from '../../shell/level-metadata-line.tsx';
 import { formatLevelNumber, useLevelTitleLookup } from '../../shell/level-title.ts';
 import { MedalBadge } from '../../shell/medal-badge.tsx';
@@ -59,7 +60,7 @@ export function LevelCard(props: {
 
 function BestResult({ level }: { readonly level: CourseLevel }) {
   const { t } = useTranslation('app');
-  const { medal, bestLostUserMs, diagnosis, realTimeMedal } = level.progress;
+  const { medal, bestLostUserMs, bestDesign, diagnosis, realTimeMedal } = level.progress;
   if (level.state !== 'mastered')
     return <p>{t(level.state === 'running' ? 'course.running' : 'course.notYet')}</p>;
   return (
@@ -73,6 +74,7 @@ function BestResult({ level }: { readonly level: CourseLevel }) {
           {t('shell.userMinutes', { value: formatNumber(bestLostUserMs / USER_MS_PER_MINUTE) })}
         </>
       )}
+      {bestDesign !== undefined && ` · ${formatDesignScores(bestDesign)}`}
       {diagnosis === 'correct' && ` · ${t('course.diagnosed')}`}
       {realTimeMedal !== undefined && ` · ${t('course.realTime')}: ${t(`medal.${realTimeMedal}`)}`}
     </p>

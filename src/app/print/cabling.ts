@@ -1,0 +1,42 @@
+import type { CableKind, DeviceSetup } from '#domain';
+
+export interface CableEnd {
+  readonly device: string;
+  /** Empty if the handout does not disclose the port. */
+  readonly port: string;
+}
+
+export interface Link {
+  readonly kind: CableKind;
+  readonly ends: readonly [CableEnd, CableEnd];
+  /** The trainee has yet to make this connection. */
+  readonly isPlanned: boolean;
+}
+
+/** The hardware and cabling that a handout shows. */
+export interface Cabling {
+  /** `start` and `solved` show individual cables. `design` shows only which devices are connected. */
+  readonly view: 'start' | 'solved' | 'design';
+  readonly devices: readonly (DeviceSetup & { readonly isPlanned: boolean })[];
+  readonly links: readonly Link[];
+}
+
+export function toEnd(id: string): CableEnd {
+  const [device = '', port = ''] = id.toUpperCase().split('/');
+  return { device, port };
+}
+
+/** Lists each power source with the power supplies that it feeds, by outlet. */
+export function listPowerFeeds({ devices, links }: Cabling) {
+  return devices
+    .filter(({ deviceKind }) => ['powerFeed', 'powerStrip', 'ups'].includes(deviceKind))
+    .map(({ name }) => ({
+      source: name,
+      outlets: links
+        .flatMap(({ ends: [a, b] }) => (a.device === name ? [[a, b]] : b.device === name ? [[b, a]] : []))
+        .map(([outlet, supply]) =>
+          `${outlet?.port} → ${supply?.device} ${supply?.port}`.replaceAll(' ', '\u00a0'),
+        )
+        .sort(),
+    }));
+}
