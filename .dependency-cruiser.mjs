@@ -197,6 +197,7 @@ export const APP_LAYERS = [
   'coach',
   'handbook',
   'inspector',
+  'failure-test',
   'play',
   'debrief',
   'questions',

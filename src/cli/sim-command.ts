@@ -6,6 +6,7 @@ import type { JsonOption } from './output.ts';
 import type { PlayOptions } from './play.ts';
 import type { CliInvocation } from './run-command.ts';
 import type { ScenarioOptions } from './scenario.ts';
+import type { StressOptions } from './stress.ts';
 import type { LevelsOptions } from './validate-levels.ts';
 
 const json = () => new Option('--json', 'print the result as JSON');
@@ -18,6 +19,7 @@ export function createSimCliCommand(invocation: CliInvocation): Command {
     .description('Runs the Cluster Room simulator without a browser.')
     .action(() => sim.help({ error: true }));
   addRunCommands(sim, invocation);
+  addStressCommand(sim, invocation);
   addValidationCommands(sim, invocation);
   addReferenceCommands(sim, invocation);
   return sim;
@@ -68,6 +70,20 @@ function addRunCommands(sim: Command, invocation: CliInvocation): void {
     .action(async (paths: string[], options: ScenarioOptions) => {
       const { runScenarioCommand } = await import('./scenario.ts');
       invocation.exitCode = runScenarioCommand(paths, options, invocation.output);
+    });
+}
+
+function addStressCommand(sim: Command, invocation: CliInvocation): void {
+  sim
+    .command('stress')
+    .description('Fail each part of a saved run in turn, and print the downtime that each failure causes.')
+    .requiredOption('--from <save>', 'save file from any release; the run can be finished')
+    .option('--limit <duration>', 'length of each trial, such as 4h (default: 1h)', parseDurationMs)
+    .addOption(json())
+    .addHelpText('after', '\nExit codes: 0 = the test ran, 2 = invalid input.')
+    .action(async (options: StressOptions) => {
+      const { runStressCommand } = await import('./stress.ts');
+      invocation.exitCode = await runStressCommand(options, invocation.output);
     });
 }
 

@@ -2,7 +2,12 @@ export type { Activity } from './activity.ts';
 export { countAllEmptyMailboxes } from './build-view-model.ts';
 export { findConnectableNode } from './connectable-node.ts';
 export { type Disclosure, exhibitDisclosure, fullDisclosure, getLevelDisclosure } from './disclosure.ts';
-export { findRelatedHardware, listObjectsUsingDevice, selectDevice } from './hardware.ts';
+export {
+  findRelatedHardware,
+  listObjectsUsingDevice,
+  type RelatedHardware,
+  selectDevice,
+} from './hardware.ts';
 export { findCurrentPhase, type Phase, type PhaseId, type Recovery } from './phases.ts';
 export { projectLogDisks } from './project-databases.ts';
 export { type NodeOverview, projectOverview } from './project-overview.ts';

@@ -26,6 +26,7 @@ import type eventReference from './locales/en/event-reference.json';
 import type events from './locales/en/events.json';
 import type exam from './locales/en/exam.json';
 import type examSession from './locales/en/exam-session.json';
+import type failureTest from './locales/en/failure-test.json';
 import type glossary from './locales/en/glossary.json';
 import type grading from './locales/en/grading.json';
 import type handbook from './locales/en/handbook.json';
@@ -71,6 +72,7 @@ export interface Resources {
   learn: typeof learn;
   rack: typeof rack;
   'cluster-view': typeof clusterView;
+  'failure-test': typeof failureTest;
   incident: typeof incident;
   inspector: typeof inspector;
   'consoles-backup': typeof consolesBackup;

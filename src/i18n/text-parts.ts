@@ -29,6 +29,7 @@ export const chunkByNamespace = {
   debrief: 'game',
   editor: 'editor',
   events: 'game',
+  'failure-test': 'game',
   incident: 'game',
   'levels-schema': 'game',
   rack: 'game',

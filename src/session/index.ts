@@ -32,7 +32,16 @@ export { continueSession, createSession, restoreSessionFromLog } from './create-
 export * from './deprecated.ts';
 export { forkForFailureTest } from './failure-test/fork.ts';
 export { type FailedPart, type Failure, listFailures } from './failure-test/list-failures.ts';
-export { runTrial, type Trial, type TrialOutage } from './failure-test/run-trial.ts';
+export { type RiskArea, type RiskIndicator, readRiskIndicator } from './failure-test/risk-indicator.ts';
+export {
+  injectFailure,
+  runTrial,
+  simulateAftermath,
+  sortTrials,
+  TRIAL_LIMIT_MS,
+  type Trial,
+  type TrialOutage,
+} from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { closeOpenIncident, getStage, isRealTime, reportAsItStands, withoutRealTime } from './incident.ts';

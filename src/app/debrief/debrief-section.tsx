@@ -3,7 +3,8 @@ import { useTranslation } from 'react-i18next';
 
 export const debriefSectionIds = ['lessons', 'actions', 'timeline', 'figures'] as const;
 
-export type DebriefSectionId = (typeof debriefSectionIds)[number];
+/** The failure test is separate, because it never opens automatically. */
+export type DebriefSectionId = (typeof debriefSectionIds)[number] | 'failureTest';
 
 /** A part of the debrief that opens on request. Its content is rendered only while it is open. */
 export function DebriefSection(props: {

@@ -5,6 +5,7 @@ import type { World } from '#domain';
 import { eventsSinceRunStart } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
+import { offersFailureTest } from '../failure-test/availability.ts';
 import { activateSession } from '../game/active-game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -15,6 +16,7 @@ import { DebriefHeader } from './debrief-header.tsx';
 import { DebriefSection, type DebriefSectionId, debriefSectionIds } from './debrief-section.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter } from './event-formatter.ts';
+import { FailureTestCard } from './failure-test-card.tsx';
 import { LazyReadingList } from './lazy-reading-list.tsx';
 import { RecoveryCard } from './recovery-card.tsx';
 import { ReplayCards } from './replay-cards.tsx';
@@ -29,6 +31,8 @@ interface DebriefViewProps {
   readonly session: Session;
   /** A link to the previous page, when showing another person's run. */
   readonly back?: ReactNode;
+  /** Whether the run was a lab in an exam. */
+  readonly isExam?: boolean;
   /** Present for the trainee's own run in a class. */
   readonly classRun?: {
     /** The class status, shown below the heading. */
@@ -41,7 +45,7 @@ interface DebriefViewProps {
 
 /** Shows the verdict on a run. The causes, mistakes, timeline and figures open on request. */
 export function DebriefView(props: DebriefViewProps) {
-  const { session, back, classRun } = props;
+  const { session, back, classRun, isExam = false } = props;
   const { t, i18n } = useTranslation('debrief');
   const services = useServices();
   // The run may still be in progress, so take a snapshot when the debrief opens.
@@ -118,6 +122,11 @@ export function DebriefView(props: DebriefViewProps) {
               classRun={classRun}
             />
           </DebriefSection>
+          {offersFailureTest(session.level, world, { isExam, isSupervised: classRun !== undefined }) && (
+            <DebriefSection {...section('failureTest')}>
+              <FailureTestCard session={session} world={world} firstFaultAt={firstFaultAt(world)} />
+            </DebriefSection>
+          )}
           <DebriefSection {...section('figures')}>
             <RunFigures report={report} />
             <RecoveryCard session={session} world={world} />

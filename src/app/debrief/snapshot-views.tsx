@@ -5,13 +5,13 @@ import type { World } from '#domain';
 import { ms } from '#kernel';
 import type { Session } from '#session';
 import { lazyView } from '#ui';
+import { createFrozenSession } from '../game/frozen-session.ts';
 import { getRunDisclosure } from '../game/run-disclosure.ts';
 import { InspectorPanel } from '../inspector/lazy-inspector.tsx';
 import { formatSimulatedClock } from '../play/clock-text.ts';
 import { loadConsoles } from '../play/load-consoles.ts';
 import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
-import { createFrozenSession } from './frozen-session.ts';
 import { TransitionStepper } from './transition-stepper.tsx';
 
 const ReadOnlyClusterAdministrator = lazyView(

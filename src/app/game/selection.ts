@@ -1,4 +1,4 @@
-import type { Selection } from '#cluster-view';
+import type { RelatedHardware, Selection } from '#cluster-view';
 import type { Session } from '#session';
 import { createStore, type Store } from '../store/external-store.ts';
 
@@ -8,5 +8,14 @@ const stores = new WeakMap<Session, Store<Selection | null>>();
 export function getSelectionStore(session: Session): Store<Selection | null> {
   const store = stores.get(session) ?? createStore<Selection | null>(null);
   stores.set(session, store);
+  return store;
+}
+
+const markedHardware = new WeakMap<Session, Store<RelatedHardware>>();
+
+/** Returns the hardware that a session's rack highlights while nothing is selected. */
+export function getMarkedHardwareStore(session: Session): Store<RelatedHardware> {
+  const store = markedHardware.get(session) ?? createStore<RelatedHardware>({ devices: [], cables: [] });
+  markedHardware.set(session, store);
   return store;
 }

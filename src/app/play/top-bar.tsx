@@ -6,12 +6,12 @@ import {
   availabilityOverHorizon,
   countAllAffectedUsers,
   hasMailServiceStarted,
-  listReportedRisks,
   lostUserMs,
 } from '#domain/selectors';
 import { formatNumber, formatPercent } from '#i18n';
-import type { Session } from '#session';
+import type { RiskArea, Session } from '#session';
 import { type StatusTone, ToneIcon } from '#ui';
+import { useRiskIndicator } from '../failure-test/use-risk-indicator.ts';
 import type { Game } from '../game/game.ts';
 import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { useThrottledWorld, useWorld } from '../game/use-frame.ts';
@@ -75,25 +75,14 @@ function Clock({ session }: { readonly session: Session }) {
 }
 
 /** Shows the affected users, the score and the risks. Empty mailboxes count only while everyone has access. */
-function Readings({
-  game: { session, isTrial },
-  isBrief,
-}: {
-  readonly game: Game;
-  readonly isBrief: boolean;
-}) {
+function Readings({ game, isBrief }: { readonly game: Game; readonly isBrief: boolean }) {
   const { t } = useTranslation('room');
+  const { session, isTrial } = game;
   const world = useThrottledWorld(session);
   const affected = countAllAffectedUsers(world);
   const empty = countAllEmptyMailboxes(world);
   const usersKey = affected === 0 && empty > 0 ? 'emptyMailboxes' : 'withoutMail';
-  const { monitoring = 'full' } = session.level;
-  const risks = listReportedRisks(world, monitoring);
   const degraded = affected > 0 ? 'atRiskOutage' : empty > 0 ? 'atRiskMailMissing' : null;
-  const riskText =
-    risks.length === 0
-      ? t(`play.${degraded ?? (`noRisk.${monitoring}` as const)}`)
-      : risks.map((reason) => t(`play.risk.${reason}`)).join(', ');
   return (
     <div className="top-values">
       <Metric
@@ -104,16 +93,37 @@ function Readings({
         {formatNumber(affected || empty)}
       </Metric>
       {!isTrial && <Score session={session} isBrief={isBrief} />}
-      {!isBrief && (
-        <Metric
-          label={t('play.atRisk')}
-          tone={risks.length > 0 || degraded !== null ? 'warning' : 'neutral'}
-          className="top-risk"
-        >
-          <span>{riskText}</span>
-        </Metric>
-      )}
+      {!isBrief && <Risks game={game} degraded={degraded} />}
     </div>
+  );
+}
+
+/** Names the risks that the trainee can fix. While there are any, the accepted risks are only counted. */
+function Risks(props: {
+  readonly game: Game;
+  readonly degraded: 'atRiskOutage' | 'atRiskMailMissing' | null;
+}) {
+  const { t } = useTranslation('room');
+  const { fixable, accepted, otherwise } = useRiskIndicator(props.game);
+  const format = (areas: readonly RiskArea[]) => areas.map((area) => t(`play.risk.${area}`)).join(', ');
+  const warning = format(fixable) || (props.degraded === null ? '' : t(`play.${props.degraded}`));
+  const acceptedText = t('play.acceptedRisks', { risks: format(accepted) });
+  return (
+    <Metric label={t('play.atRisk')} tone={warning === '' ? 'neutral' : 'warning'} className="top-risk">
+      {accepted.length === 0 ? (
+        <span>{warning || t(`play.noRisk.${otherwise}`)}</span>
+      ) : warning === '' ? (
+        <span className="top-accepted">{acceptedText}</span>
+      ) : (
+        <span>
+          {warning}{' '}
+          <span className="top-accepted" title={acceptedText} aria-hidden="true">
+            {t('play.acceptedRiskCount', { number: accepted.length })}
+          </span>
+          <span className="u-hidden">{acceptedText}</span>
+        </span>
+      )}
+    </Metric>
   );
 }
 

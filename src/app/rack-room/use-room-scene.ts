@@ -20,7 +20,7 @@ import type { RackScene, RackSceneOptions } from '#rack/scene';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
 import { getRackAnnotations } from '../cluster-view/rack-annotations.ts';
-import { getSelectionStore } from '../game/selection.ts';
+import { getMarkedHardwareStore, getSelectionStore } from '../game/selection.ts';
 import {
   plugInCable,
   submitPowerButtonHold,
@@ -119,13 +119,12 @@ function useSceneSync(scene: RackScene | null, session: Session, disclosure: Dis
   useEffect(() => {
     if (scene === null) return;
     const selection = getSelectionStore(session);
+    const marked = getMarkedHardwareStore(session);
     let shown: ClusterSnapshot | null = null;
     const highlight = () => {
       const [{ world }, selected] = [session.frame(), selection.get()];
       const { model } = getClusterSnapshot(world, disclosure);
-      scene.setHighlight(
-        selected === null ? { devices: [], cables: [] } : findRelatedHardware(world, model, selected),
-      );
+      scene.setHighlight(selected === null ? marked.get() : findRelatedHardware(world, model, selected));
     };
     const show = (world: World, isJump: boolean) => {
       // The snapshot is unchanged if only the clock has advanced.
@@ -140,6 +139,7 @@ function useSceneSync(scene: RackScene | null, session: Session, disclosure: Dis
     const unsubscribers = [
       session.subscribe(({ world, jump }) => show(world, jump)),
       selection.subscribe(highlight),
+      marked.subscribe(highlight),
       onLanguageChange(() => scene.setText(rackText)),
     ];
     return () => {

@@ -12,6 +12,7 @@ import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useStore } from '../store/external-store.ts';
 import { createDesignText } from './design-text.ts';
 import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';
+import { FailureTestButton } from './failure-test-button.tsx';
 import { FaultPanel } from './fault-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
 import { SkipPanel } from './skip-panel.tsx';
@@ -52,6 +53,7 @@ export function DesignScreen({ design }: { readonly design: DesignId }) {
       aside={<FaultPanel game={game} />}
       afterInspector={
         <>
+          <FailureTestButton game={game} />
           <SkipPanel game={game} />
           <RewindPanel game={game} />
         </>

@@ -2,26 +2,21 @@ import { minutes } from '#kernel';
 import { listClusterNodes } from '../cluster/members.ts';
 import type { FaultSpec } from '../core/fault-spec.ts';
 import { clusterConsoles } from '../core/fault-spec.ts';
-import {
-  findDeviceByName,
-  findDiskByLetter,
-  findNodeByName,
-  findResourceByName,
-  rows,
-} from '../core/tables.ts';
+import { findDeviceByName, findNodeByName, findResourceByName, rows } from '../core/tables.ts';
 import type { Tx } from '../core/tx.ts';
 import type { World } from '../core/world.ts';
 import { getDiskSignature, getExpectedSignature } from '../hardware/disk-signatures.ts';
 import { failRedundantCopy, repairFailedCopy } from '../hardware/mirrors.ts';
 import type { Disk } from '../hardware/world.ts';
 import { findDiskResource, listNodesWithDiskMounted } from '../windows/storage.ts';
+import { findDiskByLetterOrMountPath } from '../windows/volumes.ts';
 import { createSignature, eraseDisk, replaceWithEmptyDisk, writeSignature } from './disk-changes.ts';
 
 const diskConsoles = [...clusterConsoles, 'disk-management'];
 
 /** Repairs a failed disk. A disk whose RAID set is destroyed can only be replaced with an empty one. */
 function repairDisk(tx: Tx, letter: string): void {
-  const disk = findDiskByLetter(tx.world, letter);
+  const disk = findDiskByLetterOrMountPath(tx.world, letter);
   if (disk !== undefined) repairFailedCopy(tx, disk);
   if (disk?.destroyed === true) replaceWithEmptyDisk(tx, disk.id);
   else if (disk !== undefined) tx.patch('disk', disk.id, { broken: false });
@@ -32,7 +27,7 @@ const failedDisk = {
   targets: 'disks',
   heal: repairDisk,
   healed(world, hit) {
-    const disk = findDiskByLetter(world, hit);
+    const disk = findDiskByLetterOrMountPath(world, hit);
     return disk?.broken !== true && disk?.mirror?.failed !== true;
   },
 } satisfies Partial<FaultSpec>;
@@ -43,7 +38,7 @@ const diskFault: FaultSpec = {
   visitMs: minutes(30),
   handbookPage: 'requirements-storage',
   inject(tx, hit) {
-    const disk = findDiskByLetter(tx.world, hit);
+    const disk = findDiskByLetterOrMountPath(tx.world, hit);
     if (disk !== undefined && !failRedundantCopy(tx, disk)) tx.patch('disk', disk.id, { broken: true });
   },
 };
@@ -55,7 +50,7 @@ const raidFailureFault: FaultSpec = {
   consoles: [...diskConsoles, 'cluster-recovery', 'backup', 'exchange-system-manager'],
   repairResult: 'lunReplaced',
   inject(tx, hit) {
-    const disk = findDiskByLetter(tx.world, hit);
+    const disk = findDiskByLetterOrMountPath(tx.world, hit);
     if (disk === undefined || failRedundantCopy(tx, disk)) return;
     tx.patch('disk', disk.id, { broken: true, destroyed: true });
     tx.emit(
@@ -66,7 +61,7 @@ const raidFailureFault: FaultSpec = {
     );
     eraseDisk(tx, disk.id);
   },
-  isPresent: (world, hit) => findDiskByLetter(world, hit)?.destroyed === true,
+  isPresent: (world, hit) => findDiskByLetterOrMountPath(world, hit)?.destroyed === true,
 };
 
 const findDisk = (world: World, resource: string): Disk | undefined =>

@@ -1,5 +1,5 @@
 import type { Cable, CableKind, Device, DeviceKind, FaultOnTarget, PortId, World } from '#domain';
-import { listDevicePorts, rows } from '#domain/selectors';
+import { diskLetterOrMountPath, listDevicePorts, rows } from '#domain/selectors';
 
 /** The part that fails in a trial. */
 export type FailedPart =
@@ -10,6 +10,7 @@ export type FailedPart =
       readonly deviceKind: DeviceKind;
     }
   | { readonly kind: 'cable'; readonly cableKind: CableKind; readonly from: PortId; readonly to: PortId }
+  /** For a disk without a drive letter, `letter` is the path of its mount point. */
   | { readonly kind: 'disk'; readonly letter: string }
   | { readonly kind: 'site'; readonly name: string };
 
@@ -47,12 +48,15 @@ const toSiteFailure = (name: string): Failure => ({
   part: { kind: 'site', name },
 });
 
-/** Lists one failure for each site, each device, each shared disk with a volume, and each cable, in that order. */
+/** Lists one failure for each site, each device, each shared disk that has a drive letter or mount point, and each cable, in that order. */
 export function listFailures(world: World): readonly Failure[] {
   return [
     ...Object.keys(world.sites ?? {}).map(toSiteFailure),
     ...rows(world, 'device').map((device) => toDeviceFailure(world, device)),
-    ...rows(world, 'disk').flatMap(({ volume }) => (volume?.letter ? toDiskFailure(volume.letter) : [])),
+    ...rows(world, 'disk')
+      .map(({ id }) => diskLetterOrMountPath(world, id))
+      .filter((letter) => letter !== '')
+      .map(toDiskFailure),
     ...rows(world, 'cable').map(toCableFailure),
   ];
 }

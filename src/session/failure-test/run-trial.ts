@@ -8,7 +8,7 @@ import {
   type World,
 } from '#domain';
 import { getLossWeightedUserCount, rows } from '#domain/selectors';
-import { invariant, ms, type QueueItem } from '#kernel';
+import { hours, invariant, ms, type QueueItem } from '#kernel';
 import type { Failure } from './list-failures.ts';
 
 /** The service that the users of one EVS lost during a trial. */
@@ -35,6 +35,9 @@ export type Trial = Failure & {
   readonly recovered: boolean;
   readonly outages: readonly TrialOutage[];
 };
+
+/** How long a trial lasts unless the caller knows the part's repair time. */
+export const TRIAL_LIMIT_MS: number = hours(1);
 
 /** The Cluster service restarts forever (N-23). This many intervals without effect show that it cannot start. */
 const FUTILE_RESTART_INTERVALS = 4;
@@ -102,3 +105,7 @@ export function runTrial(fork: World, failure: Failure, limitMs: number): Trial 
   const recovered = outages.every((outage) => outage.recovered);
   return { ...failure, lostUserMs, lostUserMinutes: lostUserMs / 60_000, recovered, outages };
 }
+
+/** Sorts trials from worst to best: those that need a repair come first, and then the larger losses. */
+export const sortTrials = <T extends Trial>(trials: readonly T[]): readonly T[] =>
+  trials.toSorted((a, b) => Number(a.recovered) - Number(b.recovered) || b.lostUserMs - a.lostUserMs);

@@ -20,10 +20,10 @@ export async function reloadAtRoute(page: Page, baseUrl: string, hash: string): 
   await page.goto(`${baseUrl}${hash}`);
 }
 
-/** Opens every section of a finished run's debrief. */
+/** Opens every section of a finished run's debrief, except the failure test, which starts more simulations. */
 export async function expandDebrief(page: Page): Promise<void> {
   await page.locator('.debrief-sections').waitFor();
-  const closed = page.locator('.debrief-sections > details:not([open]) > summary');
+  const closed = page.locator('.debrief-sections > details:not([open], #debrief-failureTest) > summary');
   while ((await closed.count()) > 0) await closed.first().press('Enter');
   await page.getByRole('slider', { name: 'Timeline' }).waitFor();
 }

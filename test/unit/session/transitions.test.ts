@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Command, chartStatePath } from '#domain';
 import { ms } from '#kernel';
 import { createSession, instantiateLevel, listTransitions, runScript, type Session } from '#session';
-import { createFrozenSession } from '../../../src/app/debrief/frozen-session.ts';
+import { createFrozenSession } from '../../../src/app/game/frozen-session.ts';
 import { getFirstLevel } from '../../levels/support.ts';
 
 const level = getFirstLevel();

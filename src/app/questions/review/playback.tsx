@@ -4,7 +4,7 @@ import type { World } from '#domain';
 import { rows } from '#domain/selectors';
 import type { Session } from '#session';
 import { isMotionReduced } from '#ui';
-import { createFrozenSession } from '../../debrief/frozen-session.ts';
+import { createFrozenSession } from '../../game/frozen-session.ts';
 import { getSelectionStore } from '../../game/selection.ts';
 import { formatSimulatedClock } from '../../play/clock-text.ts';
 import './review.css';

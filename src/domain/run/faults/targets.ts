@@ -4,7 +4,6 @@ import type { PortId } from '../../core/ids.ts';
 import { nodeId } from '../../core/ids.ts';
 import {
   findDeviceByName,
-  findDiskByLetter,
   findEvsByName,
   findGroupByName,
   findNetworkByName,
@@ -16,6 +15,7 @@ import type { World } from '../../core/world.ts';
 import { listScoredEvss } from '../../exchange/availability.ts';
 import { listTargetStores } from '../../exchange/target-stores.ts';
 import { findSiteName } from '../../hardware/sites.ts';
+import { findDiskByLetterOrMountPath } from '../../windows/volumes.ts';
 
 type TargetKind = FaultTarget['kind'];
 type Named = { readonly name: string } | null | undefined;
@@ -44,7 +44,8 @@ const resolvers: {
     const name = findSiteName(world, site);
     return name === undefined ? null : { name };
   },
-  disk: (world, { letter }) => (findDiskByLetter(world, letter) === undefined ? null : { name: letter }),
+  disk: (world, { letter }) =>
+    findDiskByLetterOrMountPath(world, letter) === undefined ? null : { name: letter },
   resource: (world, { resource, node }) =>
     node !== undefined && findNodeByName(world, node) === undefined
       ? null

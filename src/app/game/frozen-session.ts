@@ -4,8 +4,8 @@ import type { Frame, Session } from '#session';
 /** A read-only session that is frozen at one point in a run. */
 export interface FrozenSession {
   readonly session: Session;
-  /** Replaces the displayed world and notifies subscribers. */
-  show(world: World): void;
+  /** Replaces the displayed world and notifies subscribers. Views animate the change unless it is a jump. */
+  show(world: World, isJump?: boolean): void;
 }
 
 /** Wraps a run so that views can display any of its past states. All commands are rejected. */
@@ -38,9 +38,9 @@ export function createFrozenSession(run: Session, world: World): FrozenSession {
   };
   return {
     session,
-    show(next) {
+    show(next, isJump = true) {
       if (next === frame.world) return;
-      frame = { world: next, events: [], jump: true };
+      frame = { world: next, events: [], jump: isJump };
       for (const listener of [...listeners]) listener(frame);
     },
   };

@@ -1,0 +1,73 @@
+import type { World } from '#domain';
+import { findEvsByName } from '#domain/selectors';
+import { formatDuration, formatNumber, t } from '#i18n';
+import type { FailedPart, Failure, Trial } from '#session';
+import type { StatusTone } from '#ui';
+import { formatPortName } from '../rack-room/port-text.ts';
+
+/** A line of text, and a second line that elaborates on it. */
+interface Description {
+  readonly text: string;
+  readonly detail: string | null;
+}
+
+/** An outage that starts later than this is reported as a delayed effect, such as an empty UPS battery. */
+const DELAYED_AFTER_MS = 120_000;
+
+/** Identifies a failure among those of one world. */
+export const getFailureKey = ({ fault, target }: Failure): string => `${fault} ${JSON.stringify(target)}`;
+
+export function describePart(world: World, part: FailedPart): Description {
+  if (part.kind === 'cable') {
+    const ends = { from: formatPortName(world, part.from), to: formatPortName(world, part.to) };
+    return {
+      text: t(`failure-test:part.cable.${part.cableKind}`),
+      detail: t('failure-test:part.ends', ends),
+    };
+  }
+  if (part.kind !== 'disk') return { text: part.name, detail: null };
+  const name = part.letter.length === 1 ? `${part.letter}:` : part.letter;
+  return { text: t('failure-test:part.disk', { name }), detail: null };
+}
+
+/** Names a part in one line. */
+export function formatPart(world: World, part: FailedPart): string {
+  const { text, detail } = describePart(world, part);
+  return detail === null ? text : `${text} ${detail}`;
+}
+
+function formatLastingOutage(world: World, { outages }: Trial): string {
+  const total = outages.filter(
+    ({ evs, users, recovered }) => !recovered && users === findEvsByName(world, evs)?.users,
+  );
+  if (total.length === 0) return t('failure-test:result.degraded');
+  const startsAfterMs = Math.min(...total.map((outage) => outage.startsAfterMs));
+  return startsAfterMs > DELAYED_AFTER_MS
+    ? t('failure-test:result.downLater', { duration: formatDuration(startsAfterMs) })
+    : t('failure-test:result.down');
+}
+
+/** States whether service returned, and who lost it for how long. */
+export function describeResult(world: World, trial: Trial): Description & { readonly tone: StatusTone } {
+  const { outages, recovered } = trial;
+  if (outages.length === 0) return { tone: 'good', text: t('failure-test:result.unaffected'), detail: null };
+  const servers = outages.map(({ evs }) => evs).join(', ');
+  const count = outages.reduce((sum, { users }) => sum + users, 0);
+  const who =
+    count === 0
+      ? t('failure-test:result.mailDelayed', { servers })
+      : t('failure-test:result.users', { servers, count, users: formatNumber(count) });
+  const duration = formatDuration(Math.max(...outages.map(({ durationMs }) => durationMs)));
+  const values = { who, duration, loss: formatNumber(Math.round(trial.lostUserMinutes)) };
+  return recovered
+    ? {
+        tone: 'warning',
+        text: t('failure-test:result.recovers', values),
+        detail: t('failure-test:result.loss', values),
+      }
+    : {
+        tone: 'alarm',
+        text: formatLastingOutage(world, trial),
+        detail: t('failure-test:result.lossWithin', values),
+      };
+}

@@ -1,0 +1,42 @@
+import { useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import { LazyFailureTest } from '../failure-test/lazy-failure-test.tsx';
+import type { Game } from '../game/game.ts';
+import { ModalDialog } from '../shell/confirm-dialog.tsx';
+
+/** Pauses the sandbox and opens the failure test for its current state. */
+export function FailureTestButton({ game: { session, pacer } }: { readonly game: Game }) {
+  const { t } = useTranslation('failure-test');
+  const [world, setWorld] = useState<World | null>(null);
+  const open = () => {
+    pacer.setPace('paused');
+    setWorld(session.frame().world);
+  };
+  const close = () => setWorld(null);
+  return (
+    <section className="side-part" aria-labelledby="sandbox-failure-test">
+      <h2 className="app-eyebrow" id="sandbox-failure-test">
+        {t('title')}
+      </h2>
+      <div className="app-row">
+        <button type="button" className="app-button" data-size="small" onClick={open}>
+          {t('open')}
+        </button>
+      </div>
+      <p className="side-quiet">{t('hint')}</p>
+      {/* A narrow window hides the sidebar, and an invisible modal dialog would block the page. */}
+      {world !== null &&
+        createPortal(
+          <ModalDialog title={t('title')} onClose={close}>
+            <button type="button" className="app-button sandbox-test-close" data-size="small" onClick={close}>
+              {t('close')}
+            </button>
+            <LazyFailureTest session={session} world={world} />
+          </ModalDialog>,
+          document.querySelector('.play') ?? document.body,
+        )}
+    </section>
+  );
+}

@@ -1,0 +1,61 @@
+import { countScoredUsers } from '#domain/selectors';
+import {
+  type Failure,
+  forkForFailureTest,
+  listFailures,
+  runTrial,
+  sortTrials,
+  TRIAL_LIMIT_MS,
+  type Trial,
+} from '#session';
+import { exitCodes, type JsonOption, type Output, reportUsageError } from './output.ts';
+import { openSaveOrReport } from './read-save.ts';
+import { formatElapsedTime } from './report-text.ts';
+
+export interface StressOptions extends JsonOption {
+  readonly from: string;
+  /** The length of each trial in milliseconds. */
+  readonly limit?: number;
+}
+
+/** Runs `sim stress`, which runs the failure test on the state in a save. */
+export async function runStressCommand(options: StressOptions, output: Output): Promise<number> {
+  const { from, json, limit = TRIAL_LIMIT_MS } = options;
+  if (limit === 0)
+    return reportUsageError(output, { message: 'The limit is zero.', remedy: 'Use a duration such as 1h.' });
+  const session = await openSaveOrReport(from, output);
+  if (session === null) return exitCodes.badInput;
+  const fork = forkForFailureTest(session.frame().world);
+  const trials = listFailures(fork).map((failure) => runTrial(fork, failure, limit));
+  if (json) {
+    output.line(JSON.stringify({ trials: trials.map(toJsonRow) }));
+    return exitCodes.ok;
+  }
+  const width = Math.max(0, ...trials.map((trial) => nameOf(trial).length));
+  for (const trial of sortTrials(trials)) output.line(`${nameOf(trial).padEnd(width)}  ${describe(trial)}`);
+  const recovered = trials.filter((trial) => trial.recovered).length;
+  output.line(`\n${recovered} of ${trials.length} failures need no repair to restore service.`);
+  if (countScoredUsers(fork) === 0) output.line('No Exchange Virtual Server has users yet.');
+  if (Object.keys(fork.ledger.open).length > 0)
+    output.line('Service was already impaired before the test. Each result includes that downtime.');
+  return exitCodes.ok;
+}
+
+function toJsonRow({ fault, target, lostUserMinutes, recovered }: Trial) {
+  return { fault, target, lostUserMinutes, recovered };
+}
+
+function nameOf({ part }: Failure): string {
+  if (part.kind === 'cable') return `Cable ${part.from} to ${part.to}`;
+  return part.kind === 'disk' ? `Disk ${part.letter}` : part.name;
+}
+
+function describe({ outages, recovered, lostUserMinutes }: Trial): string {
+  if (outages.length === 0) return 'No interruption';
+  const who = outages.map(
+    ({ evs, users, durationMs }) =>
+      `${evs}: ${users === 0 ? 'mail delayed' : `${users} users`} for ${formatElapsedTime(durationMs)}`,
+  );
+  const result = recovered ? 'Recovers' : 'Needs a repair';
+  return `${result.padEnd(15)}  ${lostUserMinutes.toFixed(1).padStart(9)} user-minutes  ${who.join(', ')}`;
+}

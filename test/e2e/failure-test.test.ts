@@ -1,0 +1,44 @@
+import { expect, inject, it } from 'vitest';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { tabAndPress } from '../support/class/pages.ts';
+import { exportRun, importText, openGamePage } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+import { wonSession } from '../support/screens/session-fixtures.ts';
+
+it('tests a sandbox design by keyboard, and leaves its run unchanged', async () => {
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/active-passive');
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await page.getByText('Accepted: power feed, storage, domain controller, switch').waitFor();
+  const before = await exportRun(page);
+
+  // Holding back the worker's code keeps the test running until it is canceled.
+  await page.route('**/failure-test-worker*.js', () => {}, { times: 1 });
+  await tabAndPress(button('Test every failure'));
+  await tabAndPress(button('Cancel test'));
+  await page.getByText('Canceled after 0 of 25 failures').waitFor();
+  await page.keyboard.press('Enter');
+  await page.getByText('15 of 25 failures need no repair to restore service').waitFor();
+  const row = (name: string) => page.getByRole('row').filter({ has: button(`Watch: ${name}`) });
+  expect(await row('LAN-SW1').innerText()).toMatch(
+    /Down until repaired\s+EVS1: 300 users, 18,000 user-minutes/,
+  );
+  expect(await row('NODE1').innerText()).toMatch(/Recovers in \d+ min/);
+  expect(await row('NODE2').innerText()).toContain('No interruption');
+
+  await tabAndPress(button('Watch: NODE1'));
+  await page.getByText('Users without access: 300').waitFor();
+  await tabAndPress(page.getByRole('slider', { name: 'Time since the failure' }), 'End');
+  const watch = page.getByRole('region', { name: 'Playback' });
+  await watch.getByRole('button', { name: /^Group EVS1.*NODE2/ }).waitFor();
+  await watch.getByText('Users without access: 0').waitFor();
+  expect(await findScreenProblems(page, 'failure test', 'dialog[open]')).toEqual([]);
+  await page.keyboard.press('Escape');
+  expect(await exportRun(page)).toEqual(before);
+
+  await importText(page, JSON.stringify(wonSession().save()));
+  await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
+  await page.getByRole('radio', { name: 'Before the first fault' }).click();
+  await page.getByText('15 of 25 failures need no repair to restore service').waitFor();
+  expect(pageProblems(page)).toEqual([]);
+  await page.context().close();
+});
