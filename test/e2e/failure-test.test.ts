@@ -19,11 +19,11 @@ it('tests a sandbox design by keyboard, and leaves its run unchanged', async () 
   await page.keyboard.press('Enter');
   await page.getByText('15 of 25 failures need no repair to restore service').waitFor();
   const row = (name: string) => page.getByRole('row').filter({ has: button(`Watch: ${name}`) });
-  expect(await row('LAN-SW1').innerText()).toMatch(
+  expect(await row('LAN-SW1').textContent()).toMatch(
     /Down until repaired\s+EVS1: 300 users, 18,000 user-minutes/,
   );
-  expect(await row('NODE1').innerText()).toMatch(/Recovers in \d+ min/);
-  expect(await row('NODE2').innerText()).toContain('No interruption');
+  expect(await row('NODE1').textContent()).toMatch(/Recovers in \d+ min/);
+  expect(await row('NODE2').textContent()).toContain('No interruption');
 
   await tabAndPress(button('Watch: NODE1'));
   await page.getByText('Users without access: 300').waitFor();
@@ -35,6 +35,7 @@ it('tests a sandbox design by keyboard, and leaves its run unchanged', async () 
   await page.keyboard.press('Escape');
   expect(await exportRun(page)).toEqual(before);
 
+  await page.getByRole('link', { name: 'Change design' }).click();
   await importText(page, JSON.stringify(wonSession().save()));
   await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
   await page.getByRole('radio', { name: 'Before the first fault' }).click();
