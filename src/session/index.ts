@@ -1,4 +1,15 @@
 export { type AnswerHints, findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
+export * from './challenge/index.ts';
+export { listClusterCommands } from './cluster-plan/cluster-commands.ts';
+export {
+  addressOf,
+  type ClusterPlan,
+  createDomainSetup,
+  evsName,
+  listDiskSizesMb,
+  standardNames,
+} from './cluster-plan/cluster-plan.ts';
+export { createFreePlayLevel, freePlayGoal } from './cluster-plan/free-play-level.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,
