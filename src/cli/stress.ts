@@ -47,6 +47,7 @@ function toJsonRow({ fault, target, lostUserMinutes, recovered }: Trial) {
 
 function nameOf({ part }: Failure): string {
   if (part.kind === 'cable') return `Cable ${part.from} to ${part.to}`;
+  if (part.kind === 'site') return `Site ${part.name}`;
   return part.kind === 'disk' ? `Disk ${part.letter}` : part.name;
 }
 

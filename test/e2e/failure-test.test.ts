@@ -26,7 +26,10 @@ it('tests a sandbox design by keyboard, and leaves its run unchanged', async () 
   expect(await row('NODE2').textContent()).toContain('No interruption');
 
   await tabAndPress(button('Watch: NODE1'));
+  await tabAndPress(button('Skip to playback'));
   await page.getByText('Users without access: 300').waitFor();
+  await page.keyboard.press('Enter');
+  await button('Play').waitFor();
   await tabAndPress(page.getByRole('slider', { name: 'Time since the failure' }), 'End');
   const watch = page.getByRole('region', { name: 'Playback' });
   await watch.getByRole('button', { name: /^Group EVS1.*NODE2/ }).waitFor();

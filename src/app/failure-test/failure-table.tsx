@@ -19,6 +19,8 @@ interface FailureTableProps<T extends Trial> {
   readonly keyOf?: (trial: T) => string;
 }
 
+const focusPlayback = () => document.querySelector<HTMLElement>('.failure-controls button')?.focus();
+
 /** Lists the results of a failure test. */
 export function FailureTable<T extends Trial>(props: FailureTableProps<T>) {
   const { t } = useTranslation('failure-test');
@@ -64,6 +66,16 @@ export function FailureTable<T extends Trial>(props: FailureTableProps<T>) {
                   >
                     {t('watch.open')}
                   </button>
+                  {isSelected && (
+                    <button
+                      type="button"
+                      className="app-button failure-skip"
+                      data-size="small"
+                      onClick={focusPlayback}
+                    >
+                      {t('watch.skip')}
+                    </button>
+                  )}
                 </td>
               )}
             </tr>

@@ -2,7 +2,7 @@ import { useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { countScoredUsers } from '#domain/selectors';
-import { formatDuration } from '#i18n';
+import { minutes } from '#kernel';
 import { forkForFailureTest, type Session, sortTrials, TRIAL_LIMIT_MS, type Trial } from '#session';
 import { FailureTable } from './failure-table.tsx';
 import { FailureWatch } from './failure-watch.tsx';
@@ -58,7 +58,7 @@ function Results({ session, fork }: { readonly session: Session; readonly fork: 
               {t(isRunning ? 'cancel' : 'again')}
             </button>
           </div>
-          <p className="failure-lead">{t('lead', { duration: formatDuration(TRIAL_LIMIT_MS) })}</p>
+          <p className="failure-lead">{t('lead', { minutes: TRIAL_LIMIT_MS / minutes(1) })}</p>
           {Object.keys(fork.ledger.open).length > 0 && <p className="app-notice">{t('existingOutage')}</p>}
           <div className="failure-rows">
             <FailureTable

@@ -1,6 +1,11 @@
 import type { RelatedHardware } from '#cluster-view';
 import { advanceWorldTo, nextEventAt, type World } from '#domain';
-import { findCableAtPort, findDeviceByName, findDiskByLetterOrMountPath } from '#domain/selectors';
+import {
+  findCableAtPort,
+  findDeviceByName,
+  findDiskByLetterOrMountPath,
+  listSiteDevices,
+} from '#domain/selectors';
 import { ms } from '#kernel';
 import { type FailedPart, injectFailure, simulateAftermath, type Trial } from '#session';
 
@@ -48,6 +53,8 @@ export function findPartHardware(world: World, part: FailedPart): RelatedHardwar
     const devices = [part.from, part.to].flatMap((port) => world.entities.port[port]?.device ?? []);
     return { devices, cables: [findCableAtPort(world, part.from)?.id ?? []].flat() };
   }
+  if (part.kind === 'site')
+    return { devices: listSiteDevices(world, part.name).map(({ id }) => id), cables: [] };
   const device =
     part.kind === 'disk'
       ? findDiskByLetterOrMountPath(world, part.letter)?.array

@@ -25,6 +25,7 @@ export function describePart(world: World, part: FailedPart): Description {
       detail: t('failure-test:part.ends', ends),
     };
   }
+  if (part.kind === 'site') return { text: t('failure-test:part.site', part), detail: null };
   if (part.kind !== 'disk') return { text: part.name, detail: null };
   const name = part.letter.length === 1 ? `${part.letter}:` : part.letter;
   return { text: t('failure-test:part.disk', { name }), detail: null };

@@ -48,7 +48,10 @@ const toSiteFailure = (name: string): Failure => ({
   part: { kind: 'site', name },
 });
 
-/** Lists one failure for each site, each device, each shared disk that has a drive letter or mount point, and each cable, in that order. */
+/**
+ * Lists one failure for each site, each device, each shared disk that has a drive letter or mount point, and each
+ * cable, in that order.
+ */
 export function listFailures(world: World): readonly Failure[] {
   return [
     ...Object.keys(world.sites ?? {}).map(toSiteFailure),
