@@ -30,6 +30,7 @@ export const chunkByNamespace = {
   debrief: 'game',
   editor: 'editor',
   events: 'game',
+  'failure-test': 'game',
   incident: 'game',
   'levels-schema': 'game',
   rack: 'game',

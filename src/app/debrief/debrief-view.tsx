@@ -7,6 +7,7 @@ import { loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { isChallenge } from '#session';
 import { lazyView } from '#ui';
+import { offersFailureTest } from '../failure-test/availability.ts';
 import { activateSession } from '../game/active-game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { navigate } from '../routes/use-route.ts';
@@ -19,6 +20,7 @@ import type { DebriefViewProps } from './debrief-props.ts';
 import { DebriefSection, type DebriefSectionId, debriefSectionIds } from './debrief-section.tsx';
 import { DowntimeCauseTable } from './downtime-cause-table.tsx';
 import { createEventFormatter } from './event-formatter.ts';
+import { FailureTestCard } from './failure-test-card.tsx';
 import { LazyReadingList } from './lazy-reading-list.tsx';
 import { RecoveryCard } from './recovery-card.tsx';
 import { ReplayCards } from './replay-cards.tsx';
@@ -45,7 +47,7 @@ export function DebriefView(props: DebriefViewProps) {
 
 /** Shows the verdict on a run. The causes, mistakes, timeline and figures open on request. */
 function LabDebrief(props: DebriefViewProps) {
-  const { session, back, classRun } = props;
+  const { session, back, classRun, isExam = false } = props;
   const { t, i18n } = useTranslation('debrief');
   const services = useServices();
   // The run may still be in progress, so take a snapshot when the debrief opens.
@@ -122,6 +124,11 @@ function LabDebrief(props: DebriefViewProps) {
               classRun={classRun}
             />
           </DebriefSection>
+          {offersFailureTest(session.level, world, { isExam, isSupervised: classRun !== undefined }) && (
+            <DebriefSection {...section('failureTest')}>
+              <FailureTestCard session={session} world={world} firstFaultAt={firstFaultAt(world)} />
+            </DebriefSection>
+          )}
           <DebriefSection {...section('figures')}>
             <RunFigures report={report} />
             <RecoveryCard session={session} world={world} />
