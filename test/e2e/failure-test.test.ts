@@ -12,7 +12,7 @@ it('tests a sandbox design by keyboard, and leaves its run unchanged', async () 
   const before = await exportRun(page);
 
   // Holding back the worker's code keeps the test running until it is canceled.
-  await page.route('**/failure-test-worker*.js', () => {}, { times: 1 });
+  await page.route('**/trial-worker*.js', () => {}, { times: 1 });
   await tabAndPress(button('Test every failure'));
   await tabAndPress(button('Cancel test'));
   await page.getByText('Canceled after 0 of 25 failures').waitFor();

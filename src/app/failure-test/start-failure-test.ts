@@ -1,5 +1,6 @@
 import type { World } from '#domain';
 import { listFailures, type Trial } from '#session';
+import { startTrialWorker } from '../game/start-trial-worker.ts';
 
 export interface FailureTestProgress {
   readonly status: 'running' | 'finished' | 'canceled' | 'failed';
@@ -12,22 +13,16 @@ export interface FailureTestProgress {
 export function startFailureTest(world: World, report: (progress: FailureTestProgress) => void): () => void {
   const total = listFailures(world).length;
   let trials: readonly Trial[] = [];
-  const worker = new Worker(new URL('./failure-test-worker.ts', import.meta.url), { type: 'module' });
-  const stop = () => {
-    worker.onmessage = null;
-    worker.terminate();
-  };
   const update = (hasFailed = false) => {
     const status = hasFailed ? 'failed' : trials.length < total ? 'running' : 'finished';
     if (status !== 'running') stop();
     report({ status, trials, total });
   };
-  worker.onmessage = ({ data }: MessageEvent<Trial>) => {
-    trials = [...trials, data];
+  const addTrial = (trial: Trial) => {
+    trials = [...trials, trial];
     update();
   };
-  worker.onerror = () => update(true);
-  worker.postMessage(world);
+  const stop = startTrialWorker({ world }, addTrial, () => update(true));
   update();
   return stop;
 }

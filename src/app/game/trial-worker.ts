@@ -1,11 +1,21 @@
-import type { Design } from '#domain';
+import type { Design, World } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { type DesignEvaluation, evaluateDesignStepwise, type RatedTrial, type TestState } from '#session';
+import {
+  type DesignEvaluation,
+  evaluateDesignStepwise,
+  forkForFailureTest,
+  listFailures,
+  type RatedTrial,
+  runTrial,
+  type TestState,
+  TRIAL_LIMIT_MS,
+  type Trial,
+} from '#session';
 
-export interface TrialRequest {
-  readonly level: CompiledLevel;
-  readonly design: Design;
-}
+/** The replies are one `Trial` for each failure of a world, or the `DesignMessage`s of a design. */
+export type TrialRequest =
+  | { readonly world: World }
+  | { readonly level: CompiledLevel; readonly design: Design };
 
 /** Each test state precedes its trials, and the result comes last. */
 export type DesignMessage =
@@ -14,6 +24,12 @@ export type DesignMessage =
   | ({ readonly kind: 'result' } & Omit<DesignEvaluation, 'trials'>);
 
 const send = (message: DesignMessage): void => self.postMessage(message);
+
+function testWorld(world: World): void {
+  const fork = forkForFailureTest(world);
+  for (const failure of listFailures(fork))
+    self.postMessage(runTrial(fork, failure, TRIAL_LIMIT_MS) satisfies Trial);
+}
 
 function testDesign(level: CompiledLevel, design: Design): void {
   const steps = evaluateDesignStepwise(level, design);
@@ -29,5 +45,5 @@ function testDesign(level: CompiledLevel, design: Design): void {
 }
 
 self.addEventListener('message', ({ data }: MessageEvent<TrialRequest>) =>
-  testDesign(data.level, data.design),
+  'world' in data ? testWorld(data.world) : testDesign(data.level, data.design),
 );

@@ -1,0 +1,67 @@
+import { expect, inject, it } from 'vitest';
+import { listReferenceDesigns } from '#session';
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { tabAndPress } from '../support/class/pages.ts';
+import { getFaultyDesign, testDesigns } from '../support/designs/challenge-runs.ts';
+import {
+  blockRackScene,
+  importText,
+  openGamePage,
+  waitForPendingWrites,
+} from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+it('briefs a challenge, and debriefs and prints an imported design', async () => {
+  const level = getBuiltInLevel('55-design-small-office');
+  const gold = listReferenceDesigns(level)
+    .slice(0, 1)
+    .map(({ design }) => design);
+  const session = testDesigns(level, [getFaultyDesign(level, 'only-a-cluster'), ...gold]);
+  session.submit({ type: 'submitDesign' });
+
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), `#/briefing/${level.id}`);
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  await blockRackScene(page);
+  await page.getByRole('row', { name: /^Availability 99\.9/ }).waitFor();
+  await page.getByRole('row', { name: /^Bronze \$/ }).waitFor();
+  expect(await page.getByRole('main').textContent()).not.toMatch(/\bpar\b|seed/i);
+  expect(await page.locator('.topology').count()).toBe(0);
+
+  await page.goto(`${inject('baseUrl')}#/`);
+  await importText(page, JSON.stringify(session.save()));
+  await page.getByRole('heading', { name: 'Challenge complete' }).waitFor();
+  await page.getByText('Largest risk:').waitFor();
+  const plot = page.getByRole('img', { name: /Designs that meet both: 4 of 5\./ });
+  await plot.waitFor();
+  expect(await findScreenProblems(page, 'challenge debrief')).toEqual([]);
+
+  await tabAndPress(button('Print design report'));
+  const preview = page.getByRole('region', { name: 'Print preview' });
+  await preview.getByRole('row', { name: /^EVS1 Virtual server 10\./ }).waitFor();
+  await page.emulateMedia({ media: 'print' });
+  expect(await page.getByRole('heading', { level: 3 }).allTextContents()).toEqual([
+    'Summary',
+    'Hardware and cabling',
+    'Cluster configuration',
+    'Parts list',
+    'Address plan',
+    'Failure test',
+    'Accepted risks',
+  ]);
+  await page.emulateMedia({ media: 'screen' });
+
+  // The stored scores survive a reload, even if the worker cannot load.
+  await waitForPendingWrites(page);
+  expect(pageProblems(page)).toEqual([]);
+  await page.route('**/trial-worker*.js', (route) => route.abort());
+  await page.reload();
+  await plot.waitFor();
+  await button('Test again').waitFor();
+  await page.unroute('**/trial-worker*.js');
+  await tabAndPress(button('Test again'));
+  await page.getByText('Largest risk:').waitFor();
+  await button('Try again').click();
+  await page.waitForURL(/#\/play\//);
+  await page.context().close();
+});
