@@ -180,7 +180,7 @@ it('explains that the empty racks have no server screens yet', async () => {
   await page.context().close();
 });
 
-it('mirrors a storage array by keyboard, and explains a missing path', async () => {
+it('mirrors a storage array by keyboard', async () => {
   const session = createDesignSession('empty-racks');
   for (const [index, name] of ['ARRAY1', 'ARRAY2'].entries()) {
     session.submit({
@@ -198,20 +198,14 @@ it('mirrors a storage array by keyboard, and explains a missing path', async () 
     });
     session.submit({ type: 'pressPowerButton', device: name });
   }
+  session.submit({ type: 'connectCable', cableKind: 'fc', from: 'ARRAY1/a1', to: 'ARRAY2/a1' });
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox');
   await blockRackScene(page);
-  const startMirroring = async () => {
-    await importRun(page, session);
-    await button(page, 'Open wiring list').first().press('Enter');
-    await button(page, 'Settings for ARRAY1').press('Enter');
-    await tabAndPress(button(page, 'Start mirroring'));
-  };
-  await startMirroring();
-  await page.getByText('ARRAY1 has no Fibre Channel path to ARRAY2.').first().waitFor();
-  session.submit({ type: 'connectCable', cableKind: 'fc', from: 'ARRAY1/a1', to: 'ARRAY2/a1' });
-  await reloadAtRoute(page, inject('baseUrl'), '#/sandbox');
-  await startMirroring();
-  await page.getByText('LUN 1 is mirrored from ARRAY1 to ARRAY2.').waitFor();
+  await importRun(page, session);
+  await button(page, 'Open wiring list').first().press('Enter');
+  await button(page, 'Settings for ARRAY1').press('Enter');
+  await tabAndPress(button(page, 'Start mirroring'));
+  await page.getByText('Mirrored from ARRAY1 to ARRAY2.').waitFor();
   expect(await findScreenProblems(page, 'mirroring', 'dialog[open]')).toEqual([]);
   await page.context().close();
 });

@@ -12,6 +12,9 @@ import { paintDeviceDrawing, paintRoomFixture } from './draw-art.ts';
 import { createCpuCanvas } from './painted-texture.ts';
 import type { RackTranslator } from './rack-text.ts';
 
+/** The space on a rack's title plate, in mm. A longer title is condensed. */
+const TITLE_WIDTH = 216;
+
 type Context = CanvasRenderingContext2D;
 
 /** A rectangle in room coordinates (mm). */
@@ -206,6 +209,7 @@ function paintRack(
     rack.site === undefined ? title : `${rack.site.toUpperCase()} · ${title}`,
     rack.x + rack.width / 2,
     rack.y + 20,
+    TITLE_WIDTH,
   );
   paintUnitNumbers(context, rack, zoom);
 }

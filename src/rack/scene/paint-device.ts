@@ -152,8 +152,9 @@ function paintLcd(
   text: RackTranslator,
 ): void {
   const glow = context.createLinearGradient(0, box.y, 0, box.y + box.height);
-  glow.addColorStop(0, 'rgba(70,255,150,0.14)');
-  glow.addColorStop(1, 'rgba(70,255,150,0.05)');
+  const isOnBattery = device.batteryEndsAtMs !== undefined;
+  glow.addColorStop(0, isOnBattery ? 'rgba(255,150,20,0.45)' : 'rgba(70,255,150,0.14)');
+  glow.addColorStop(1, isOnBattery ? 'rgba(255,150,20,0.3)' : 'rgba(70,255,150,0.05)');
   context.fillStyle = glow;
   context.fillRect(box.x - 4, box.y - 2, box.width + 8, box.height + 4);
   const half = { ...box, height: box.height / 2 };

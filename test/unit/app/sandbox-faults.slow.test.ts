@@ -10,7 +10,9 @@ import {
 } from '#domain';
 import {
   findEvsByName,
+  findNodeByName,
   getHostName,
+  isNicReachableByUsers,
   listClusterNodes,
   nodeState,
   resourceState,
@@ -169,6 +171,19 @@ describe('sandbox faults', () => {
     const world = worldOf(session);
     expect(listClusterNodes(world).map(({ id }) => nodeState(world, id))).toEqual(['Up', 'Up']);
     expect(world.ledger.open).toEqual({});
+  });
+
+  it('fails a site, while users still reach the other site through its own uplink', () => {
+    const session = start('majority-node-set');
+    const listReachable = (world = worldOf(session)) =>
+      rows(world, 'nic').flatMap((nic) => (isNicReachableByUsers(world, nic) ? nic.node : []));
+    const all = listReachable();
+    injectFaults(session, [{ fault: 'site', target: { kind: 'site', site: 'London' } }]);
+    wait(session, 60);
+    expect(listReachable()).toEqual([findNodeByName(worldOf(session), 'NODE3')?.id]);
+    repairAll(session);
+    wait(session, 900);
+    expect(listReachable()).toEqual(all);
   });
 
   it('partitions the two sites, so that the site with the majority takes over', () => {

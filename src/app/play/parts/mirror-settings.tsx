@@ -1,7 +1,9 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Disk } from '#domain';
+import { describeReason } from '#content';
+import type { Disk, DiskMirror } from '#domain';
 import { rows } from '#domain/selectors';
+import { translate } from '#i18n';
 import type { DeviceSectionProps } from './section-props.ts';
 
 /** Shows the state of each mirrored disk that the array holds, and offers to mirror its own disks. */
@@ -12,33 +14,49 @@ export function MirrorSettings(props: DeviceSectionProps) {
   return (
     <section className="parts-section" aria-labelledby="mirror-title">
       <h3 id="mirror-title">{t('parts.mirror.title')}</h3>
-      {disks.map((disk) => (
-        <MirrorStatus key={disk.id} {...props} disk={disk} />
+      {groupByState(disks).map(({ state, numbers }) => (
+        <MirrorStatus key={numbers[0]} {...props} state={state} numbers={numbers} />
       ))}
       <MirrorForm {...props} />
     </section>
   );
 }
 
-function MirrorStatus({
-  world,
-  disk: { number, array, mirror },
-}: DeviceSectionProps & { readonly disk: Disk }) {
+interface MirrorGroup {
+  readonly state: DiskMirror & { readonly source: Disk['array'] };
+  readonly numbers: readonly number[];
+}
+
+/** Groups the mirrored disks that are in the same state, as all disks of an array usually are. */
+function groupByState(disks: readonly Disk[]): readonly MirrorGroup[] {
+  const groups = new Map<string, MirrorGroup>();
+  for (const { array, mirror, number } of disks) {
+    if (mirror === undefined) continue;
+    const key = [array, mirror.array, mirror.stale, mirror.failed].join();
+    groups.set(key, {
+      state: { ...mirror, source: array },
+      numbers: [...(groups.get(key)?.numbers ?? []), number],
+    });
+  }
+  return [...groups.values()];
+}
+
+function MirrorStatus({ world, state, numbers }: DeviceSectionProps & MirrorGroup) {
   const { t } = useTranslation('room');
-  if (mirror === undefined) return null;
-  const [source, target, stale] = [array, mirror.array, mirror.stale ?? array].map(
+  const [source, target, array] = [state.source, state.array, state.stale ?? state.source].map(
     (id) => world.entities.device[id]?.name ?? '',
   );
-  const problem = mirror.failed === true ? 'failed' : 'stale';
-  return mirror.stale === undefined ? (
-    <p>{t('parts.mirror.synchronized', { disk: number, source, target })}</p>
+  const disks = numbers.join(', ');
+  const problem = state.failed === true ? 'failed' : 'stale';
+  return state.stale === undefined ? (
+    <p>{t('parts.mirror.synchronized', { disks, source, target })}</p>
   ) : (
-    <p className="parts-problem">{t(`parts.mirror.${problem}`, { disk: number, array: stale })}</p>
+    <p className="parts-problem">{t(`parts.mirror.${problem}`, { disks, array })}</p>
   );
 }
 
 /** The form stays after mirroring starts, so that the keyboard focus is not lost. */
-function MirrorForm({ world, device, onSet }: DeviceSectionProps) {
+function MirrorForm({ session, world, device, onSet }: DeviceSectionProps) {
   const { t } = useTranslation('room');
   const id = useId();
   const [chosen, setChosen] = useState<string | null>(null);
@@ -46,28 +64,35 @@ function MirrorForm({ world, device, onSet }: DeviceSectionProps) {
   const mirror = chosen ?? others[0]?.name;
   if (mirror === undefined) return <p>{t('parts.mirror.noPartner')}</p>;
   if (!rows(world, 'disk').some(({ array }) => array === device.id)) return null;
+  const command = { type: 'mirrorArray', array: device.name, mirror } as const;
+  const verdict = session.query(command);
   return (
-    <form
-      className="parts-inline"
-      onSubmit={(event) => {
-        event.preventDefault();
-        onSet({ type: 'mirrorArray', array: device.name, mirror });
-      }}
-    >
-      <label htmlFor={id}>{t('parts.mirror.target')}</label>
-      <select
-        id={id}
-        className="app-select"
-        value={mirror}
-        onChange={(event) => setChosen(event.target.value)}
+    <>
+      <form
+        className="parts-inline"
+        onSubmit={(event) => {
+          event.preventDefault();
+          onSet(command);
+        }}
       >
-        {others.map(({ name }) => (
-          <option key={name}>{name}</option>
-        ))}
-      </select>
-      <button type="submit" className="app-button">
-        {t('parts.mirror.start')}
-      </button>
-    </form>
+        <label htmlFor={id}>{t('parts.mirror.target')}</label>
+        <select
+          id={id}
+          className="app-select"
+          value={mirror}
+          onChange={(event) => setChosen(event.target.value)}
+        >
+          {others.map(({ name }) => (
+            <option key={name}>{name}</option>
+          ))}
+        </select>
+        <button type="submit" className="app-button">
+          {t('parts.mirror.start')}
+        </button>
+      </form>
+      {!verdict.ok && verdict.reason !== 'mirror.exists' && (
+        <p className="parts-reason">{describeReason(verdict, translate)}</p>
+      )}
+    </>
   );
 }

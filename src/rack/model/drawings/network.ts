@@ -46,8 +46,8 @@ export function drawLanSwitchRear(metal: MetalPalette = BLUE_STEEL): SvgDrawing 
 function drawRedundantSwitch(metal: MetalPalette, recessColor: string, sockets: ShapeTree): SvgDrawing {
   return createDrawing(DEVICE_WIDTH, RACK_UNIT_MM - 1, getCommonSvgDefs(metal), [
     ...drawChassis(1),
-    drawNamePlate(18, 3.2, 66, 28, false),
-    drawRecessedPanel(86, 2, 330, 30.5, recessColor),
+    drawNamePlate(17, 3.2, 82, 28, false),
+    drawRecessedPanel(101, 2, 315.5, 30.5, recessColor),
     sockets,
     ...['psu1', 'psu2'].map((key, index) => [
       drawPowerInlet(key, 418.5 + index * 23.5, 11.5, 21, 19, LANE_1U),
@@ -60,8 +60,8 @@ function drawRedundantSwitch(metal: MetalPalette, recessColor: string, sockets: 
 export function drawCoreSwitchRear(): SvgDrawing {
   const sockets = Array.from({ length: 24 }, (_, index) => {
     const key = String(index + 1);
-    const x = 88 + index * 13.4 + Math.floor(index / 8) * 2.6;
-    return [drawLabelAnchor(key, x + 6.3, 7.4, 7.6), drawRj45PortWithLeds(key, x, 13, 12.6, 17, LANE_1U)];
+    const x = 102.5 + index * 12.9 + Math.floor(index / 8) * 1.8;
+    return [drawLabelAnchor(key, x + 6.1, 7.4, 7.6), drawRj45PortWithLeds(key, x, 13, 12.2, 17, LANE_1U)];
   });
   return drawRedundantSwitch(TEAL_STEEL, '#1d3145', sockets);
 }
@@ -70,11 +70,11 @@ export function drawCoreSwitchRear(): SvgDrawing {
 export function drawLargeFcSwitchRear(): SvgDrawing {
   const sockets = Array.from({ length: 16 }, (_, index) => {
     const key = String(index + 1);
-    const x = 88.5 + index * 20 + Math.floor(index / 4) * 2.2;
+    const x = 103 + index * 19.3 + Math.floor(index / 4) * 1.4;
     return [
       drawLed(`link-${key}`, x + 2.6, 8, 1.8),
       drawLabelAnchor(key, x + 11.6, 7.6, 7.6),
-      drawFibreChannelPort(key, x, 14.5, 18.6, 15, LANE_1U),
+      drawFibreChannelPort(key, x, 14.5, 18, 15, LANE_1U),
     ];
   });
   return drawRedundantSwitch(VIOLET_STEEL, '#2a2544', sockets);
