@@ -1,5 +1,6 @@
 import { expect, inject, it } from 'vitest';
 import { listReferenceDesigns } from '#session';
+import { hrefOf } from '../../src/app/routes/route.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
@@ -20,7 +21,7 @@ it('briefs a challenge, and debriefs and prints an imported design', async () =>
   const session = testDesigns(level, [getFaultyDesign(level, 'only-a-cluster'), ...gold]);
   session.submit({ type: 'submitDesign' });
 
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), `#/briefing/${level.id}`);
+  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), hrefOf({ screen: 'briefing', levelId: level.id }));
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await blockRackScene(page);
   await page.getByRole('row', { name: /^Availability 99\.9/ }).waitFor();
