@@ -7,6 +7,7 @@ import { nightlyBackupBenchmark } from './sections/engine-backups.ts';
 import { idleEngineBenchmark } from './sections/engine-idle.ts';
 import { engineLoadBenchmark, engineScalingBenchmark } from './sections/engine-load.ts';
 import { longRunBenchmark } from './sections/engine-long.ts';
+import { failureTestBenchmark } from './sections/failure-test.ts';
 import { gradebookBenchmark } from './sections/gradebook.ts';
 import { roomRenderingBenchmark } from './sections/room-frames.ts';
 import { roomStartupBenchmark } from './sections/room-start.ts';
@@ -21,6 +22,7 @@ const SECTIONS: readonly BenchSection[] = [
   longRunBenchmark,
   nightlyBackupBenchmark,
   debriefAnalysisBenchmark,
+  failureTestBenchmark,
   classroomBenchmark,
   largeClassBenchmark,
   verificationBenchmark,
