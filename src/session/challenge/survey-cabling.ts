@@ -1,6 +1,7 @@
-import { type Design, deviceId, nodeId, type World } from '#domain';
+import { type Design, type Device, deviceId, nodeId, type World } from '#domain';
 import {
   domainControllerSegments,
+  findCableAtPort,
   getPortSegmentId,
   hasPower,
   hasStoragePath,
@@ -32,9 +33,16 @@ const findPublicAdapter = (world: World, server: string): Adapter | undefined =>
 const findPrivateAdapter = (world: World, server: string): Adapter | undefined =>
   listLinkedAdapters(world, server).find(({ isPublic }) => !isPublic);
 
+/** Checks that every server has power, and so does any other device that has a cable. */
 export function checkPower(world: World): readonly DesignProblem[] {
-  const unpowered = rows(world, 'device').flatMap(({ id, name }) => (hasPower(world, id) ? [] : name));
-  return problemIf(unpowered.length > 0, 'design.unpowered', { devices: unpowered.join(', ') });
+  const isInUse = ({ deviceKind, ports }: Device) =>
+    deviceKind === 'server' ||
+    deviceKind === 'domainController' ||
+    ports.some((port) => findCableAtPort(world, port) !== undefined);
+  const unpowered = rows(world, 'device').filter((device) => isInUse(device) && !hasPower(world, device.id));
+  return problemIf(unpowered.length > 0, 'design.unpowered', {
+    devices: unpowered.map(({ name }) => name).join(', '),
+  });
 }
 
 /** Checks that all servers share one client network, and that the nodes also have a second network (W-41). */

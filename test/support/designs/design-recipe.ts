@@ -15,6 +15,7 @@ export const recipeOptions = {
   /** The number of switches at each site. */
   lanSwitches: [1, 2],
   publicAdapters: [1, 2],
+  controllerAdapters: [1, 2],
   secondController: [null, 'server-1u', 'controller-2u'],
   frontEnds: [0, 1, 2, 3],
   fabric: [null, 'fc-switch-8', 'fc-switch-16'],
@@ -46,10 +47,21 @@ const cycle = <T>(items: readonly T[], index: number): T => items[index % items.
 const listAt = (devices: readonly DraftDevice[], site: Site) =>
   devices.filter(({ rack }) => site.includes(rack));
 
+const roleOf = ({ name }: DraftDevice): string => name.replace(/\d+$/, '');
+
+/** Returns a device's position among those with the same role, which should not share a switch or a circuit. */
+const indexAmongLike = (devices: readonly DraftDevice[], device: DraftDevice): number =>
+  devices.filter((other) => roleOf(other) === roleOf(device)).indexOf(device);
+
 /** Connects each device to the next one. */
 function chain(draft: DesignDraft, kind: 'lan' | 'fc', devices: readonly DraftDevice[]): void {
   for (const [index, device] of devices.slice(1).entries())
     draft.connect(kind, cycle(devices, index), device);
+}
+
+function countPublicAdapters(recipe: Recipe, { model }: DraftDevice): number {
+  if (deviceModels[model].deviceKind === 'domainController') return recipe.controllerAdapters;
+  return model === 'web-server-1u' ? 1 : recipe.publicAdapters;
 }
 
 function cableClientNetwork(draft: DesignDraft, recipe: Recipe, sites: readonly Site[]): void {
@@ -61,8 +73,9 @@ function cableClientNetwork(draft: DesignDraft, recipe: Recipe, sites: readonly 
   );
   chain(draft, 'lan', switches);
   for (const site of sites)
-    for (const [index, server] of listAt(servers, site).entries()) {
-      const adapters = server.model === 'web-server-1u' ? 1 : recipe.publicAdapters;
+    for (const server of listAt(servers, site)) {
+      const index = indexAmongLike(listAt(servers, site), server);
+      const adapters = countPublicAdapters(recipe, server);
       for (let path = 0; path < adapters; path++)
         draft.connect('lan', server, cycle(listAt(switches, site), index + path));
     }
@@ -100,7 +113,7 @@ function cableStorage(
   return { array: cycle(arrays, 0).name, mirror: arrays[1]?.name ?? null };
 }
 
-/** Gives dual power supplies both circuits. Of two like devices with one supply, each gets its own circuit. */
+/** Connects dual power supplies to both circuits, and alternates the other devices between them. */
 function cablePower(draft: DesignDraft, recipe: Recipe, site: Site): void {
   const isSource = (model: DeviceModelName) =>
     deviceModels[model].ports.some((one) => one.portKind === 'outlet');
@@ -113,9 +126,8 @@ function cablePower(draft: DesignDraft, recipe: Recipe, site: Site): void {
   };
   for (const [circuit, model] of recipe.circuits.entries()) {
     const assigned = loads.filter((load) => {
-      const position = loads.filter((other) => other.model === load.model).indexOf(load);
       const inlets = deviceModels[load.model].ports.filter(({ portKind }) => portKind === 'inlet').length;
-      return inlets > 1 || position % recipe.circuits.length === circuit;
+      return inlets > 1 || indexAmongLike(loads, load) % recipe.circuits.length === circuit;
     });
     let source = extend(cycle(feeds, circuit), model);
     for (const [index, load] of assigned.entries()) {
