@@ -29,12 +29,13 @@ const SOAK_SIZES = {
   POSTGRES_RESTARTS: '20',
   RANDOM_SEQUENCES: '100000',
   READ_ONLY_INTERVAL: '1',
+  SEARCHED_DESIGNS: '200',
   VARIED_QUESTION_INTERVAL: '1',
 };
 /** The tests that read the `SOAK_SIZES` variables. */
 const SOAK_TESTS = [
   'test/{properties,server}/**/*.slow.test.ts',
-  'test/levels/validate-levels.slow.test.ts',
+  'test/levels/{design-search,validate-levels}.slow.test.ts',
   'test/unit/app/sandbox-session.slow.test.ts',
   'test/unit/exam/items.slow.test.ts',
   'test/unit/lms/learners*.test.ts',

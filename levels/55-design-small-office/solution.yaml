@@ -21,8 +21,8 @@ steps:
         cables:
           - { kind: lan, from: LAN-SW1/1, to: LAN-SW2/1 }
           - { kind: lan, from: DC1/nic1, to: LAN-SW1/2 }
-          - { kind: lan, from: NODE1/nic1, to: LAN-SW2/2 }
-          - { kind: lan, from: NODE2/nic1, to: LAN-SW1/3 }
+          - { kind: lan, from: NODE1/nic1, to: LAN-SW1/3 }
+          - { kind: lan, from: NODE2/nic1, to: LAN-SW2/2 }
           - { kind: lan, from: DC2/nic1, to: LAN-SW2/3 }
           - { kind: crossover, from: NODE1/nic2, to: NODE2/nic2 }
           - { kind: fc, from: NODE1/hba1, to: ARRAY1/a0 }
@@ -78,8 +78,8 @@ alternatives:
                 cables:
                   - { kind: lan, from: LAN-SW1/1, to: LAN-SW2/1 }
                   - { kind: lan, from: DC1/nic1, to: LAN-SW1/2 }
-                  - { kind: lan, from: NODE1/nic1, to: LAN-SW2/2 }
-                  - { kind: lan, from: NODE2/nic1, to: LAN-SW1/3 }
+                  - { kind: lan, from: NODE1/nic1, to: LAN-SW1/3 }
+                  - { kind: lan, from: NODE2/nic1, to: LAN-SW2/2 }
                   - { kind: lan, from: DC2/nic1, to: LAN-SW2/3 }
                   - { kind: crossover, from: NODE1/nic2, to: NODE2/nic2 }
                   - { kind: fc, from: NODE1/hba1, to: ARRAY1/a0 }

@@ -1,6 +1,7 @@
 import {
   type DowntimeKind,
   type EvsDowntimeRow,
+  getChallengeState,
   listDowntimeRows,
   listIncidentComponents,
   listInvariantViolations,
@@ -13,9 +14,12 @@ import {
 import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns } from '#levels';
 import {
   createSession,
+  evaluateDesign,
   filterByVariants,
   getInitialWorld,
   instantiateLevel,
+  isCase,
+  isChallenge,
   runScript,
   type ScriptResult,
   type Session,
@@ -94,8 +98,7 @@ export function* validateLevelIncrementally(
     remarks: [],
     hasUsers: false,
   };
-  const isCase = level.setup.causes !== undefined;
-  const total = seeds * (isCase ? 2 : 1) + deepSeeds * (1 + level.blunders.length);
+  const total = seeds * (isCase(level) ? 2 : 1) + deepSeeds * (1 + level.blunders.length);
   let done = 0;
   const setupFindings = validateSetupSteps(level, seeds);
   if (setupFindings.length > 0) return { faults: setupFindings, remarks: [] };
@@ -123,14 +126,14 @@ export function* validateLevelIncrementally(
       validateAlternative(level, id, seed, state);
   state.faults.push(...findClueProblems(level));
   // Skip the medal check for levels with variants, where a mistake's cost relative to par depends on the
-  // variant.
+  // variant, and for challenges, whose medals have fixed limits.
   const attainable = medalOrder.slice(medalOrder.indexOf(state.hasUsers ? 'bronze' : 'silver'));
-  const requiredMedals = level.twists === undefined ? attainable : [];
+  const requiredMedals = level.twists === undefined && !isChallenge(level) ? attainable : [];
   for (const medal of requiredMedals.filter((one) => !state.medals.has(one))) {
     const wasAttempted = state.missed.has(medal) || state.missed.has(null);
     createReporter(wasAttempted ? state.remarks : state.faults, null)('noMedal', { medal });
   }
-  if (!isCase) return { faults: state.faults, remarks: state.remarks };
+  if (!isCase(level)) return { faults: state.faults, remarks: state.remarks };
   const blindGolds = Object.fromEntries(blindStrategyIds.map((id) => [id, 0])) as Record<
     BlindStrategyId,
     number
@@ -203,7 +206,8 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   ))
     for (const name of listUnknownConditionNames(world, predicate))
       addFinding('objectiveName', { objective: id, name });
-  if (report.outcome !== 'won') addFinding('notWon', { open: formatUnmetObjectives(report) });
+  if (report.design !== undefined) reportDesignShortfall(session, addFinding);
+  else if (report.outcome !== 'won') addFinding('notWon', { open: formatUnmetObjectives(report) });
   else if (report.medal !== 'gold') addFinding('notGold', { medal: report.medal });
   for (const { step, command, verdict } of run.refused)
     addFinding('stepRefused', { step, command: command.type, code: verdict.reason }, verdict);
@@ -221,6 +225,18 @@ function validateSolution(level: CompiledLevel, seed: number, deep: boolean, sta
   if (run.given < length) addFinding('stepSpare', { given: run.given, length });
   for (const text of listInvariantViolations(world)) addFinding('invariant', { text });
   explainMissingTargets(session, seed, null, state);
+}
+
+/** Explains why the design that the reference solution submitted does not earn gold. */
+function reportDesignShortfall(session: Session, addFinding: FindingReporter): void {
+  const { design, medal } = session.report();
+  const { submitted } = getChallengeState(session.frame().world);
+  if (medal === 'gold' || design === undefined || submitted === null) return;
+  const { cost, downtimeMinutes: minutes } = design;
+  if (minutes !== null) addFinding('designNotGold', { cost, minutes });
+  else
+    for (const problem of evaluateDesign(session.level, submitted).problems)
+      addFinding('designRejected', {}, problem);
 }
 
 function validateAlternative(level: CompiledLevel, id: string, seed: number, state: ValidationState): void {

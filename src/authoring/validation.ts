@@ -10,6 +10,8 @@ export const validationCodes = [
   'faultTarget',
   'notWon',
   'notGold',
+  'designNotGold',
+  'designRejected',
   'alternativeNotGold',
   'alternativeRefused',
   'constraintName',

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
 import type { CommandType } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { instantiateLevel } from '#session';
+import { instantiateLevel, listReferenceDesigns } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
 /** The terms of the formula in docs/level-format.md, in minutes. */
-const MINUTES = { debrief: 1, word: 1 / 150, rackStep: 0.25, fault: 1, cause: 2 };
+const MINUTES = { debrief: 1, word: 1 / 150, rackStep: 0.25, designStep: 0.6, fault: 1, cause: 2 };
 const COACHED = { planning: 0, consoleStep: 0.75 };
 const UNCOACHED = { planning: 5, consoleStep: 1 };
 const MIN_MINUTES = 5;
@@ -28,6 +28,9 @@ function countWords({ texts }: CompiledLevel): number {
 
 function estimateRunMinutes(level: CompiledLevel): number {
   const { reference, setup } = level;
+  const design = listReferenceDesigns(level)[0]?.design;
+  const designSteps =
+    design === undefined ? 0 : design.devices.length + design.cards.length + design.cables.length;
   const rackSteps = reference.filter(({ command }) => rackCommands.includes(command.type)).length;
   const { planning, consoleStep } = level.coach === 'on' ? COACHED : UNCOACHED;
   return (
@@ -36,6 +39,7 @@ function estimateRunMinutes(level: CompiledLevel): number {
     MINUTES.word * countWords(level) +
     MINUTES.rackStep * rackSteps +
     consoleStep * (reference.length - rackSteps) +
+    MINUTES.designStep * designSteps +
     MINUTES.fault * setup.faults.length +
     MINUTES.cause * (setup.causes?.length ?? 0)
   );

@@ -1,13 +1,16 @@
 import { expect, it } from 'vitest';
 import { listInvariantViolations } from '#domain';
-import { createSession, instantiateLevel, runScript } from '#session';
+import { createSession, instantiateLevel, isChallenge, runScript } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from './support.ts';
 
 /** The slow tests already validate each level on seeds 1 to 8. */
 const seed = 9;
 
-it.each(listBuiltInLevelIds())('the reference solution for level %s earns gold', (id) => {
+/** The seed has no effect on a challenge. */
+const ids = listBuiltInLevelIds().filter((id) => !isChallenge(getBuiltInLevel(id)));
+
+it.each(ids)('the reference solution for level %s earns gold', (id) => {
   const level = getBuiltInLevel(id);
   const session = createSession({ level, seed });
   const { refused } = runScript(session, instantiateLevel(level, seed).reference, level.setup.deadlineMs + 1);

@@ -14,6 +14,7 @@ import { accountCommandGenerators } from './account-candidates.ts';
 import { backupCommandGenerators } from './backup-candidates.ts';
 import { connectionCommandGenerators } from './connection-candidates.ts';
 import { databaseCommandGenerators } from './database-candidates.ts';
+import { designCommandGenerators } from './design-candidates.ts';
 import { diskCommandGenerators } from './disk-candidates.ts';
 import { exchangeCommandGenerators } from './exchange-candidates.ts';
 import { commandTypesByFamily } from './families.ts';
@@ -151,6 +152,7 @@ const generators: { readonly [T in CommandType]: CommandGenerator } = {
     rows(world, 'cable').map(({ from }) => ({ type: 'disconnectCable', port: from as PortId })),
   connectCable: cableCommands,
   ...partCommandGenerators,
+  ...designCommandGenerators,
   ...iscsiCommandGenerators,
   pressPowerButton: (world) =>
     each(namesOf(rows(world, 'device')), (device) => ({ type: 'pressPowerButton', device })),

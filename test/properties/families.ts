@@ -224,6 +224,15 @@ const incident = [
   'startRealTime',
 ] as const;
 
+const design = [
+  'returnPart',
+  'copyCabling',
+  'setDesignSheet',
+  'testDesign',
+  'loadDesign',
+  'submitDesign',
+] as const;
+
 export const commandTypesByFamily = {
   cables,
   power,
@@ -237,6 +246,7 @@ export const commandTypesByFamily = {
   goexchange,
   databases,
   incident,
+  design,
 };
 type Listed = (typeof commandTypesByFamily)[keyof typeof commandTypesByFamily][number];
 

@@ -37,6 +37,8 @@ const familyWeights: Readonly<Record<RandomStep['family'], number>> = {
   goexchange: 1,
   databases: 3,
   incident: 1,
+  // These commands need a challenge. See design-edits.slow.test.ts.
+  design: 0,
 };
 
 const family = fc.oneof(

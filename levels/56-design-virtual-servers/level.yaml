@@ -1,0 +1,61 @@
+# yaml-language-server: $schema=../../public/level.schema.json
+id: 56-design-virtual-servers
+chapter: design
+course: { minutes: 40, difficulty: 3, skills: [planning, failover, exchange], buildsOn: [55-design-small-office] }
+examLab: false
+weekday: monday
+starts: "09:00"
+deadline: 8760h
+horizon: 8760h
+mailUsers: 3600
+certification: [70-293.plan-clusters, 70-285.availability]
+tools: [cluster-administrator, network-connections, command-prompt]
+
+challenge:
+  budget: 56000
+  targetMinutes: 40
+  maxUsersPerVirtualServer: 2000
+  catalog:
+    storage-array-mirror: { price: 10000 }
+
+devices:
+  - { name: DC1, model: server-1u, rack: B, unit: 1 }
+  - { name: FEED1, model: building-feed, rack: A, unit: 1 }
+
+shelf:
+  units: 16
+  devices:
+    - { model: server-2u-pci }
+    - { model: server-2u }
+    - { model: server-1u }
+    - { model: controller-2u }
+    - { model: storage-array }
+    - { model: storage-array-mirror }
+    - { model: fc-switch-8 }
+    - { model: fc-switch-16 }
+    - { model: uplink-switch-16 }
+    - { model: core-switch-24 }
+    - { model: lan-switch-16 }
+    - { model: hub-8 }
+    - { model: building-feed }
+    - { model: pdu-12 }
+    - { model: ups-small }
+    - { model: ups-large }
+  cards:
+    - { card: network }
+    - { card: hba }
+
+computers: []
+
+directory:
+  domain: corp.example
+  netbiosName: CORP
+  controller: DC1
+  controllerAddress: 10.1.0.10
+  gateway: 10.1.0.1
+  exchangePrepared: true
+  administrativeGroups: [First Administrative Group]
+  routingGroups: [First Routing Group]
+
+objectives:
+  - { id: design, need: { kind: designSubmitted } }

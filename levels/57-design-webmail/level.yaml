@@ -1,0 +1,60 @@
+# yaml-language-server: $schema=../../public/level.schema.json
+id: 57-design-webmail
+chapter: design
+course: { minutes: 40, difficulty: 3, skills: [planning, balancing, networks], buildsOn: [55-design-small-office] }
+examLab: false
+weekday: monday
+starts: "09:00"
+deadline: 8760h
+horizon: 8760h
+mailUsers: 1500
+clients: { outlook: 1, owa: 3 }
+certification: [70-293.plan-balancing, 70-285.availability]
+tools: [cluster-administrator, network-connections, command-prompt]
+
+challenge:
+  budget: 43000
+  targetMinutes: 75
+  needsFrontEnds: true
+  catalog:
+    building-feed: { failuresPerYear: 0.5 }
+    uplink-switch-16: { failuresPerYear: 0.5 }
+
+devices:
+  - { name: DC1, model: server-1u, rack: B, unit: 1 }
+  - { name: FEED1, model: building-feed, rack: A, unit: 1 }
+
+shelf:
+  units: 16
+  devices:
+    - { model: server-2u-pci }
+    - { model: server-2u }
+    - { model: web-server-1u }
+    - { model: server-1u }
+    - { model: controller-2u }
+    - { model: storage-array }
+    - { model: uplink-switch-16 }
+    - { model: core-switch-24 }
+    - { model: hub-8 }
+    - { model: building-feed }
+    - { model: pdu-12 }
+    - { model: ups-small }
+    - { model: ups-large }
+  cards:
+    - { card: network }
+    - { card: hba }
+
+computers: []
+
+directory:
+  domain: corp.example
+  netbiosName: CORP
+  controller: DC1
+  controllerAddress: 10.1.0.10
+  gateway: 10.1.0.1
+  exchangePrepared: true
+  administrativeGroups: [First Administrative Group]
+  routingGroups: [First Routing Group]
+
+objectives:
+  - { id: design, need: { kind: designSubmitted } }

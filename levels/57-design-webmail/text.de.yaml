@@ -1,0 +1,46 @@
+title: Entwurf für eine Hochschule
+summary: >-
+  An einer Hochschule lesen die meisten Benutzer ihre E-Mails im Browser. Halten Sie den gesamten Weg zu ihren
+  Postfächern verfügbar.
+briefing:
+  - >-
+    Kunde: Das Ridgeview College hat 1.500 Benutzer, von denen drei Viertel Outlook Web Access verwenden. Die
+    Sicherheitsrichtlinie erlaubt keine direkten Verbindungen von Browsern zu einem Postfachserver.
+  - >-
+    Standort: Im Serverraum gibt es zwei Racks, einen Domänencontroller und eine Stromeinspeisung. Der Campus
+    hat ein eigenes Kraftwerk, daher fällt der Strom nur etwa alle zwei Jahre aus. Allerdings stören
+    Bauarbeiten häufig die gewöhnlichen Uplinks.
+  - >-
+    Aufgabe: Entwerfen Sie ein System, das im Budget bleibt und die Zielvorgabe für die Ausfallzeit erfüllt.
+    Kaufen und verkabeln Sie die Teile, füllen Sie das Entwurfsblatt aus, und wählen Sie dann „Erstellen und
+    testen“. Sie können beliebig oft testen, bevor Sie einen Entwurf einreichen.
+objectives:
+  design:
+    title: Einen Entwurf einreichen, der die Anforderungen erfüllt
+    hints:
+      - >-
+        Die Ausfallraten unterscheiden sich von denen anderer Kunden. Lesen Sie sie unter „Teile“ nach, bevor
+        Sie etwas kaufen.
+      - >-
+        Ein Browser braucht einen Front-End-Server, einen Switch, einen Domänencontroller und einen
+        Postfachserver. Zwei gleichartige Geräte helfen nicht, wenn beide vom selben Switch abhängen.
+      - - >-
+          Erstellen Sie einen Cluster mit zwei Knoten und einem virtuellen Server. Bauen Sie in jeden Knoten
+          zwei Netzwerkkarten und einen HBA ein.
+        - >-
+          Kaufen Sie zwei Uplink-Switches, verbinden Sie sie miteinander, und schließen Sie jeden Knoten an
+          beide an.
+        - >-
+          Schließen Sie an jeden Switch einen Front-End-Server und einen Domänencontroller an. Versorgen Sie
+          alle Geräte über eine PDU.
+designs:
+  solution: Zwei Switches ohne USV
+  core-switch: Ein Core-Switch und eine kleine USV
+lessons:
+  - >-
+    Front-End-Server speichern keine Daten. Der Netzwerklastenausgleich schützt sie daher für einen Bruchteil
+    der Kosten eines Clusterknotens. Ein einzelner Front-End-Server würde den Nutzen des Clusters weitgehend
+    aufheben.
+  - >-
+    Der richtige Entwurf hängt vom Standort ab. Bei zuverlässiger Stromversorgung bringt eine große USV
+    weniger Verfügbarkeit als ein zweiter Switch.

@@ -1,0 +1,41 @@
+title: Design for a college
+summary: >-
+  Most users at a college read their email in a browser. Keep the whole path to their mailboxes available.
+briefing:
+  - >-
+    Customer: Ridgeview College has 1,500 users, and three out of four use Outlook Web Access. Its security
+    policy does not allow browsers to connect directly to a mailbox server.
+  - >-
+    Site: The server room has two racks, one domain controller and one building power feed. The campus has its
+    own power plant, so the power fails only about once in two years. However, construction work often
+    disrupts the ordinary network uplinks.
+  - >-
+    Task: Design a system that stays within the budget and meets the downtime target. Buy and cable the parts,
+    fill in the design sheet, and then select “Build and test”. You can test as often as you like before you
+    submit a design.
+objectives:
+  design:
+    title: Submit a design that meets the brief
+    hints:
+      - >-
+        The failure rates differ from those of other customers. Read them under “Parts” before you buy
+        anything.
+      - >-
+        A browser needs a front-end server, a switch, a domain controller and a mailbox server. Two of a kind
+        do not help if both depend on the same switch.
+      - - >-
+          Build a two-node cluster with one virtual server. Give each node two network cards and an HBA.
+        - Buy two uplink switches, connect them to each other, and connect each node to both.
+        - >-
+          Connect one front-end server and one domain controller to each switch. Power everything from one
+          PDU.
+designs:
+  solution: Two switches without a UPS
+  core-switch: One core switch and a small UPS
+lessons:
+  - >-
+    Front-end servers hold no data, so Network Load Balancing protects them at a fraction of the cost of a
+    cluster node. A single front-end server would undo most of what the cluster achieves.
+  - >-
+    The right design depends on the site. Where the power is reliable, a large UPS buys less availability than
+    a second switch does.

@@ -1,0 +1,61 @@
+# yaml-language-server: $schema=../../public/level.schema.json
+id: 58-design-two-sites
+chapter: design
+course: { minutes: 45, difficulty: 3, skills: [planning, quorum, storage], buildsOn: [55-design-small-office] }
+examLab: false
+weekday: monday
+starts: "09:00"
+deadline: 8760h
+horizon: 8760h
+mailUsers: 1200
+sites: { Portland: [A], Salem: [B] }
+certification: [70-293.plan-clusters, 70-285.availability]
+tools: [cluster-administrator, network-connections, command-prompt]
+
+challenge:
+  budget: 70000
+  targetMinutes: 15
+  siteFailure: { failuresPerYear: 0.2, repair: 72h }
+
+devices:
+  - { name: DC1, model: server-1u, rack: A, unit: 9 }
+  - { name: FEED1, model: building-feed, rack: A, unit: 1 }
+  - { name: FEED2, model: building-feed, rack: B, unit: 1 }
+
+shelf:
+  units: 20
+  devices:
+    - { model: server-2u-pci }
+    - { model: server-2u }
+    - { model: server-1u }
+    - { model: controller-2u }
+    - { model: storage-array }
+    - { model: storage-array-mirror }
+    - { model: fc-switch-8 }
+    - { model: fc-switch-16 }
+    - { model: uplink-switch-16 }
+    - { model: core-switch-24 }
+    - { model: lan-switch-16 }
+    - { model: hub-8 }
+    - { model: building-feed }
+    - { model: pdu-12 }
+    - { model: ups-small }
+    - { model: ups-large }
+  cards:
+    - { card: network }
+    - { card: hba }
+
+computers: []
+
+directory:
+  domain: corp.example
+  netbiosName: CORP
+  controller: DC1
+  controllerAddress: 10.1.0.10
+  gateway: 10.1.0.1
+  exchangePrepared: true
+  administrativeGroups: [First Administrative Group]
+  routingGroups: [First Routing Group]
+
+objectives:
+  - { id: design, need: { kind: designSubmitted } }

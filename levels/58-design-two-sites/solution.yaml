@@ -1,0 +1,107 @@
+# The debrief plots these designs after a success.
+steps:
+  - name: design
+    do:
+      type: loadDesign
+      design:
+        devices:
+          - { name: NODE1, model: server-2u-pci, rack: A, unit: 19 }
+          - { name: NODE2, model: server-2u-pci, rack: B, unit: 19 }
+          - { name: DC2, model: server-1u, rack: B, unit: 18 }
+          - { name: LAN-SW1, model: uplink-switch-16, rack: A, unit: 18 }
+          - { name: LAN-SW2, model: uplink-switch-16, rack: B, unit: 17 }
+          - { name: ARRAY1, model: storage-array-mirror, rack: A, unit: 15 }
+          - { name: ARRAY2, model: storage-array-mirror, rack: B, unit: 14 }
+          - { name: PDU1, model: pdu-12, rack: A, unit: 2 }
+          - { name: PDU2, model: pdu-12, rack: B, unit: 2 }
+        cards:
+          - { device: NODE1, slot: 1, card: network }
+          - { device: NODE1, slot: 2, card: hba }
+          - { device: NODE2, slot: 1, card: network }
+          - { device: NODE2, slot: 2, card: hba }
+        cables:
+          - { kind: lan, from: LAN-SW1/1, to: LAN-SW2/1 }
+          - { kind: lan, from: DC1/nic1, to: LAN-SW1/2 }
+          - { kind: lan, from: NODE1/nic1, to: LAN-SW1/3 }
+          - { kind: lan, from: NODE2/nic1, to: LAN-SW2/2 }
+          - { kind: lan, from: DC2/nic1, to: LAN-SW2/3 }
+          - { kind: crossover, from: NODE1/nic2, to: NODE2/nic2 }
+          - { kind: fc, from: ARRAY1/a0, to: ARRAY2/a0 }
+          - { kind: fc, from: NODE1/hba1, to: ARRAY1/a1 }
+          - { kind: fc, from: NODE2/hba1, to: ARRAY2/a1 }
+          - { kind: power, from: FEED1/out1, to: PDU1/psu1 }
+          - { kind: power, from: PDU1/out1, to: DC1/psu1 }
+          - { kind: power, from: PDU1/out2, to: NODE1/psu1 }
+          - { kind: power, from: PDU1/out3, to: LAN-SW1/psu1 }
+          - { kind: power, from: PDU1/out4, to: ARRAY1/psu1 }
+          - { kind: power, from: FEED2/out1, to: PDU2/psu1 }
+          - { kind: power, from: PDU2/out1, to: NODE2/psu1 }
+          - { kind: power, from: PDU2/out2, to: DC2/psu1 }
+          - { kind: power, from: PDU2/out3, to: LAN-SW2/psu1 }
+          - { kind: power, from: PDU2/out4, to: ARRAY2/psu1 }
+        sheet:
+          quorum: disk
+          array: ARRAY1
+          mirror: ARRAY2
+          virtualServers:
+            - { activeNode: NODE1, standbyNodes: [NODE2] }
+          failoverThreshold: 10
+          allowsFailback: false
+          consoleChanges: []
+  - { do: { type: submitDesign } }
+
+alternatives:
+  - id: both-active
+    leaveOut: [design]
+    insert:
+      - after: start
+        steps:
+          - name: design
+            do:
+              type: loadDesign
+              design:
+                devices:
+                  - { name: NODE1, model: server-2u-pci, rack: A, unit: 19 }
+                  - { name: NODE2, model: server-2u-pci, rack: B, unit: 19 }
+                  - { name: DC2, model: server-1u, rack: B, unit: 18 }
+                  - { name: LAN-SW1, model: uplink-switch-16, rack: A, unit: 18 }
+                  - { name: LAN-SW2, model: uplink-switch-16, rack: B, unit: 17 }
+                  - { name: ARRAY1, model: storage-array-mirror, rack: A, unit: 15 }
+                  - { name: ARRAY2, model: storage-array-mirror, rack: B, unit: 14 }
+                  - { name: UPS1, model: ups-large, rack: A, unit: 2 }
+                  - { name: UPS2, model: ups-large, rack: B, unit: 2 }
+                cards:
+                  - { device: NODE1, slot: 1, card: network }
+                  - { device: NODE1, slot: 2, card: hba }
+                  - { device: NODE2, slot: 1, card: network }
+                  - { device: NODE2, slot: 2, card: hba }
+                cables:
+                  - { kind: lan, from: LAN-SW1/1, to: LAN-SW2/1 }
+                  - { kind: lan, from: DC1/nic1, to: LAN-SW1/2 }
+                  - { kind: lan, from: NODE1/nic1, to: LAN-SW1/3 }
+                  - { kind: lan, from: NODE2/nic1, to: LAN-SW2/2 }
+                  - { kind: lan, from: DC2/nic1, to: LAN-SW2/3 }
+                  - { kind: crossover, from: NODE1/nic2, to: NODE2/nic2 }
+                  - { kind: fc, from: ARRAY1/a0, to: ARRAY2/a0 }
+                  - { kind: fc, from: NODE1/hba1, to: ARRAY1/a1 }
+                  - { kind: fc, from: NODE2/hba1, to: ARRAY2/a1 }
+                  - { kind: power, from: FEED1/out1, to: UPS1/psu1 }
+                  - { kind: power, from: UPS1/out1, to: DC1/psu1 }
+                  - { kind: power, from: UPS1/out2, to: NODE1/psu1 }
+                  - { kind: power, from: UPS1/out3, to: LAN-SW1/psu1 }
+                  - { kind: power, from: UPS1/out4, to: ARRAY1/psu1 }
+                  - { kind: power, from: FEED2/out1, to: UPS2/psu1 }
+                  - { kind: power, from: UPS2/out1, to: NODE2/psu1 }
+                  - { kind: power, from: UPS2/out2, to: DC2/psu1 }
+                  - { kind: power, from: UPS2/out3, to: LAN-SW2/psu1 }
+                  - { kind: power, from: UPS2/out4, to: ARRAY2/psu1 }
+                sheet:
+                  quorum: disk
+                  array: ARRAY1
+                  mirror: ARRAY2
+                  virtualServers:
+                    - { activeNode: NODE1, standbyNodes: [NODE2] }
+                    - { activeNode: NODE2, standbyNodes: [NODE1] }
+                  failoverThreshold: 10
+                  allowsFailback: false
+                  consoleChanges: []

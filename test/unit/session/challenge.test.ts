@@ -1,0 +1,191 @@
+import { describe, expect, it } from 'vitest';
+import type { Command } from '#domain';
+import type { CompiledLevel } from '#levels';
+import {
+  awardDesignMedal,
+  buildDesign,
+  createSession,
+  DESIGN_SEED,
+  evaluateDesign,
+  getBill,
+  getChallengeRules,
+  getOutcome,
+  getStage,
+  listReferenceDesigns,
+  listTestStates,
+  reportAsItStands,
+} from '#session';
+import { getBuiltInLevel } from '../../levels/support.ts';
+import { getCurrentDesign, startWithDesign, startWithRecipe } from '../../support/designs/challenges.ts';
+import type { Recipe } from '../../support/designs/design-recipe.ts';
+
+const office = getBuiltInLevel('55-design-small-office');
+const virtualServers = getBuiltInLevel('56-design-virtual-servers');
+const webmail = getBuiltInLevel('57-design-webmail');
+const twoSites = getBuiltInLevel('58-design-two-sites');
+const inherited = getBuiltInLevel('59-design-inherited-cluster');
+
+function createDesignWith(level: CompiledLevel, recipe: Partial<Recipe>, ...edits: readonly Command[]) {
+  const session = startWithRecipe(level, recipe);
+  for (const edit of edits) expect(session.submit(edit)).toMatchObject({ ok: true });
+  return getCurrentDesign(session);
+}
+
+const unplug = (port: `${string}/${string}`): Command => ({ type: 'disconnectCable', port });
+const withConsoleChanges = (...consoleChanges: readonly Command[]): Command => ({
+  type: 'setDesignSheet',
+  sheet: { consoleChanges },
+});
+
+describe('the bill', () => {
+  it("does not charge for the customer's devices and licenses", () => {
+    const design = createDesignWith(inherited, { server: 'server-2u', circuits: ['ups-small'] });
+    expect(getBill(inherited, design)).toEqual({ lines: [], total: 0 });
+  });
+
+  it('charges for each cable between the sites, and for mirroring', () => {
+    const { lines } = getBill(twoSites, createDesignWith(twoSites, { sites: 2, isMirrored: true }));
+    expect(lines).toContainEqual({ kind: 'siteLink', quantity: 3, unitPrice: 3_000 });
+    expect(lines).toContainEqual({ kind: 'license', license: 'mirroring', quantity: 1, unitPrice: 6_000 });
+  });
+});
+
+describe('the build', () => {
+  it('rejects an empty design', () => {
+    const { problems, scores } = evaluateDesign(
+      office,
+      getCurrentDesign(createSession({ level: office, seed: 1 })),
+    );
+    expect(problems.map(({ reason }) => reason)).toEqual(['design.noNodes', 'design.noArray']);
+    expect(scores).toEqual({ cost: 0, downtimeMinutes: null });
+  });
+
+  const sheet = (fields: Extract<Command, { type: 'setDesignSheet' }>['sheet']): Command => ({
+    type: 'setDesignSheet',
+    sheet: fields,
+  });
+  const onNode1 = { activeNode: 'NODE1', standbyNodes: [] };
+  const powerFromSalem: Command = {
+    type: 'connectCable',
+    cableKind: 'power',
+    from: 'FEED2/out4',
+    to: 'NODE1/psu2',
+  };
+
+  it.each<[string, object, CompiledLevel, Partial<Recipe>, readonly Command[]]>([
+    ['design.unpowered', { devices: 'NODE2' }, office, {}, [unplug('NODE2/psu1')]],
+    ['design.notOnClientNetwork', { devices: 'NODE2' }, office, {}, [unplug('NODE2/nic1')]],
+    ['design.noHeartbeatNetwork', { devices: 'NODE1, NODE2' }, office, {}, [unplug('NODE2/nic2')]],
+    ['design.noStoragePath', { devices: 'NODE2' }, office, {}, [unplug('NODE2/hba1')]],
+    ['design.noVirtualServer', {}, office, {}, [sheet({ virtualServers: [] })]],
+    [
+      'design.sharedActiveNode',
+      { node: 'NODE1' },
+      office,
+      {},
+      [sheet({ virtualServers: [onNode1, onNode1] })],
+    ],
+    ['design.unknownDevice', { name: 'DC1' }, office, {}, [sheet({ array: 'DC1' })]],
+    ['design.mirrorsItself', {}, office, {}, [sheet({ mirror: 'ARRAY1' })]],
+    ['design.tooManyUsers', { needed: 2 }, virtualServers, {}, []],
+    ['design.noFrontEnd', {}, webmail, {}, []],
+    ['design.powerAcrossSites', { to: 'NODE1/psu2' }, twoSites, {}, [powerFromSalem]],
+    ['mirror.noPath', {}, twoSites, { sites: 2, isMirrored: true }, [unplug('ARRAY1/a0')]],
+  ])('reports %s', (reason, params, level, recipe, edits) => {
+    expect(buildDesign(level, createDesignWith(level, recipe, ...edits))).toMatchObject({
+      error: [{ reason, params }],
+    });
+  });
+
+  it('rejects three virtual servers on three nodes (E-60)', () => {
+    const design = createDesignWith(virtualServers, { virtualServers: 3, passiveNodes: 0 });
+    expect(buildDesign(virtualServers, design)).toMatchObject({
+      error: [{ command: { type: 'createResource' } }],
+    });
+  });
+
+  it('replays console changes, and names the one that is rejected', () => {
+    const rename: Command = { type: 'setGroupProperties', group: 'EVS1', description: 'Partners' };
+    const built = buildDesign(office, createDesignWith(office, {}, withConsoleChanges(rename)));
+    const world = built.ok ? createSession({ level: built.value, seed: DESIGN_SEED }).frame().world : null;
+    expect(Object.values(world?.entities.group ?? {})).toContainEqual(
+      expect.objectContaining({ name: 'EVS1', description: 'Partners' }),
+    );
+    const design = createDesignWith(office, {}, withConsoleChanges(rename, { ...rename, group: 'EVS9' }));
+    expect(buildDesign(office, design)).toMatchObject({ error: [{ consoleChange: 1 }] });
+  });
+
+  it('rejects a console change that would bypass the bill', () => {
+    const cable: Command = { type: 'connectCable', cableKind: 'power', from: 'FEED1/out4', to: 'NODE1/psu2' };
+    expect(buildDesign(office, createDesignWith(office, {}, withConsoleChanges(cable)))).toMatchObject({
+      error: [{ reason: 'design.notASetting', consoleChange: 0 }],
+    });
+  });
+});
+
+describe('expected downtime', () => {
+  it('is the sum of each failure rate times the measured loss, up to the repair time', () => {
+    const { trials, scores } = evaluateDesign(office, createDesignWith(office, { circuits: ['ups-small'] }));
+    const find = (name: string) => trials.find(({ part }) => part.kind === 'device' && part.name === name);
+    // Four 30-minute power outages, of which the battery covers 10 minutes each.
+    expect(find('FEED1')).toMatchObject({ recovered: false, minutesPerYear: 4 * 20 });
+    expect(find('NODE2')).toMatchObject({ recovered: true, minutesPerYear: 0 });
+    expect(find('NODE1')?.minutesPerYear).toBeGreaterThan(1);
+    expect(find('NODE1')?.minutesPerYear).toBeLessThan(5);
+    expect(scores.downtimeMinutes).toBeCloseTo(
+      trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0),
+      1,
+    );
+  });
+
+  it('weights each maintenance state by its share of the year', () => {
+    const maintenance = [{ id: 'patching', hoursPerYear: 876 }];
+    const challenge = { ...getChallengeRules(office), maintenance };
+    const level = { ...office, setup: { ...office.setup, challenge } };
+    const design = createDesignWith(level, {});
+    const built = buildDesign(level, design);
+    expect(built.ok && listTestStates(level, design, built.value).map(({ share }) => share)).toEqual([
+      0.9, 0.1,
+    ]);
+    const survivor = evaluateDesign(level, design).trials.find(
+      (trial) => trial.maintenance !== null && trial.part.kind === 'device' && trial.part.name === 'NODE2',
+    );
+    expect(survivor?.minutesPerYear).toBeCloseTo(0.1 * 240);
+    expect(evaluateDesign(level, createDesignWith(level, { passiveNodes: 0 })).problems).toEqual([
+      { reason: 'design.maintenanceOutage', params: { device: 'NODE1' } },
+    ]);
+  });
+});
+
+describe('the report', () => {
+  const { budget, targetMinutes } = getChallengeRules(office);
+
+  it.each([
+    [budget, targetMinutes, 'gold'],
+    [budget + 1, targetMinutes, 'silver'],
+    [budget, targetMinutes * 1.5, 'silver'],
+    [budget * 1.25, targetMinutes * 3, 'bronze'],
+    [budget * 1.25 + 1, 0, 'none'],
+    [0, null, 'none'],
+  ])('awards a cost of %d and a downtime of %d the medal %s', (cost, downtimeMinutes, medal) => {
+    expect(awardDesignMedal(getChallengeRules(office), { cost, downtimeMinutes })).toBe(medal);
+  });
+
+  it('counts a design without a medal as a failed run that meets no objective', () => {
+    const session = createSession({ level: office, seed: 1 });
+    session.submit({ type: 'submitDesign' });
+    expect(getOutcome(session)).toBe('lost');
+    expect(session.report()).toMatchObject({ medal: 'none', objectives: [{ metAtMs: null }] });
+  });
+
+  it('grades an unfinished run by the design that was tested last', () => {
+    const [solution] = listReferenceDesigns(office);
+    const session = startWithDesign(office, solution?.design ?? getCurrentDesign(startWithRecipe(office)));
+    const untested = getStage(session.frame().world);
+    expect(reportAsItStands(session)).toMatchObject({ outcome: 'running', medal: 'none' });
+    session.submit({ type: 'testDesign' });
+    session.submit({ type: 'returnPart', device: 'ARRAY1' });
+    expect(getStage(session.frame().world)).not.toBe(untested);
+    expect(reportAsItStands(session)).toMatchObject({ outcome: 'won', medal: 'gold', floorUserMs: null });
+  });
+});
