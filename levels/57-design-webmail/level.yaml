@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 57-design-webmail
 chapter: design
-course: { minutes: 40, difficulty: 3, skills: [planning, balancing, networks], buildsOn: [55-design-small-office] }
+course: { minutes: 30, difficulty: 3, skills: [planning, balancing, networks], buildsOn: [55-design-small-office] }
 examLab: false
 weekday: monday
 starts: "09:00"

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 58-design-two-sites
 chapter: design
-course: { minutes: 45, difficulty: 3, skills: [planning, quorum, storage], buildsOn: [55-design-small-office] }
+course: { minutes: 30, difficulty: 3, skills: [planning, quorum, storage], buildsOn: [55-design-small-office] }
 examLab: false
 weekday: monday
 starts: "09:00"

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../public/level.schema.json
 id: 60-design-for-maintenance
 chapter: design
-course: { minutes: 50, difficulty: 3, skills: [planning, failover, exchange], buildsOn: [56-design-virtual-servers] }
+course: { minutes: 55, difficulty: 3, skills: [planning, failover, exchange], buildsOn: [56-design-virtual-servers] }
 examLab: false
 weekday: monday
 starts: "09:00"

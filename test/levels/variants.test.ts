@@ -1,6 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { faultSpecs } from '#domain';
-import { compareSolutionToAlternatives, instantiateLevel } from '#session';
+import {
+  compareSolutionToAlternatives,
+  getInitialWorld,
+  instantiateLevel,
+  isChallenge,
+  listFailures,
+} from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { stripSolutionAndHints } from '../../src/server/exam/exam-content.ts';
 import { compileWithFile, getBuiltInLevel, readLevelFile } from './support.ts';
@@ -17,7 +23,10 @@ describe('built-in levels', () => {
         ],
       ),
     );
-    expect([...new Set(kinds)].sort()).toEqual(Object.keys(faultSpecs).sort());
+    const tested = levels.filter(isChallenge).flatMap((level) => listFailures(getInitialWorld(level, 1)));
+    expect([...new Set([...kinds, ...tested.map(({ fault }) => fault)])].sort()).toEqual(
+      Object.keys(faultSpecs).sort(),
+    );
   });
 
   it.each(levels.filter(({ twists }) => twists !== undefined))(

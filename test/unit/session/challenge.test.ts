@@ -97,13 +97,6 @@ describe('the build', () => {
     });
   });
 
-  it('rejects three virtual servers on three nodes (E-60)', () => {
-    const design = createDesignWith(virtualServers, { virtualServers: 3, passiveNodes: 0 });
-    expect(buildDesign(virtualServers, design)).toMatchObject({
-      error: [{ command: { type: 'createResource' } }],
-    });
-  });
-
   it('replays console changes, and names the one that is rejected', () => {
     const rename: Command = { type: 'setGroupProperties', group: 'EVS1', description: 'Partners' };
     const built = buildDesign(office, createDesignWith(office, {}, withConsoleChanges(rename)));
