@@ -11,11 +11,11 @@ import {
 } from './plot-layout.ts';
 import './design-results.css';
 
-/** The outline of each kind of point, within a square from -6 to 6. */
+/** The outline of each kind of point, centered on the origin. The current design shows behind any other point. */
 const shapes: Readonly<Record<PlotPoint['kind'], string>> = {
   attempt: 'M-5 0a5 5 0 1 0 10 0a5 5 0 1 0-10 0',
-  current: 'M0-8 8 0 0 8-8 0Z',
-  reference: 'M0-7 6.5 5H-6.5Z',
+  current: 'M0-10 10 0 0 10-10 0Z',
+  reference: 'M0-6.5 6 4.5H-6Z',
   trainee: 'M-5-5H5V5H-5Z',
 };
 
@@ -58,7 +58,7 @@ export function DesignPlot({ goal, points }: DesignPlotProps) {
       <ul className="design-plot-legend">
         {[...new Set(layout?.points.map(({ kind }) => kind))].map((kind) => (
           <li key={kind}>
-            <svg viewBox="-9 -9 18 18" aria-hidden="true">
+            <svg viewBox="-10 -10 20 20" aria-hidden="true">
               <path d={shapes[kind]} data-kind={kind} />
             </svg>
             {t(`plot.kind.${kind}`)}
@@ -115,7 +115,7 @@ function Points({
       {points.map(({ id, kind, x, y, label, scores, labelBox: box, isOffScale }) => (
         <g key={id}>
           <title>{`${label}: ${formatDollars(scores.cost)}, ${formatDowntime(scores.downtimeMinutes)}`}</title>
-          {box?.isDistant && (
+          {box && (
             <line
               className="design-plot-axis"
               x1={x}

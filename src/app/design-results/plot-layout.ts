@@ -25,7 +25,7 @@ export interface PlacedPoint extends PlotPoint {
   /** Whether the point lies beyond an axis, and is drawn at its end instead. */
   readonly isOffScale: boolean;
   /** Null if no position near the point is free. */
-  readonly labelBox: (Box & { readonly text: string; readonly isDistant: boolean }) | null;
+  readonly labelBox: (Box & { readonly text: string }) | null;
 }
 
 interface Tick {
@@ -87,7 +87,7 @@ function placeLabel(point: PlacedPoint, area: Box, taken: Box[], fontSize: numbe
   const maxLength = Math.min(MAX_LABEL_LENGTH, Math.floor((0.8 * area.width) / fontSize / CHARACTER_WIDTH));
   const text = point.label.length > maxLength ? `${point.label.slice(0, maxLength - 1)}…` : point.label;
   const [width, height] = [(text.length + 0.5) * fontSize * CHARACTER_WIDTH, fontSize * 1.2];
-  for (const distance of [0.8, 2, 3.3, 4.6])
+  for (const distance of [1.1, 2.3, 3.6, 4.9])
     for (const [dx, dy] of directions) {
       const gap = distance * fontSize;
       const x = clamp(point.x + dx * gap + ((dx - 1) * width) / 2, area.x + 2, area.x + area.width - width);
@@ -95,7 +95,7 @@ function placeLabel(point: PlacedPoint, area: Box, taken: Box[], fontSize: numbe
       const fits = box.y >= area.y && box.y + height <= area.y + area.height;
       if (!fits || taken.some((other) => overlaps(box, other))) continue;
       taken.push(box);
-      return { ...box, text, isDistant: distance > 1 };
+      return { ...box, text };
     }
   return null;
 }

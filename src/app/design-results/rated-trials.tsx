@@ -24,7 +24,7 @@ export function RatedTrials(props: {
   const render = ({ minutesPerYear, maintenance }: RatedTrial) => (
     <>
       <span className="design-minutes">
-        {formatMinutes(minutesPerYear)}
+        <span>{formatMinutes(minutesPerYear)}</span>
         <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
           <rect width={minutesPerYear / largest} height={1} />
         </svg>

@@ -87,7 +87,7 @@ describe('the text of a result', () => {
       .map((trial) => explainRisk(test, trial));
     for (const pattern of [
       /^DC1 is the only running domain controller/,
-      /^ARRAY1 holds the only copy of the shared disks/,
+      /^If ARRAY1 fails, there is no other copy of the shared disks/,
       /^When NODE1 fails, service returns automatically/,
       /NODE1.* get their power only through FEED1\. This failure occurs about 4 times a year/,
     ])
