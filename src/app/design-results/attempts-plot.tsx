@@ -31,10 +31,11 @@ export function AttemptsPlot(props: {
     }));
   if (graded !== null && !entries.some(({ kind }) => kind === 'current'))
     entries.push({ id: 'submitted', label: t('submitted'), kind: 'current', design: graded });
-  for (const { id, design } of props.showsReferences ? listReferenceDesigns(level) : [])
+  for (const [index, { id, design }] of (props.showsReferences ? listReferenceDesigns(level) : []).entries())
     entries.push({
       id: `reference ${id}`,
       label: labels?.[id] ?? t('plot.kind.reference'),
+      shortLabel: String.fromCharCode('A'.charCodeAt(0) + index),
       kind: 'reference',
       design,
     });

@@ -64,6 +64,9 @@ export function DesignPlot({ goal, points }: DesignPlotProps) {
             {t(`plot.kind.${kind}`)}
           </li>
         ))}
+        {points.map(
+          ({ id, label, shortLabel }) => shortLabel && <li key={id}>{`${shortLabel}: ${label}`}</li>,
+        )}
         {layout?.points.some(({ isOffScale }) => isOffScale) && <li>{t('plot.offScale')}</li>}
         {unbuilt > 0 && <li>{t('plot.unbuilt', { count: unbuilt })}</li>}
       </ul>

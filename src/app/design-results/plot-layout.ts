@@ -3,6 +3,8 @@ import type { DesignScores } from '#domain';
 export interface PlotPoint {
   readonly id: string;
   readonly label: string;
+  /** Replaces a long label next to the point. The legend explains it. */
+  readonly shortLabel?: string;
   readonly kind: 'attempt' | 'current' | 'reference' | 'trainee';
   readonly scores: DesignScores;
 }
@@ -85,7 +87,8 @@ const directions = [
 
 function placeLabel(point: PlacedPoint, area: Box, taken: Box[], fontSize: number): PlacedPoint['labelBox'] {
   const maxLength = Math.min(MAX_LABEL_LENGTH, Math.floor((0.8 * area.width) / fontSize / CHARACTER_WIDTH));
-  const text = point.label.length > maxLength ? `${point.label.slice(0, maxLength - 1)}…` : point.label;
+  const label = point.shortLabel ?? point.label;
+  const text = label.length > maxLength ? `${label.slice(0, maxLength - 1)}…` : label;
   const [width, height] = [(text.length + 0.5) * fontSize * CHARACTER_WIDTH, fontSize * 1.2];
   for (const distance of [1.1, 2.3, 3.6, 4.9])
     for (const [dx, dy] of directions) {

@@ -34,6 +34,7 @@ export function listPowerFeeds({ devices, links }: Cabling) {
       source: name,
       outlets: links
         .flatMap(({ ends: [a, b] }) => (a.device === name ? [[a, b]] : b.device === name ? [[b, a]] : []))
+        .filter(([outlet]) => outlet?.port.startsWith('OUT'))
         .map(([outlet, supply]) =>
           `${outlet?.port} → ${supply?.device} ${supply?.port}`.replaceAll(' ', '\u00a0'),
         )
