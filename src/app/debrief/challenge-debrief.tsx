@@ -27,6 +27,7 @@ import { ContinueLink } from '../shell/continue-link.tsx';
 import { formatAvailability, formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import { DebriefHeading } from './debrief-header.tsx';
 import type { DebriefViewProps } from './debrief-props.ts';
+import { ExportRunButton } from './export-run-button.tsx';
 import { TextListCard } from './run-review.tsx';
 import { ShareResultCard } from './share-result.tsx';
 
@@ -96,6 +97,11 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
         )}
         {test?.status === 'finished' && <Failures session={session} test={test} />}
         {isOver && isScored && back === undefined && <ShareResultCard session={session} />}
+        {isOver && (
+          <div className="app-row">
+            <ExportRunButton session={session} />
+          </div>
+        )}
       </main>
     </div>
   );

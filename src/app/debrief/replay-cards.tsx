@@ -2,11 +2,11 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import type { Session } from '#session';
 import { formatSimulatedClock } from '../play/clock-text.ts';
-import { downloadJson } from '../shell/download.ts';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import type { EventFormatter } from './event-formatter.ts';
 import { createEventFormatter } from './event-formatter.ts';
 import { DebriefEventList } from './event-log.tsx';
+import { ExportRunButton } from './export-run-button.tsx';
 import type { ReferenceRun } from './replay-worker.ts';
 import { WorldSnapshotView } from './snapshot-views.tsx';
 import { DebriefTimeline } from './timeline.tsx';
@@ -64,13 +64,7 @@ export function ReplayCards({
             {t(classRun === undefined ? 'actions.fork' : 'actions.forkUngraded')}
           </button>
         )}
-        <button
-          type="button"
-          className="app-button"
-          onClick={() => downloadJson(`${session.level.id}-${session.seed}.json`, session.save())}
-        >
-          {t('actions.export')}
-        </button>
+        <ExportRunButton session={session} />
       </div>
       {canInspect && (
         <ErrorBoundary name={t('moment.title')}>

@@ -5,8 +5,8 @@ import { isSealed } from '../game/sealed-run.ts';
 import { useSessionValue } from '../game/use-frame.ts';
 import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
-import { useSettings } from '../services/services.ts';
-import { downloadJson } from '../shell/download.ts';
+import { exportRun } from '../saves/export-run.ts';
+import { useServices, useSettings } from '../services/services.ts';
 import { OfflineStatusItem } from '../updates/offline-status.tsx';
 import { useCoachToggle } from './coach-switch.tsx';
 import { hasGradualPanels } from './gradual/visible-panels.ts';
@@ -33,6 +33,7 @@ const COURSE = { screen: 'course', unknown: null } as const;
 export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps) {
   const { t } = useTranslation(['app', 'room', 'coach']);
   const coach = useCoachToggle(game);
+  const { storage } = useServices();
   const [{ showsAllPanels }, change] = useSettings();
   const openHandbook = use(OpenHandbookContext);
   const [isOpen, setIsOpen] = useState(false);
@@ -92,9 +93,7 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
           {!game.isTrial && button(t('room:play.menuBriefing'), onBriefing)}
           {hasDebrief && link(t('room:play.menuDebrief'), hrefOf(game.debrief))}
           {(hasDebrief || isSandbox) &&
-            button(t('room:play.menuExport'), () =>
-              downloadJson(`${levelId}-${game.session.seed}.json`, game.session.save()),
-            )}
+            button(t('room:play.menuExport'), () => void exportRun(storage, game.session))}
           {game.isOwn &&
             !game.isExam &&
             button(t(isSandbox ? 'room:play.restartConfirm' : 'room:play.menuRestart'), onRestart)}
