@@ -17,7 +17,7 @@ import {
 } from '../shell/design-scores-text.ts';
 import { describeBillLine, getDesignCabling, readAddressPlan } from './describe-built-design.ts';
 import { explainMedal } from './design-verdict.ts';
-import { explainRisk, formatFailureRate, sortByRisk } from './largest-risk.ts';
+import { explainRisk, formatFailureRate, listRisks, sortByRisk } from './largest-risk.ts';
 import { LargestRiskNote } from './largest-risk-note.tsx';
 import { getTrialKey } from './rated-trials.tsx';
 
@@ -210,7 +210,7 @@ function Failures({ world, trials }: { readonly world: World; readonly trials: r
 
 function AcceptedRisks({ test }: Pick<DesignReportProps, 'test'>) {
   const { t } = useTranslation('design-results');
-  const accepted = sortByRisk(test.trials.filter(({ recovered }) => !recovered));
+  const accepted = listRisks(test.trials.filter(({ recovered }) => !recovered));
   const rest = accepted.slice(MAX_EXPLAINED_RISKS);
   const restMinutes = rest.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
   return (

@@ -1,11 +1,11 @@
 import { useTranslation } from 'react-i18next';
 import type { DesignTest } from '../game/design-tests.ts';
-import { explainRisk, sortByRisk } from './largest-risk.ts';
+import { explainRisk, listRisks } from './largest-risk.ts';
 
 /** Names and explains the largest remaining risk of a design, once its test has finished. */
 export function LargestRiskNote({ test }: { readonly test: DesignTest }) {
   const { t } = useTranslation('design-results');
-  const [largest] = sortByRisk(test.trials);
+  const [largest] = listRisks(test.trials);
   if (test.status !== 'finished' || largest === undefined) return null;
   return (
     <p>

@@ -3,6 +3,7 @@ import { isDeviceOn, rows } from '#domain/selectors';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
 import { findDeviceModel } from '#levels';
 import { injectFailure, type RatedTrial } from '#session';
+import { getFailureKey } from '../failure-test/trial-text.ts';
 import type { DesignTest } from '../game/design-tests.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { formatDowntime } from '../shell/design-scores-text.ts';
@@ -20,6 +21,17 @@ export const findTrialWorld = (
 /** Sorts trials by their contribution to the expected downtime, largest first. */
 export const sortByRisk = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
   trials.toSorted((a, b) => b.minutesPerYear - a.minutesPerYear);
+
+/** Ranks failures like `sortByRisk`, but adds the downtime of each failure in all states to its worst trial. */
+export function listRisks(trials: readonly RatedTrial[]): readonly RatedTrial[] {
+  const risks = new Map<string, RatedTrial>();
+  for (const trial of sortByRisk(trials)) {
+    const worst = risks.get(getFailureKey(trial));
+    const minutesPerYear = (worst?.minutesPerYear ?? 0) + trial.minutesPerYear;
+    risks.set(getFailureKey(trial), { ...(worst ?? trial), minutesPerYear });
+  }
+  return sortByRisk([...risks.values()]);
+}
 
 /** States a failure rate as a frequency, such as "once in 4 years". */
 export function formatFailureRate(perYear: number): string {

@@ -38,7 +38,6 @@ export function GameMenu({ game, onHelp, onBriefing, onRestart }: GameMenuProps)
   const openHandbook = use(OpenHandbookContext);
   const [isOpen, setIsOpen] = useState(false);
   const root = useRef<HTMLDivElement>(null);
-  const levelId = game.session.level.id;
   const isWithheld = useSessionValue(game.session, (world) => isSealed(game, world));
   const hasDebrief = !game.isExam && !game.isTrial && !isWithheld;
   const isSandbox = game.home?.screen === 'sandbox';

@@ -38,6 +38,6 @@ export function listPowerFeeds({ devices, links }: Cabling) {
         .map(([outlet, supply]) =>
           `${outlet?.port} → ${supply?.device} ${supply?.port}`.replaceAll(' ', '\u00a0'),
         )
-        .sort(),
+        .sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
     }));
 }

@@ -4,7 +4,7 @@ import { initI18n, loadTranslations } from '#i18n';
 import { buildDesign, evaluateDesign, getChallengeRules, listTestStates } from '#session';
 import { readAddressPlan } from '../../../src/app/design-results/describe-built-design.ts';
 import { explainMedal } from '../../../src/app/design-results/design-verdict.ts';
-import { explainRisk, formatFailureRate } from '../../../src/app/design-results/largest-risk.ts';
+import { explainRisk, formatFailureRate, listRisks } from '../../../src/app/design-results/largest-risk.ts';
 import { layOutPlot, overlaps, type PlotPoint } from '../../../src/app/design-results/plot-layout.ts';
 import { continueChallenge } from '../../../src/app/design-results/retry-challenge.ts';
 import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
@@ -92,6 +92,15 @@ describe('the text of a result', () => {
       /NODE1.* get their power only through FEED1\. This failure occurs about 4 times a year/,
     ])
       expect(risks).toContainEqual(expect.stringMatching(pattern));
+    const maintenance = { id: 'patching', device: 'NODE1' };
+    const worse = test.trials.map((trial) => ({
+      ...trial,
+      maintenance,
+      minutesPerYear: 2 * trial.minutesPerYear,
+    }));
+    const [[largest], [combined]] = [listRisks(test.trials), listRisks([...test.trials, ...worse])];
+    expect(combined).toMatchObject({ part: largest?.part, maintenance });
+    expect(combined?.minutesPerYear).toBeCloseTo(3 * (largest?.minutesPerYear ?? 0));
     const plan = test.states.flatMap(({ fork }) => readAddressPlan(fork));
     expect(plan.map(({ kind }) => kind).join(' ')).toBe(
       'network network controller adapter adapter adapter adapter cluster virtualServer',
