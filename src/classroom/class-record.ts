@@ -107,6 +107,8 @@ export interface ClassSettings {
   readonly simVersion?: number;
   /** Present if the level is a case. A lab with grading version 1 may omit it. */
   readonly isCase?: true;
+  /** Present if the level is a design challenge. */
+  readonly isChallenge?: true;
   /** The level's title, by language. */
   readonly levelTitles: Readonly<Record<string, string>>;
   /** Whether all trainees share one seed or each has a different one. */

@@ -1,3 +1,4 @@
+import type { DesignScores } from '#domain';
 import {
   countAllAffectedUsers,
   countScoredUsers,
@@ -6,7 +7,7 @@ import {
   isWrappingUp,
   lostUserMs,
 } from '#domain/selectors';
-import { fullLog, getOutcome, type Session } from '#session';
+import { fullLog, getOutcome, isChallenge, type Session } from '#session';
 
 /** The summary of a trainee's run that the instructor dashboard shows. */
 export interface DeskProgress {
@@ -27,9 +28,30 @@ export interface DeskProgress {
   readonly isWrappingUp?: true;
   /** Present once a case is completed. Null if the incident was closed without a diagnosis. */
   readonly diagnosis?: GradedDiagnosis | null;
+  /**
+   * Present in a design challenge, which has no users and no outages. It holds the scores of the submitted design,
+   * or else of the one that was tested last, and is null if no design has been evaluated.
+   */
+  readonly design?: DesignScores | null;
 }
 
 export function getDeskProgress(session: Session): DeskProgress {
+  const progress = getLabProgress(session);
+  if (!isChallenge(session.level)) return progress;
+  const isWon = progress.outcome === 'won';
+  return {
+    ...progress,
+    withoutMail: 0,
+    served: 0,
+    users: 0,
+    lostUserMs: 0,
+    objective: isWon ? null : (session.frame().world.goal.objectives[0]?.id ?? null),
+    met: Number(isWon),
+    design: session.report().design ?? null,
+  };
+}
+
+function getLabProgress(session: Session): DeskProgress {
   const { world } = session.frame();
   const { objectives, incident } = world.goal;
   const outcome = getOutcome(session);

@@ -46,6 +46,8 @@ export interface GradebookCell {
   readonly attempt: number;
   /** Present while a connected trainee is asking for help in a lab. */
   readonly isHandRaised?: true;
+  /** Present while a design is waiting to be evaluated. The cell then lists no attempts and has no grade. */
+  readonly isVerifying?: true;
   /** The number of the graded attempt at a lab. */
   readonly counted: number | null;
   /** The result of a quiz or exam. `unverified` means that a lab in it awaits the instructor's decision. */

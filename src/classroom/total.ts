@@ -23,6 +23,7 @@ function getStatusWithoutGrade(
 ): GradeStatus {
   const { grading } = activity;
   if (!isAssigned(activity)) return 'notAssigned';
+  if (cell?.isVerifying) return 'pending';
   if (grading.version !== 2) return 'missing';
   if (grading.isUnused) return 'unused';
   const isBeingGraded = typeof cell?.exam === 'string';

@@ -1,12 +1,13 @@
 import type { FastifyBaseLogger } from 'fastify';
 import { type AttemptResult, getLevelStorageKey, getRoundSeed } from '#classroom';
-import { simVersion } from '#domain';
+import { type Design, type DesignScores, simVersion } from '#domain';
 import { serializeCanonical } from '#kernel';
 import { FIRST_RECORDED_RULES_VERSION } from '#session';
 import type { Lab, SeatIn } from './class-kinds.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ReportedDeskState } from './store/tables.ts';
-import type { VerificationSummary } from './verifier/run-verifier.ts';
+import { DesignScorer } from './verifier/design-scorer.ts';
+import type { LogUpdate, VerificationSummary } from './verifier/run-verifier.ts';
 import { ReplayError, type VerifierProcess } from './verifier/verifier-process.ts';
 import { UNSUPPORTED_RULES_FAILURE } from './verifier/verify-run.ts';
 
@@ -20,7 +21,13 @@ interface SeatCache {
   /** The results of attempts that have ended, by attempt number. */
   readonly ended: Map<number, AttemptResult>;
   /** The desk state that the verifier process last replayed, and its result. */
-  latest: { readonly state: ReportedDeskState; readonly result: AttemptResult } | null;
+  latest: {
+    readonly state: ReportedDeskState;
+    readonly result: AttemptResult;
+    readonly tested: Design | undefined;
+  } | null;
+  /** The scores that are shown for an unfinished challenge. */
+  preview?: DesignScores | undefined;
   /** The unfinished run that was last graded, by the arrival time of its state. */
   unfinished?: { readonly heard: number; readonly result: Promise<AttemptResult> } | undefined;
   /** Serializes verification, because the verifier follows one attempt per seat. */
@@ -33,6 +40,7 @@ interface SeatCache {
 export class AttemptVerifier {
   private readonly store: ClassStore;
   private readonly verifier: VerifierProcess;
+  private readonly designs: DesignScorer;
   private readonly log: Pick<FastifyBaseLogger, 'error'>;
   private readonly seats = new Map<string, SeatCache>();
   private readonly levels = new Map<string, Promise<unknown>>();
@@ -41,7 +49,12 @@ export class AttemptVerifier {
   constructor(store: ClassStore, verifier: VerifierProcess, log: Pick<FastifyBaseLogger, 'error'>) {
     this.store = store;
     this.verifier = verifier;
+    this.designs = new DesignScorer(verifier.createBackgroundProcess(), (key) => store.level(key));
     this.log = log;
+  }
+
+  close(): Promise<void> {
+    return this.designs.close();
   }
 
   /** Verifies a seat's attempts, up to and including the one in `state`, and returns their results. */
@@ -72,6 +85,20 @@ export class AttemptVerifier {
   /** The results of the last completed verification, without waiting for one that is in progress. */
   lastKnown(seat: SeatIn<Lab>): readonly AttemptResult[] {
     return this.cacheOf(seat).lastResults;
+  }
+
+  /**
+   * Returns the scores of the design that a seat tested last, without waiting for its evaluation. Until that has
+   * ended, it returns the scores of the seat's previous design.
+   */
+  previewDesign(seat: SeatIn<Lab>): DesignScores | undefined {
+    const cache = this.cacheOf(seat);
+    const { latest, levelKey } = cache;
+    // `latest` is null while a replay is in progress.
+    if (latest === null) return cache.preview;
+    const { tested: design } = latest;
+    cache.preview = design && (this.designs.preview(seat.id, { levelKey, design }) ?? cache.preview);
+    return cache.preview;
   }
 
   /** Frees the memory of idle and deleted seats, and of levels that no remaining seat uses. */
@@ -158,7 +185,7 @@ export class AttemptVerifier {
     // Fall back to a full replay: a reloaded page resumes from its autosave, which can be an earlier state.
     const finding = continued?.doubt === null ? continued : await this.replay('verify', seat, state, null);
     const result = toResult(finding, state);
-    cache.latest = { state, result };
+    cache.latest = { state, result, tested: finding.tested };
     return result;
   }
 
@@ -176,6 +203,7 @@ export class AttemptVerifier {
     seat: SeatIn<Lab>,
     state: ReportedDeskState,
     after: number | null,
+    scored?: LogUpdate['scored'],
   ): Promise<VerificationSummary> {
     const levelKey = getLevelStorageKey(seat.class);
     await this.loadLevel(levelKey);
@@ -190,12 +218,20 @@ export class AttemptVerifier {
       orders: orders.filter(({ to }) => to === 'all' || to.includes(seat.id)),
       isWhole: after === null,
       run,
+      scored,
     };
-    return this.verifier.request<VerificationSummary>({ t, update }).catch((error: unknown) => {
+    try {
+      const summary = await this.verifier.request<VerificationSummary>({ t, update });
+      const { unscored: design } = summary;
+      if (design === undefined) return summary;
+      const purpose = t === 'verify' ? 'submission' : 'unfinishedRun';
+      const scores = await this.designs.score({ levelKey, design }, purpose);
+      return await this.replay(t, seat, state, null, { design, scores });
+    } catch (error) {
       if (!(error instanceof ReplayError)) throw error;
       this.log.error({ err: error, seat: seat.id }, 'A class run could not be replayed');
       return { row: null, doubt: UNSUPPORTED_RULES_FAILURE, score: null, faults: 0 };
-    });
+    }
   }
 
   private loadLevel(key: string): Promise<unknown> {
@@ -215,7 +251,7 @@ const describeHints = ({ hints, hasSeenAnswer }: ReportedDeskState) => ({
   ...(hasSeenAnswer && { hasSeenAnswer }),
 });
 
-const toResult = (summary: VerificationSummary, state: ReportedDeskState): AttemptResult => ({
+const toResult = ({ tested: _, ...summary }: VerificationSummary, state: ReportedDeskState): AttemptResult => ({
   ...summary,
   attempt: state.attempt,
   simVersion: state.simVersion,

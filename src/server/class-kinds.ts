@@ -24,7 +24,7 @@ interface ExamSessionFields extends ActivityFields {
 
 export interface LabDefinition
   extends ActivityFields,
-    Pick<ClassSettings, 'levelId' | 'levelHash' | 'levelDigest' | 'simVersion' | 'isCase' | 'clock'> {
+    Pick<ClassSettings, 'levelId' | 'levelHash' | 'levelDigest' | 'simVersion' | 'isCase' | 'isChallenge' | 'clock'> {
   readonly kind: 'lab';
   readonly options?: LabOptions;
 }

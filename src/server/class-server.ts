@@ -97,6 +97,7 @@ export async function createClassServer(options: ClassServerOptions): Promise<Cl
       await desks.close();
       await stopLti?.();
       await app.close();
+      await attempts.close();
       await verifier.close();
       await store.database.close();
     },

@@ -55,6 +55,8 @@ export function addCommandRoutes(app: FastifyInstance, store: ClassStore): void 
     const command = parseRequest(instructorCommandSchema, body) as unknown as InstructorCommandBody;
     const found = await store.classBy('id', params.id);
     if (found === null) throw new HttpError(404, 'noClass');
+    if (found.kind === 'lab' && found.isChallenge && (command.do?.type === 'injectFault' || command.at))
+      throw new HttpError(400, 'notInChallenge', found.levelId);
     const { withdraw } = command;
     if (withdraw !== undefined) {
       const [planned] = await store.commandsAfter(params.id, withdraw - 1);

@@ -4,6 +4,7 @@ import { toSeatRecord } from './class-format.ts';
 import type { Lab, SeatIn } from './class-kinds.ts';
 import { listActivitySeats } from './course/activity-seats.ts';
 import { readLabRecords } from './course/lab-records.ts';
+import { waitForDesigns } from './design-wait.ts';
 import type { ServerServices } from './services.ts';
 
 /** Returns a lab with the rule of its course and the adjustments for the trainee who has the seat. */
@@ -22,9 +23,13 @@ async function personalize(
   };
 }
 
-async function getOutlook(services: ServerServices, seat: string, { parent, grading = {} }: Lab) {
-  const record = parent && (await readLabRecords(services, 'seat', seat)).get(seat);
-  return getGradingOutlook(record?.attempts ?? [], grading, services.exams.now());
+async function getOutlook(services: ServerServices, seat: string, lab: Lab) {
+  const { parent, isChallenge, grading = {} } = lab;
+  const reading = parent && readLabRecords(services, 'seat', seat);
+  const records = await (reading && isChallenge ? waitForDesigns(reading) : reading);
+  // The number of attempts that are left is unknown while a design is being evaluated.
+  const policy = records === null ? { ...grading, attemptLimit: undefined } : grading;
+  return getGradingOutlook(records?.get(seat)?.attempts ?? [], policy, services.exams.now());
 }
 
 /** Returns whether a trainee's current attempt can be graded, and how many attempts they have left. */

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import type { InstructorCommandBody } from '#classroom';
 import { simVersion } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { isCase } from '#session';
+import { isCase, isChallenge } from '#session';
 import type { ActivityDefinition, AnyClass, ClassDefinition, LabDefinition } from './class-kinds.ts';
 import { hashToken, newId, newPin } from './secrets.ts';
 import { appendCommand, type ClassStore } from './store/class-store.ts';
@@ -52,6 +52,8 @@ export function draftLab(
       simVersion,
       titles,
       ...(isCase(level) && { isCase: true }),
+      // Time has no meaning in a challenge, and a shared clock would eventually end it.
+      ...(isChallenge(level) && { isChallenge: true, clock: 'own' }),
     },
     level: { hash: levelDigest, body },
   };

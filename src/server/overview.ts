@@ -1,7 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type AttemptResult, type DeskOverview, getRoundSeed, type InjectableFault } from '#classroom';
 import type { AttemptVerifier } from './attempt-verifier.ts';
-import { isLabSeat, type SeatIn } from './class-kinds.ts';
+import { isLabSeat, type Lab, type SeatIn } from './class-kinds.ts';
+import { DESIGN_WAIT_MS } from './design-wait.ts';
 import { scoreAttempt } from './lab-grades.ts';
 import type { ClassStore } from './store/class-store.ts';
 import type { ReportedDeskState } from './store/tables.ts';
@@ -29,7 +30,9 @@ export class ClassOverviewService {
       this.store.states(classId),
       this.store.requestedSeats(classId),
     ]);
-    const deadline = maxWaitMs === undefined ? [] : [sleep(maxWaitMs, null)];
+    const hasDesigns = seats.some((seat) => isLabSeat(seat) && seat.class.isChallenge);
+    const waitMs = maxWaitMs ?? (hasDesigns ? DESIGN_WAIT_MS : undefined);
+    const deadline = waitMs === undefined ? [] : [sleep(waitMs, null, { ref: false })];
     const desks = seats.map(async (seat) => {
       const state = states.get(seat.id);
       const isAskedFor = requested.has(seat.id);
@@ -39,9 +42,19 @@ export class ClassOverviewService {
         scoreAttempt(seat.class, one),
       );
       const desk = { ...deskOf(seat, state, attempts), isAskedFor };
-      return verified === null ? { ...desk, isVerifying: true } : desk;
+      const current = verified === null ? { ...desk, isVerifying: true as const } : desk;
+      return seat.class.isChallenge ? this.withDesign(current, seat, state) : current;
     });
     return Promise.all(desks);
+  }
+
+  /** Adds the scores of the design that was tested last. A submission has no figures until it is verified. */
+  private withDesign(desk: DeskOverview, seat: SeatIn<Lab>, state: ReportedDeskState): DeskOverview {
+    const { row, isVerifying } = desk;
+    const isStale = row?.outcome === 'running' ? state.isFinished : desk.attempts.at(-1)?.attempt !== state.attempt;
+    if (isVerifying && isStale) return { ...desk, row: null };
+    if (row?.outcome !== 'running') return desk;
+    return { ...desk, row: { ...row, design: this.attempts.previewDesign(seat) ?? null } };
   }
 
   /** The faults that could be injected on these seats, or on all seats if none are given. */

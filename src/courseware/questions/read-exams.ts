@@ -21,7 +21,7 @@ type ReadResult<T> = Result<T, readonly LevelError[]>;
 
 /**
  * Lists the built-in levels that an exam can draw: the labs, followed by the performance tasks. Levels that
- * start with the coach on are excluded unless they set `examLab`.
+ * start with the coach on are excluded unless they set `examLab`. Design challenges are always excluded.
  */
 export const listBuiltInLabs = (): readonly ExamLab[] => [
   ...listBuiltInLevelIds().flatMap((level) => readExamLabIfEligible(join(levelsRoot, level))),
@@ -34,6 +34,7 @@ export function readExamLabIfEligible(folder: string): readonly ExamLab[] {
   const {
     id,
     coach,
+    challenge,
     examLab = coach !== 'on',
     examMinutes,
     certification = [],
@@ -42,6 +43,7 @@ export function readExamLabIfEligible(folder: string): readonly ExamLab[] {
   // Exam tasks look up a level by folder name, so the ID must match it.
   return id !== basename(folder) ||
     examLab === false ||
+    challenge !== undefined ||
     typeof course?.minutes !== 'number' ||
     !Array.isArray(certification)
     ? []

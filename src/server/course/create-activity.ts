@@ -8,6 +8,7 @@ import {
 } from '#classroom';
 import { commandSpecs, type FaultOnTarget } from '#domain';
 import { QUIZ_EXAM_ID } from '#exam';
+import { isChallenge } from '#session';
 import type { ActivityDefinition, Course } from '../class-kinds.ts';
 import { draftExamSession } from '../exam/exam-session.ts';
 import type { HostedExamService } from '../exam/hosted-exam-service.ts';
@@ -78,6 +79,7 @@ function draftContent(
   const common = { keptUntil, ...(owner === undefined ? {} : { owner }) };
   if ('lab' in planned) {
     const level = loadLevelOrThrow(levels, planned.lab, planned.level);
+    if (isChallenge(level) && planned.lesson?.length) throw new HttpError(400, 'notInChallenge', planned.lab);
     const options = { ...common, title, levelId: planned.lab, seeds: 'own', clock: 'own' } as const;
     return { ...draftLab(newId(), level, options), commands: toCommands(planned) };
   }

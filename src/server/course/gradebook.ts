@@ -12,6 +12,7 @@ import {
 } from '#classroom';
 import { toClassRecord } from '../class-format.ts';
 import type { Activity, AnyClass, Course, Lab, SeatIn } from '../class-kinds.ts';
+import { waitForDesigns } from '../design-wait.ts';
 import { gradeLabWork } from '../lab-grades.ts';
 import type { ServerServices } from '../services.ts';
 import { type ActivitySeat, listActivitySeats } from './activity-seats.ts';
@@ -116,9 +117,26 @@ async function readColumn(
   seats: readonly ActivitySeat[],
 ): Promise<Column> {
   const activity = describeActivity(stored, context.course);
-  if (stored.kind === 'lab') return { activity, cells: await readLabCells(context, stored, activity, seats) };
+  if (stored.kind === 'lab') {
+    const read = (some: readonly ActivitySeat[]) => readLabCells(context, stored, activity, some);
+    return { activity, cells: await (stored.isChallenge ? readChallengeCells(seats, read) : read(seats)) };
+  }
   const adjustmentOf = (trainee: string) => context.historyOf(trainee, activity.id).at(-1);
   return { activity, cells: await readExamCells(context.services, activity, seats, adjustmentOf) };
+}
+
+/** Marks the cells whose designs are still waiting to be evaluated, so that they do not hold up the gradebook. */
+async function readChallengeCells(
+  seats: readonly ActivitySeat[],
+  read: (seats: readonly ActivitySeat[]) => Promise<Column['cells']>,
+): Promise<Column['cells']> {
+  const cells = seats.map(async (one): Promise<[string, GradebookCell | null]> => {
+    const { seat, trainee } = one;
+    const known = await waitForDesigns(read([one]));
+    const pending = { seat, attempt: 1, attempts: [], counted: null, percent: null, isVerifying: true } as const;
+    return [trainee, known === null ? pending : (known.get(trainee) ?? null)];
+  });
+  return new Map(await Promise.all(cells));
 }
 
 async function readLabCells(

@@ -1,3 +1,4 @@
+import { isLabSeat } from '../class-kinds.ts';
 import { describeError } from './call-platform.ts';
 import { type LtiClient, ScoreRequestError } from './lti-client.ts';
 import type { LtiContext } from './lti-context.ts';
@@ -5,7 +6,7 @@ import type { LtiSeat } from './lti-store.ts';
 import { getRegistrationId, isAllowedGradeUrl } from './platforms.ts';
 import { parseStoredScore } from './result.ts';
 import { buildScoreRequestBody } from './score-message.ts';
-import { updateScore } from './score-updates.ts';
+import { isScoreCurrent, updateScore } from './score-updates.ts';
 
 /** How often to check for new results. */
 const POLL_MS = 2000;
@@ -34,6 +35,8 @@ export class GradePassback {
   /** Retry delays after failed deliveries, by platform, or by seat if only one learner is affected. */
   private readonly pauses = new Map<string, Pause>();
   private readonly timer: ReturnType<typeof setInterval>;
+  /** The seats whose scores are being computed in the background. */
+  private readonly evaluating = new Set<string>();
   private polling: Promise<void> | null = null;
 
   constructor(context: LtiContext) {
@@ -63,8 +66,8 @@ export class GradePassback {
   private async poll(): Promise<void> {
     const waiting = new Map<string, LtiSeat[]>();
     for (const stored of await this.context.lti.listPendingSeats()) {
-      const seat = await updateScore(this.context, stored).catch(() => stored);
-      if (seat.result === seat.sent || seat.retryAt > Date.now()) continue;
+      const seat = await this.update(stored).catch(() => stored);
+      if (seat === null || seat.result === seat.sent || seat.retryAt > Date.now()) continue;
       waiting.set(seat.platform, [...(waiting.get(seat.platform) ?? []), seat]);
     }
     if (waiting.size === 0) return;
@@ -73,6 +76,23 @@ export class GradePassback {
     await Promise.all(
       clients.map((client) => this.sendAll(client, waiting.get(getRegistrationId(client.platform)) ?? [])),
     );
+  }
+
+  /**
+   * Returns the seat with its current score. A challenge's score is computed in the background and sent after a
+   * later poll, so that an evaluation does not hold up other learners' grades.
+   */
+  private async update(stored: LtiSeat): Promise<LtiSeat | null> {
+    if (this.evaluating.has(stored.seat)) return null;
+    if (isScoreCurrent(stored)) return stored;
+    const seat = await this.context.services.store.seatBy('id', stored.seat);
+    if (seat === null) return stored;
+    const updating = updateScore(this.context, seat, stored);
+    if (!isLabSeat(seat) || !seat.class.isChallenge) return updating;
+    this.evaluating.add(seat.id);
+    // After a failure, the score is still out of date, so the next poll tries again.
+    void updating.catch(() => {}).finally(() => this.evaluating.delete(seat.id));
+    return stored;
   }
 
   private async sendAll(client: LtiClient, seats: readonly LtiSeat[]): Promise<void> {

@@ -10,11 +10,11 @@ type Score = Pick<LtiSeat, 'result' | 'submittedAt'>;
 /** An exam has 1,000 points, and a grade has 100. */
 const EXAM_POINTS_PER_PERCENT = 10;
 
-/** Computes and stores a seat's score if its lab attempts or its exam have changed since the last poll. */
-export async function updateScore(context: LtiContext, stored: LtiSeat): Promise<LtiSeat> {
-  if (stored.seen === stored.state && stored.submittedAt > 0) return stored;
-  const seat = await context.services.store.seatBy('id', stored.seat);
-  if (seat === null) return stored;
+/** Whether a seat's lab attempts or its exam are unchanged since its score was computed. */
+export const isScoreCurrent = ({ seen, state, submittedAt }: LtiSeat): boolean => seen === state && submittedAt > 0;
+
+/** Computes and stores a seat's score. */
+export async function updateScore(context: LtiContext, seat: SeatIn, stored: LtiSeat): Promise<LtiSeat> {
   const score = await (isLabSeat(seat) ? scoreLab(context, seat, stored) : scoreExam(context, seat, stored));
   if (score === null) return stored;
   const { result, submittedAt } = score;

@@ -5,11 +5,11 @@ import {
   type LogReplayer,
   type Mistake,
 } from '#classroom';
-import { listInjectableFaults, type ScoreReport } from '#domain';
+import { type Design, type DesignScores, findLatestAttempt, listInjectableFaults, type ScoreReport } from '#domain';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { fullLog, listNlbHostFaults, listScopedFaults, type RecordedRun, reportAsItStands } from '#session';
+import { fullLog, getDesignKey, isChallenge, listNlbHostFaults, listScopedFaults, type RecordedRun, rememberDesignScores, reportAsItStands } from '#session';
 import {
   continueVerification,
   type ExpectedRunParameters,
@@ -23,9 +23,19 @@ export interface LogUpdate extends Omit<ExpectedRunParameters, 'level'> {
   /** Whether `run` is complete. If false, it holds only the entries since this seat's previous update. */
   readonly isWhole: boolean;
   readonly run: RecordedRun;
+  /** The scores that the server has computed for the design that an earlier reply listed as `unscored`. */
+  readonly scored?: { readonly design: Design; readonly scores: DesignScores } | undefined;
 }
 
-export type VerificationSummary = Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults' | 'mistakes'>;
+export interface VerificationSummary
+  extends Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults' | 'mistakes'> {
+  /** The design that was tested last in an unfinished challenge. */
+  readonly tested?: Design;
+  /** Present if the result depends on this design's scores. The summary is then empty. */
+  readonly unscored?: Design;
+}
+
+const EMPTY_SUMMARY: VerificationSummary = { row: null, doubt: null, score: null, faults: 0 };
 
 /** Replays class runs, and keeps unfinished ones in memory so that each entry is replayed only once. */
 export class RunVerifier {
@@ -45,7 +55,7 @@ export class RunVerifier {
       update.isWhole || known === undefined
         ? await verifyFromStart({ ...update, level }, run)
         : continueVerification(known, orders, run);
-    const summary = summarize(verification);
+    const summary = requireScores(verification, update, false) ?? summarize(verification);
     if (verification.doubt === null && summary.row?.outcome === 'running')
       this.replayers.set(seat, verification.follower);
     return summary;
@@ -57,10 +67,13 @@ export class RunVerifier {
       { ...update, level: this.getLevel(update.levelKey) },
       update.run,
     );
+    const incomplete = requireScores(verification, update, true);
+    if (incomplete !== null) return incomplete;
     const summary = summarize(verification);
-    return verification.doubt === null
-      ? { ...summary, score: toScore(reportAsItStands(verification.follower.session)) }
-      : summary;
+    if (verification.doubt !== null) return summary;
+    const report = reportAsItStands(verification.follower.session);
+    const { design } = report;
+    return { ...summary, score: toScore(report), ...(design && summary.row && { row: { ...summary.row, design } }) };
   }
 
   private getLevel(key: string): CompiledLevel {
@@ -73,8 +86,9 @@ export class RunVerifier {
   faults(seats: readonly string[]): readonly InjectableFault[] {
     const found = new Map<string, InjectableFault>();
     for (const seat of seats) {
-      const world = this.replayers.get(seat)?.session.frame().world;
-      if (world === undefined) continue;
+      const session = this.replayers.get(seat)?.session;
+      if (session === undefined || isChallenge(session.level)) continue;
+      const { world } = session.frame();
       const faults = listInjectableFaults(world).flatMap((one) => [one, ...listScopedFaults(world, one)]);
       // Without a server cluster, both lists contain the NLB hosts.
       const byKey = new Map(
@@ -95,11 +109,34 @@ export class RunVerifier {
 
 const toScore = (report: ScoreReport) => ({ points: gradeRun(report), medal: report.medal });
 
+/**
+ * Keeps a report from evaluating a design in this process. Returns null if the report can be built, and otherwise
+ * the reply to send instead.
+ */
+function requireScores(
+  { follower, doubt }: VerificationOutcome,
+  { scored }: LogUpdate,
+  isAsItStands: boolean,
+): VerificationSummary | null {
+  if (follower === null) return null;
+  const { world } = follower.session.frame();
+  const isClosing = isAsItStands && world.goal.outcome === 'running';
+  const design = isClosing ? findLatestAttempt(world)?.design : world.goal.challenge?.submitted;
+  if (design == null) return null;
+  if (doubt !== null) return { ...EMPTY_SUMMARY, doubt };
+  if (scored === undefined || serializeCanonical(scored.design) !== serializeCanonical(design))
+    return { ...EMPTY_SUMMARY, unscored: design };
+  rememberDesignScores(getDesignKey(follower.session.level, design), scored.scores);
+  return null;
+}
+
 function summarize({ follower, doubt }: VerificationOutcome): VerificationSummary {
-  if (follower === null) return { row: null, doubt, score: null, faults: 0 };
+  if (follower === null) return { ...EMPTY_SUMMARY, doubt };
   const { session } = follower;
   const report = session.report();
+  const attempt = findLatestAttempt(session.frame().world);
   return {
+    ...(doubt === null && report.outcome === 'running' && attempt && { tested: attempt.design }),
     row: getDeskProgress(session),
     doubt,
     score: doubt === null ? toScore(report) : null,

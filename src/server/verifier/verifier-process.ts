@@ -1,4 +1,5 @@
 import { type ChildProcess, fork } from 'node:child_process';
+import { constants, setPriority } from 'node:os';
 import type { VerifierRequest } from './verifier-requests.ts';
 
 /** The verifier process is healthy, but the engine threw while replaying this particular run. */
@@ -9,12 +10,21 @@ interface PendingRequest {
   readonly failed: (error: Error) => void;
 }
 
+function lowerPriority({ pid }: ChildProcess): void {
+  try {
+    if (pid !== undefined) setPriority(pid, constants.priority.PRIORITY_BELOW_NORMAL);
+  } catch {
+    // A service manager can forbid the change. The process then works at normal priority.
+  }
+}
+
 /**
  * Runs the verifier in a child process, so that replays do not delay instructor commands or log uploads. If
  * the process exits, pending requests fail, and the next request starts a new process with no cached state.
  */
 export class VerifierProcess {
   private readonly file: string;
+  private readonly isLowPriority: boolean;
   private child: ChildProcess | null = null;
   private readonly waiting = new Map<number, PendingRequest>();
   private lastId = 0;
@@ -22,8 +32,14 @@ export class VerifierProcess {
   generation = 0;
 
   /** @param file the path of the worker module, which differs in the installed package */
-  constructor(file: string) {
+  constructor(file: string, isLowPriority = false) {
     this.file = file;
+    this.isLowPriority = isLowPriority;
+  }
+
+  /** Returns a second process for long tasks, which yields the processor to this one and to the server. */
+  createBackgroundProcess(): VerifierProcess {
+    return new VerifierProcess(this.file, true);
   }
 
   request<T>(request: VerifierRequest): Promise<T> {
@@ -46,6 +62,7 @@ export class VerifierProcess {
     // By default, V8 lets the heap grow to four times its live size before it collects garbage.
     const child = fork(this.file, { execArgv: [...process.execArgv, '--heap-growing-percent=50'] });
     this.child = child;
+    if (this.isLowPriority) lowerPriority(child);
     child.on('message', (message) => {
       const { id, value, problem } = message as { id: number; value?: never; problem?: string };
       const pending = this.waiting.get(id);

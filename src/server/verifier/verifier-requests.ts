@@ -1,5 +1,7 @@
+import type { Design } from '#domain';
 import type { LabRun } from '#exam';
 import type { CompiledLevel } from '#levels';
+import { evaluateDesign } from '#session';
 import { replayExamLab } from './replay-exam-lab.ts';
 import type { LogUpdate, RunVerifier } from './run-verifier.ts';
 
@@ -7,6 +9,7 @@ export type VerifierRequest =
   | { readonly t: 'loadLevel'; readonly key: string; readonly level: CompiledLevel }
   | { readonly t: 'verify' | 'grade'; readonly update: LogUpdate }
   | { readonly t: 'faults'; readonly seats: readonly string[] }
+  | { readonly t: 'design'; readonly level: CompiledLevel; readonly design: Design }
   | { readonly t: 'forget'; readonly key: string }
   | {
       readonly t: 'room';
@@ -26,6 +29,8 @@ export function handleVerifierRequest(verifier: RunVerifier, request: VerifierRe
       return verifier.gradeAsItStands(request.update);
     case 'faults':
       return verifier.faults(request.seats);
+    case 'design':
+      return evaluateDesign(request.level, request.design).scores;
     case 'forget':
       return verifier.forget(request.key);
     case 'room':

@@ -21,6 +21,10 @@ export class InProcessVerifier extends VerifierProcess {
     super('');
   }
 
+  override createBackgroundProcess(): VerifierProcess {
+    return this;
+  }
+
   override async request<T>(question: VerifierRequest): Promise<T> {
     return (await handleVerifierRequest(this.verifier, question)) as T;
   }
