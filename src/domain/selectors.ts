@@ -91,6 +91,7 @@ export * from './exchange/exchange-servers.ts';
 export * from './exchange/free-space.ts';
 export { answersToOwaName, listActiveHostHeaders } from './exchange/host-headers.ts';
 export { areUsersPromptedForPassword } from './exchange/kerberos.ts';
+export { serverLoadParameters } from './exchange/load-model.ts';
 export * from './exchange/mail-state.ts';
 export { findProtocolLogNode } from './exchange/protocol-bindings.ts';
 export * from './exchange/protocol-services.ts';
