@@ -223,7 +223,7 @@ activities:
     answerHint: false
   - { lab: 48-shared-disk, day: 4, minutes: 25, optional: true, weight: 0 }
 
-  # Day 5: On call and the exam
+  # Day 5: On call, design challenges and the exam
   - lab: 36-fifteen-minutes
     day: 5
     teaching: 15
@@ -250,4 +250,12 @@ activities:
     weight: 2
     realTime: true
     answerHint: false
-  - { exam: exchange-clusters, day: 5, breakBefore: 60, start: "13:25", weight: 15 }
+  - lab: 55-design-small-office
+    day: 5
+    breakBefore: 60
+    teaching: 10
+    introduction: design-challenges
+    start: "13:35"
+    minutes: 45
+    weight: 2
+  - { exam: exchange-clusters, day: 5, breakBefore: 10, start: "14:30", weight: 15 }

@@ -99,6 +99,7 @@ activities:
   - { lab: 15-in-a-ring, day: 2, start: "11:35", minutes: 25 }
   - { lab: 16-pairs, day: 2, minutes: 25, optional: true, weight: 0 }
   - { lab: 21-nobody-takes-everything, day: 2, minutes: 25, optional: true, weight: 0 }
+  - { lab: 55-design-small-office, day: 2, minutes: 45, optional: true, weight: 0 }
   - lab: 19-four-ways-in
     day: 2
     breakBefore: 60

@@ -44,6 +44,7 @@ export function compileLevelModules(): Modules {
     chapter: readChapter(level.id),
     course: level.course ?? null,
     ...(level.setup.causes !== undefined && { isCase: true }),
+    ...(level.setup.challenge !== undefined && { isChallenge: true }),
     text: mapTexts(level, ({ title, summary }) => ({ title, summary })),
   }));
   const tasks = compileTaskLevels();

@@ -16,6 +16,7 @@ declare module 'virtual:levels' {
     /** Null if the level has no `course` section. */
     readonly course: import('#levels').CourseMetadata | null;
     readonly isCase?: true;
+    readonly isChallenge?: true;
     readonly text: Readonly<Record<string, LevelIndexText>>;
   }
 

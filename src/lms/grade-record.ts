@@ -31,6 +31,8 @@ export interface GradeRecord {
   readonly policy: GradingVersion;
   /** The levels that do not count, because the package did not have them when the attempt began. */
   readonly exempt?: readonly string[];
+  /** Present once the attempt has been opened in a package that contains design challenges. */
+  readonly knowsChallenges?: true;
   /** Grades by level ID. */
   readonly labs: Readonly<Record<string, LabGrade>>;
 }

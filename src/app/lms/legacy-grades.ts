@@ -1,10 +1,11 @@
+import { levelIndex } from 'virtual:levels';
 import { gradeRun } from '#exam';
 import type { GradeRecord, LabGrade, LmsPackageConfig, ScormResult } from '#lms';
 import type { SaveFile } from '#session';
 import { getLevelProgress, parseProgress } from '../progress/progress.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { readCurrentRun, writeGradedRun } from '../store/runs.ts';
-import { GRADES_KEY } from './package-attempt.ts';
+import { GRADES_KEY, parseGradeRecord } from './package-attempt.ts';
 
 /** The levels that were added after the last release whose packages had no grade record. */
 const LATER_LEVELS = [
@@ -40,15 +41,34 @@ export async function readLegacyGrades(
  */
 export async function createGradeRecord(
   store: KeyValueStore,
-  { levels, exam, grading = 1 }: LmsPackageConfig,
+  config: LmsPackageConfig,
   recorded: ScormResult,
 ): Promise<void> {
-  if (exam !== null || (await store.read(GRADES_KEY)) !== undefined) return;
+  if (config.exam !== null) return;
+  const stored = await store.read(GRADES_KEY);
+  const record = stored === undefined ? await startGradeRecord(store, config, recorded) : parseGradeRecord(stored);
+  const updated = exemptLaterChallenges(record, config.levels);
+  if (stored === undefined || updated !== record) await store.write(GRADES_KEY, updated);
+}
+
+/** Keeps the challenges of a replacement package from lowering a grade that was earned without them. */
+function exemptLaterChallenges(record: GradeRecord, levels: readonly string[]): GradeRecord {
+  const challenges = levelIndex.flatMap(({ id, isChallenge }) => (isChallenge && levels.includes(id) ? id : []));
+  if (record.knowsChallenges || challenges.length === 0) return record;
+  const hasBegun = levels.some((id) => id in record.labs);
+  return { ...record, knowsChallenges: true, ...(hasBegun && { exempt: [...(record.exempt ?? []), ...challenges] }) };
+}
+
+async function startGradeRecord(
+  store: KeyValueStore,
+  { levels, grading = 1 }: LmsPackageConfig,
+  recorded: ScormResult,
+): Promise<GradeRecord> {
   const legacy = await readLegacyGrades(store, levels);
   for (const id of Object.keys(legacy.labs)) {
     const run = await readCurrentRun(store, id);
     if (run?.outcome === 'running') await writeGradedRun(store, run);
   }
   const hasBegun = recorded.grade > 0 || Object.keys(legacy.labs).length > 0;
-  await store.write(GRADES_KEY, hasBegun ? legacy : { policy: grading, labs: {} });
+  return hasBegun ? legacy : { policy: grading, labs: {} };
 }

@@ -86,7 +86,7 @@ describe('the next step', () => {
     const progress = { ...emptyProgress, position: 'quorum/introduction' };
     expect(findNextStep(progress)?.id).toBe('quorum/introduction');
     expect(findNextStep(progress, 'quorum/introduction')?.id).toBe('05-a-log-that-lies');
-    expect(findNextStep(progress, 'on-call/check')?.id).toBe('why-clusters/introduction');
+    expect(findNextStep(progress, 'design-challenges/check')?.id).toBe('why-clusters/introduction');
     expect(
       ['01-first-cluster', '05-a-log-that-lies', 'own.01-a'].map((id) => hasMovedPast(progress, id)),
     ).toEqual([true, false, false]);
