@@ -4,6 +4,9 @@ import type { RecordedRun, SaveFile, SaveFileV1 } from '#session';
 /** The actor that compact entries omit, because it issues nearly every command. */
 const DEFAULT_ACTOR = 'trainee:1';
 
+/** Replaces the hash of a run that was never played as recorded, so that its replay is not compared with it. */
+export const NO_HASH = '';
+
 /**
  * The minimum data needed to replay a run, as tuples. Each entry's time is relative to the previous entry.
  */
@@ -46,7 +49,7 @@ export function toCompactRun(save: SaveFile, migrated?: RecordedRun): CompactRun
 
 export function expandToRecordedRun(compact: CompactRun): RecordedRun {
   const { simVersion, log, at, hash } = expandToSaveFile(compact);
-  return { simVersion, entries: log, now: at, hash, earlier: compact[8] };
+  return { simVersion, entries: log, now: at, hash: hash === NO_HASH ? null : hash, earlier: compact[8] };
 }
 
 /**

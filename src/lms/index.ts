@@ -1,3 +1,4 @@
+export { listCondensedRuns } from './compact-challenge.ts';
 export { type CompactRun, expandToRecordedRun, expandToSaveFile, toCompactRun } from './compact-run.ts';
 export {
   combineResults,

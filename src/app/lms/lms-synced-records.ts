@@ -2,6 +2,7 @@ import {
   computePackageResult,
   hasFinalPass,
   type LmsPackageConfig,
+  listCondensedRuns,
   packValue,
   type ScormResult,
   toCompactRun,
@@ -21,8 +22,8 @@ interface SyncedRecord {
   readonly value: unknown;
   /** A fingerprint that changes when the trainee acts, but not when time merely advances. */
   readonly fingerprint: string;
-  /** The cached packed value, or null if the value cannot be packed. */
-  packed?: string | null;
+  /** The cached packed forms of the value, most complete first. Empty if the value cannot be packed. */
+  packed?: readonly string[];
 }
 
 /** The saved records that are synced to the LMS, and the result that is derived from them. */
@@ -59,17 +60,27 @@ export class LmsSyncedRecords {
   /**
    * Returns the records packed for the suspend data, most important first. `required` lists the runs needed
    * to resume, with null for any that cannot be packed.
+   *
+   * @param space the number of characters that are available for the parts and their separators
    */
-  packed(): { readonly parts: readonly string[]; readonly required: readonly (string | null)[] } {
+  packed(space: number): { readonly parts: readonly string[]; readonly required: readonly (string | null)[] } {
     const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
     const others = [...this.records]
       .filter(([key]) => !RUN_KEY.test(key))
       .sort(([a], [b]) => Number(b === GRADES_KEY) - Number(a === GRADES_KEY));
-    const parts = [...others, ...runs].map((one) => packedOnce(...one)).filter((part) => part !== null);
+    const chosen = new Map<string, string>();
+    let left = space;
+    for (const [key, record] of [...others, ...runs]) {
+      record.packed ??= pack(key, record.value);
+      const part = record.packed.find(({ length }) => length < left) ?? record.packed.at(-1);
+      if (part === undefined) continue;
+      chosen.set(key, part);
+      if (part.length < left) left -= part.length + 1;
+    }
     const required = runs.filter(([key], index) => index === 0 || key.startsWith('exam-room:'));
     return {
-      parts: [...parts, ...this.unreadable.values()],
-      required: required.map((one) => packedOnce(...one)),
+      parts: [...chosen.values(), ...this.unreadable.values()],
+      required: required.map(([key]) => chosen.get(key) ?? null),
     };
   }
 
@@ -106,16 +117,16 @@ function examResult(past: ExamRecord['past']): ScormResult {
   return { grade: best.points / 10, status: meetsPassingScore(best) ? 'passed' : 'failed' };
 }
 
-function packedOnce(key: string, record: SyncedRecord): string | null {
-  if (record.packed === undefined) record.packed = pack(key, record.value);
-  return record.packed;
-}
-
-function pack(key: string, value: unknown): string | null {
-  if (!RUN_KEY.test(key)) return packValue([key, value]);
+function pack(key: string, value: unknown): readonly string[] {
+  if (!RUN_KEY.test(key)) return [packValue([key, value])];
   const { save, outcome, hints, joined, isGraded } = value as StoredRun & { readonly save: SaveFile };
   const compact = toCompactRun(save, save.base?.history && saveToRecordedRun(save));
-  return compact === null ? null : packValue([key, compact, { outcome, hints, joined, isGraded }]);
+  // With its scores, a submitted design does not have to be tested again on another computer.
+  const rest = { outcome, hints, isGraded, scores: save.report?.design };
+  return [
+    ...(compact === null ? [] : [packValue([key, compact, { ...rest, joined }])]),
+    ...listCondensedRuns(save).map((run) => packValue([key, run, { ...rest, joined: [] }])),
+  ];
 }
 
 function fingerprintOf(key: string, value: unknown): string {

@@ -73,17 +73,16 @@ async function syncAttempt(
   });
   const send = () => {
     if (!connection.isGraded) return;
-    const { parts, required } = records.packed();
     const result = records.result(lmsPackage);
     // An unfinished run can lose points, for example through a mistake in its wrap-up.
     const hasLostPass = previous.status === 'passed' && result.status !== 'passed';
     if (result.grade < previous.grade || hasLostPass) connection.withdrawResult();
     previous = result;
     const isUnscored = result.grade === 0 && connection.grade === 0;
-    const { text, left } = serializeSuspendData(
-      { writer, attempt: attempt.id, isUnscored, reported: interactions.reported, parts },
-      connection.limit,
-    );
+    const header = { writer, attempt: attempt.id, isUnscored, reported: interactions.reported };
+    const serialize = (parts: readonly string[]) => serializeSuspendData({ ...header, parts }, connection.limit);
+    const { parts, required } = records.packed(connection.limit - serialize([]).text.length);
+    const { text, left } = serialize(parts);
     sentAt = performance.now();
     connection.send(result, text);
     updateLmsStatus({

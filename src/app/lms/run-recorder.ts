@@ -7,7 +7,8 @@ import {
   type LabResult,
   mergeLabGrades,
 } from '#lms';
-import { getStage, hasSeenAnswerHint, isCase, reportAsItStands, type Session } from '#session';
+import { getOutcome, getStage, isChallenge, hasSeenAnswerHint, isCase, reportAsItStands, type Session } from '#session';
+import { prepareDesignScores } from '../game/prepare-design-scores.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { type RunRecord, writeCurrentRun, writeGradedRun } from '../store/runs.ts';
 import type { PackageAttempt } from './package-attempt.ts';
@@ -26,8 +27,8 @@ export interface RunRecorder {
 /** Returns what a run has earned so far. Under policy 1, a medal counts only after the run has ended. */
 function getCurrentReport(session: Session, policy: GradingVersion): GradableLabReport {
   const { outcome, objectives } = session.frame().world.goal;
-  const canHaveMedal =
-    outcome !== 'running' || (policy === 2 && objectives.every(({ metAt }) => metAt !== null));
+  const canBeClosed = isChallenge(session.level) || objectives.every(({ metAt }) => metAt !== null);
+  const canHaveMedal = outcome !== 'running' || (policy === 2 && canBeClosed);
   // A full report replays the reference solution, which would interrupt play after every objective.
   return canHaveMedal
     ? reportAsItStands(session)
@@ -57,13 +58,15 @@ export function createRunRecorder(
   };
   let gradedStage = '';
   const recordPoints = async () => {
+    await prepareDesignScores(storage, session);
     const { world } = session.frame();
     const stage = `${world.goal.outcome} ${getStage(world)}`;
     if (stage === gradedStage) return;
     gradedStage = stage;
     const report = getCurrentReport(session, policy);
     const circumstances = { isCase: isCase(level), hasSeenAnswer: hasSeenAnswer() };
-    const status = report.medal !== 'none' ? 'passed' : world.goal.outcome === 'lost' ? 'failed' : undefined;
+    const hasFailed = world.goal.outcome === 'lost' || getOutcome(session) === 'lost';
+    const status = report.medal !== 'none' ? 'passed' : hasFailed ? 'failed' : undefined;
     const points = policy === 2 ? gradeLab(report, circumstances) : gradeRun(report);
     const result: LabResult = { points, ...(status && { status }) };
     // Under policy 1, points are never withdrawn.
@@ -80,6 +83,8 @@ export function createRunRecorder(
     async save(run) {
       await recordHints(run.hints);
       if (credit === 'practice') return writeCurrentRun(storage, run);
+      // Testing a design takes seconds, during which the page may be closed.
+      if (run.outcome === 'running' && isChallenge(level)) await writeGradedRun(storage, run);
       // The points come first, because a finished run is never graded again.
       await recordPoints();
       await writeGradedRun(storage, run);

@@ -1,3 +1,4 @@
+import type { DesignScores } from '#domain';
 import { type CompactRun, mergeLabGrades, parseSuspendData, unpackValue } from '#lms';
 import type { ExamRecord } from '../exam/exam-record.ts';
 import { mergeProgress } from '../progress/merge-progress.ts';
@@ -68,12 +69,13 @@ async function importRun(
   { key, value, run }: Entry,
   updatedAt: number,
 ): Promise<boolean> {
+  const { scores, ...record } = run as { readonly scores?: DesignScores };
   const save = await import('./replay-compact-run.ts')
-    .then(({ replayCompactRun }) => replayCompactRun(value as CompactRun))
+    .then(({ replayCompactRun }) => replayCompactRun(value as CompactRun, scores))
     .catch(() => null);
   if (save === null) return false;
   if (key === `run:${save.levelId}`) await archiveRun(store, save.levelId);
-  await store.write(key, { ...(run as object), version: 1, levelId: save.levelId, save, updatedAt });
+  await store.write(key, { ...record, version: 1, levelId: save.levelId, save, updatedAt });
   return true;
 }
 
