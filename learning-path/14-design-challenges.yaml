@@ -128,7 +128,8 @@ check:
         - id: down
           right: true
           holds: [{ expect: { usersWithMail: { evs: EVS1 }, atMost: 0 } }]
-          text: { en: It is down until the array is repaired., de: EVS1 fällt bis zur Reparatur des Arrays aus. }
+          text:
+            { en: It is down until the array is repaired., de: EVS1 fällt bis zur Reparatur des Arrays aus. }
       explanation:
         en: All nodes use the same disks. More nodes add cost, but they do nothing about this risk.
         de: >-

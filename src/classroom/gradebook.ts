@@ -18,6 +18,8 @@ export interface CourseActivity {
   readonly titles: Titles;
   /** Present if the activity is a lab whose points include a diagnosis. */
   readonly isCase?: true;
+  /** Present if the activity is a design challenge. */
+  readonly isChallenge?: true;
   readonly state: ActivityState;
   readonly grading: GradingPolicy & { readonly rule: GradingRule };
   readonly settings: ActivitySettings;

@@ -83,7 +83,7 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   if (json) output.line(JSON.stringify(toJson(session, { ...report, spared, mistakes, needlessChanges })));
   else {
     const lines = [
-      ...formatReportLines(report),
+      ...formatReportLines(session),
       ...formatUnfixedCauseLines(session.frame().world, level.texts['en']),
       ...formatMistakeLines(mistakes),
       ...formatNeedlessChangeLines(needlessChanges),

@@ -25,7 +25,7 @@ export async function runReplayCommand(path: string, { json }: JsonOption, outpu
     output.line(JSON.stringify(result));
     return exitCodes.ok;
   }
-  for (const line of formatReportLines(report)) output.line(line);
+  for (const line of formatReportLines(session)) output.line(line);
   output.line(`Commands        ${length}`);
   output.line(`Hash            ${session.hash()}${describeVerification(session)}`);
   return exitCodes.ok;

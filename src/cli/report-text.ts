@@ -17,7 +17,15 @@ import {
 } from '#domain';
 import { translateEnglish } from '#i18n/english';
 import { getCauseText, type LevelText } from '#levels';
-import { type CounterfactualList, fillRunPlaceholders, type Mistake, type TimedCommand } from '#session';
+import {
+  type CounterfactualList,
+  fillRunPlaceholders,
+  getChallengeRules,
+  isChallenge,
+  type Mistake,
+  type Session,
+  type TimedCommand,
+} from '#session';
 
 /** Formats elapsed simulated time as `1:02:03`. */
 export function formatElapsedTime(ms: number): string {
@@ -85,7 +93,26 @@ export function formatUnfixedCauseLines(world: World, levelText: LevelText | und
   return lines.length === 0 ? [] : ['Unfixed causes', ...lines];
 }
 
-export function formatReportLines(report: ScoreReport): readonly string[] {
+/** Formats the result of a design challenge, which has two scores instead of downtime and par. */
+function formatChallengeLines(session: Session): readonly string[] {
+  const { outcome, medal, design } = session.report();
+  const { budget, targetMinutes } = getChallengeRules(session.level);
+  const dollars = (amount: number) => `$${amount.toLocaleString('en-US')}`;
+  const result = `Outcome         ${outcome} (medal: ${medal})`;
+  if (design === undefined) return [result, 'Design          not submitted'];
+  const { cost, downtimeMinutes } = design;
+  return [
+    result,
+    `Cost            ${dollars(cost)} (budget: ${dollars(budget)})`,
+    downtimeMinutes === null
+      ? 'Downtime        unknown, because the design cannot be built. To see why, run "sim stress" on its save.'
+      : `Downtime        ${downtimeMinutes} minutes expected per user and year (target: ${targetMinutes})`,
+  ];
+}
+
+export function formatReportLines(session: Session): readonly string[] {
+  if (isChallenge(session.level)) return formatChallengeLines(session);
+  const report = session.report();
   const percent = (Math.floor(report.availability * 1_000_000) / 10_000).toFixed(4);
   const lines = [
     `Outcome         ${report.outcome} (medal: ${report.medal})`,

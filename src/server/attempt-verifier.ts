@@ -251,7 +251,10 @@ const describeHints = ({ hints, hasSeenAnswer }: ReportedDeskState) => ({
   ...(hasSeenAnswer && { hasSeenAnswer }),
 });
 
-const toResult = ({ tested: _, ...summary }: VerificationSummary, state: ReportedDeskState): AttemptResult => ({
+const toResult = (
+  { tested: _, ...summary }: VerificationSummary,
+  state: ReportedDeskState,
+): AttemptResult => ({
   ...summary,
   attempt: state.attempt,
   simVersion: state.simVersion,

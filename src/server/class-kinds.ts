@@ -24,7 +24,10 @@ interface ExamSessionFields extends ActivityFields {
 
 export interface LabDefinition
   extends ActivityFields,
-    Pick<ClassSettings, 'levelId' | 'levelHash' | 'levelDigest' | 'simVersion' | 'isCase' | 'isChallenge' | 'clock'> {
+    Pick<
+      ClassSettings,
+      'levelId' | 'levelHash' | 'levelDigest' | 'simVersion' | 'isCase' | 'isChallenge' | 'clock'
+    > {
   readonly kind: 'lab';
   readonly options?: LabOptions;
 }

@@ -51,7 +51,8 @@ export class ClassOverviewService {
   /** Adds the scores of the design that was tested last. A submission has no figures until it is verified. */
   private withDesign(desk: DeskOverview, seat: SeatIn<Lab>, state: ReportedDeskState): DeskOverview {
     const { row, isVerifying } = desk;
-    const isStale = row?.outcome === 'running' ? state.isFinished : desk.attempts.at(-1)?.attempt !== state.attempt;
+    const isStale =
+      row?.outcome === 'running' ? state.isFinished : desk.attempts.at(-1)?.attempt !== state.attempt;
     if (isVerifying && isStale) return { ...desk, row: null };
     if (row?.outcome !== 'running') return desk;
     return { ...desk, row: { ...row, design: this.attempts.previewDesign(seat) ?? null } };

@@ -22,8 +22,8 @@ export const formatYesNo = (value: boolean): string => t(value ? 'courses:yes' :
 export function describePoints(score: NonNullable<AttemptResult['score']>, hasSeenAnswer = false): string {
   const { points, diagnosis, medal } = score;
   const total = formatPoints(points);
-  if (medal === 'none') return t('grading:breakdown.partial', { total });
-  if (diagnosis === undefined) return total;
+  if (medal === 'none' && points > 0) return t('grading:breakdown.partial', { total });
+  if (medal === 'none' || diagnosis === undefined) return total;
   const parts = { total, medal: formatDecimal(points - diagnosis), diagnosis };
   return t(hasSeenAnswer ? 'grading:breakdown.forfeited' : 'grading:breakdown.case', parts);
 }

@@ -2,12 +2,15 @@ import { useTranslation } from 'react-i18next';
 import { z } from 'zod/mini';
 import { getDiagnosisPoints, gradeLab } from '#exam';
 import { ok } from '#kernel';
-import { isCase, type Session } from '#session';
+import { isCase, isChallenge, type Session } from '#session';
 import { apiRequest } from '../api/api-request.ts';
 import { useApiQuery } from '../api/use-api-query.ts';
 import { getRestartKind } from '../game/lab-rules.ts';
+import { prepareDesignScores } from '../game/prepare-design-scores.ts';
 import { useSessionValue } from '../game/use-frame.ts';
 import { useHasSeenAnswer } from '../game/use-seen-answer.ts';
+import { useServices } from '../services/services.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { describePoints } from './grade-text.ts';
 import type { ActiveSeat } from './open-seat.ts';
 
@@ -60,7 +63,7 @@ export function useRestartWarning(activeSeat: ActiveSeat): string | undefined {
     return `${limit} ${t(`rule.${settings.grading?.rule ?? 'best'}`)}`.trim();
   };
   const current = isRunning && notice !== 'attemptLimit' ? [t('restart.usesAttempt')] : [];
-  return [...current, describeNext(), t(`restart.${kind}`)].join(' ');
+  return [...current, describeNext(), t(`restart.${settings.isChallenge ? 'challenge' : kind}`)].join(' ');
 }
 
 /** In a lab, shows how the attempt is graded, how many attempts remain, or why further ones are not graded. */
@@ -70,7 +73,9 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
   const { game, seat } = activeSeat;
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
   const hasSeenAnswer = useHasSeenAnswer(game);
-  const kind = hasSeenAnswer ? 'forfeited' : isCase(game.session.level) ? 'case' : 'graded';
+  const { level } = game.session;
+  const labKind = isChallenge(level) ? 'challenge' : 'graded';
+  const kind = hasSeenAnswer ? 'forfeited' : isCase(level) ? 'case' : labKind;
   const rule = seat.settings.grading?.rule ?? 'best';
   return (
     <>
@@ -79,7 +84,7 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
       )}
       {game.grading !== null && !isRunning && (
         <>
-          <p>{t('grading:lab.result', { points: describeRun(game.session, hasSeenAnswer) })}</p>
+          <RunResult session={game.session} hasSeenAnswer={hasSeenAnswer} />
           <p className="class-quiet">
             {t(notice === undefined ? `grading:rule.${rule}` : 'grading:lab.seeOverview')}
           </p>
@@ -98,6 +103,20 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
       {attemptsLeft !== undefined && <p>{t('strip.attemptsLeft', { count: attemptsLeft })}</p>}
     </>
   );
+}
+
+function RunResult({
+  session,
+  hasSeenAnswer,
+}: {
+  readonly session: Session;
+  readonly hasSeenAnswer: boolean;
+}) {
+  const { t } = useTranslation('grading');
+  const { storage } = useServices();
+  const prepared = useResolvedValue(() => prepareDesignScores(storage, session), session.hash());
+  if (prepared === null && isChallenge(session.level)) return null;
+  return <p>{t('lab.result', { points: describeRun(session, hasSeenAnswer) })}</p>;
 }
 
 function describeRun(session: Session, hasSeenAnswer: boolean): string {

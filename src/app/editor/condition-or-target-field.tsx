@@ -51,7 +51,9 @@ export function ConditionOrFaultTargetField(props: {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
   const { path, value, forms } = props;
-  const kinds = props.kinds ?? Object.keys(forms);
+  // A design challenge has exactly one condition, which no other level can use.
+  const isOffered = (kind: string) => (kind === 'designSubmitted') === (state.level.challenge !== undefined);
+  const kinds = props.kinds ?? Object.keys(forms).filter((kind) => kind === value.kind || isOffered(kind));
   const faults = (state.level.faults ?? []).map(({ id }) => id);
   const nameOf = (kind: string) => t(`${props.labelKeyPrefix}.${kind}` as 'need.clusterFormed');
   return (

@@ -59,16 +59,34 @@ function Editor({ levelId }: { readonly levelId: string }) {
         <ErrorSummary />
         <LevelTextsSection />
         <LevelSettingsSection />
-        <ClientAccessSection />
-        <HardwareSection />
-        <StartingStateSection />
-        <ObjectivesSection />
-        <FaultsSection />
-        <ScoringSection />
-        <SolutionSection />
+        <ContentSections />
         <ValidationSection />
       </main>
     </div>
+  );
+}
+
+/** A challenge has no running cluster, so the sections that describe one would only make it invalid. */
+function ContentSections() {
+  const { t } = useTranslation('editor');
+  const { state } = useDraft();
+  if (state.level.challenge !== undefined)
+    return (
+      <>
+        <p className="app-notice">{t('challengeNote')}</p>
+        <ObjectivesSection />
+      </>
+    );
+  return (
+    <>
+      <ClientAccessSection />
+      <HardwareSection />
+      <StartingStateSection />
+      <ObjectivesSection />
+      <FaultsSection />
+      <ScoringSection />
+      <SolutionSection />
+    </>
   );
 }
 

@@ -7,6 +7,7 @@ import { describePoints, formatPoints } from '../class/grade-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { describeDesign } from './class-designs.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
 
 /** Every attempt by one trainee, each with a link to its debrief. */
@@ -43,7 +44,15 @@ export function AttemptsDialog(props: {
                   <p>{describePoints(score, result.hasSeenAnswer)}</p>
                 )}
                 <p className="class-quiet">{facts.join(' · ')}</p>
-                {score !== null && row !== null && (
+                {score !== null && row?.design !== undefined && (
+                  <p className="class-quiet">
+                    {t('designs.details', {
+                      design: row.design === null ? t('designs.untested') : describeDesign(row.design),
+                      hints,
+                    })}
+                  </p>
+                )}
+                {score !== null && row !== null && row.design === undefined && (
                   <p className="class-quiet">
                     {t('attempts.details', {
                       lost: formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE)),

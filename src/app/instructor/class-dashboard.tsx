@@ -4,6 +4,7 @@ import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
 import { hrefOf } from '../routes/route.ts';
 import { AdmissionControls } from './admission.tsx';
+import { ClassDesigns } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ClassToolbar } from './class-toolbar.tsx';
 import { DeskTable } from './desk-table.tsx';
@@ -20,7 +21,7 @@ export function ClassDashboard({
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<ReadonlySet<string>>(new Set());
   const seats = now.desks.filter(({ id }) => chosen.has(id)).map(({ id }) => id);
-  const { parent } = now.class.settings;
+  const { parent, isChallenge } = now.class.settings;
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
@@ -39,6 +40,7 @@ export function ClassDashboard({
         ) : (
           <DeskTable snapshot={now} chosen={chosen} onChoose={setChosen} />
         )}
+        {isChallenge && <ClassDesigns snapshot={now} nameOf={({ name }) => name} />}
         <p className="class-quiet">
           <a
             href={hrefOf({

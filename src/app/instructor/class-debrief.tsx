@@ -32,15 +32,7 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <header className="app-page-header">
-          <h1>{t('debrief.title', { title: now.class.settings.title })}</h1>
-          <a
-            className="app-button"
-            href={hrefOf({ screen: 'trainer', classId: now.class.id, view: 'desks' })}
-          >
-            {t('follow.back')}
-          </a>
-        </header>
+        <DebriefHeader snapshot={now} />
         {desks.length === 0 && <p>{t('debrief.nobody')}</p>}
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
@@ -81,6 +73,18 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
         </div>
       </main>
     </div>
+  );
+}
+
+export function DebriefHeader({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+  const { t } = useTranslation('class');
+  return (
+    <header className="app-page-header">
+      <h1>{t('debrief.title', { title: now.class.settings.title })}</h1>
+      <a className="app-button" href={hrefOf({ screen: 'trainer', classId: now.class.id, view: 'desks' })}>
+        {t('follow.back')}
+      </a>
+    </header>
   );
 }
 
@@ -146,7 +150,7 @@ function RunRow(props: {
   );
 }
 
-function Switch(props: {
+export function Switch(props: {
   readonly label: string;
   readonly isOn: boolean;
   readonly onSwitch: (isOn: boolean) => void;

@@ -1,6 +1,8 @@
+import { useState } from 'react';
 import { lazyView } from '#ui';
 import type { InstructorSubroute } from '../routes/route.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { ChallengeClassDebrief } from './challenge-class-debrief.tsx';
 import { ClassDashboard } from './class-dashboard.tsx';
 import { ClassDebrief } from './class-debrief.tsx';
 import { ClassUnavailablePage } from './class-unavailable-page.tsx';
@@ -37,10 +39,14 @@ export function ClassViewRouter({
 
 function WholeClass(props: { readonly classId: string; readonly view: 'desks' | 'debrief' | 'projector' }) {
   const { classId, view } = props;
-  const { now, problem } = useClassSnapshot(classId, view !== 'debrief');
+  // The debrief of a challenge replays nothing, so it can follow the designs as they are evaluated.
+  const [isChallenge, setChallenge] = useState(false);
+  const { now, problem } = useClassSnapshot(classId, view !== 'debrief' || isChallenge);
+  if (now !== null && isChallenge !== (now.class.settings.isChallenge === true)) setChallenge(!isChallenge);
   if (now === null && problem === null) return <LoadingScreen />;
   if (now === null || problem?.code === 'noClass') return <ClassUnavailablePage problem={problem} />;
-  if (view === 'debrief') return <ClassDebrief snapshot={now} />;
+  if (view === 'debrief')
+    return isChallenge ? <ChallengeClassDebrief snapshot={now} /> : <ClassDebrief snapshot={now} />;
   if (view === 'projector') return <ProjectorView snapshot={now} />;
   return <ClassDashboard snapshot={now} problem={problem} />;
 }

@@ -27,7 +27,7 @@ const speeds = ['paused', '1', '10', '60'] as const;
 
 /**
  * The instructor's toolbar. Faults and messages go to the selected desks, or to all if none is selected.
- * Speed changes always apply to the whole class.
+ * Speed changes always apply to the whole class. A design challenge has neither faults nor a clock.
  */
 export function ClassToolbar({
   snapshot: now,
@@ -41,6 +41,7 @@ export function ClassToolbar({
   const [open, setOpen] = useState<'none' | 'inject' | 'say' | 'plan'>('none');
   const to = seats.length === 0 ? ('all' as const) : seats;
   const recipients = to === 'all' ? t('desk.toAll') : t('desk.toChosen', { count: seats.length });
+  const hasSimulation = now.class.settings.isChallenge !== true;
   const close = () => setOpen('none');
   const sendAndClose = async (bodies: readonly Omit<InstructorCommandBody, 'id'>[]) => {
     if ((await send(bodies)) === null) close();
@@ -60,14 +61,16 @@ export function ClassToolbar({
   );
   return (
     <section className="class-tools" aria-label={t('trainer.title')}>
-      <SpeedControls
-        snapshot={now}
-        time={computeClassClockState(commands.data ?? [], now.clock)}
-        onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
-      />
-      {dialogButton('inject', 'primary')}
+      {hasSimulation && (
+        <SpeedControls
+          snapshot={now}
+          time={computeClassClockState(commands.data ?? [], now.clock)}
+          onSpeedChange={(pace) => void sendAndClose([{ to: 'all', at: null, pace }])}
+        />
+      )}
+      {hasSimulation && dialogButton('inject', 'primary')}
       {dialogButton('say')}
-      {dialogButton('plan')}
+      {hasSimulation && dialogButton('plan')}
       <span className="class-quiet">{recipients}</span>
       <ViewLinks snapshot={now} />
       {open === 'none' && <ApiErrorNotice problem={sendError} />}

@@ -4,7 +4,10 @@ import { type DeskStatus, getDeskStatus } from '#classroom';
 import { formatClock, formatDuration, formatNumber } from '#i18n';
 import { type StatusTone, ToneIcon } from '#ui';
 import { hrefOf } from '../routes/route.ts';
+import { formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
+import { MedalBadge } from '../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
@@ -35,7 +38,6 @@ export function DeskTableRow(props: DeskTableRowProps) {
   const { t } = useTranslation('class');
   const { desk, snapshot: now } = props;
   const { acted, attempts } = desk;
-  const row = desk.doubt === null ? desk.row : null;
   return (
     <tr data-need={getDeskStatus(desk, now.clock)}>
       <td>
@@ -48,16 +50,7 @@ export function DeskTableRow(props: DeskTableRowProps) {
       </td>
       <th scope="row">{desk.name}</th>
       <StatusCell desk={desk} clock={now.clock} />
-      <td className="desk-number" data-alarm={row !== null && row.withoutMail > 0}>
-        {row === null ? '' : formatNumber(row.withoutMail)}
-      </td>
-      <td className="desk-number">
-        {row === null ? '' : formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE))}
-      </td>
-      <td>
-        <Objective desk={desk} titles={props.titles} />
-      </td>
-      <td className="desk-number">{row === null ? '' : formatClock(row.now)}</td>
+      {now.class.settings.isChallenge ? <DesignCells desk={desk} /> : <LabCells {...props} />}
       <td>
         {acted === null
           ? t('desk.never')
@@ -84,6 +77,37 @@ export function DeskTableRow(props: DeskTableRowProps) {
   );
 }
 
+function LabCells({ desk, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) {
+  const row = desk.doubt === null ? desk.row : null;
+  return (
+    <>
+      <td className="desk-number" data-alarm={row !== null && row.withoutMail > 0}>
+        {row === null ? '' : formatNumber(row.withoutMail)}
+      </td>
+      <td className="desk-number">
+        {row === null ? '' : formatNumber(Math.floor(row.lostUserMs / USER_MS_PER_MINUTE))}
+      </td>
+      <td>
+        <Objective desk={desk} titles={titles} />
+      </td>
+      <td className="desk-number">{row === null ? '' : formatClock(row.now)}</td>
+    </>
+  );
+}
+
+function DesignCells({ desk }: Pick<DeskTableRowProps, 'desk'>) {
+  const row = desk.doubt === null ? desk.row : null;
+  const design = row?.design;
+  const medal = row?.outcome === 'won' ? desk.attempts.at(-1)?.score?.medal : undefined;
+  return (
+    <>
+      <td className="desk-number">{design && formatDollars(design.cost)}</td>
+      <td className="desk-number">{design && formatDowntime(design.downtimeMinutes)}</td>
+      <td>{medal !== undefined && medal !== 'none' && <MedalBadge medal={medal} />}</td>
+    </>
+  );
+}
+
 function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clock: number }) {
   const { t } = useTranslation('class');
   const status = getDeskStatus(desk, clock);
@@ -92,7 +116,7 @@ function StatusCell({ desk, clock }: { readonly desk: DeskOverview; readonly clo
     <td data-tone={toneOf[status]}>
       <span className="desk-status">
         <ToneIcon tone={toneOf[status]} />
-        {t(`desk.need.${status}`)}
+        {formatDeskStatus(desk, clock)}
       </span>
       {doubt !== null && <small>{t(`desk.doubt.${doubt.why}`, { seq: doubt.seq ?? '' })}</small>}
     </td>

@@ -8,18 +8,8 @@ import { useInstructorApi } from './instructor-api.ts';
 import { useObjectiveTitles } from './objective-titles.ts';
 import type { ClassSnapshot } from './use-class.ts';
 
-const columns = [
-  'name',
-  'needs',
-  'withoutMail',
-  'downtime',
-  'objective',
-  'time',
-  'idle',
-  'hints',
-  'attempts',
-  'actions',
-] as const;
+const LAB_COLUMNS = ['withoutMail', 'downtime', 'objective', 'time'] as const;
+const CHALLENGE_COLUMNS = ['cost', 'expectedDowntime', 'result'] as const;
 
 /** Lists the desks, with those that most need help at the top. */
 export function DeskTable(props: {
@@ -42,6 +32,8 @@ export function DeskTable(props: {
     if (!next.delete(id)) next.add(id);
     props.onChoose(next);
   };
+  const figures = now.class.settings.isChallenge ? CHALLENGE_COLUMNS : LAB_COLUMNS;
+  const columns = ['name', 'needs', ...figures, 'idle', 'hints', 'attempts', 'actions'] as const;
   const isAll = desks.every(({ id }) => chosen.has(id));
   return (
     <section className="desk-scroll app-card" aria-label={t('desk.seats', { count: desks.length })}>

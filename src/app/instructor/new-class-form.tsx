@@ -26,10 +26,11 @@ export function NewClassForm() {
   // The ID changes with the settings, but not on a retry.
   const [requestId, setRequestId] = useState(createRequestId);
   const chosen = levels.find((level) => level.id === levelId);
+  const isChallenge = levelIndex.some((level) => level.id === levelId && level.isChallenge);
   const today = new Intl.DateTimeFormat(i18n.language, { dateStyle: 'medium' }).format(Date.now());
   const submit = async (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    const { title, seeds, clock } = Object.fromEntries(new FormData(event.currentTarget));
+    const { title, seeds = 'same', clock = 'own' } = Object.fromEntries(new FormData(event.currentTarget));
     const upload = chosen?.isLocal ? { level: await loadAnyLevel(storage, levelId) } : {};
     const request = { title, levelId, seeds, clock, requestId, ...upload };
     const response = await api<ClassRecord>('POST', 'classes', request);
@@ -62,16 +63,22 @@ export function NewClassForm() {
         <p id={`${id}-facts`} className="class-quiet">
           {chosen?.facts.join(' · ')}
         </p>
-        <RadioGroup
-          name="seeds"
-          legend={t('trainer.seeds')}
-          labels={{ same: t('trainer.seedsSame'), own: t('trainer.seedsOwn') }}
-        />
-        <RadioGroup
-          name="clock"
-          legend={t('trainer.clock')}
-          labels={{ own: t('trainer.clockOwn'), class: t('trainer.clockClass') }}
-        />
+        {isChallenge ? (
+          <p className="class-quiet">{t('designs.selfPaced')}</p>
+        ) : (
+          <>
+            <RadioGroup
+              name="seeds"
+              legend={t('trainer.seeds')}
+              labels={{ same: t('trainer.seedsSame'), own: t('trainer.seedsOwn') }}
+            />
+            <RadioGroup
+              name="clock"
+              legend={t('trainer.clock')}
+              labels={{ own: t('trainer.clockOwn'), class: t('trainer.clockClass') }}
+            />
+          </>
+        )}
         <ApiErrorNotice problem={problem ?? catalog.problem} />
         <button type="submit" className="app-button" data-kind="primary">
           {t('trainer.make')}

@@ -1,11 +1,12 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
+import { ClassDesigns } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ProjectedCluster } from './projected-cluster.tsx';
 import type { ClassSnapshot } from './use-class.ts';
 
-/** Shows anonymous class totals and one desk's cluster for display on a projector. */
+/** Shows anonymous class totals and one desk's cluster, or the class's designs, for display on a projector. */
 export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   const [chosen, setChosen] = useState<string | null>(null);
@@ -14,15 +15,34 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
   const rows = now.desks.flatMap(({ row }) => row ?? []);
   const sum = (value: (row: (typeof rows)[number]) => number) =>
     rows.reduce((total, row) => total + value(row), 0);
+  const { isChallenge = false } = now.class.settings;
+  const submitted = now.desks.filter(
+    ({ row, doubt }) => doubt === null && row !== null && row.outcome !== 'running',
+  );
+  const gold = submitted.filter(({ attempts }) => attempts.at(-1)?.score?.medal === 'gold');
   const figures = [
     { name: t('projector.desks'), value: rows.length, all: now.desks.length },
-    { name: t('projector.met'), value: sum(({ met }) => met), all: sum(({ objectives }) => objectives) },
-    { name: t('projector.served'), value: sum(({ served }) => served), all: sum(({ users }) => users) },
+    ...(isChallenge
+      ? [
+          { name: t('designs.submitted'), value: submitted.length, all: now.desks.length },
+          { name: t('designs.gold'), value: gold.length, all: submitted.length },
+        ]
+      : [
+          {
+            name: t('projector.met'),
+            value: sum(({ met }) => met),
+            all: sum(({ objectives }) => objectives),
+          },
+          { name: t('projector.served'), value: sum(({ served }) => served), all: sum(({ users }) => users) },
+        ]),
   ];
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
         <ClassHeader snapshot={now} />
+        {isChallenge && (
+          <ClassDesigns snapshot={now} nameOf={(_, index) => t('projector.desk', { number: index + 1 })} />
+        )}
         <dl className="projector-figures">
           {figures.map(({ name, value, all }) => (
             <div key={name} className="app-card">
@@ -36,7 +56,7 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
             </div>
           ))}
         </dl>
-        {seats.length > 0 && (
+        {!isChallenge && seats.length > 0 && (
           <label className="app-row projector-choice">
             {t('projector.cluster')}
             <select value={shown} onChange={(event) => setChosen(event.target.value)}>
@@ -49,7 +69,7 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
             </select>
           </label>
         )}
-        {shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
+        {!isChallenge && shown !== '' && <ProjectedCluster key={shown} seatId={shown} />}
       </main>
     </div>
   );

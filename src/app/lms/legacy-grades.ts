@@ -46,17 +46,24 @@ export async function createGradeRecord(
 ): Promise<void> {
   if (config.exam !== null) return;
   const stored = await store.read(GRADES_KEY);
-  const record = stored === undefined ? await startGradeRecord(store, config, recorded) : parseGradeRecord(stored);
+  const record =
+    stored === undefined ? await startGradeRecord(store, config, recorded) : parseGradeRecord(stored);
   const updated = exemptLaterChallenges(record, config.levels);
   if (stored === undefined || updated !== record) await store.write(GRADES_KEY, updated);
 }
 
 /** Keeps the challenges of a replacement package from lowering a grade that was earned without them. */
 function exemptLaterChallenges(record: GradeRecord, levels: readonly string[]): GradeRecord {
-  const challenges = levelIndex.flatMap(({ id, isChallenge }) => (isChallenge && levels.includes(id) ? id : []));
+  const challenges = levelIndex.flatMap(({ id, isChallenge }) =>
+    isChallenge && levels.includes(id) ? id : [],
+  );
   if (record.knowsChallenges || challenges.length === 0) return record;
   const hasBegun = levels.some((id) => id in record.labs);
-  return { ...record, knowsChallenges: true, ...(hasBegun && { exempt: [...(record.exempt ?? []), ...challenges] }) };
+  return {
+    ...record,
+    knowsChallenges: true,
+    ...(hasBegun && { exempt: [...(record.exempt ?? []), ...challenges] }),
+  };
 }
 
 async function startGradeRecord(

@@ -63,7 +63,10 @@ export class LmsSyncedRecords {
    *
    * @param space the number of characters that are available for the parts and their separators
    */
-  packed(space: number): { readonly parts: readonly string[]; readonly required: readonly (string | null)[] } {
+  packed(space: number): {
+    readonly parts: readonly string[];
+    readonly required: readonly (string | null)[];
+  } {
     const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
     const others = [...this.records]
       .filter(([key]) => !RUN_KEY.test(key))

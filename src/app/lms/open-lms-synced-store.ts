@@ -80,7 +80,8 @@ async function syncAttempt(
     previous = result;
     const isUnscored = result.grade === 0 && connection.grade === 0;
     const header = { writer, attempt: attempt.id, isUnscored, reported: interactions.reported };
-    const serialize = (parts: readonly string[]) => serializeSuspendData({ ...header, parts }, connection.limit);
+    const serialize = (parts: readonly string[]) =>
+      serializeSuspendData({ ...header, parts }, connection.limit);
     const { parts, required } = records.packed(connection.limit - serialize([]).text.length);
     const { text, left } = serialize(parts);
     sentAt = performance.now();

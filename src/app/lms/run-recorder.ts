@@ -7,7 +7,15 @@ import {
   type LabResult,
   mergeLabGrades,
 } from '#lms';
-import { getOutcome, getStage, isChallenge, hasSeenAnswerHint, isCase, reportAsItStands, type Session } from '#session';
+import {
+  getOutcome,
+  getStage,
+  hasSeenAnswerHint,
+  isCase,
+  isChallenge,
+  reportAsItStands,
+  type Session,
+} from '#session';
 import { prepareDesignScores } from '../game/prepare-design-scores.ts';
 import type { KeyValueStore } from '../store/key-value-store.ts';
 import { type RunRecord, writeCurrentRun, writeGradedRun } from '../store/runs.ts';

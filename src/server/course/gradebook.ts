@@ -133,7 +133,14 @@ async function readChallengeCells(
   const cells = seats.map(async (one): Promise<[string, GradebookCell | null]> => {
     const { seat, trainee } = one;
     const known = await waitForDesigns(read([one]));
-    const pending = { seat, attempt: 1, attempts: [], counted: null, percent: null, isVerifying: true } as const;
+    const pending = {
+      seat,
+      attempt: 1,
+      attempts: [],
+      counted: null,
+      percent: null,
+      isVerifying: true,
+    } as const;
     return [trainee, known === null ? pending : (known.get(trainee) ?? null)];
   });
   return new Map(await Promise.all(cells));

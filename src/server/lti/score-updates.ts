@@ -11,7 +11,8 @@ type Score = Pick<LtiSeat, 'result' | 'submittedAt'>;
 const EXAM_POINTS_PER_PERCENT = 10;
 
 /** Whether a seat's lab attempts or its exam are unchanged since its score was computed. */
-export const isScoreCurrent = ({ seen, state, submittedAt }: LtiSeat): boolean => seen === state && submittedAt > 0;
+export const isScoreCurrent = ({ seen, state, submittedAt }: LtiSeat): boolean =>
+  seen === state && submittedAt > 0;
 
 /** Computes and stores a seat's score. */
 export async function updateScore(context: LtiContext, seat: SeatIn, stored: LtiSeat): Promise<LtiSeat> {

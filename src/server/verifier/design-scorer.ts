@@ -17,11 +17,15 @@ export interface LevelDesign {
 
 interface Job extends LevelDesign {
   readonly key: string;
-  readonly waiting: { readonly done: (scores: DesignScores) => void; readonly failed: (error: unknown) => void }[];
+  readonly waiting: {
+    readonly done: (scores: DesignScores) => void;
+    readonly failed: (error: unknown) => void;
+  }[];
 }
 
 /** The hash is cryptographic, so that nobody can craft a design that receives another design's scores. */
-const keyOf = ({ levelKey, design }: LevelDesign): string => hashToken(serializeCanonical([levelKey, design]));
+const keyOf = ({ levelKey, design }: LevelDesign): string =>
+  hashToken(serializeCanonical([levelKey, design]));
 
 /**
  * Evaluates designs one at a time in a low-priority process, because an evaluation takes seconds and would
@@ -53,7 +57,8 @@ export class DesignScorer {
     const known = this.scores.get(key);
     if (known !== undefined) return Promise.resolve(known);
     const queue = this.queues[purpose];
-    const job = this.running?.key === key ? this.running : (queue.get(key) ?? { ...subject, key, waiting: [] });
+    const job =
+      this.running?.key === key ? this.running : (queue.get(key) ?? { ...subject, key, waiting: [] });
     if (job !== this.running) queue.set(key, job);
     return new Promise((done, failed) => {
       job.waiting.push({ done, failed });

@@ -5,11 +5,26 @@ import {
   type LogReplayer,
   type Mistake,
 } from '#classroom';
-import { type Design, type DesignScores, findLatestAttempt, listInjectableFaults, type ScoreReport } from '#domain';
+import {
+  type Design,
+  type DesignScores,
+  findLatestAttempt,
+  listInjectableFaults,
+  type ScoreReport,
+} from '#domain';
 import { gradeRun } from '#exam';
 import { serializeCanonical } from '#kernel';
 import type { CompiledLevel } from '#levels';
-import { fullLog, getDesignKey, isChallenge, listNlbHostFaults, listScopedFaults, type RecordedRun, rememberDesignScores, reportAsItStands } from '#session';
+import {
+  fullLog,
+  getDesignKey,
+  isChallenge,
+  listNlbHostFaults,
+  listScopedFaults,
+  type RecordedRun,
+  rememberDesignScores,
+  reportAsItStands,
+} from '#session';
 import {
   continueVerification,
   type ExpectedRunParameters,
@@ -73,7 +88,11 @@ export class RunVerifier {
     if (verification.doubt !== null) return summary;
     const report = reportAsItStands(verification.follower.session);
     const { design } = report;
-    return { ...summary, score: toScore(report), ...(design && summary.row && { row: { ...summary.row, design } }) };
+    return {
+      ...summary,
+      score: toScore(report),
+      ...(design && summary.row && { row: { ...summary.row, design } }),
+    };
   }
 
   private getLevel(key: string): CompiledLevel {

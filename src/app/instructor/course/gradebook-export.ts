@@ -13,6 +13,7 @@ import { i18n, t } from '#i18n';
 import { withNames } from '../../class/activity-text.ts';
 import { formatYesNo } from '../../class/grade-text.ts';
 import { USER_MS_PER_MINUTE } from '../../shell/user-minutes.ts';
+import { DESIGN_COLUMNS, toDesignCells } from '../class-designs.ts';
 import { formatDiagnosisGrade } from '../diagnosis-text.ts';
 import type { CellValue, Table } from '../spreadsheet/table.ts';
 import { buildCalculationTable, buildHistoryTable } from './calculation-export.ts';
@@ -37,7 +38,9 @@ const ATTEMPT_COLUMNS = [
   'helped',
 ] as const;
 const ADDED_ATTEMPT_COLUMNS = ['passed', 'diagnosisPoints', 'sawAnswer'] as const;
-type AttemptRow = Partial<Record<(typeof ATTEMPT_COLUMNS | typeof ADDED_ATTEMPT_COLUMNS)[number], CellValue>>;
+type AttemptRow = Partial<
+  Record<(typeof ATTEMPT_COLUMNS | typeof ADDED_ATTEMPT_COLUMNS | typeof DESIGN_COLUMNS)[number], CellValue>
+>;
 
 /** A course with grading version 1 exports exactly the columns that it always has. */
 const hasAddedColumns = ({ activities }: Results): boolean =>
@@ -79,6 +82,7 @@ export function buildGradeTable(results: Results): Table {
 export function buildAttemptTable(results: Results): Table {
   const { activities, rows } = results;
   const added = hasAddedColumns(results) ? ADDED_ATTEMPT_COLUMNS : [];
+  const designs = activities.some(({ isChallenge }) => isChallenge) ? DESIGN_COLUMNS : [];
   const named = withNames(activities);
   const attempts = sortByName(rows).flatMap(({ name, cells }) =>
     named.flatMap((activity, index) =>
@@ -91,13 +95,15 @@ export function buildAttemptTable(results: Results): Table {
     [
       ...ATTEMPT_COLUMNS.map((column) => t(`courses:column.${column}`)),
       ...added.map((column) => t(`grading:column.${column}`)),
+      ...designs.map((column) => t(`class:designs.column.${column}`)),
     ],
-    ...attempts.map((row) => [...ATTEMPT_COLUMNS, ...added].map((column) => row[column] ?? '')),
+    ...attempts.map((row) => [...ATTEMPT_COLUMNS, ...added, ...designs].map((column) => row[column] ?? '')),
   ];
 }
 
 function describeCell(cell: GradebookCell | null): readonly AttemptRow[] {
   if (cell === null) return [];
+  if (cell.isVerifying) return [{ status: t('class:desk.need.verifying') }];
   if (cell.exam !== undefined)
     return (cell.sittings ?? [{ seat: cell.seat, exam: cell.exam }]).map(({ seat, exam }, index) => ({
       attempt: index + 1,
@@ -141,8 +147,9 @@ function describeScore(result: AttemptResult): AttemptRow {
     points: score.points,
     maximum: 100,
     medal: t(`app:medal.${score.medal}`),
-    lost: toMinutes(row.lostUserMs),
-    time: toMinutes(row.now),
+    ...(row.design === undefined
+      ? { lost: toMinutes(row.lostUserMs), time: toMinutes(row.now) }
+      : toDesignCells(row)),
     diagnosis: formatDiagnosisGrade(result),
     helped: row.helped,
     passed: isGradableAttempt(result) ? formatYesNo(score.medal !== 'none') : '',

@@ -1,6 +1,8 @@
 import { describeCommand } from '#content';
 import { formatNumber, i18n, t, translate } from '#i18n';
 import type { CompiledScriptStep, FaultyRun, LevelText, ScriptedMistake } from '#levels';
+import { getBill, isChallenge } from '#session';
+import { formatDollars } from '../../shell/design-scores-text.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
 
 /** A mistake that trainees make, and its consequence. */
@@ -70,6 +72,17 @@ function describeActions({ reference }: HandoutLevel, mistake: ScriptedMistake):
     );
 }
 
+/** Describes the design that a faulty run of a challenge loads last. */
+function describeDesign(level: HandoutLevel, { script }: ScriptedMistake): readonly string[] {
+  const designs = script.flatMap(({ command }) => (command.type === 'loadDesign' ? command.design : []));
+  return designs.slice(-1).map((design) =>
+    t('handout:challenge.mistake', {
+      cost: formatDollars(getBill(level, design).total),
+      devices: joinWithAnd(design.devices.map(({ name }) => name)),
+    }),
+  );
+}
+
 function describeConsequence({ outcome, medal, loss, refused, unmet }: FaultyRun['expect'], text: LevelText) {
   const objectives = unmet.map((id) => t('handout:quoted', { text: text.objectives[id]?.title ?? id }));
   return [
@@ -87,12 +100,16 @@ function describeConsequence({ outcome, medal, loss, refused, unmet }: FaultyRun
 /** Lists the level's faulty runs that have a known consequence, starting with those that it explains. */
 export function listCommonMistakes(level: HandoutLevel, text: LevelText): readonly CommonMistake[] {
   const runs: readonly (ScriptedMistake & Partial<FaultyRun>)[] = level.blunders ?? level.tempting ?? [];
+  const describe = (expected: FaultyRun['expect']) =>
+    isChallenge(level) && expected.outcome === 'lost'
+      ? t('handout:challenge.noMedal')
+      : describeConsequence(expected, text);
   return runs
     .map((run) => ({
       id: run.id,
       variant: run.for === undefined ? null : (text.twists?.[run.for] ?? null),
-      actions: describeActions(level, run),
-      consequence: run.expect === undefined ? '' : describeConsequence(run.expect, text),
+      actions: (isChallenge(level) ? describeDesign : describeActions)(level, run),
+      consequence: run.expect === undefined ? '' : describe(run.expect),
       explanation: text.tempting?.[run.id] ?? null,
     }))
     .filter(

@@ -1,5 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
+import { isChallenge } from '#session';
+import { ReferenceDesigns } from './challenge-brief.tsx';
 import { type CommonMistake, describeStep, listCommonMistakes } from './common-mistakes.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
 import { SheetSection, StepList } from './sheet-section.tsx';
@@ -35,7 +37,8 @@ function Solution({ level, text }: Props) {
         </div>
       ))}
       {level.reference.length === 0 && <p>{t('solution.none')}</p>}
-      {level.reference.length > 0 && level.twists === undefined && (
+      {isChallenge(level) && <ReferenceDesigns level={level} text={text} />}
+      {level.reference.length > 0 && level.twists === undefined && !isChallenge(level) && (
         <div>
           <h4>{t('solution.reference')}</h4>
           <StepList className="handout-steps handout-commands" steps={level.reference.map(describeStep)} />

@@ -2,10 +2,12 @@ import { useTranslation } from 'react-i18next';
 import { describeConstraint } from '#content';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
+import { isChallenge } from '#session';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { getAddressPlan } from './address-plan.ts';
 import { getCabling } from './cabling.ts';
 import { CablingDiagram } from './cabling-diagram.tsx';
+import { MedalLimits } from './challenge-brief.tsx';
 import { InstructorNotes } from './instructor-notes.tsx';
 import { type HandoutLevel, isTroubleshootingLab } from './lab-scripts.ts';
 import { SheetSection, StepList } from './sheet-section.tsx';
@@ -56,7 +58,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
       <SheetSection title={t('diagram.title')}>
         <CablingDiagram cabling={getCabling(level, isForInstructor)} />
       </SheetSection>
-      <AddressPlan level={level} />
+      {isChallenge(level) ? <MedalLimits level={level} /> : <AddressPlan level={level} />}
       <LabDetails text={text} />
       <SheetSection title={t('sheet.ownNotes')}>
         <div className="handout-lines">

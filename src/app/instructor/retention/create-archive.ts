@@ -1,10 +1,20 @@
 import { strToU8, Zip, ZipDeflate } from 'fflate';
 import { z } from 'zod/mini';
-import { ARCHIVE_LIMITS_MB, BYTES_PER_MB, coursePlanSchema, type Gradebook } from '#classroom';
-import { ok, type Result } from '#kernel';
+import {
+  ARCHIVE_LIMITS_MB,
+  BYTES_PER_MB,
+  coursePlanSchema,
+  type Gradebook,
+  isFinishedAttempt,
+} from '#classroom';
+import type { DesignScores } from '#domain';
+import { err, ok, type Result } from '#kernel';
+import { getDesignKey, rememberDesignScores } from '#session';
 import type { ApiError } from '../../api/api-request.ts';
 import { validateResponse } from '../../api/use-api-query.ts';
 import { withNames } from '../../class/activity-text.ts';
+import { prepareDesignScores } from '../../game/prepare-design-scores.ts';
+import { createInMemoryStore } from '../../store/key-value-store.ts';
 import { createGradebookWorkbook } from '../course/gradebook-export.ts';
 import { gradebookSchema } from '../course/instructor-schemas.ts';
 import { formatPlanFile } from '../course/plan-file.ts';
@@ -32,9 +42,11 @@ function listEntries(api: InstructorApi, { activities, rows }: Gradebook): reado
       const path = `${toNumberedName(column, activity)}/${toNumberedName(row, name)}`;
       if (kind === 'lab') {
         const numbers = new Set([...cell.attempts.map(({ attempt }) => attempt), cell.attempt]);
+        const verified = cell.attempts.filter(isFinishedAttempt);
         return [...numbers].map((attempt) => ({
           path: `${path} (${attempt}).json`,
-          load: () => loadSave(api, cell.seat, attempt),
+          load: () =>
+            loadSave(api, cell.seat, attempt, verified.find((one) => one.attempt === attempt)?.row?.design),
         }));
       }
       return (cell.sittings ?? [cell]).flatMap(({ seat, exam }, index, { length }) => {
@@ -51,9 +63,17 @@ async function loadSave(
   api: InstructorApi,
   seat: string,
   attempt: number,
+  scores: DesignScores | null | undefined,
 ): Promise<Result<unknown, ApiError>> {
   const replayed = await replaySeatAttempt(api, seat, attempt);
-  if (replayed.ok) return ok(replayed.value.session.save());
+  if (replayed.ok) {
+    const { session } = replayed.value;
+    const design = session.frame().world.goal.challenge?.submitted;
+    // The save of a finished challenge contains its scores, which the server has normally computed already.
+    if (design && scores) rememberDesignScores(getDesignKey(session.level, design), scores);
+    else if (design) await prepareDesignScores(createInMemoryStore(), session);
+    return ok(session.save());
+  }
   // A run that cannot be replayed has no save file, so its log is archived instead.
   return replayed.error.code === 'notReplayable' ? api('GET', `seats/${seat}/attempts/${attempt}`) : replayed;
 }
@@ -74,6 +94,8 @@ export async function createArchive(
 ): Promise<Result<{ readonly file: Blob; readonly isLoadable: boolean } | null, ApiError>> {
   const gradebook = validateResponse(await api('GET', `classes/${classId}/gradebook`), gradebookSchema);
   if (!gradebook.ok) return gradebook;
+  if (gradebook.value.rows.some(({ cells }) => cells.some((cell) => cell?.isVerifying)))
+    return err({ code: 'designsPending', detail: '' });
   const records = await api('GET', `classes/${classId}/records`);
   if (!records.ok) return records;
   const chunks: BlobPart[] = [];

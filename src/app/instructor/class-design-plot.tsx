@@ -1,0 +1,34 @@
+import { useTranslation } from 'react-i18next';
+import { type DeskOverview, getLevelStorageKey } from '#classroom';
+import { getChallengeRules } from '#session';
+import { ApiErrorNotice } from '../api/api-error-notice.tsx';
+import { DesignPlot } from '../design-results/design-plot.tsx';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import { useInstructorApi } from './instructor-api.ts';
+import { fetchClassLevel } from './seat-runs.ts';
+import type { ClassSnapshot } from './use-class.ts';
+
+/** Plots each desk's design with the scores that the server has computed. */
+export function ClassDesignPlot(props: {
+  readonly snapshot: ClassSnapshot;
+  readonly nameOf: (desk: DeskOverview, index: number) => string;
+}) {
+  const { t } = useTranslation('class');
+  const api = useInstructorApi();
+  const { desks, class: record } = props.snapshot;
+  const key = getLevelStorageKey(record.settings);
+  const level = useResolvedValue(() => fetchClassLevel(api, key), key);
+  if (level === null) return null;
+  if (!level.ok) return <ApiErrorNotice problem={level.error} />;
+  const points = desks.flatMap((desk, index) => {
+    const scores = desk.doubt === null ? desk.row?.design : null;
+    return scores ? { id: desk.id, label: props.nameOf(desk, index), kind: 'trainee' as const, scores } : [];
+  });
+  return (
+    <section className="app-card class-card class-designs" aria-labelledby="class-designs">
+      <h2 id="class-designs">{t('designs.title')}</h2>
+      <p className="class-quiet">{t(points.length === 0 ? 'designs.none' : 'designs.lead')}</p>
+      <DesignPlot goal={getChallengeRules(level.value)} points={points} />
+    </section>
+  );
+}
