@@ -31,7 +31,7 @@ import {
   formatCounterfactualLines,
   formatMistakeLines,
   formatNeedlessChangeLines,
-  formatReportLines,
+  formatResultLines,
   formatTimelineLines,
   formatUnfixedCauseLines,
 } from './report-text.ts';
@@ -83,7 +83,7 @@ function playSession(session: Session, options: PlayOptions, output: Output): nu
   if (json) output.line(JSON.stringify(toJson(session, { ...report, spared, mistakes, needlessChanges })));
   else {
     const lines = [
-      ...formatReportLines(session),
+      ...formatResultLines(session),
       ...formatUnfixedCauseLines(session.frame().world, level.texts['en']),
       ...formatMistakeLines(mistakes),
       ...formatNeedlessChangeLines(needlessChanges),

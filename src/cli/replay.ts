@@ -1,7 +1,7 @@
 import type { Session } from '#session';
 import { exitCodes, type JsonOption, type Output } from './output.ts';
 import { openSaveOrReport } from './read-save.ts';
-import { formatReportLines } from './report-text.ts';
+import { formatResultLines } from './report-text.ts';
 
 /**
  * Runs `sim replay`, which opens a save from any release and prints its report. Returns 2 if the save is
@@ -25,7 +25,7 @@ export async function runReplayCommand(path: string, { json }: JsonOption, outpu
     output.line(JSON.stringify(result));
     return exitCodes.ok;
   }
-  for (const line of formatReportLines(session)) output.line(line);
+  for (const line of formatResultLines(session)) output.line(line);
   output.line(`Commands        ${length}`);
   output.line(`Hash            ${session.hash()}${describeVerification(session)}`);
   return exitCodes.ok;

@@ -110,9 +110,10 @@ function formatChallengeLines(session: Session): readonly string[] {
   ];
 }
 
-export function formatReportLines(session: Session): readonly string[] {
-  if (isChallenge(session.level)) return formatChallengeLines(session);
-  const report = session.report();
+export const formatResultLines = (session: Session): readonly string[] =>
+  isChallenge(session.level) ? formatChallengeLines(session) : formatReportLines(session.report());
+
+export function formatReportLines(report: ScoreReport): readonly string[] {
   const percent = (Math.floor(report.availability * 1_000_000) / 10_000).toFixed(4);
   const lines = [
     `Outcome         ${report.outcome} (medal: ${report.medal})`,

@@ -8,7 +8,14 @@ import { gradeRun, isPerformanceTask } from '#exam';
 import { initI18n } from '#i18n';
 import { openAnySave } from '#released';
 import { type Database, openDataFolderDatabase } from '#server';
-import { createSession, filterByVariants, instantiateLevel, runScript, type Session } from '#session';
+import {
+  createSession,
+  filterByVariants,
+  getOutcome,
+  instantiateLevel,
+  runScript,
+  type Session,
+} from '#session';
 import { openServices } from '../../src/app/services/services.ts';
 import { createInMemoryStore, type KeyValueStore } from '../../src/app/store/key-value-store.ts';
 import { readCurrentRun, writeCurrentRun } from '../../src/app/store/runs.ts';
@@ -62,7 +69,7 @@ afterAll(async () => {
 });
 
 function saveRun(storage: KeyValueStore, session: Session): Promise<unknown> {
-  const { outcome } = session.frame().world.goal;
+  const outcome = getOutcome(session);
   const save = structuredClone(session.save());
   return writeCurrentRun(storage, {
     version: 1,
@@ -88,10 +95,12 @@ async function playAsTrainee(token: string, solution: Solution): Promise<ScoreRe
   const client = await DeskClient.open(server.url, token);
   client.play(solution);
   const report = client.desk.session.report();
-  const { medal, outcome, lostUserMs } = report;
+  const { medal, outcome, lostUserMs, design } = report;
   await expect
     .poll(async () => (await instructor.desks(client.seat.classId))[0]?.attempts, POLL)
-    .toMatchObject([{ doubt: null, score: { medal }, row: { outcome, lostUserMs } }]);
+    .toMatchObject([
+      { doubt: null, score: { medal }, row: { outcome, lostUserMs, ...(design && { design }) } },
+    ]);
   client.close();
   return report;
 }
@@ -115,7 +124,8 @@ const toSolution = (session: Session): Solution => ({
   endMs: session.frame().world.now,
 });
 
-const describeVerdict = ({ outcome, medal, assessment, causes }: ScoreReport) => ({
+const describeVerdict = ({ outcome, medal, design, assessment, causes }: ScoreReport) => ({
+  design,
   outcome,
   medal,
   assessment,

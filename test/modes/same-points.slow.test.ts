@@ -9,6 +9,14 @@ import { DeskClient } from '../support/class/desk-client.ts';
 import { LtiPlatform } from '../support/class/lti-platform.ts';
 import { play } from '../support/class/solution.ts';
 import { startTestServer, type TestServer } from '../support/class/test-server.ts';
+import {
+  getFaultyDesign,
+  getGoldDesign,
+  loadDesign,
+  SMALL_CHALLENGE,
+  SUBMIT_DESIGN,
+  TEST_DESIGN,
+} from '../support/designs/challenge-runs.ts';
 import { MockBrowser } from '../support/lms/mock-browser.ts';
 import { MoodleActivity } from '../support/lms/moodle-activity.ts';
 import { savePackageRun } from '../support/lms/package-run.ts';
@@ -38,7 +46,14 @@ const { now, goal } = repaired.frame().world;
 const report = correctReportFor(repaired);
 const powerOff = (device: string): Command => ({ type: 'holdPowerButton', device });
 
+const gold = loadDesign(getGoldDesign());
+const bronze = loadDesign(getFaultyDesign('bronze'));
+const failing = loadDesign(getFaultyDesign('none'));
+const designs = (...commands: readonly Command[]): Trainee => ({ lab: SMALL_CHALLENGE, commands });
+
 interface Trainee {
+  /** The level, if it is not the case. The trainee then issues only `commands`. */
+  readonly lab?: string;
   /** The time until which the trainee follows the reference solution. The default is its end. */
   readonly until?: number;
   readonly commands?: readonly Command[];
@@ -58,15 +73,21 @@ const RUNS: readonly (readonly [name: string, Trainee, points: number, isPassed:
     48.3,
     false,
   ],
+  ['a gold design', designs(failing, TEST_DESIGN, gold, SUBMIT_DESIGN), 100, true],
+  ['an earlier design', designs(bronze, TEST_DESIGN, gold, { type: 'submitDesign', attempt: 1 }), 70, true],
+  ['a design that is only tested', designs(gold, TEST_DESIGN, bronze, TEST_DESIGN, failing), 70, true],
+  ['a design without a medal', designs(gold, TEST_DESIGN, failing, SUBMIT_DESIGN), 0, false],
+  ['an empty design', designs(SUBMIT_DESIGN), 0, false],
 ];
 
 /** Plays a run in two stages, and calls `save` after each. */
 async function playRun(
   session: Session,
-  { until = now, commands = [] }: Trainee,
+  { lab, until = now, commands = [] }: Trainee,
   save: () => Promise<unknown>,
 ) {
-  play(session, { entries: repaired.log().filter(({ at }) => at <= until), endMs: ms(until) });
+  if (lab === undefined)
+    play(session, { entries: repaired.log().filter(({ at }) => at <= until), endMs: ms(until) });
   await save();
   for (const command of commands) session.submit(command);
   await save();
@@ -87,16 +108,17 @@ async function playOnServer(token: string, trainee: Trainee): Promise<void> {
 it.each(RUNS)(
   'a run with %s earns the same points in the gradebook, LTI and SCORM',
   async (name, trainee, points, isPassed) => {
-    const course = await CourseClient.create(server.trainer, [LEVEL]);
+    const { lab = LEVEL } = trainee;
+    const course = await CourseClient.create(server.trainer, [lab]);
     await course.setState(0, 'open');
     const anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
     await playOnServer((await anna.enter(course.activities[0])).token, trainee);
     await course.setState(0, 'closed');
-    expect((await anna.progress()).trainee.total).toBe(points);
+    await expect.poll(async () => (await anna.progress()).trainee.total, POLL).toBe(points);
 
     const link = name.replaceAll(' ', '-');
     const claims = {
-      'https://purl.imsglobal.org/spec/lti/claim/custom': { level: LEVEL },
+      'https://purl.imsglobal.org/spec/lti/claim/custom': { level: lab },
       'https://purl.imsglobal.org/spec/lti/claim/resource_link': { id: link },
       'https://purl.imsglobal.org/spec/lti-ags/claim/endpoint': {
         lineitem: `${platform.url}/items/${link}?type=3`,
@@ -110,8 +132,8 @@ it.each(RUNS)(
 
     for (const version of ['1.2', '2004'] as const) {
       const [activity, browser] = [new MoodleActivity(version), new MockBrowser()];
-      const store = await browser.open(activity, { levels: [LEVEL], exam: null, grading: 2 });
-      const session = createSession({ level: repaired.level, seed: SEED });
+      const store = await browser.open(activity, { levels: [lab], exam: null, grading: 2 });
+      const session = createSession({ level: getBuiltInLevel(lab), seed: SEED });
       const hints = trainee.readsAnswer ? findAnswerHints(session.level) : {};
       const credits = ['resumed', 'new'] as ('new' | 'resumed')[];
       await playRun(session, trainee, () => savePackageRun(store, session, credits.pop(), hints));
@@ -122,6 +144,7 @@ it.each(RUNS)(
         points,
         isPassed && !isResumable,
       ]);
+      if (points === 0) expect(activity.result.status).toBe('failed');
     }
   },
 );

@@ -2,9 +2,15 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { StoredSeat } from '../../support/class/desk-client.ts';
+import { DeskClient, type StoredSeat } from '../../support/class/desk-client.ts';
 import { InstructorClient } from '../../support/class/instructor-client.ts';
 import { ServerProcess } from '../../support/class/server-process.ts';
+import {
+  getGoldDesign,
+  loadDesign,
+  SUBMIT_DESIGN,
+  varyDesign,
+} from '../../support/designs/challenge-runs.ts';
 import { findFreePort } from '../../support/serve-built-app.ts';
 import { type BenchSection, quantile } from '../measure.ts';
 import { RecordedTrainee, recordMessages } from '../recorded-trainee.ts';
@@ -12,6 +18,10 @@ import { buildProgram } from '../sites.ts';
 
 /** One class each on a build level, an audit level and a troubleshooting level. */
 const LEVELS = ['01-first-cluster', '06-somebody-elses-cluster', '28-the-red-light'];
+/** The challenge whose designs take longest to evaluate. */
+const CHALLENGE = '60-design-for-maintenance';
+const DESIGNS = 30;
+const DESIGN_TIMEOUT_MS = 15 * 60_000;
 const MAX_SECONDS = 120;
 /** Trainees start one after another over this period. */
 const RAMP_UP_MS = 20_000;
@@ -66,7 +76,33 @@ async function prepareClass(url: string, instructor: InstructorClient, levelId: 
   };
 }
 
-async function measure(program: string, count: number) {
+/** Creates a class of designers. Returns the function that makes them all submit a different design at once. */
+async function prepareDesigners(url: string, instructor: InstructorClient, size: number) {
+  const { id, pin } = await instructor.createClass({ levelId: CHALLENGE, level: undefined });
+  const clients: DeskClient[] = [];
+  for (let index = 0; index < size; index++) {
+    const client = await DeskClient.join(instructor, url, pin, `Designer ${index}`);
+    client.desk.session.submit(loadDesign(varyDesign(getGoldDesign(CHALLENGE), index)));
+    clients.push(client);
+  }
+  return async () => {
+    await sleep(RAMP_UP_MS / 2);
+    const start = performance.now();
+    for (const client of clients) {
+      client.desk.session.submit(SUBMIT_DESIGN);
+      client.play({ entries: [], endMs: 0 });
+    }
+    let unscored = size;
+    while (unscored > 0 && performance.now() - start < DESIGN_TIMEOUT_MS) {
+      await sleep(POLL_MS);
+      unscored = (await instructor.desks(id, '?live')).filter(({ row }) => row?.outcome !== 'won').length;
+    }
+    for (const client of clients) client.close();
+    return { unscored, seconds: (performance.now() - start) / 1000 };
+  };
+}
+
+async function measure(program: string, count: number, designers = 0) {
   const folder = mkdtempSync(join(tmpdir(), 'cluster-room-bench-'));
   const server = new ServerProcess(
     await findFreePort(),
@@ -80,12 +116,14 @@ async function measure(program: string, count: number) {
     const classes = [];
     for (const level of LEVELS)
       classes.push(await prepareClass(server.url, instructor, level, count / LEVELS.length));
+    const submit = designers === 0 ? null : await prepareDesigners(server.url, instructor, designers);
     const before = readUsage(folder);
-    const results = await Promise.all(classes.map((run) => run()));
+    const [results, designs] = await Promise.all([Promise.all(classes.map((run) => run())), submit?.()]);
     await sleep(POLL_MS);
     const { cpuMs, peakMb } = readUsage(folder);
     const trainees = results.flatMap((result) => result.trainees);
     return {
+      designs,
       peakMb,
       cpuMsEach: (cpuMs - before.cpuMs) / count,
       lagsMs: trainees.flatMap(({ lagsMs }) => lagsMs),
@@ -104,13 +142,14 @@ export const verificationBenchmark: BenchSection = {
   async run() {
     const program = await buildProgram();
     const [small, large] = [await measure(program, 30), await measure(program, 300)];
+    const mixed = await measure(program, 300, DESIGNS);
     const lagOf = ({ lagsMs }: typeof small) => quantile(lagsMs, 0.95) / 1000;
     const row = (name: string, value: number, unit: string, limit: number, detail: string) =>
       ({ name, value, unit, limit, detail, sense: 'at most' }) as const;
     return [
       row(
         'Runs not verified',
-        small.unverified + large.unverified,
+        small.unverified + large.unverified + mixed.unverified + (mixed.designs?.unscored ?? DESIGNS),
         '',
         0,
         `${large.lagsMs.length} updates and ${large.won} wins from 300 trainees`,
@@ -121,6 +160,13 @@ export const verificationBenchmark: BenchSection = {
         's',
         2,
         `${lagOf(small).toFixed(2)} s with 30 trainees`,
+      ),
+      row(
+        `Verification lag while ${DESIGNS} designs are evaluated, 95th percentile`,
+        lagOf(mixed),
+        's',
+        2,
+        `all designs were scored after ${mixed.designs?.seconds.toFixed(0)} s, with a peak of ${mixed.peakMb.toFixed(0)} MB`,
       ),
       row(
         'Peak memory of server and verifier',
