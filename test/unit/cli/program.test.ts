@@ -24,6 +24,7 @@ const simCommands = [
   'play',
   'replay',
   'scenario',
+  'stress',
   'levels',
   'items',
   'evidence',
