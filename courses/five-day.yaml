@@ -258,4 +258,9 @@ activities:
     start: "13:35"
     minutes: 45
     weight: 2
+  - { lab: 56-design-virtual-servers, day: 5, minutes: 60, optional: true, weight: 0 }
+  - { lab: 57-design-webmail, day: 5, minutes: 45, optional: true, weight: 0 }
+  - { lab: 58-design-two-sites, day: 5, minutes: 45, optional: true, weight: 0 }
+  - { lab: 59-design-inherited-cluster, day: 5, minutes: 40, optional: true, weight: 0 }
+  - { lab: 60-design-for-maintenance, day: 5, minutes: 85, optional: true, weight: 0 }
   - { exam: exchange-clusters, day: 5, breakBefore: 10, start: "14:30", weight: 15 }

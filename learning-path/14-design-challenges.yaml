@@ -6,6 +6,11 @@ summary:
     gegen jeden Ausfall.
 labs:
   - 55-design-small-office
+  - 56-design-virtual-servers
+  - 57-design-webmail
+  - 58-design-two-sites
+  - 59-design-inherited-cluster
+  - 60-design-for-maintenance
 handbook: [designs, hardware, best-practice]
 given: { nodes: [NODE1, NODE2], evs: [{ name: EVS1, owner: NODE1 }] }
 

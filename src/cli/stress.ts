@@ -1,9 +1,17 @@
+import { describeReason } from '#content';
+import { getChallengeState, readDesign, type World } from '#domain';
 import { countScoredUsers } from '#domain/selectors';
+import { translateEnglish } from '#i18n/english';
 import {
+  buildDesign,
+  DESIGN_SEED,
   type Failure,
   forkForFailureTest,
+  getInitialWorld,
+  isChallenge,
   listFailures,
   runTrial,
+  type Session,
   sortTrials,
   TRIAL_LIMIT_MS,
   type Trial,
@@ -25,7 +33,8 @@ export async function runStressCommand(options: StressOptions, output: Output): 
     return reportUsageError(output, { message: 'The limit is zero.', remedy: 'Use a duration such as 1h.' });
   const session = await openSaveOrReport(from, output);
   if (session === null) return exitCodes.badInput;
-  const fork = forkForFailureTest(session.frame().world);
+  const fork = prepareFork(session, output);
+  if (fork === null) return exitCodes.badInput;
   const trials = listFailures(fork).map((failure) => runTrial(fork, failure, limit));
   if (json) {
     output.line(JSON.stringify({ trials: trials.map(toJsonRow) }));
@@ -39,6 +48,21 @@ export async function runStressCommand(options: StressOptions, output: Output): 
   if (Object.keys(fork.ledger.open).length > 0)
     output.line('Service was already impaired before the test. Each result includes that downtime.');
   return exitCodes.ok;
+}
+
+/** In a challenge, builds the submitted design, or else the current one. Reports a design that cannot be built. */
+function prepareFork(session: Session, output: Output): World | null {
+  const { level } = session;
+  const { world } = session.frame();
+  if (!isChallenge(level)) return forkForFailureTest(world);
+  const built = buildDesign(level, getChallengeState(world).submitted ?? readDesign(world));
+  if (built.ok) return forkForFailureTest(getInitialWorld(built.value, DESIGN_SEED));
+  const reasons = built.error.map((problem) => describeReason({ ok: false, ...problem }, translateEnglish));
+  reportUsageError(output, {
+    message: `The design cannot be built. ${reasons.join(' ')}`,
+    remedy: 'Correct the design in the game, and then export the run again.',
+  });
+  return null;
 }
 
 function toJsonRow({ fault, target, lostUserMinutes, recovered }: Trial) {

@@ -16,7 +16,7 @@ export async function prepareDesignScores(storage: KeyValueStore, session: Sessi
     next && next !== prepared;
     next = tests.findGradedDesign(session)
   ) {
-    await tests.loadDesignScores(storage, session.level, next);
+    await tests.loadDesignScores(storage, session.level, next).catch(() => null);
     prepared = next;
   }
 }

@@ -1,3 +1,4 @@
+import { levelIndex } from 'virtual:levels';
 import { describe, expect, it } from 'vitest';
 import { formatUtcDate, getDailyChallenge } from '../../../src/app/daily-challenge/daily-challenge.ts';
 
@@ -15,6 +16,12 @@ describe('daily challenge', () => {
     const month = Array.from({ length: 31 }, (_, day) => `2026-12-${String(day + 1).padStart(2, '0')}`);
     const drawn = new Set(month.map((day) => getDailyChallenge(day, levels)?.levelId));
     expect([...drawn].sort()).toEqual(['26-a', '27-b', '28-c']);
+  });
+
+  it('never draws a design challenge', () => {
+    const challenges = levelIndex.filter(({ isChallenge }) => isChallenge);
+    expect(challenges).not.toEqual([]);
+    expect(getDailyChallenge('2026-12-24', challenges)).toBeNull();
   });
 
   it('is unavailable if there are no troubleshooting levels', () => {

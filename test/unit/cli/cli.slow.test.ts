@@ -8,7 +8,8 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { createSession, runScript } from '#session';
 import { runSimCli } from '../../../src/cli/run.ts';
-import { getFirstLevel } from '../../levels/support.ts';
+import { getBuiltInLevel, getFirstLevel } from '../../levels/support.ts';
+import { getGoldDesign, loadDesign, SMALL_CHALLENGE } from '../../support/designs/challenge-runs.ts';
 
 let folder: string;
 beforeAll(() => {
@@ -271,6 +272,29 @@ describe('stress', () => {
     expect((await sim('stress', '--from', save)).out).toMatch(/^ARRAY1 +Needs a repair .* EVS1: \d+ users/m);
     for (const flags of [[], ['--from', 'no-such-file.json'], ['--from', save, '--limit', '0s']])
       expect(await sim('stress', ...flags)).toMatchObject({ code: 2, out: '' });
+  });
+});
+
+describe('a design challenge', () => {
+  it('is played with two scores instead of par', async () => {
+    const { code, out } = await sim('play', SMALL_CHALLENGE, '--solution');
+    expect(code).toBe(0);
+    expect(out).toMatch(/^Cost +\$[\d,]+ \(budget: .*\nDowntime +[\d.]+ minutes expected/m);
+    expect(out).not.toMatch(/^Par /m);
+    expect(JSON.parse((await sim('play', SMALL_CHALLENGE, '--solution', '--json')).out).report).toMatchObject(
+      {
+        floorUserMs: null,
+        design: { cost: expect.any(Number), downtimeMinutes: expect.any(Number) },
+      },
+    );
+  });
+
+  it('is built before its failure test, and says why if it cannot be', async () => {
+    const session = createSession({ level: getBuiltInLevel(SMALL_CHALLENGE), seed: 1 });
+    const stress = () => sim('stress', '--from', file('design.json', JSON.stringify(session.save())));
+    expect(await stress()).toMatchObject({ code: 2, errors: expect.stringContaining('cannot be built') });
+    session.submit(loadDesign(getGoldDesign()));
+    expect((await stress()).out).toMatch(/^ARRAY1 +Needs a repair .* EVS1: 600 users/m);
   });
 });
 

@@ -20,7 +20,11 @@ const rackCommands = [
   'shutDownComputer',
 ];
 
-const coachedLevelIds = listBuiltInLevelIds().filter((id) => getBuiltInLevel(id).setup.causes === undefined);
+// A design challenge is an open problem, so it has no steps for the coach to suggest.
+const coachedLevelIds = listBuiltInLevelIds().filter((id) => {
+  const { causes, challenge } = getBuiltInLevel(id).setup;
+  return causes === undefined && challenge === undefined;
+});
 
 /** Follows the coach to the end of the run. Returns each command with the world in which it was suggested. */
 function followCoach(session: Session): readonly (readonly [World, Command])[] {

@@ -1,7 +1,7 @@
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterEach, expect, it, vi } from 'vitest';
 import { findLatestAttempt, readDesign } from '#domain';
-import { computePackageResult } from '#lms';
+import { computePackageResult, listCondensedRuns, packValue } from '#lms';
 import { openAnySave } from '#released';
 import { createSession, listReferenceDesigns, type Session } from '#session';
 import { createGradeRecord } from '../../../src/app/lms/legacy-grades.ts';
@@ -27,7 +27,18 @@ function addLongHistory(session: Session): void {
     session.submit({ type: 'returnPart', device: Math.sin(index).toString(36).slice(-8) });
 }
 
-it.each(challengeIds)('%s keeps its designs in SCORM 1.2 after a long editing history', async (id) => {
+it.each(challengeIds)('two designs for %s leave 1,000 characters of SCORM 1.2 for other data', async (id) => {
+  const level = await loadLevel(id);
+  const [tested, current] = listReferenceDesigns(level).map(({ design }) => loadDesign(design));
+  const session = createSession({ level, seed: 1 });
+  for (const command of [tested, TEST_DESIGN, current]) session.submit(command ?? expect.fail());
+  const [run] = listCondensedRuns(session.save());
+  expect(run?.[7]).toHaveLength(3);
+  expect(packValue(run).length).toBeLessThan(3096);
+});
+
+it('a challenge keeps its designs in SCORM 1.2 after a long editing history', async () => {
+  const id = SMALL_CHALLENGE;
   const level = await loadLevel(id);
   const activity = new MoodleActivity('1.2');
   const content = { levels: [id], exam: null, grading: 2 } as const;

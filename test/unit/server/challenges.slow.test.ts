@@ -1,3 +1,4 @@
+import { join as joinPath } from 'node:path';
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest';
 import { type Command, type Design, readDesign } from '#domain';
 import { i18n, initI18n, loadTranslations } from '#i18n';
@@ -5,8 +6,9 @@ import { getDesignKey, getDesignScores, rememberDesignScores } from '#session';
 import { buildAttemptTable } from '../../../src/app/instructor/course/gradebook-export.ts';
 import { buildClassResultsTable } from '../../../src/app/instructor/results.ts';
 import type { ClassSnapshot } from '../../../src/app/instructor/use-class.ts';
+import { readExamLabIfEligible } from '../../../src/courseware/questions/read-exams.ts';
 import type { VerifierRequest } from '../../../src/server/verifier/verifier-requests.ts';
-import { getBuiltInLevel } from '../../levels/support.ts';
+import { getBuiltInLevel, readLevelFile } from '../../levels/support.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
 import { DeskClient } from '../../support/class/desk-client.ts';
 import {
@@ -24,6 +26,7 @@ import {
   TEST_DESIGN,
   varyDesign,
 } from '../../support/designs/challenge-runs.ts';
+import { createTempDataFolder } from '../cli/data-folder.ts';
 
 const POLL = { timeout: 60_000 };
 const level = getBuiltInLevel(SMALL_CHALLENGE);
@@ -90,6 +93,16 @@ it('has no shared clock, faults or scheduled messages, but delivers a message', 
     server.trainer.sendCommand(id, { id: 'c', to: 'all', at: null, say: 'Now' }),
   ].map(outcomeOf);
   expect(await Promise.all(outcomes)).toEqual([...Array(3).fill('400 notInChallenge'), 'ok']);
+});
+
+it('is never an exam lab, even if a custom level asks for it', () => {
+  const yaml = readLevelFile('level', SMALL_CHALLENGE).replace('examLab: false', 'examLab: true');
+  const listLabs = (text: string) => {
+    const { folder } = createTempDataFolder({ [`${SMALL_CHALLENGE}/level.yaml`]: text });
+    return readExamLabIfEligible(joinPath(folder, SMALL_CHALLENGE));
+  };
+  expect(listLabs(yaml)).toEqual([]);
+  expect(listLabs(yaml.replace(/^challenge:/m, 'other:'))).toHaveLength(1);
 });
 
 it('evaluates submissions first, each design once, and only the latest design of a desk', async () => {

@@ -7,6 +7,7 @@ import {
   filterByVariants,
   findMistakes,
   findMistakesStepwise,
+  isChallenge,
   runScript,
   type Session,
 } from '#session';
@@ -138,11 +139,15 @@ describe('mistakes', () => {
     expect([...findMistakesStepwise(playTimed(healthy, 1, toggles, 220))].length).toBeLessThan(50);
   });
 
-  it.each(listBuiltInLevelIds())('do not occur in the reference solution of %s', (id) => {
-    const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
-    runScript(session, session.level.reference, session.level.setup.deadlineMs + 1);
-    expect(findMistakes(session)).toEqual([]);
-  });
+  // A design challenge has no outages for a mistake to cause.
+  it.each(listBuiltInLevelIds().filter((id) => !isChallenge(getBuiltInLevel(id))))(
+    'do not occur in the reference solution of %s',
+    (id) => {
+      const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+      runScript(session, session.level.reference, session.level.setup.deadlineMs + 1);
+      expect(findMistakes(session)).toEqual([]);
+    },
+  );
 });
 
 describe('the text report of a case', () => {

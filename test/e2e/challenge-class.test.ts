@@ -1,0 +1,78 @@
+import type { Page } from 'playwright-core';
+import { expect, it, onTestFinished } from 'vitest';
+import { listReferenceDesigns } from '#session';
+import app from '../../src/i18n/locales/en/app.json' with { type: 'json' };
+import { getBuiltInLevel } from '../levels/support.ts';
+import { newPage, pageProblems } from '../support/browser.ts';
+import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { DeskClient } from '../support/class/desk-client.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
+import {
+  getFaultyDesign,
+  loadDesign,
+  SMALL_CHALLENGE,
+  SUBMIT_DESIGN,
+  TEST_DESIGN,
+} from '../support/designs/challenge-runs.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const fixture = setUpServerAndBrowser();
+
+const waitForPlot = (page: Page) =>
+  page.getByRole('img', { name: /Designs that meet both: 2 of 4/ }).waitFor();
+
+it('an instructor sees the designs of a class on one plot', async () => {
+  const { server, browser } = fixture;
+  const page = await signInAsInstructor(browser, server);
+  await page.getByLabel('Level').selectOption(SMALL_CHALLENGE);
+  await page.getByRole('button', { name: 'Create class' }).click();
+  await page.getByText('No design has been tested yet.').waitFor();
+  expect(await page.getByRole('button', { name: /Inject fault|Lesson plan|Pause/ }).count()).toBe(0);
+  const pin = await readDisplayedPin(page);
+  const [first, second] = listReferenceDesigns(getBuiltInLevel(SMALL_CHALLENGE)).map(({ design }) => design);
+  for (const [name, design, last] of [
+    ['Anna', first, SUBMIT_DESIGN],
+    ['Ben', second, TEST_DESIGN],
+    ['Cleo', getFaultyDesign('bronze'), SUBMIT_DESIGN],
+    ['Dana', getFaultyDesign('none'), SUBMIT_DESIGN],
+  ] as const) {
+    const client = await DeskClient.join(new InstructorClient(server.url), server.url, pin, name);
+    onTestFinished(() => client.close());
+    for (const command of [loadDesign(design ?? expect.fail()), last]) client.desk.session.submit(command);
+    client.play({ entries: [], endMs: 0 });
+  }
+  await waitForPlot(page);
+  await page.getByRole('row', { name: /Dana finished without a medal \$/ }).waitFor();
+  expect(await findScreenProblems(page, 'challenge-dashboard')).toEqual([]);
+
+  await tabAndPress(page.getByRole('link', { name: 'Projector view' }));
+  await page.getByText('Designs submitted').waitFor();
+  await waitForPlot(page);
+  expect(await page.getByRole('main').innerHTML()).not.toMatch(/Anna|Ben|Cleo|Dana/);
+  expect(await findScreenProblems(page, 'challenge-projector')).toEqual([]);
+
+  await page.goBack();
+  await tabAndPress(page.getByRole('link', { name: 'Class debrief' }));
+  await page.getByLabel('Sort by result').check();
+  await waitForPlot(page);
+  expect(await page.locator('.class-list strong').allTextContents()).toEqual(['Anna', 'Cleo', 'Ben', 'Dana']);
+  expect(await findScreenProblems(page, 'challenge-class-debrief')).toEqual([]);
+  await page.getByLabel('Show names').uncheck();
+  expect(await page.getByRole('main').innerHTML()).not.toMatch(/Anna|Ben|Cleo|Dana/);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('the editor keeps a copy of a challenge valid, and offers no other condition', async () => {
+  const page = await newPage(fixture.browser);
+  await page.goto(`${fixture.server.url}/#/course`);
+  await page.getByLabel(app.own.create.label).selectOption(SMALL_CHALLENGE);
+  await page.getByRole('button', { name: app.own.create.button, exact: true }).click();
+  await page.getByText('This level is a design challenge.').waitFor();
+  await page.getByRole('textbox', { name: 'Title (English)' }).first().fill('Design for a clinic');
+  await page.getByRole('heading', { name: /Design for a clinic/ }).waitFor();
+  await page.getByRole('link', { name: /^Play/ }).waitFor();
+  expect(await page.locator('select:has(option[value=designSubmitted]) option').count()).toBe(1);
+  expect(await findScreenProblems(page, 'challenge-editor')).toEqual([]);
+  expect(pageProblems(page)).toEqual([]);
+});
