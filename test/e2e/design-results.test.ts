@@ -1,10 +1,13 @@
 import { expect, inject, it } from 'vitest';
-import { listReferenceDesigns } from '#session';
 import { hrefOf } from '../../src/app/routes/route.ts';
-import { getBuiltInLevel } from '../levels/support.ts';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
-import { getFaultyDesign, testDesigns } from '../support/designs/challenge-runs.ts';
+import {
+  getGoldDesign,
+  getNamedFaultyDesign,
+  SMALL_CHALLENGE,
+  testDesigns,
+} from '../support/designs/challenge-runs.ts';
 import {
   blockRackScene,
   importText,
@@ -14,14 +17,14 @@ import {
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
 
 it('briefs a challenge, and debriefs and prints an imported design', async () => {
-  const level = getBuiltInLevel('55-design-small-office');
-  const gold = listReferenceDesigns(level)
-    .slice(0, 1)
-    .map(({ design }) => design);
-  const session = testDesigns(level, [getFaultyDesign(level, 'only-a-cluster'), ...gold]);
+  const session = testDesigns([getNamedFaultyDesign('only-a-cluster'), getGoldDesign()]);
   session.submit({ type: 'submitDesign' });
 
-  const page = await openGamePage(await workerBrowser(), inject('baseUrl'), hrefOf({ screen: 'briefing', levelId: level.id }));
+  const page = await openGamePage(
+    await workerBrowser(),
+    inject('baseUrl'),
+    hrefOf({ screen: 'briefing', levelId: SMALL_CHALLENGE }),
+  );
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await blockRackScene(page);
   await page.getByRole('row', { name: /^Availability 99\.9/ }).waitFor();

@@ -11,10 +11,10 @@ import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
 import { addRunToProgress, emptyProgress, parseProgress } from '../../../src/app/progress/progress.ts';
 import { formatDowntime } from '../../../src/app/shell/design-scores-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
-import { getFaultyDesign, testDesigns } from '../../support/designs/challenge-runs.ts';
+import { getNamedFaultyDesign, testDesigns } from '../../support/designs/challenge-runs.ts';
 
 const level = getBuiltInLevel('55-design-small-office');
-const plainCluster = getFaultyDesign(level, 'only-a-cluster');
+const plainCluster = getNamedFaultyDesign('only-a-cluster');
 const goal = { budget: 40_000, targetMinutes: 60 };
 
 beforeAll(async () => {
@@ -111,7 +111,7 @@ describe('the text of a result', () => {
 
 describe('a finished challenge', () => {
   it('continues with its attempts and the submitted design', () => {
-    const finished = testDesigns(level, [plainCluster, getFaultyDesign(level, 'one-switch')]);
+    const finished = testDesigns([plainCluster, getNamedFaultyDesign('one-switch')]);
     const { attempts } = getChallengeState(finished.frame().world);
     finished.submit({ type: 'submitDesign', attempt: 1 });
     const { world } = continueChallenge(finished).frame();
@@ -121,7 +121,7 @@ describe('a finished challenge', () => {
   });
 
   it('records the cheapest design with the best medal, and no user-minutes', () => {
-    const report = testDesigns(level, []).report();
+    const report = testDesigns([]).report();
     const record = (progress: typeof emptyProgress, medal: 'gold' | 'silver', cost: number) =>
       addRunToProgress(progress, level.id, {
         ...report,

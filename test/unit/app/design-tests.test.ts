@@ -9,7 +9,7 @@ import {
 import type { DesignMessage } from '../../../src/app/game/trial-worker.ts';
 import { createInMemoryStore } from '../../../src/app/store/key-value-store.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
-import { getFaultyDesign, testDesigns } from '../../support/designs/challenge-runs.ts';
+import { getNamedFaultyDesign, testDesigns } from '../../support/designs/challenge-runs.ts';
 
 const level = getBuiltInLevel('55-design-small-office');
 const scores = { cost: 1, downtimeMinutes: 2 };
@@ -31,7 +31,7 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals());
 
 it('gives the report the scores from the worker', async () => {
-  const session = testDesigns(level, [getFaultyDesign(level, 'one-switch')]);
+  const session = testDesigns([getNamedFaultyDesign('one-switch')]);
   session.submit({ type: 'submitDesign' });
   const prepared = prepareDesignScores(createInMemoryStore(), session);
   await vi.waitFor(() => expect(workers).toHaveLength(1), 10_000);
@@ -41,7 +41,7 @@ it('gives the report the scores from the worker', async () => {
 });
 
 it('shares one worker until the last caller cancels, and reports a crash', () => {
-  const design = getFaultyDesign(level, 'one-controller');
+  const design = getNamedFaultyDesign('one-controller');
   const seen: DesignTest['status'][] = [];
   const start = () =>
     startDesignTest(createInMemoryStore(), level, design, ({ status }) => seen.push(status));
