@@ -6,6 +6,7 @@ import { type MouseEvent, type ReactNode, Suspense, useEffect, useMemo, useRef }
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
+import { ChallengeLayoutContext } from './play/challenge-layout-context.ts';
 import { findModule } from './progress/course-order.ts';
 import { hasPackageScreen } from './routes/lms-package.ts';
 import { isLockedDuringExams } from './routes/locked-routes.ts';
@@ -31,6 +32,10 @@ const BriefingScreen = lazyWithTexts(
   async () => (await import('./briefing/briefing-screen.tsx')).BriefingScreen,
 );
 const PlayScreen = lazyWithTexts(async () => (await import('./play/play-screen.tsx')).PlayScreen);
+const ChallengeLayout = lazyWithTexts(
+  async () => (await import('./challenge/challenge-layout.tsx')).ChallengeLayout,
+  'challenge',
+);
 const DebriefScreen = lazyWithTexts(async () => (await import('./debrief/debrief-screen.tsx')).DebriefScreen);
 
 const PracticeScreen = lazyWithTexts(
@@ -111,7 +116,9 @@ export function App() {
       <NavigationBar route={route} />
       <ErrorBoundary key={getScreenKey(route)} name={t('shell.thisScreen')} isPage>
         <Suspense fallback={<LoadingScreen />}>
-          {isLocked ? <ExamLockPage /> : <Screen route={route} />}
+          <ChallengeLayoutContext value={ChallengeLayout}>
+            {isLocked ? <ExamLockPage /> : <Screen route={route} />}
+          </ChallengeLayoutContext>
         </Suspense>
       </ErrorBoundary>
       {/* The play screen has controls along every edge, so it positions this notice itself. */}
@@ -189,7 +196,7 @@ function Screen({ route }: { readonly route: Route }) {
 /** Lazily loads a screen together with its translations. */
 function lazyWithTexts<P extends object>(
   load: () => Promise<(props: P) => ReactNode>,
-  ...extraBundles: readonly ('class' | 'consoles' | 'editor' | 'handbook' | 'practice' | 'sandbox')[]
+  ...extraBundles: readonly ('challenge' | 'class' | 'consoles' | 'editor' | 'handbook' | 'practice' | 'sandbox')[]
 ) {
   return lazyView(async () => {
     const [screen] = await Promise.all([load(), loadTranslations('game', ...extraBundles)]);

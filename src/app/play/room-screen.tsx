@@ -1,7 +1,7 @@
-import { type ReactNode, use, useEffect, useState } from 'react';
+import { use, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { simVersion } from '#domain';
-import { isRealTime, type Session } from '#session';
+import { isChallenge, isRealTime, type Session } from '#session';
 import type { Game } from '../game/game.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { currentNoticeStore } from '../rack-room/notices.ts';
@@ -9,6 +9,7 @@ import { StorageWarning } from '../saves/storage-warning.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
 import { useStore } from '../store/external-store.ts';
 import { BackToEditorLink } from './back-to-editor.tsx';
+import { ChallengeLayoutContext, type GameLayoutProps } from './challenge-layout-context.ts';
 import { formatSimulatedClock } from './clock-text.ts';
 import { CoachOffer, LazyCoach } from './coach-switch.tsx';
 import { useVisiblePanels, VisiblePanelsContext } from './gradual/visible-panels.ts';
@@ -24,27 +25,14 @@ import './play.css';
 import './notices.css';
 import './sidebar.css';
 
-interface GameLayoutProps {
-  readonly game: Game;
-  readonly onRestart: () => void;
-  /** Replaces the text of the confirmation before a restart. */
-  readonly restartWarning?: string | undefined;
-  /** Extra sidebar content, shown above the objectives. */
-  readonly aside?: ReactNode;
-  /** Extra sidebar content, shown below the inspector. */
-  readonly afterInspector?: ReactNode;
-  /** Content that replaces the current objective bar. */
-  readonly goal?: ReactNode;
-  /** Opens the briefing on mount, for users who did not come through the briefing screen. */
-  readonly showsBriefing?: boolean;
-}
-
 /** The main game layout: the score at the top, racks on the left, and pager and objectives on the right. */
 export function GameLayout(props: GameLayoutProps) {
+  const ChallengeLayout = use(ChallengeLayoutContext);
+  const Layout = ChallengeLayout !== null && isChallenge(props.game.session.level) ? ChallengeLayout : Room;
   return (
     <HandbookProvider game={props.game}>
       <VisiblePanelsContext value={useVisiblePanels(props.game, props.aside !== undefined)}>
-        <Room {...props} />
+        <Layout {...props} />
       </VisiblePanelsContext>
     </HandbookProvider>
   );
@@ -136,7 +124,7 @@ function Room(props: GameLayoutProps) {
 }
 
 /** Briefly shows feedback on the last action. `Announcer` delivers the same text to screen readers. */
-function ActionFeedback({ session }: { readonly session: Session }) {
+export function ActionFeedback({ session }: { readonly session: Session }) {
   const shown = useStore(currentNoticeStore);
   const world = useThrottledWorld(session);
   if (shown === null || shown.holds?.(world) === false) return null;

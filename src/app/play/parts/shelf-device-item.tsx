@@ -1,10 +1,11 @@
 import { useId, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { localizeEnumValue } from '#content';
-import type { ShelfDevice, World } from '#domain';
-import { findDeviceByName, listFreeRackPositions } from '#domain/selectors';
+import type { ShelfDevice } from '#domain';
+import { listFreeRackPositions } from '#domain/selectors';
 import { translate } from '#i18n';
 import { renderDeviceRearSvg } from '#rack/model';
+import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
 import { formatPartSpecs } from './part-specs.ts';
 import { InstallForm, ShelfEntry, type ShelfItemProps } from './shelf-entry.tsx';
 
@@ -27,31 +28,10 @@ export function ShelfDeviceItem(props: ShelfItemProps<ShelfDevice>) {
   );
 }
 
-const prefixes: Readonly<Record<ShelfDevice['deviceKind'], string>> = {
-  server: 'NODE',
-  domainController: 'DC',
-  lanSwitch: 'LAN-SW',
-  hub: 'HUB',
-  fcSwitch: 'FC-SW',
-  fcHub: 'FC-HUB',
-  storageArray: 'ARRAY',
-  powerFeed: 'FEED-',
-  powerStrip: 'PDU-',
-  ups: 'UPS-',
-};
-
-/** Returns the first unused default name for this kind of device, such as `NODE3`. */
-function freeName(world: World, { deviceKind, isFrontEnd }: ShelfDevice): string {
-  const prefix = isFrontEnd === true ? 'WEB' : prefixes[deviceKind];
-  let number = 1;
-  while (findDeviceByName(world, `${prefix}${number}`) !== undefined) number += 1;
-  return `${prefix}${number}`;
-}
-
 function InstallDeviceForm({ session, world, part, onDone }: ShelfItemProps<ShelfDevice>) {
   const { t } = useTranslation('room');
   const id = useId();
-  const [name, setName] = useState(() => freeName(world, part));
+  const [name, setName] = useState(() => findFreeDeviceName(world, getDeviceNamePrefix(part)));
   const places = listFreeRackPositions(world, part);
   const [chosen, setChosen] = useState('');
   const keyOf = (place: { rack: string; unit: number }) => `${place.rack}${place.unit}`;

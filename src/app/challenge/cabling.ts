@@ -1,0 +1,114 @@
+import type { Command, Device, Port, PortId, World } from '#domain';
+import { findSiteOfRack, listDevicePorts, rows } from '#domain/selectors';
+import { listDevicesByRole, listFreeSlots, suppliesPower } from './purchases.ts';
+
+/** A device to which a port can be connected, and the port that the cable would use there. */
+export interface CableTarget {
+  readonly device: Device;
+  readonly port: PortId;
+  readonly isSiteLink: boolean;
+}
+
+export interface PortCabling {
+  readonly port: Port;
+  /** The port at the other end of the cable, if any. */
+  readonly peer: Port | undefined;
+  /** Includes the device that is connected now. */
+  readonly targets: readonly CableTarget[];
+}
+
+export interface DeviceCabling {
+  readonly device: Device;
+  readonly ports: readonly PortCabling[];
+  /** The free outlets of a power source, or the free data ports of a switch. Null for other devices. */
+  readonly freePorts: number | null;
+  /** A similar device whose cabling can be copied to this one. */
+  readonly template: Device | undefined;
+}
+
+type Peers = ReadonlyMap<PortId, Port | undefined>;
+
+const forwardsData = ({ deviceKind }: Device): boolean =>
+  ['lanSwitch', 'hub', 'fcSwitch', 'fcHub'].includes(deviceKind);
+
+const localName = ({ id }: Port): string => id.slice(id.indexOf('/'));
+
+/** A switch lists only its links to other switches. Two computers can share only a crossover cable. */
+function isUsefulPair(device: Device, { portKind }: Port, other: Device): boolean {
+  if (portKind === 'inlet' || forwardsData(other)) return true;
+  if (forwardsData(device)) return false;
+  if (device.deviceKind === 'storageArray' || other.deviceKind === 'storageArray') return true;
+  return portKind === 'rj45' && device.deviceKind === 'server' && other.deviceKind === 'server';
+}
+
+function listTargets(
+  world: World,
+  devices: readonly Device[],
+  peers: Peers,
+  [device, port]: readonly [Device, Port],
+): readonly CableTarget[] {
+  const kind = port.portKind === 'inlet' ? 'outlet' : port.portKind;
+  const peer = peers.get(port.id);
+  return devices.flatMap((other) => {
+    const isSiteLink = findSiteOfRack(world, other.rack) !== findSiteOfRack(world, device.rack);
+    if (peer?.device === other.id) return { device: other, port: peer.id, isSiteLink };
+    if (other === device || !isUsefulPair(device, port, other) || (isSiteLink && kind === 'outlet')) return [];
+    const free = listDevicePorts(world, other).filter((one) => one.portKind === kind && !peers.has(one.id));
+    const counterpart = forwardsData(other) ? undefined : free.find((one) => localName(one) === localName(port));
+    const chosen = counterpart ?? free[0];
+    return chosen === undefined ? [] : { device: other, port: chosen.id, isSiteLink };
+  });
+}
+
+/** Outlets and most switch ports are cabled from the other end, so they are not listed. */
+function listEditablePorts(world: World, device: Device, peers: Peers): readonly Port[] {
+  const ports = listDevicePorts(world, device).filter(({ portKind }) => portKind !== 'outlet');
+  if (!forwardsData(device)) return ports;
+  const firstFree = ports.find(({ id, portKind }) => portKind !== 'inlet' && !peers.has(id));
+  return ports.filter((port) => {
+    const peer = peers.get(port.id);
+    const other = peer === undefined ? undefined : world.entities.device[peer.device];
+    return port.portKind === 'inlet' || port === firstFree || (other !== undefined && forwardsData(other));
+  });
+}
+
+/** Prefers the nearest earlier device of the same model, so that each server follows its predecessor. */
+function findTemplate(world: World, devices: readonly Device[], device: Device, peers: Peers) {
+  const countCables = ({ ports }: Device) => ports.filter((port) => peers.has(port)).length;
+  if (forwardsData(device) || suppliesPower(device)) return undefined;
+  return devices
+    .slice(0, devices.indexOf(device))
+    .filter((other) => findSiteOfRack(world, other.rack) === findSiteOfRack(world, device.rack))
+    .findLast((other) => other.model === device.model && countCables(other) > countCables(device));
+}
+
+/** Describes each device's cables, and the devices to which each of its ports can be connected. */
+export function listDeviceCabling(world: World): readonly DeviceCabling[] {
+  const devices = listDevicesByRole(world);
+  const peers: Peers = new Map(
+    rows(world, 'cable').flatMap(({ from, to }) => [
+      [from, world.entities.port[to]],
+      [to, world.entities.port[from]],
+    ]),
+  );
+  return devices.map((device) => {
+    const free = listDevicePorts(world, device).filter((one) => one.portKind !== 'inlet' && !peers.has(one.id));
+    const ports = listEditablePorts(world, device, peers).map((port) => ({
+      port,
+      peer: peers.get(port.id),
+      targets: listTargets(world, devices, peers, [device, port]),
+    }));
+    return {
+      device,
+      ports: ports.filter(({ port, targets }) => !forwardsData(device) || port.portKind === 'inlet' || targets.length > 0),
+      freePorts: forwardsData(device) || suppliesPower(device) ? free.length : null,
+      template: findTemplate(world, devices, device, peers),
+    };
+  });
+}
+
+/** Buys the template's cards for the slots that are still empty in the device. */
+export const listMissingCards = (template: Device, device: Device): readonly Command[] =>
+  (template.cards ?? [])
+    .filter(({ slot }) => listFreeSlots(device).includes(slot))
+    .map(({ slot, card }) => ({ type: 'fitCard', device: device.name, slot, card }));

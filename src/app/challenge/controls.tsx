@@ -1,0 +1,58 @@
+import type { ReactNode } from 'react';
+
+/** A small button. While it is unavailable, it keeps the focus and ignores clicks. */
+export function SmallButton(props: {
+  readonly children: ReactNode;
+  readonly onClick: () => void;
+  /** The accessible name, if the text does not identify the object. It must contain the text. */
+  readonly label?: string;
+  readonly kind?: 'primary' | 'quiet';
+  readonly isDisabled?: boolean;
+}) {
+  return (
+    <button
+      type="button"
+      className="app-button"
+      data-size="small"
+      data-kind={props.kind}
+      aria-label={props.label}
+      aria-disabled={props.isDisabled}
+      onClick={props.isDisabled === true ? undefined : props.onClick}
+    >
+      {props.children}
+    </button>
+  );
+}
+
+/** A drop-down list with a visible label. An empty value stands for no choice. */
+export function SelectField(props: {
+  readonly label: string;
+  /** The accessible name, if the label does not identify the object. It must contain the label. */
+  readonly name?: string;
+  readonly value: string;
+  readonly options: readonly (readonly [value: string, text: string])[];
+  readonly onChange: (value: string) => void;
+}) {
+  return (
+    <label className="challenge-field" data-empty={props.value === ''}>
+      <span>{props.label}</span>
+      <select
+        className="app-select"
+        aria-label={props.name ?? props.label}
+        value={props.value}
+        onChange={(event) => props.onChange(event.target.value)}
+      >
+        {props.options.map(([value, text]) => (
+          <option key={value} value={value}>
+            {text}
+          </option>
+        ))}
+      </select>
+    </label>
+  );
+}
+
+/** Call this before removing the focused control, so that the keyboard position stays in its section. */
+export function keepFocusInSection(): void {
+  document.activeElement?.parentElement?.closest<HTMLElement>('[tabindex="-1"]')?.focus({ preventScroll: true });
+}

@@ -1,0 +1,51 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { describeReason } from '#content';
+import { type Design } from '#domain';
+import { translate } from '#i18n';
+import { buildDesign, createSession, DESIGN_SEED } from '#session';
+import { activateSession, getResumeRoute } from '../game/active-game.ts';
+import type { Game } from '../game/game.ts';
+import { getLocalizedLevelText } from '../game/level-text.ts';
+import { showNotice } from '../rack-room/notices.ts';
+import { canOpenRoute } from '../routes/page-host.ts';
+import { hrefOf } from '../routes/route.ts';
+import { CHALLENGE_DESIGN, toSandboxLevelId } from '../routes/sandbox-designs.ts';
+import { navigate } from '../routes/use-route.ts';
+import { useServices } from '../services/services.ts';
+import { storeSandboxOrigin } from '../store/sandbox-origin.ts';
+import { afterPaint } from './after-paint.ts';
+import { SmallButton } from './controls.tsx';
+
+const SANDBOX = { screen: 'sandbox', design: CHALLENGE_DESIGN } as const;
+
+/** Starts a sandbox run of a design. Its save contains the built level, so the run needs nothing else. */
+export function OpenInSandboxButton({ game, design }: { readonly game: Game; readonly design: Design }) {
+  const { t, i18n } = useTranslation('challenge');
+  const services = useServices();
+  const [isBuilding, setBuilding] = useState(false);
+  if (!game.isOwn || game.isExam || !canOpenRoute(SANDBOX)) return null;
+  const open = async () => {
+    setBuilding(true);
+    await afterPaint();
+    const { level } = game.session;
+    const setup = { ...level.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN) };
+    const built = buildDesign({ ...level, setup }, design);
+    if (!built.ok) {
+      setBuilding(false);
+      const reasons = built.error.slice(0, 1).map((problem) => describeReason(problem, translate));
+      return showNotice('refused', [t('sandbox.notBuilt'), ...reasons].join(' '));
+    }
+    const title = t('sandbox.title', { challenge: getLocalizedLevelText(level, i18n.language)?.title ?? level.id });
+    // Every language falls back to the text that is stored as English.
+    const texts = { en: { title, summary: title, briefing: [], objectives: {}, lessons: [] } };
+    await storeSandboxOrigin(services.storage, hrefOf(getResumeRoute(game.session)));
+    await activateSession(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
+    navigate(SANDBOX);
+  };
+  return (
+    <SmallButton isDisabled={isBuilding} onClick={() => void open()}>
+      {t(isBuilding ? 'building' : 'sandbox.open')}
+    </SmallButton>
+  );
+}

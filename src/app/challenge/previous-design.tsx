@@ -1,0 +1,36 @@
+import { useTranslation } from 'react-i18next';
+import { type Design, designSchema } from '#domain';
+import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
+import { useServices } from '../services/services.ts';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
+import type { KeyValueStore } from '../store/key-value-store.ts';
+import { keepFocusInSection, SmallButton } from './controls.tsx';
+import type { Workbench } from './workbench.ts';
+
+const keyOf = (levelId: string): string => `submitted-design:${levelId}`;
+
+/** The next run overwrites the finished one, so the design is stored separately. */
+export const storeSubmittedDesign = (storage: KeyValueStore, levelId: string, design: Design): Promise<void> =>
+  storage.write(keyOf(levelId), design);
+
+/** Offers the previously submitted design until the trainee's first action in a new run. */
+export function PreviousDesignOffer({ bench: { session } }: { readonly bench: Workbench }) {
+  const { t } = useTranslation('challenge');
+  const { storage } = useServices();
+  const { id } = session.level;
+  const design = useResolvedValue(async () => designSchema().safeParse(await storage.read(keyOf(id))).data, id);
+  if (!design || session.deeds().length > 0) return null;
+  const command = { type: 'loadDesign', design } as const;
+  // A custom level can have changed since then.
+  if (!session.query(command).ok) return null;
+  const load = () => {
+    keepFocusInSection();
+    submitWithFeedback(session, command, () => t('previous.loaded'));
+  };
+  return (
+    <p className="app-notice challenge-heading">
+      <span>{t('previous.offer')}</span>
+      <SmallButton onClick={load}>{t('previous.load')}</SmallButton>
+    </p>
+  );
+}

@@ -1,0 +1,111 @@
+import { useTranslation } from 'react-i18next';
+import type { World } from '#domain';
+import type { RatedTrial } from '#session';
+import { sortByRisk } from '../design-results/largest-risk.ts';
+import { LargestRiskNote } from '../design-results/largest-risk-note.tsx';
+import type { ControlledDesignTest } from '../design-results/use-design-test.ts';
+import { FailureTable } from '../failure-test/failure-table.tsx';
+import { getFailureKey } from '../failure-test/trial-text.ts';
+import { formatMinutes } from '../shell/design-scores-text.ts';
+import { keepFocusInSection, SmallButton } from './controls.tsx';
+import { ProblemList } from './problem-list.tsx';
+import type { Attempts } from './use-attempts.ts';
+import type { Workbench } from './workbench.ts';
+
+interface Selection {
+  readonly selected: RatedTrial | null;
+  readonly onSelect: (trial: RatedTrial) => void;
+}
+
+/** The failure test of the shown attempt, or the reasons why it could not be built. */
+export function TestResults(props: Selection & { readonly bench: Workbench; readonly attempts: Attempts }) {
+  const { t } = useTranslation(['challenge', 'failure-test']);
+  const { test, shown, isOutdated } = props.attempts;
+  const size = props.bench.session.query({ type: 'testDesign' });
+  const world = test?.states[0]?.fork;
+  return (
+    <section className="app-card challenge-card" aria-label={t('failure-test:title')} tabIndex={-1}>
+      <div className="challenge-heading">
+        <h2>{shown === undefined ? t('failure-test:title') : t('results.title', { number: shown.number })}</h2>
+        {test !== null && test.status !== 'finished' && <TestButton test={test} />}
+      </div>
+      <Status test={test} />
+      {!size.ok && size.reason === 'design.tooLarge' && <ProblemList problems={[size]} />}
+      {isOutdated && <p className="app-notice">{t('results.outdated')}</p>}
+      {test !== null && test.problems.length > 0 && <ProblemList problems={test.problems} />}
+      {test !== null && <LargestRiskNote test={test} />}
+      {test !== null && world !== undefined && (
+        <Trials world={world} trials={test.trials} selected={props.selected} onSelect={props.onSelect} />
+      )}
+    </section>
+  );
+}
+
+function TestButton({ test }: { readonly test: ControlledDesignTest }) {
+  const { t } = useTranslation('failure-test');
+  const isRunning = test.status === 'running';
+  const toggle = () => {
+    if (isRunning) return test.cancel();
+    keepFocusInSection();
+    test.restart();
+  };
+  return <SmallButton onClick={toggle}>{t(isRunning ? 'cancel' : 'again')}</SmallButton>;
+}
+
+/** Screen readers announce only the final result. */
+function Status({ test }: { readonly test: ControlledDesignTest | null }) {
+  const { t } = useTranslation(['challenge', 'failure-test']);
+  const { status, trials = [], total = 0, problems = [] } = test ?? {};
+  const counts = { done: trials.length, total, recovered: trials.filter((one) => one.recovered).length };
+  const describeEnd = () => {
+    if (status === undefined || status === 'running') return null;
+    if (status !== 'finished') return t(`failure-test:${status}`, counts);
+    return problems.length > 0 ? t('results.notBuilt') : t('failure-test:summary', counts);
+  };
+  return (
+    <p className="challenge-status">
+      {status === undefined && <span className="challenge-note">{t('results.empty')}</span>}
+      {status === 'running' && (
+        <label>
+          {total === 0 ? t('building') : t('failure-test:progress', counts)}
+          <progress max={total || undefined} value={total === 0 ? undefined : trials.length} />
+        </label>
+      )}
+      <span role="status">{describeEnd()}</span>
+    </p>
+  );
+}
+
+const keyOf = (trial: RatedTrial): string => `${trial.maintenance?.id ?? ''} ${getFailureKey(trial)}`;
+
+function Trials(props: Selection & { readonly world: World; readonly trials: readonly RatedTrial[] }) {
+  const { t } = useTranslation('challenge');
+  const harmful = sortByRisk(props.trials.filter(({ outages }) => outages.length > 0));
+  const harmless = props.trials.filter(({ outages }) => outages.length === 0);
+  const largest = harmful[0]?.minutesPerYear || 1;
+  const render = ({ minutesPerYear, maintenance }: RatedTrial) => (
+    <>
+      <span className="challenge-minutes">
+        {formatMinutes(minutesPerYear)}
+        <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+          <rect width={minutesPerYear / largest} height={1} />
+        </svg>
+      </span>
+      {maintenance !== null && <small>{t('results.maintenance', { device: maintenance.device })}</small>}
+    </>
+  );
+  const table = { ...props, keyOf, extraColumn: { title: t('results.minutes'), render } };
+  return (
+    props.trials.length > 0 && (
+      <div className="challenge-trials">
+        {harmful.length > 0 && <FailureTable {...table} trials={harmful} />}
+        {harmless.length > 0 && (
+          <details>
+            <summary>{t('results.harmless', { count: harmless.length })}</summary>
+            <FailureTable {...table} trials={harmless} />
+          </details>
+        )}
+      </div>
+    )
+  );
+}
