@@ -1,10 +1,10 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { describeReason } from '#content';
-import { type Design } from '#domain';
+import type { Design } from '#domain';
 import { translate } from '#i18n';
 import { buildDesign, createSession, DESIGN_SEED } from '#session';
-import { activateSession, getResumeRoute } from '../game/active-game.ts';
+import { getResumeRoute, replaceCurrentRun } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { showNotice } from '../rack-room/notices.ts';
@@ -40,7 +40,7 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
     // Every language falls back to the text that is stored as English.
     const texts = { en: { title, summary: title, briefing: [], objectives: {}, lessons: [] } };
     await storeSandboxOrigin(services.storage, hrefOf(getResumeRoute(game.session)));
-    await activateSession(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
+    await replaceCurrentRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
     navigate(SANDBOX);
   };
   return (

@@ -7,7 +7,7 @@ import { findDesignByLevelId } from '../routes/sandbox-designs.ts';
 import { currentRoute } from '../routes/use-route.ts';
 import type { AppServices } from '../services/services.ts';
 import { createStore } from '../store/external-store.ts';
-import { archiveRun, getRunSeed, type RunExtras, readCurrentRun } from '../store/runs.ts';
+import { archiveRun, getRunSeed, type RunExtras, readCurrentRun, writeCurrentRun } from '../store/runs.ts';
 import { type Game, type GameModeContext, startGame } from './game.ts';
 import { getPinnedOutputStore } from './pinned-output.ts';
 import { createRandomSeed } from './random-seed.ts';
@@ -158,6 +158,20 @@ export async function closeAndArchiveRun(services: AppServices, levelId: string)
   await closeActiveGame();
   await forceAcquireRunLock(levelId);
   await archiveRun(services.storage, levelId);
+}
+
+/** Archives the level's run, and stores `save` as its current run. */
+export async function replaceCurrentRun(
+  services: AppServices,
+  session: Session,
+  save: unknown = session.save(),
+): Promise<void> {
+  const levelId = session.level.id;
+  const { outcome } = session.frame().world.goal;
+  // Close the active game, which would otherwise be shown instead of the stored one.
+  await closeAndArchiveRun(services, levelId);
+  const run = { version: 1, levelId, save, outcome, hints: {}, joined: [], updatedAt: Date.now() } as const;
+  await writeCurrentRun(services.storage, run);
 }
 
 /** Loads the level's latest run, finished or not, for the debrief. */

@@ -11,7 +11,7 @@ import { getLevelTitleAndSummary } from '../shell/level-title.ts';
 import { isCustomLevelId } from '../store/custom-level-index.ts';
 import { isRecord } from '../store/parse.ts';
 import { type RunRecord, readCurrentRun, writeArchivedRun, writeCurrentRun } from '../store/runs.ts';
-import { closeAndArchiveRun } from './active-game.ts';
+import { replaceCurrentRun } from './active-game.ts';
 
 /** The outcome of importing a save or a progress file. */
 export type ImportResult =
@@ -50,17 +50,7 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
     return { kind: 'refused', text: t('app:import.runExists', { level: title }) };
   }
   const { outcome } = session.frame().world.goal;
-  // Close the active game, which would otherwise be shown instead of the imported one.
-  await closeAndArchiveRun(services, levelId);
-  await writeCurrentRun(services.storage, {
-    version: 1,
-    levelId,
-    save: value,
-    outcome,
-    hints: {},
-    joined: [],
-    updatedAt: Date.now(),
-  });
+  await replaceCurrentRun(services, session, value);
   return { kind: 'run', levelId, hasEnded: outcome !== 'running' };
 }
 

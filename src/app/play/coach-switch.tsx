@@ -1,7 +1,7 @@
 import { Suspense } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
-import { isCase } from '#session';
+import { isCase, isChallenge } from '#session';
 import { lazyView } from '#ui';
 import type { Game } from '../game/game.ts';
 import type { RoomHandle } from '../rack-room/room-pane.tsx';
@@ -28,15 +28,15 @@ function useRequest(game: Game) {
 }
 
 /**
- * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox, the level
- * editor or a lab without a coach. In a case and in a level that only offers it, the coach ignores the saved
- * setting and appears only on request.
+ * Returns the coach's state, its menu command and a toggle, or null in a skills test, a sandbox, a design
+ * challenge, the level editor or a lab without a coach. In a case and in a level that only offers it, the
+ * coach ignores the saved setting and appears only on request.
  */
 export function useCoachToggle(game: Game) {
   const { session, isTrial } = game;
   const [{ coach }, change] = useSettings();
   const [isAsked, setAsked] = useRequest(game);
-  if (!game.aids.coach) return null;
+  if (!game.aids.coach || isChallenge(session.level)) return null;
   // Sandboxes have no solution to follow, and a level that is being edited does not have one yet.
   if (session.level.isTest === true || isTrial || parseEditorPlayMode(session.level.id) !== null) return null;
   if (isCase(game.session.level) || session.level.coach === 'offered') {

@@ -38,7 +38,7 @@ function undo({ undoHistory, session, pacer }: Game): void {
   const { world } = session.frame();
   showNotice(
     'done',
-    translate('room:undo.done', {
+    translate(world.goal.challenge === undefined ? 'room:undo.done' : 'room:undo.doneUntimed', {
       deed: describeCommand(action.command, translate),
       time: formatSimulatedClock(world),
     }),

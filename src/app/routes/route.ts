@@ -1,5 +1,5 @@
 import { type ModuleRoute, moduleHref, parseModuleRoute } from './module-route.ts';
-import { type DesignId, designIds } from './sandbox-designs.ts';
+import { type SandboxId, sandboxIds } from './sandbox-designs.ts';
 
 /** A screen and its URL parameters. Every screen has its own URL. */
 export type Route =
@@ -32,7 +32,7 @@ export type Route =
   /** A handbook page, or the table of contents if `page` is null. */
   | { readonly screen: 'handbook'; readonly page: string | null }
   /** Free play in one of the sandbox designs, or the list of designs if `design` is null. */
-  | { readonly screen: 'sandbox'; readonly design: DesignId | null }
+  | { readonly screen: 'sandbox'; readonly design: SandboxId | null }
   /** A sandbox for a handbook page or exam question. `back` is the URL to return to. */
   | { readonly screen: 'try'; readonly room: string; readonly back: string | null }
   /** The trainee's class page. Prompts for the PIN if it is null. `path` selects a page of a hosted exam. */
@@ -130,7 +130,7 @@ export function hrefOf(route: Route): string {
 const ID = /^[\w-]+$/;
 
 function parseSandboxRoute([name, ...rest]: readonly string[]): Route | null {
-  const design = name === undefined ? null : designIds.find((id) => id === name);
+  const design = name === undefined ? null : sandboxIds.find((id) => id === name);
   return design === undefined || rest.length > 0 ? null : { screen: 'sandbox', design };
 }
 

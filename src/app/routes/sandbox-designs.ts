@@ -12,15 +12,22 @@ export const designIds = [
 
 export type DesignId = (typeof designIds)[number];
 
+/** The design that was last opened from a design challenge. Its level exists only in its saved run. */
+export const CHALLENGE_DESIGN = 'challenge';
+
+export type SandboxId = DesignId | typeof CHALLENGE_DESIGN;
+
+export const sandboxIds: readonly SandboxId[] = [...designIds, CHALLENGE_DESIGN];
+
 const LEVEL_ID_PREFIX = 'sandbox.';
 
 /** Returns the level ID under which a design's runs are saved. */
-export const toSandboxLevelId = (design: DesignId): string => LEVEL_ID_PREFIX + design;
+export const toSandboxLevelId = (design: SandboxId): string => LEVEL_ID_PREFIX + design;
 
 /** Whether a run belongs to the sandbox, even if this release does not include its design. */
 export const isSandboxLevelId = (levelId: string): boolean => levelId.startsWith(LEVEL_ID_PREFIX);
 
 /** Returns the design that a level ID refers to, or null for any other level. */
-export function findDesignByLevelId(levelId: string): DesignId | null {
-  return designIds.find((design) => toSandboxLevelId(design) === levelId) ?? null;
+export function findDesignByLevelId(levelId: string): SandboxId | null {
+  return sandboxIds.find((design) => toSandboxLevelId(design) === levelId) ?? null;
 }

@@ -1,15 +1,17 @@
 import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { closeAndArchiveRun, openSandboxGame, tabHandoverCount } from '../game/active-game.ts';
+import { createSession, DESIGN_SEED } from '#session';
+import { closeAndArchiveRun, openSandboxGame, replaceCurrentRun, tabHandoverCount } from '../game/active-game.ts';
 import { OpenInOtherTabNotice } from '../play/other-tab.tsx';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
-import { type DesignId, toSandboxLevelId } from '../routes/sandbox-designs.ts';
+import { CHALLENGE_DESIGN, type DesignId, type SandboxId, toSandboxLevelId } from '../routes/sandbox-designs.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
 import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { useStore } from '../store/external-store.ts';
+import { ChallengeGoal, NoChallengeDesign, openChallengeDesign } from './challenge-design.tsx';
 import { createDesignText } from './design-text.ts';
 import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';
 import { FaultPanel } from './fault-panel.tsx';
@@ -18,19 +20,25 @@ import { SkipPanel } from './skip-panel.tsx';
 import './sandbox-panels.css';
 
 /** Opens a design in the rack room, or explains why its saved run cannot be opened. */
-export function DesignScreen({ design }: { readonly design: DesignId }) {
+export function DesignScreen({ design }: { readonly design: SandboxId }) {
   const { t } = useTranslation('sandbox');
   const services = useServices();
   const levelId = toSandboxLevelId(design);
   const [attempt, setAttempt] = useState(0);
   const handovers = useStore(tabHandoverCount);
   const entry = useResolvedValue(async () => {
+    if (design === CHALLENGE_DESIGN) return openChallengeDesign(services);
     // Only the current language is loaded, so store its text under the key that every language falls back to.
     const level = createDesignLevel(design, { en: createDesignText(design, t) });
     return openSandboxGame(services, level, SANDBOX_SEED);
   }, `${attempt}/${handovers}`);
   const reopen = useCallback(() => setAttempt((count) => count + 1), []);
-  const restart = () => void closeAndArchiveRun(services, levelId).then(reopen);
+  const restart = () => {
+    const level = design === CHALLENGE_DESIGN && entry?.kind === 'game' ? entry.game.session.level : null;
+    const closed = level === null ? closeAndArchiveRun(services, levelId) : replaceCurrentRun(services, createSession({ level, seed: DESIGN_SEED }));
+    void closed.then(reopen);
+  };
+  if (entry?.kind === 'none') return <NoChallengeDesign />;
   if (entry?.kind === 'otherTab') return <OpenInOtherTabNotice levelId={levelId} onLockAcquired={reopen} />;
   if (entry?.kind === 'saveProblem')
     return <SaveErrorPage levelId={levelId} error={entry.error} save={entry.save} onRestart={restart} />;
@@ -40,15 +48,7 @@ export function DesignScreen({ design }: { readonly design: DesignId }) {
     <GameLayout
       game={game}
       onRestart={restart}
-      goal={
-        <section className="goal sandbox-goal" aria-label={t('title')}>
-          <p className="goal-title">{t(`design.${design}.title`)}</p>
-          <a className="app-button" data-size="small" href={hrefOf({ screen: 'sandbox', design: null })}>
-            {t('changeDesign')}
-          </a>
-          <p className="goal-next">{t(`design.${design}.suggestion`)}</p>
-        </section>
-      }
+      goal={design === CHALLENGE_DESIGN ? <ChallengeGoal level={game.session.level} /> : <DesignGoal design={design} />}
       aside={<FaultPanel game={game} />}
       afterInspector={
         <>
@@ -57,5 +57,18 @@ export function DesignScreen({ design }: { readonly design: DesignId }) {
         </>
       }
     />
+  );
+}
+
+function DesignGoal({ design }: { readonly design: DesignId }) {
+  const { t } = useTranslation('sandbox');
+  return (
+    <section className="goal sandbox-goal" aria-label={t('title')}>
+      <p className="goal-title">{t(`design.${design}.title`)}</p>
+      <a className="app-button" data-size="small" href={hrefOf({ screen: 'sandbox', design: null })}>
+        {t('changeDesign')}
+      </a>
+      <p className="goal-next">{t(`design.${design}.suggestion`)}</p>
+    </section>
   );
 }
