@@ -199,6 +199,7 @@ export const APP_LAYERS = [
   'handbook',
   'inspector',
   'play',
+  'challenge',
   'debrief',
   'questions',
   'try-it',

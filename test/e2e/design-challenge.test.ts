@@ -1,0 +1,103 @@
+import type { Page } from 'playwright-core';
+import { describe, expect, inject, it } from 'vitest';
+import type { Design } from '#domain';
+import { listReferenceDesigns } from '#session';
+import values from '../../src/i18n/locales/en/values.json' with { type: 'json' };
+import { getBuiltInLevel } from '../levels/support.ts';
+import { pageProblems, workerBrowser } from '../support/browser.ts';
+import { tabAndPress } from '../support/class/pages.ts';
+import { blockRackScene, openGamePage, waitForPendingWrites } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const LEVEL_ID = '55-design-small-office';
+const partNames: Readonly<Record<string, string>> = { ...values.model, ...values.card };
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+
+/** Presses a button that can precede the focus. Tab does not wrap around in a headless browser. */
+async function pressFromTop(page: Page, name: string): Promise<void> {
+  await page.getByRole('link', { name: /^Skip/ }).focus();
+  await tabAndPress(button(page, name));
+}
+
+async function openTab(page: Page, name: string): Promise<void> {
+  const checked = page.getByRole('navigation').getByRole('radio', { checked: true });
+  await page.getByRole('link', { name: /^Skip/ }).focus();
+  await tabAndPress(checked, 'Shift');
+  while ((await checked.textContent()) !== name) await page.keyboard.press('ArrowRight');
+}
+
+/** Buys the parts in catalog order, so that the focus only moves forward. */
+async function buyParts(page: Page, { devices, cards }: Design): Promise<void> {
+  const parts = [...devices.map(({ model }) => model), ...cards.map(({ card }) => card)];
+  for (const offer of await page.getByRole('button', { name: /^Buy: / }).all()) {
+    const label = await offer.getAttribute('aria-label');
+    for (const part of parts) if (label === `Buy: ${partNames[part]}`) await tabAndPress(offer);
+  }
+}
+
+/** Tabs through the device list, and types the name of the device at the other end of each cable. */
+async function connectCables(page: Page, { cables }: Design): Promise<void> {
+  let missing = cables;
+  await tabAndPress(button(page, 'Wiring list'), 'Shift');
+  for (let presses = 0; missing.length > 0 && presses < 100; presses++) {
+    await page.keyboard.press('Tab');
+    const label = await page.evaluate<string | null>('document.activeElement.getAttribute("aria-label")');
+    const port = label?.replace(/ (Port )?/, '/').toLowerCase();
+    const cable = missing.find(({ from, to }) => [from, to].some((end) => end.toLowerCase() === port));
+    if (cable === undefined) continue;
+    const peer = cable.from.toLowerCase() === port ? cable.to : cable.from;
+    // An array's ports are filled in order from the servers.
+    if (port?.startsWith('array') && cable.kind !== 'power') continue;
+    await page.keyboard.type(peer.slice(0, peer.indexOf('/')));
+    missing = missing.filter((other) => other !== cable);
+  }
+  expect(missing).toEqual([]);
+}
+
+describe('a design challenge', () => {
+  it('is solved by keyboard, survives a reload and opens in the sandbox', async () => {
+    const [reference] = listReferenceDesigns(getBuiltInLevel(LEVEL_ID));
+    if (reference === undefined) throw new Error('The challenge has no reference design');
+    const page = await openGamePage(await workerBrowser(), inject('baseUrl'));
+    await blockRackScene(page);
+    await page.goto(`${inject('baseUrl')}#/play/${LEVEL_ID}?seed=1`);
+    await tabAndPress(button(page, 'Build and test'));
+    await page.getByText('The design has no cluster nodes.').waitFor();
+
+    await openTab(page, 'Parts');
+    await buyParts(page, reference.design);
+    const problems = [...(await findScreenProblems(page, 'challenge parts'))];
+    await openTab(page, 'Design sheet');
+    await tabAndPress(button(page, 'Add virtual server'));
+    problems.push(...(await findScreenProblems(page, 'challenge sheet', '.challenge-sheet')));
+    await openTab(page, 'Rack');
+    await page.getByText(/^Not connected to power: .*NODE2/).waitFor();
+    await connectCables(page, reference.design);
+    await pressFromTop(page, 'Build and test');
+    await page.getByText('Largest risk:').waitFor();
+    problems.push(...(await findScreenProblems(page, 'challenge results')));
+    expect(problems).toEqual([]);
+
+    await pressFromTop(page, 'Restore design 1');
+    await page.getByText('The design has no cluster nodes.').waitFor();
+    await pressFromTop(page, 'Restore design 2');
+    await pressFromTop(page, 'Open in sandbox');
+    await button(page, 'Inject fault').waitFor();
+    await waitForPendingWrites(page);
+    await page.reload();
+    await tabAndPress(page.getByRole('link', { name: 'Back to challenge' }));
+    await page.getByText('Largest risk:').waitFor();
+
+    await pressFromTop(page, 'Submit design');
+    await page.getByText('Design 2 meets the brief and earns gold.').waitFor();
+    await tabAndPress(button(page, 'Submit'));
+    await page.waitForURL(/#\/debrief\//);
+    await page.getByRole('main').getByText('Gold').first().waitFor();
+    await page.goto(`${inject('baseUrl')}#/play/${LEVEL_ID}?seed=2`);
+    await pressFromTop(page, 'Start from that design');
+    await page.getByRole('heading', { name: 'NODE2' }).waitFor();
+    expect(pageProblems(page).filter((problem) => !/scene|ERR_FAILED/.test(problem))).toEqual([]);
+    await page.context().close();
+  });
+});
