@@ -196,7 +196,15 @@ function Screen({ route }: { readonly route: Route }) {
 /** Lazily loads a screen together with its translations. */
 function lazyWithTexts<P extends object>(
   load: () => Promise<(props: P) => ReactNode>,
-  ...extraBundles: readonly ('challenge' | 'class' | 'consoles' | 'editor' | 'handbook' | 'practice' | 'sandbox')[]
+  ...extraBundles: readonly (
+    | 'challenge'
+    | 'class'
+    | 'consoles'
+    | 'editor'
+    | 'handbook'
+    | 'practice'
+    | 'sandbox'
+  )[]
 ) {
   return lazyView(async () => {
     const [screen] = await Promise.all([load(), loadTranslations('game', ...extraBundles)]);

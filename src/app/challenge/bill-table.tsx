@@ -24,7 +24,9 @@ export function BillTable({ bench: { session, design, rules, world } }: { readon
       t('bill.frontEndLicense', { price: formatDollars(licenses.frontEnd) }),
     world.shelf?.devices.some((part) => part.canMirror) &&
       t('bill.mirrorLicense', { price: formatDollars(licenses.mirroring) }),
-    world.sites === undefined ? t('bill.cablesFree') : t('bill.siteLinks', { price: formatDollars(siteLink.price) }),
+    world.sites === undefined
+      ? t('bill.cablesFree')
+      : t('bill.siteLinks', { price: formatDollars(siteLink.price) }),
   ];
   return (
     <>

@@ -52,9 +52,12 @@ function listTargets(
   return devices.flatMap((other) => {
     const isSiteLink = findSiteOfRack(world, other.rack) !== findSiteOfRack(world, device.rack);
     if (peer?.device === other.id) return { device: other, port: peer.id, isSiteLink };
-    if (other === device || !isUsefulPair(device, port, other) || (isSiteLink && kind === 'outlet')) return [];
+    if (other === device || !isUsefulPair(device, port, other) || (isSiteLink && kind === 'outlet'))
+      return [];
     const free = listDevicePorts(world, other).filter((one) => one.portKind === kind && !peers.has(one.id));
-    const counterpart = forwardsData(other) ? undefined : free.find((one) => localName(one) === localName(port));
+    const counterpart = forwardsData(other)
+      ? undefined
+      : free.find((one) => localName(one) === localName(port));
     const chosen = counterpart ?? free[0];
     return chosen === undefined ? [] : { device: other, port: chosen.id, isSiteLink };
   });
@@ -92,7 +95,9 @@ export function listDeviceCabling(world: World): readonly DeviceCabling[] {
     ]),
   );
   return devices.map((device) => {
-    const free = listDevicePorts(world, device).filter((one) => one.portKind !== 'inlet' && !peers.has(one.id));
+    const free = listDevicePorts(world, device).filter(
+      (one) => one.portKind !== 'inlet' && !peers.has(one.id),
+    );
     const ports = listEditablePorts(world, device, peers).map((port) => ({
       port,
       peer: peers.get(port.id),
@@ -100,7 +105,9 @@ export function listDeviceCabling(world: World): readonly DeviceCabling[] {
     }));
     return {
       device,
-      ports: ports.filter(({ port, targets }) => !forwardsData(device) || port.portKind === 'inlet' || targets.length > 0),
+      ports: ports.filter(
+        ({ port, targets }) => !forwardsData(device) || port.portKind === 'inlet' || targets.length > 0,
+      ),
       freePorts: forwardsData(device) || suppliesPower(device) ? free.length : null,
       template: findTemplate(world, devices, device, peers),
     };

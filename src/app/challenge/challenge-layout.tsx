@@ -48,9 +48,15 @@ function useWatchedTrial({ session }: Workbench, { test }: Attempts) {
   const trial = chosen !== null && test?.trials.includes(chosen) ? chosen : null;
   useEffect(() => {
     const marked = getMarkedHardwareStore(session);
-    marked.set(trial === null ? { devices: [], cables: [] } : findPartHardware(session.frame().world, trial.part));
+    marked.set(
+      trial === null ? { devices: [], cables: [] } : findPartHardware(session.frame().world, trial.part),
+    );
   }, [session, trial]);
-  return { trial, fork: test !== null && trial !== null ? findTrialWorld(test, trial) : undefined, setChosen };
+  return {
+    trial,
+    fork: test !== null && trial !== null ? findTrialWorld(test, trial) : undefined,
+    setChosen,
+  };
 }
 
 /** The play screen of a design challenge: the design on the left, and its test results on the right. */
@@ -71,7 +77,10 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const test = () => {
     if (!isWide) setTab('results');
     // The design that was tested last counts if time runs out, so a restored design is recorded again.
-    const isRecorded = !attempts.isOutdated && attempts.shown !== undefined && attempts.shown === findLatestAttempt(bench.world);
+    const isRecorded =
+      !attempts.isOutdated &&
+      attempts.shown !== undefined &&
+      attempts.shown === findLatestAttempt(bench.world);
     if (!isRecorded) submitWithFeedback(session, { type: 'testDesign' });
     if (!attempts.isOutdated && attempts.test?.status !== 'running') attempts.test?.restart();
   };
@@ -97,7 +106,10 @@ export function ChallengeLayout(props: GameLayoutProps) {
           label={t('tabs.label')}
           value={tab}
           onChange={setTab}
-          segments={[...editingTabs, ...(isWide ? [] : (['results'] as const))].map((id) => ({ id, label: t(`tabs.${id}`) }))}
+          segments={[...editingTabs, ...(isWide ? [] : (['results'] as const))].map((id) => ({
+            id,
+            label: t(`tabs.${id}`),
+          }))}
         />
         <div className="challenge-tools">
           <SmallButton onClick={() => setDialog('briefing')}>{t('top.brief')}</SmallButton>
@@ -116,7 +128,13 @@ export function ChallengeLayout(props: GameLayoutProps) {
           </div>
           {/* The racks stay mounted, because drawing them again is slow. */}
           <Pane name={t('tabs.rack')} isHidden={tab !== 'rack'}>
-            <RackTab game={game} bench={bench} isShown={tab === 'rack'} onParts={() => goTo('parts')} onOpenScreen={() => goTo('cluster')} />
+            <RackTab
+              game={game}
+              bench={bench}
+              isShown={tab === 'rack'}
+              onParts={() => goTo('parts')}
+              onOpenScreen={() => goTo('cluster')}
+            />
           </Pane>
           {tab !== 'rack' && tab !== 'results' && (
             <Pane key={tab} name={t(`tabs.${tab}`)}>
@@ -126,10 +144,17 @@ export function ChallengeLayout(props: GameLayoutProps) {
               {tab === 'cluster' && watched.fork !== undefined && (
                 <div className="challenge-cluster">
                   <div className="challenge-heading">
-                    <p className="challenge-note">{t('cluster.watching', { number: attempts.shown?.number ?? 0 })}</p>
+                    <p className="challenge-note">
+                      {t('cluster.watching', { number: attempts.shown?.number ?? 0 })}
+                    </p>
                     <SmallButton onClick={stopWatching}>{t('cluster.stopWatching')}</SmallButton>
                   </div>
-                  <FailureWatch key={watched.trial?.maintenance?.id} session={session} fork={watched.fork} trial={watched.trial} />
+                  <FailureWatch
+                    key={watched.trial?.maintenance?.id}
+                    session={session}
+                    fork={watched.fork}
+                    trial={watched.trial}
+                  />
                 </div>
               )}
             </Pane>

@@ -39,11 +39,25 @@ function RunningCluster({ game }: { readonly game: Game }) {
     <div className="challenge-cluster">
       <div className="challenge-heading">
         <p className="challenge-note">{t('cluster.lead')}</p>
-        <SmallButton onClick={() => setNode(rows(world, 'node')[0]?.name ?? null)}>{t('cluster.consoles')}</SmallButton>
+        <SmallButton onClick={() => setNode(rows(world, 'node')[0]?.name ?? null)}>
+          {t('cluster.consoles')}
+        </SmallButton>
       </div>
       <div className="challenge-stage">
-        <ReadOnlyRoom session={game.session} disclosure={game.disclosure} initialLayout="cluster" narrowLayout="cluster" />
-        <KvmPanel game={game} world={world} node={node} dock={noDock} onNode={setNode} onClose={() => setNode(null)} />
+        <ReadOnlyRoom
+          session={game.session}
+          disclosure={game.disclosure}
+          initialLayout="cluster"
+          narrowLayout="cluster"
+        />
+        <KvmPanel
+          game={game}
+          world={world}
+          node={node}
+          dock={noDock}
+          onNode={setNode}
+          onClose={() => setNode(null)}
+        />
       </div>
     </div>
   );

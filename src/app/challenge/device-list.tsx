@@ -5,9 +5,9 @@ import type { Device } from '#domain';
 import { findCableAtPort, findSiteOfRack, hasInputPower } from '#domain/selectors';
 import { translate } from '#i18n';
 import { ToneIcon } from '#ui';
-import { formatDollars } from '../shell/design-scores-text.ts';
 import { getMarkedHardwareStore } from '../game/selection.ts';
 import { plugInCable, submitWithFeedback, unplugCable } from '../rack-room/hardware-commands.ts';
+import { formatDollars } from '../shell/design-scores-text.ts';
 import { type DeviceCabling, listDeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
 import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
 import { listFreeSlots, planCardPurchase } from './purchases.ts';
@@ -22,7 +22,9 @@ export function DeviceList(props: {
   const { t } = useTranslation(['challenge', 'room']);
   const { bench } = props;
   const entries = useMemo(() => listDeviceCabling(bench.world), [bench]);
-  const unpowered = entries.flatMap(({ device }) => (hasInputPower(bench.world, device.id) ? [] : device.name));
+  const unpowered = entries.flatMap(({ device }) =>
+    hasInputPower(bench.world, device.id) ? [] : device.name,
+  );
   return (
     <section className="challenge-devices" aria-label={t('devices.title')} tabIndex={-1}>
       <div className="challenge-heading">
@@ -60,11 +62,19 @@ function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly ent
   const remove = () => {
     keepFocusInSection();
     const refund = formatDollars(rules.catalog.devices[device.model]?.price ?? 0);
-    submitWithFeedback(session, { type: 'returnPart', device: name }, () => t('devices.removed', { name, refund }));
+    submitWithFeedback(session, { type: 'returnPart', device: name }, () =>
+      t('devices.removed', { name, refund }),
+    );
   };
-  const mark = (devices: readonly Device['id'][]) => getMarkedHardwareStore(session).set({ devices, cables: [] });
+  const mark = (devices: readonly Device['id'][]) =>
+    getMarkedHardwareStore(session).set({ devices, cables: [] });
   return (
-    <li className="app-card challenge-device" data-powered={isPowered} onFocus={() => mark([device.id])} onBlur={() => mark([])}>
+    <li
+      className="app-card challenge-device"
+      data-powered={isPowered}
+      onFocus={() => mark([device.id])}
+      onBlur={() => mark([])}
+    >
       <div className="challenge-heading">
         <h3>{name}</h3>
         {!isPowered && (
@@ -95,7 +105,11 @@ function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly ent
   );
 }
 
-function CopyButton(props: { readonly bench: Workbench; readonly template: Device; readonly device: Device }) {
+function CopyButton(props: {
+  readonly bench: Workbench;
+  readonly template: Device;
+  readonly device: Device;
+}) {
   const { t } = useTranslation('challenge');
   const { session } = props.bench;
   const names = { from: props.template.name, to: props.device.name };
@@ -118,7 +132,10 @@ function CopyButton(props: { readonly bench: Workbench; readonly template: Devic
 function Cards({ bench, device }: { readonly bench: Workbench; readonly device: Device }) {
   const { t } = useTranslation('challenge');
   const { session, world } = bench;
-  const describe = (card: string) => ({ card: localizeEnumValue('card', card, translate), name: device.name });
+  const describe = (card: string) => ({
+    card: localizeEnumValue('card', card, translate),
+    name: device.name,
+  });
   const add = (card: string) => {
     const command = planCardPurchase([device], card);
     if (command !== null) submitWithFeedback(session, command, () => t('parts.cardBought', describe(card)));
@@ -139,7 +156,11 @@ function Cards({ bench, device }: { readonly bench: Workbench; readonly device: 
   );
 }
 
-function PortField(props: { readonly bench: Workbench; readonly device: Device; readonly cabling: PortCabling }) {
+function PortField(props: {
+  readonly bench: Workbench;
+  readonly device: Device;
+  readonly cabling: PortCabling;
+}) {
   const { t } = useTranslation('challenge');
   const { session, world, rules } = props.bench;
   const { name, cards } = props.device;
@@ -170,7 +191,11 @@ function PortField(props: { readonly bench: Workbench; readonly device: Device; 
         onChange={connect}
       />
       {slot !== undefined && (
-        <SmallButton kind="quiet" label={t('devices.removeCard', { name, port: label })} onClick={() => removeCard(slot)}>
+        <SmallButton
+          kind="quiet"
+          label={t('devices.removeCard', { name, port: label })}
+          onClick={() => removeCard(slot)}
+        >
           <span aria-hidden="true">✕</span>
         </SmallButton>
       )}

@@ -36,7 +36,9 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
       const reasons = built.error.slice(0, 1).map((problem) => describeReason(problem, translate));
       return showNotice('refused', [t('sandbox.notBuilt'), ...reasons].join(' '));
     }
-    const title = t('sandbox.title', { challenge: getLocalizedLevelText(level, i18n.language)?.title ?? level.id });
+    const title = t('sandbox.title', {
+      challenge: getLocalizedLevelText(level, i18n.language)?.title ?? level.id,
+    });
     // Every language falls back to the text that is stored as English.
     const texts = { en: { title, summary: title, briefing: [], objectives: {}, lessons: [] } };
     await storeSandboxOrigin(services.storage, hrefOf(getResumeRoute(game.session)));

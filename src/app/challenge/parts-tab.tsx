@@ -4,10 +4,10 @@ import { localizeEnumValue } from '#content';
 import type { CableKind, Reliability, ShelfCard, ShelfDevice } from '#domain';
 import { findSiteOfRack, rows } from '#domain/selectors';
 import { formatDuration, formatNumber, translate } from '#i18n';
-import { formatDollars } from '../shell/design-scores-text.ts';
 import { formatPartSpecs } from '../play/parts/part-specs.ts';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { showNotice } from '../rack-room/notices.ts';
+import { formatDollars } from '../shell/design-scores-text.ts';
 import { BillTable } from './bill-table.tsx';
 import { SelectField, SmallButton } from './controls.tsx';
 import { listDevicesByRole, planCardPurchase, planPurchase } from './purchases.ts';
@@ -32,7 +32,10 @@ export function PartsTab({ bench }: { readonly bench: Workbench }) {
             <SelectField
               label={t('parts.installIn')}
               value={rack}
-              options={[['', t('parts.anyRack')], ...racks.map((name) => [name, describeRack(name)] as const)]}
+              options={[
+                ['', t('parts.anyRack')],
+                ...racks.map((name) => [name, describeRack(name)] as const),
+              ]}
               onChange={setRack}
             />
           )}
@@ -95,7 +98,11 @@ function getPurpose({ deviceKind, isFrontEnd, uplink, canMirror, slots, batteryM
   return batteryMs === undefined ? deviceKind : 'battery';
 }
 
-function DeviceOffer(props: { readonly bench: Workbench; readonly part: ShelfDevice; readonly rack: string | null }) {
+function DeviceOffer(props: {
+  readonly bench: Workbench;
+  readonly part: ShelfDevice;
+  readonly rack: string | null;
+}) {
   const { t } = useTranslation('challenge');
   const { t: roomText } = useTranslation('room');
   const { bench, part } = props;

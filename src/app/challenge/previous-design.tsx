@@ -10,15 +10,21 @@ import type { Workbench } from './workbench.ts';
 const keyOf = (levelId: string): string => `submitted-design:${levelId}`;
 
 /** The next run overwrites the finished one, so the design is stored separately. */
-export const storeSubmittedDesign = (storage: KeyValueStore, levelId: string, design: Design): Promise<void> =>
-  storage.write(keyOf(levelId), design);
+export const storeSubmittedDesign = (
+  storage: KeyValueStore,
+  levelId: string,
+  design: Design,
+): Promise<void> => storage.write(keyOf(levelId), design);
 
 /** Offers the previously submitted design until the trainee's first action in a new run. */
 export function PreviousDesignOffer({ bench: { session } }: { readonly bench: Workbench }) {
   const { t } = useTranslation('challenge');
   const { storage } = useServices();
   const { id } = session.level;
-  const design = useResolvedValue(async () => designSchema().safeParse(await storage.read(keyOf(id))).data, id);
+  const design = useResolvedValue(
+    async () => designSchema().safeParse(await storage.read(keyOf(id))).data,
+    id,
+  );
   if (!design || session.deeds().length > 0) return null;
   const command = { type: 'loadDesign', design } as const;
   // A custom level can have changed since then.

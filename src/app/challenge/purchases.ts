@@ -31,10 +31,7 @@ export const listFreeSlots = ({ slots = 0, cards = [] }: Device): readonly numbe
   );
 
 /** Installs a card in the device that has the fewest of its kind. Returns null if no slot is free. */
-export function planCardPurchase(
-  devices: readonly Device[],
-  card: string,
-): CommandOf<'fitCard'> | null {
+export function planCardPurchase(devices: readonly Device[], card: string): CommandOf<'fitCard'> | null {
   const count = ({ cards = [] }: Device) => cards.filter((one) => one.card === card).length;
   const [first] = devices
     .toSorted((a, b) => count(a) - count(b))

@@ -87,7 +87,9 @@ function Owners(props: {
 }) {
   const { t } = useTranslation('challenge');
   const { name, plan, nodes, onChange } = props;
-  const candidates = [...new Set([...plan.standbyNodes, ...nodes])].filter((node) => node !== plan.activeNode);
+  const candidates = [...new Set([...plan.standbyNodes, ...nodes])].filter(
+    (node) => node !== plan.activeNode,
+  );
   return (
     <>
       <SelectField
@@ -107,7 +109,11 @@ function Owners(props: {
           return (
             <span key={node} className="challenge-standby">
               <label className="challenge-check">
-                <input type="checkbox" checked={rank > 0} onChange={() => onChange(toggleStandby(plan, node))} />
+                <input
+                  type="checkbox"
+                  checked={rank > 0}
+                  onChange={() => onChange(toggleStandby(plan, node))}
+                />
                 {rank > 0 ? `${rank}. ${node}` : node}
               </label>
               {rank > 0 && plan.standbyNodes.length > 1 && (
@@ -152,7 +158,10 @@ function Storage({ sheet, onChange, arrays }: SectionProps & { readonly arrays: 
       <SelectField
         label={t('sheet.mirror')}
         value={sheet.mirror ?? ''}
-        options={[['', t('sheet.noMirror')], ...toOptions(arrays.length > 1 || sheet.mirror !== null ? arrays : [])]}
+        options={[
+          ['', t('sheet.noMirror')],
+          ...toOptions(arrays.length > 1 || sheet.mirror !== null ? arrays : []),
+        ]}
         onChange={(mirror) => onChange({ mirror: mirror || null })}
       />
       <p className="challenge-note">{t('sheet.mirrorNote')}</p>
@@ -193,7 +202,9 @@ function ConsoleChanges({ sheet: { consoleChanges }, onChange }: SectionProps) {
   return (
     <section className="challenge-section" tabIndex={-1}>
       <h2>{t('sheet.consoleChanges')}</h2>
-      <p className="challenge-note">{t(consoleChanges.length === 0 ? 'sheet.noChanges' : 'sheet.changesLead')}</p>
+      <p className="challenge-note">
+        {t(consoleChanges.length === 0 ? 'sheet.noChanges' : 'sheet.changesLead')}
+      </p>
       {consoleChanges.map((change, index) => {
         const parsed = parseCommand(change);
         const name = `${index + 1}. ${parsed.ok ? describeCommand(parsed.value, translate) : change.type}`;

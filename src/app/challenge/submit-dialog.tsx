@@ -64,7 +64,11 @@ export function SubmitDialog(props: {
             {t(`submit.earns.${awardDesignMedal(rules, chosen.scores)}`, { number: chosen.number })}
           </p>
         )}
-        <DialogFormActions submitLabel={t('submit.confirm')} isDisabled={chosen === undefined} onCancel={props.onClose} />
+        <DialogFormActions
+          submitLabel={t('submit.confirm')}
+          isDisabled={chosen === undefined}
+          onCancel={props.onClose}
+        />
       </form>
     </ModalDialog>
   );

@@ -26,7 +26,9 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
   return (
     <section className="app-card challenge-card" aria-label={t('failure-test:title')} tabIndex={-1}>
       <div className="challenge-heading">
-        <h2>{shown === undefined ? t('failure-test:title') : t('results.title', { number: shown.number })}</h2>
+        <h2>
+          {shown === undefined ? t('failure-test:title') : t('results.title', { number: shown.number })}
+        </h2>
         {test !== null && test.status !== 'finished' && <TestButton test={test} />}
       </div>
       <Status test={test} />

@@ -1,7 +1,11 @@
 import { useMemo } from 'react';
 import { type DesignAttempt, type DesignScores, getChallengeState } from '#domain';
 import { hashOf } from '#kernel';
-import { type ControlledDesignTest, useDesignScores, useDesignTest } from '../design-results/use-design-test.ts';
+import {
+  type ControlledDesignTest,
+  useDesignScores,
+  useDesignTest,
+} from '../design-results/use-design-test.ts';
 import type { Workbench } from './workbench.ts';
 
 /** An attempt's scores are undefined until it has been tested to the end. */

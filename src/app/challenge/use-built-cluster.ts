@@ -36,14 +36,22 @@ function recordConsoleChanges(built: Session, run: Session, onRecorded: () => vo
     if (changes.length === 0) return;
     const consoleChanges = [...getChallengeState(run.frame().world).sheet.consoleChanges, ...changes];
     if (consoleChanges.length > designLimits.consoleChanges)
-      return showNotice('refused', t('challenge:cluster.tooManyChanges', { limit: designLimits.consoleChanges }));
-    submitWithFeedback(run, { type: 'setDesignSheet', sheet: { consoleChanges } }, () => t('challenge:cluster.kept'));
+      return showNotice(
+        'refused',
+        t('challenge:cluster.tooManyChanges', { limit: designLimits.consoleChanges }),
+      );
+    submitWithFeedback(run, { type: 'setDesignSheet', sheet: { consoleChanges } }, () =>
+      t('challenge:cluster.kept'),
+    );
     onRecorded();
   });
 }
 
 /** Builds the design and runs it in real time. Returns null while it is building. */
-export function useBuiltCluster({ session, design }: Workbench): Result<Game, readonly DesignProblem[]> | null {
+export function useBuiltCluster({
+  session,
+  design,
+}: Workbench): Result<Game, readonly DesignProblem[]> | null {
   const services = useServices();
   const [built, setBuilt] = useState<Result<Game, readonly DesignProblem[]> | null>(null);
   const [revision, setRevision] = useState(0);
@@ -65,7 +73,10 @@ export function useBuiltCluster({ session, design }: Workbench): Result<Game, re
       markBuilt();
       const result = buildDesign(session.level, readDesign(session.frame().world));
       if (!result.ok) return setBuilt(result);
-      const cluster = createSession({ level: { ...result.value, tools: session.level.tools }, seed: DESIGN_SEED });
+      const cluster = createSession({
+        level: { ...result.value, tools: session.level.tools },
+        seed: DESIGN_SEED,
+      });
       const game = startGame(services, cluster, { hints: {}, joined: [] }, unsavedContext);
       const stopRecording = recordConsoleChanges(cluster, session, markBuilt);
       stop = () => {

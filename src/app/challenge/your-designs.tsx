@@ -16,10 +16,14 @@ export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; re
   const isInRacks = (number: number) => !attempts.isOutdated && number === attempts.shown?.number;
   const points = attempts.all.flatMap(({ number, scores }): readonly PlotPoint[] => {
     const kind = isInRacks(number) ? 'current' : 'attempt';
-    return scores === undefined ? [] : [{ id: String(number), label: t('designs.name', { number }), kind, scores }];
+    return scores === undefined
+      ? []
+      : [{ id: String(number), label: t('designs.name', { number }), kind, scores }];
   });
   const restore = ({ design, number }: ScoredAttempt) =>
-    submitWithFeedback(bench.session, { type: 'loadDesign', design }, () => t('designs.restored', { number }));
+    submitWithFeedback(bench.session, { type: 'loadDesign', design }, () =>
+      t('designs.restored', { number }),
+    );
   return (
     <section className="app-card challenge-card" aria-label={t('designs.title')}>
       <h2>{t('designs.title')}</h2>

@@ -1,11 +1,21 @@
 import { useCallback, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { createSession, DESIGN_SEED } from '#session';
-import { closeAndArchiveRun, openSandboxGame, replaceCurrentRun, tabHandoverCount } from '../game/active-game.ts';
+import {
+  closeAndArchiveRun,
+  openSandboxGame,
+  replaceCurrentRun,
+  tabHandoverCount,
+} from '../game/active-game.ts';
 import { OpenInOtherTabNotice } from '../play/other-tab.tsx';
 import { GameLayout } from '../play/room-screen.tsx';
 import { hrefOf } from '../routes/route.ts';
-import { CHALLENGE_DESIGN, type DesignId, type SandboxId, toSandboxLevelId } from '../routes/sandbox-designs.ts';
+import {
+  CHALLENGE_DESIGN,
+  type DesignId,
+  type SandboxId,
+  toSandboxLevelId,
+} from '../routes/sandbox-designs.ts';
 import { SaveErrorPage } from '../saves/save-error-page.tsx';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
@@ -35,7 +45,10 @@ export function DesignScreen({ design }: { readonly design: SandboxId }) {
   const reopen = useCallback(() => setAttempt((count) => count + 1), []);
   const restart = () => {
     const level = design === CHALLENGE_DESIGN && entry?.kind === 'game' ? entry.game.session.level : null;
-    const closed = level === null ? closeAndArchiveRun(services, levelId) : replaceCurrentRun(services, createSession({ level, seed: DESIGN_SEED }));
+    const closed =
+      level === null
+        ? closeAndArchiveRun(services, levelId)
+        : replaceCurrentRun(services, createSession({ level, seed: DESIGN_SEED }));
     void closed.then(reopen);
   };
   if (entry?.kind === 'none') return <NoChallengeDesign />;
@@ -48,7 +61,13 @@ export function DesignScreen({ design }: { readonly design: SandboxId }) {
     <GameLayout
       game={game}
       onRestart={restart}
-      goal={design === CHALLENGE_DESIGN ? <ChallengeGoal level={game.session.level} /> : <DesignGoal design={design} />}
+      goal={
+        design === CHALLENGE_DESIGN ? (
+          <ChallengeGoal level={game.session.level} />
+        ) : (
+          <DesignGoal design={design} />
+        )
+      }
       aside={<FaultPanel game={game} />}
       afterInspector={
         <>

@@ -35,7 +35,9 @@ const targetsOf = (session: Session, id: string) =>
     ?.ports.find(({ port }) => port.id === id)
     ?.targets.map(({ port }) => port);
 const connect = (session: Session, cableKind: 'lan' | 'power', from: string, to: string) =>
-  expect(session.submit({ type: 'connectCable', cableKind, from: from as PortId, to: to as PortId }).ok).toBe(true);
+  expect(session.submit({ type: 'connectCable', cableKind, from: from as PortId, to: to as PortId }).ok).toBe(
+    true,
+  );
 
 describe('buying parts', () => {
   it('continues the numbering of the customer, and puts power at the bottom', () => {
