@@ -199,6 +199,7 @@ export const APP_LAYERS = [
   'coach',
   'handbook',
   'inspector',
+  'failure-test',
   'play',
   'challenge',
   'debrief',

@@ -24,6 +24,7 @@ import { useStore } from '../store/external-store.ts';
 import { ChallengeGoal, NoChallengeDesign, openChallengeDesign } from './challenge-design.tsx';
 import { createDesignText } from './design-text.ts';
 import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';
+import { FailureTestButton } from './failure-test-button.tsx';
 import { FaultPanel } from './fault-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
 import { SkipPanel } from './skip-panel.tsx';
@@ -71,6 +72,7 @@ export function DesignScreen({ design }: { readonly design: SandboxId }) {
       aside={<FaultPanel game={game} />}
       afterInspector={
         <>
+          <FailureTestButton game={game} />
           <SkipPanel game={game} />
           <RewindPanel game={game} />
         </>
