@@ -2,6 +2,7 @@ import type app from './locales/en/app.json';
 import type archive from './locales/en/archive.json';
 import type audio from './locales/en/audio.json';
 import type caseCoach from './locales/en/case-coach.json';
+import type challenge from './locales/en/challenge.json';
 import type classTexts from './locales/en/class.json';
 import type clusterLog from './locales/en/cluster-log.json';
 import type clusterView from './locales/en/cluster-view.json';
@@ -99,6 +100,7 @@ export interface Resources {
   reasons: typeof reasons;
   'case-coach': typeof caseCoach;
   coach: typeof coach;
+  challenge: typeof challenge;
   class: typeof classTexts;
   courses: typeof courses;
   grading: typeof grading;

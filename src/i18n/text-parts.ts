@@ -52,6 +52,7 @@ export const chunkByNamespace = {
   exam: 'practice',
   study: 'practice',
   learn: 'practice',
+  challenge: 'challenge',
   'design-results': 'challenge',
   glossary: 'glossary',
   handbook: 'handbook',

@@ -90,7 +90,7 @@ describe('a design challenge', () => {
     await page.getByText('Largest risk:').waitFor();
 
     await pressFromTop(page, 'Submit design');
-    await page.getByText('Design 2 meets the brief and earns gold.').waitFor();
+    await page.getByText('Design 2 earns gold.').waitFor();
     await tabAndPress(button(page, 'Submit'));
     await page.waitForURL(/#\/debrief\//);
     await page.getByRole('main').getByText('Gold').first().waitFor();

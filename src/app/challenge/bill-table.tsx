@@ -1,7 +1,6 @@
 import { useTranslation } from 'react-i18next';
-import { localizeEnumValue } from '#content';
-import { translate } from '#i18n';
-import { type BillLine, getBill } from '#session';
+import { getBill } from '#session';
+import { describeBillLine } from '../design-results/describe-built-design.ts';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -10,11 +9,6 @@ export function BillTable({ bench: { session, design, rules, world } }: { readon
   const { t } = useTranslation('challenge');
   const { lines, total } = getBill(session.level, design);
   const { licenses, siteLink } = rules.catalog;
-  const describe = (line: BillLine): string => {
-    if (line.kind === 'device') return localizeEnumValue('model', line.model, translate);
-    if (line.kind === 'card') return localizeEnumValue('card', line.card, translate);
-    return t(line.kind === 'license' ? `bill.license.${line.license}` : 'rates.siteLink');
-  };
   const notes = [
     t('bill.nodeLicenses', {
       windows: formatDollars(licenses.windowsEnterprise),
@@ -34,9 +28,9 @@ export function BillTable({ bench: { session, design, rules, world } }: { readon
         <caption>{t('bill.title')}</caption>
         <tbody>
           {lines.map((line) => (
-            <tr key={describe(line)}>
+            <tr key={describeBillLine(line)}>
               <th scope="row">
-                {line.quantity} × {describe(line)}
+                {line.quantity} × {describeBillLine(line)}
               </th>
               <td>{formatDollars(line.quantity * line.unitPrice)}</td>
             </tr>

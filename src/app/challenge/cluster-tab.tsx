@@ -1,13 +1,13 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { rows } from '#domain/selectors';
+import { ProblemList } from '../design-results/problem-list.tsx';
 import type { Game } from '../game/game.ts';
 import { useThrottledWorld } from '../game/use-frame.ts';
 import { KvmPanel } from '../play/kvm-panel.tsx';
 import type { ClusterDock } from '../play/use-cluster-dock.ts';
 import { ReadOnlyRoom } from '../rack-room/read-only-room.tsx';
 import { SmallButton } from './controls.tsx';
-import { ProblemList } from './problem-list.tsx';
 import { useBuiltCluster } from './use-built-cluster.ts';
 import type { Workbench } from './workbench.ts';
 

@@ -3,9 +3,9 @@ import { describeCommand } from '#content';
 import { type DesignSheet, designLimits, parseCommand, type VirtualServerPlan } from '#domain';
 import { formatNumber, translate } from '#i18n';
 import { evsName, listDesignParts } from '#session';
+import { ChallengeRequirements, MedalLimits } from '../design-results/challenge-brief.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
-import { Requirements } from './requirements.tsx';
 import { addVirtualServer, promoteStandby, toggleStandby, withActiveNode } from './virtual-server-plans.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -19,6 +19,7 @@ const toOptions = (names: readonly string[]) => names.map((name) => [name, name]
 
 /** The choices in a design that are not hardware. */
 export function SheetTab({ bench }: { readonly bench: Workbench }) {
+  const { t } = useTranslation('challenge');
   const { session, design } = bench;
   const { nodes, arrays } = listDesignParts(session.level.setup, design);
   const section: SectionProps = {
@@ -33,7 +34,11 @@ export function SheetTab({ bench }: { readonly bench: Workbench }) {
         <FailoverPolicy {...section} />
         <ConsoleChanges {...section} />
       </div>
-      <Requirements bench={bench} />
+      <section className="challenge-section">
+        <h2>{t('sheet.requirements')}</h2>
+        <ChallengeRequirements level={session.level} />
+        <MedalLimits level={session.level} />
+      </section>
     </div>
   );
 }

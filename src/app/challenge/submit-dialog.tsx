@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { awardDesignMedal } from '#session';
+import { explainMedal } from '../design-results/design-verdict.ts';
 import type { Game } from '../game/game.ts';
 import { DialogFormActions } from '../play/dialog-form-actions.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
@@ -61,7 +62,8 @@ export function SubmitDialog(props: {
         )}
         {chosen?.scores !== undefined && (
           <p className="challenge-status" role="status">
-            {t(`submit.earns.${awardDesignMedal(rules, chosen.scores)}`, { number: chosen.number })}
+            {t(`submit.earns.${awardDesignMedal(rules, chosen.scores)}`, { number: chosen.number })}{' '}
+            {explainMedal(rules, chosen.scores)}
           </p>
         )}
         <DialogFormActions

@@ -1,14 +1,11 @@
 import { useTranslation } from 'react-i18next';
-import type { World } from '#domain';
 import type { RatedTrial } from '#session';
-import { sortByRisk } from '../design-results/largest-risk.ts';
 import { LargestRiskNote } from '../design-results/largest-risk-note.tsx';
+import { PrintReportButton } from '../design-results/print-report-button.tsx';
+import { ProblemList } from '../design-results/problem-list.tsx';
+import { RatedTrials } from '../design-results/rated-trials.tsx';
 import type { ControlledDesignTest } from '../design-results/use-design-test.ts';
-import { FailureTable } from '../failure-test/failure-table.tsx';
-import { getFailureKey } from '../failure-test/trial-text.ts';
-import { formatMinutes } from '../shell/design-scores-text.ts';
 import { keepFocusInSection, SmallButton } from './controls.tsx';
-import { ProblemList } from './problem-list.tsx';
 import type { Attempts } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
 
@@ -30,6 +27,14 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
           {shown === undefined ? t('failure-test:title') : t('results.title', { number: shown.number })}
         </h2>
         {test !== null && test.status !== 'finished' && <TestButton test={test} />}
+        {test !== null && shown !== undefined && (
+          <PrintReportButton
+            size="small"
+            level={props.bench.session.level}
+            design={shown.design}
+            test={test}
+          />
+        )}
       </div>
       <Status test={test} />
       {!size.ok && size.reason === 'design.tooLarge' && <ProblemList problems={[size]} />}
@@ -37,7 +42,7 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
       {test !== null && test.problems.length > 0 && <ProblemList problems={test.problems} />}
       {test !== null && <LargestRiskNote test={test} />}
       {test !== null && world !== undefined && (
-        <Trials world={world} trials={test.trials} selected={props.selected} onSelect={props.onSelect} />
+        <RatedTrials world={world} trials={test.trials} selected={props.selected} onSelect={props.onSelect} />
       )}
     </section>
   );
@@ -75,39 +80,5 @@ function Status({ test }: { readonly test: ControlledDesignTest | null }) {
       )}
       <span role="status">{describeEnd()}</span>
     </p>
-  );
-}
-
-const keyOf = (trial: RatedTrial): string => `${trial.maintenance?.id ?? ''} ${getFailureKey(trial)}`;
-
-function Trials(props: Selection & { readonly world: World; readonly trials: readonly RatedTrial[] }) {
-  const { t } = useTranslation('challenge');
-  const harmful = sortByRisk(props.trials.filter(({ outages }) => outages.length > 0));
-  const harmless = props.trials.filter(({ outages }) => outages.length === 0);
-  const largest = harmful[0]?.minutesPerYear || 1;
-  const render = ({ minutesPerYear, maintenance }: RatedTrial) => (
-    <>
-      <span className="challenge-minutes">
-        {formatMinutes(minutesPerYear)}
-        <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-          <rect width={minutesPerYear / largest} height={1} />
-        </svg>
-      </span>
-      {maintenance !== null && <small>{t('results.maintenance', { device: maintenance.device })}</small>}
-    </>
-  );
-  const table = { ...props, keyOf, extraColumn: { title: t('results.minutes'), render } };
-  return (
-    props.trials.length > 0 && (
-      <div className="challenge-trials">
-        {harmful.length > 0 && <FailureTable {...table} trials={harmful} />}
-        {harmless.length > 0 && (
-          <details>
-            <summary>{t('results.harmless', { count: harmless.length })}</summary>
-            <FailureTable {...table} trials={harmless} />
-          </details>
-        )}
-      </div>
-    )
   );
 }

@@ -1,8 +1,7 @@
 import { useTranslation } from 'react-i18next';
 import type { ChallengeRules } from '#domain';
 import { awardDesignMedal } from '#session';
-import { DesignPlot } from '../design-results/design-plot.tsx';
-import type { PlotPoint } from '../design-results/plot-layout.ts';
+import { AttemptsPlot } from '../design-results/attempts-plot.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
@@ -14,12 +13,6 @@ import type { Workbench } from './workbench.ts';
 export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; readonly attempts: Attempts }) {
   const { t } = useTranslation('challenge');
   const isInRacks = (number: number) => !attempts.isOutdated && number === attempts.shown?.number;
-  const points = attempts.all.flatMap(({ number, scores }): readonly PlotPoint[] => {
-    const kind = isInRacks(number) ? 'current' : 'attempt';
-    return scores === undefined
-      ? []
-      : [{ id: String(number), label: t('designs.name', { number }), kind, scores }];
-  });
   const restore = ({ design, number }: ScoredAttempt) =>
     submitWithFeedback(bench.session, { type: 'loadDesign', design }, () =>
       t('designs.restored', { number }),
@@ -27,7 +20,13 @@ export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; re
   return (
     <section className="app-card challenge-card" aria-label={t('designs.title')}>
       <h2>{t('designs.title')}</h2>
-      <DesignPlot goal={bench.rules} points={points} />
+      <AttemptsPlot
+        level={bench.session.level}
+        attempts={attempts.all}
+        graded={attempts.isOutdated ? null : (attempts.shown?.design ?? null)}
+        showsReferences={false}
+        isPaused
+      />
       {attempts.all.toReversed().map((attempt) => (
         <div key={attempt.number} className="challenge-attempt">
           <AttemptSummary attempt={attempt} rules={bench.rules} />
