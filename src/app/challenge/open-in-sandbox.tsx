@@ -40,7 +40,7 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
       challenge: getLocalizedLevelText(level, i18n.language)?.title ?? level.id,
     });
     // Every language falls back to the text that is stored as English.
-    const texts = { en: { title, summary: title, briefing: [], objectives: {}, lessons: [] } };
+    const texts = { en: { title, summary: title, briefing: [], plan: [], objectives: {}, lessons: [] } };
     await storeSandboxOrigin(services.storage, hrefOf(getResumeRoute(game.session)));
     await replaceCurrentRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
     navigate(SANDBOX);
