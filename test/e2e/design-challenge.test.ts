@@ -72,7 +72,7 @@ describe('a design challenge', () => {
     await tabAndPress(button(page, 'Add virtual server'));
     problems.push(...(await findScreenProblems(page, 'challenge sheet', '.challenge-sheet')));
     await openTab(page, 'Rack');
-    await page.getByText(/^Not connected to power: .*NODE2/).waitFor();
+    await page.getByText(/Not connected to power: .*NODE2/).waitFor();
     await connectCables(page, reference.design);
     await pressFromTop(page, 'Build and test');
     await page.getByText('Largest risk:').waitFor();
