@@ -26,6 +26,8 @@ export interface DeviceCabling {
   readonly template: Device | undefined;
 }
 
+const listedPortKinds: readonly Port['portKind'][] = ['rj45', 'fc', 'scsi', 'inlet'];
+
 type Peers = ReadonlyMap<PortId, Port | undefined>;
 
 const forwardsData = ({ deviceKind }: Device): boolean =>
@@ -65,7 +67,9 @@ function listTargets(
 
 /** Outlets and most switch ports are cabled from the other end, so they are not listed. */
 function listEditablePorts(world: World, device: Device, peers: Peers): readonly Port[] {
-  const ports = listDevicePorts(world, device).filter(({ portKind }) => portKind !== 'outlet');
+  const ports = listedPortKinds.flatMap((kind) =>
+    listDevicePorts(world, device).filter(({ portKind }) => portKind === kind),
+  );
   if (!forwardsData(device)) return ports;
   const firstFree = ports.find(({ id, portKind }) => portKind !== 'inlet' && !peers.has(id));
   return ports.filter((port) => {

@@ -79,7 +79,7 @@ function Offer(props: {
           </p>
         ))}
       </div>
-      <span className="challenge-price">{formatDollars(props.price)}</span>
+      <span>{formatDollars(props.price)}</span>
       <SmallButton label={t('parts.buyNamed', { name })} onClick={props.onBuy}>
         {t('parts.buy')}
       </SmallButton>
@@ -89,6 +89,10 @@ function Offer(props: {
 
 const formatRate = ({ failuresPerYear }: Reliability): string =>
   formatNumber(failuresPerYear, String(failuresPerYear).split('.')[1]?.length ?? 0);
+
+/** Omits a second unit that is zero, as in `4 h 00 min`. */
+const formatRoundDuration = (durationMs: number): string =>
+  formatDuration(durationMs).replace(/\s0+\s\S+$/, '');
 
 function getPurpose({ deviceKind, isFrontEnd, uplink, canMirror, slots, batteryMs }: ShelfDevice) {
   if (isFrontEnd === true) return 'frontEnd';
@@ -120,9 +124,9 @@ function DeviceOffer(props: {
       price={entry.price}
       quantity={bench.design.devices.filter(({ model }) => model === part.model).length}
       lines={[
-        t(`parts.purpose.${getPurpose(part)}`, { runtime: formatDuration(part.batteryMs ?? 0) }),
+        t(`parts.purpose.${getPurpose(part)}`, { runtime: formatRoundDuration(part.batteryMs ?? 0) }),
         formatPartSpecs({ ...part, disksMb: [] }, roomText),
-        t('parts.reliability', { rate: formatRate(entry), repair: formatDuration(entry.repairMs) }),
+        t('parts.reliability', { rate: formatRate(entry), repair: formatRoundDuration(entry.repairMs) }),
       ]}
       onBuy={buy}
     />
@@ -179,7 +183,7 @@ function OtherRates({ bench: { world, rules } }: { readonly bench: Workbench }) 
           <tr key={name}>
             <th scope="row">{name}</th>
             <td>{rates && formatRate(rates)}</td>
-            <td>{rates && formatDuration(rates.repairMs)}</td>
+            <td>{rates && formatRoundDuration(rates.repairMs)}</td>
           </tr>
         ))}
       </tbody>

@@ -36,9 +36,9 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
           />
         )}
       </div>
+      {isOutdated && <p className="app-notice">{t('results.outdated')}</p>}
       <Status test={test} />
       {!size.ok && size.reason === 'design.tooLarge' && <ProblemList problems={[size]} />}
-      {isOutdated && <p className="app-notice">{t('results.outdated')}</p>}
       {test !== null && test.problems.length > 0 && <ProblemList problems={test.problems} />}
       {test !== null && <LargestRiskNote test={test} />}
       {test !== null && world !== undefined && (

@@ -51,6 +51,8 @@ export function plugInCable(session: Session, from: PortId, to: PortId, cable: S
         from: formatPortName(after, from),
         to: formatPortName(after, to),
       });
+      // In a design challenge, the servers stay off until the design is built.
+      if (after.goal.challenge !== undefined) return connectedText;
       return `${connectedText} ${describeLinkState(after, from, to)}`;
     },
     (current) => portLinkState(current, from) === link,
