@@ -46,10 +46,10 @@ async function connectCables(page: Page, { cables }: Design): Promise<void> {
     const port = label?.replace(/ (Port )?/, '/').toLowerCase();
     const cable = missing.find(({ from, to }) => [from, to].some((end) => end.toLowerCase() === port));
     if (cable === undefined) continue;
-    const peer = cable.from.toLowerCase() === port ? cable.to : cable.from;
-    // An array's ports are filled in order from the servers.
-    if (port?.startsWith('array') && cable.kind !== 'power') continue;
-    await page.keyboard.type(peer.slice(0, peer.indexOf('/')));
+    const [peer = ''] = (cable.from.toLowerCase() === port ? cable.to : cable.from).split('/');
+    // A switch offers only other switches. Its remaining cables are connected from the servers.
+    if (!(await page.locator(':focus option').allTextContents()).includes(peer)) continue;
+    await page.keyboard.type(peer);
     missing = missing.filter((other) => other !== cable);
   }
   expect(missing).toEqual([]);

@@ -66,6 +66,7 @@ function Status({ test }: { readonly test: ControlledDesignTest | null }) {
   const counts = { done: trials.length, total, recovered: trials.filter((one) => one.recovered).length };
   const describeEnd = () => {
     if (status === undefined || status === 'running') return null;
+    if (status === 'canceled' && total === 0) return t('results.buildCanceled');
     if (status !== 'finished') return t(`failure-test:${status}`, counts);
     return problems.length > 0 ? t('results.notBuilt') : t('failure-test:summary', counts);
   };
