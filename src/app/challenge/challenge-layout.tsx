@@ -196,7 +196,9 @@ function HintsDialog({ game, onClose }: { readonly game: Game; readonly onClose:
   const { t } = useTranslation(['challenge', 'app']);
   return (
     <ModalDialog title={t('top.hints')} onClose={onClose}>
-      <ObjectivesPanel game={game} onBriefing={onClose} />
+      <div className="challenge-hints">
+        <ObjectivesPanel game={game} onBriefing={onClose} />
+      </div>
       <div className="app-row app-dialog-actions">
         <button type="button" className="app-button" onClick={onClose}>
           {t('app:shell.close')}

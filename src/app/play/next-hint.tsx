@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
-import { findAnswerHints, type ObjectiveView } from '#session';
+import { findAnswerHints, isChallenge, type ObjectiveView } from '#session';
 import type { Game } from '../game/game.ts';
 import { useHasSeenAnswer } from '../game/use-seen-answer.ts';
 import { ConfirmDialog } from '../shell/confirm-dialog.tsx';
@@ -40,7 +40,7 @@ export function NextHint(props: {
           {t(`objectives.${label}`)}
         </button>
       )}
-      <p className="hint-cost">
+      <p className="hint-cost" hidden={isChallenge(session.level)}>
         {t(
           hasForfeited
             ? 'objectives.answer.forfeited'
