@@ -2,12 +2,14 @@ import { useTranslation } from 'react-i18next';
 import { describeConstraint } from '#content';
 import { translate } from '#i18n';
 import type { LevelText } from '#levels';
+import { isChallenge } from '#session';
 import { getLocalizedLevelText } from '../../game/level-text.ts';
 import { AddressPlan } from '../../print/address-plan.tsx';
 import { CablingDiagram } from '../../print/cabling-diagram.tsx';
 import { SheetSection, StepList } from '../../print/sheet-section.tsx';
 import { getAddressPlan } from './address-plan.ts';
 import { getCabling } from './cabling.ts';
+import { MedalLimits } from './challenge-brief.tsx';
 import { InstructorNotes } from './instructor-notes.tsx';
 import { type HandoutLevel, isTroubleshootingLab } from './lab-scripts.ts';
 
@@ -57,7 +59,7 @@ export function LabSheet({ level, context, plannedMinutes, isForInstructor }: Pr
       <SheetSection title={t('diagram.title')}>
         <CablingDiagram cabling={getCabling(level, isForInstructor)} />
       </SheetSection>
-      <AddressPlan rows={getAddressPlan(level)} />
+      {isChallenge(level) ? <MedalLimits level={level} /> : <AddressPlan rows={getAddressPlan(level)} />}
       <LabDetails text={text} />
       <SheetSection title={t('sheet.ownNotes')}>
         <div className="handout-lines">
