@@ -11,9 +11,9 @@ import {
   listReferenceDesigns,
 } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
-import { getCurrentDesign, plainRecipe, startWithRecipe } from '../support/designs/challenges.ts';
-import type { Recipe } from '../support/designs/design-recipe.ts';
-import { createAffordableDesign, drawDesigns } from '../support/designs/design-search.ts';
+import { getCurrentDesign, startWithRecipe } from '../support/designs/challenges.ts';
+import { createDesign, type Recipe } from '../support/designs/design-recipe.ts';
+import { admit, type Candidate, getCheapestRecipe, searchDesigns } from '../support/designs/design-search.ts';
 import { getBuiltInLevel } from './support.ts';
 
 const SEARCHED_DESIGNS = Number(process.env['SEARCHED_DESIGNS'] ?? 1);
@@ -22,28 +22,15 @@ const challenges = listBuiltInLevelIds().map(getBuiltInLevel).filter(isChallenge
 const isGold = (level: CompiledLevel, { scores }: DesignEvaluation): boolean =>
   awardDesignMedal(getChallengeRules(level), scores) === 'gold';
 
-function wins(level: CompiledLevel, recipe: Recipe): boolean {
-  const design = createAffordableDesign(level, recipe, getChallengeRules(level).budget);
-  return design !== null && isGold(level, evaluateDesign(level, design));
+/** Tries a design in another challenge. If it has a recipe, it is racked and cabled again to suit that site. */
+function wins(level: CompiledLevel, { design, recipe }: Candidate): boolean {
+  const admitted = admit(level, recipe === undefined ? design : createDesign(level, recipe));
+  return admitted !== null && isGold(level, evaluateDesign(level, admitted));
 }
 
 /** The parts and the cluster layout, without names, positions and ports. */
 const getStructure = ({ devices, sheet }: Design): string =>
   JSON.stringify([devices.map(({ model }) => model).toSorted(), sheet.quorum, sheet.virtualServers.length]);
-
-/** The least that each customer's limits allow. The inherited cluster is cheapest as it is. */
-function getCheapestRecipe(level: CompiledLevel): Partial<Recipe> {
-  const { maxUsersPerVirtualServer, needsFrontEnds, maintenance, sheet } = getChallengeRules(level);
-  if (sheet.virtualServers.length > 0) return { server: 'server-2u', circuits: ['ups-small'] };
-  const virtualServers = Math.ceil(
-    level.setup.mailUsers / maxUsersPerVirtualServer,
-  ) as Recipe['virtualServers'];
-  return {
-    virtualServers,
-    passiveNodes: maintenance.length === 0 ? 0 : 1,
-    frontEnds: needsFrontEnds ? 1 : 0,
-  };
-}
 
 /** A winner is absurd if the loss of one server or one site takes its users down until the repair. */
 const listFatalFailures = ({ trials }: DesignEvaluation) =>
@@ -55,6 +42,7 @@ const listFatalFailures = ({ trials }: DesignEvaluation) =>
 
 describe.each(challenges)('challenge $id', (level) => {
   const { budget, catalog } = getChallengeRules(level);
+  const cheapest = getCheapestRecipe(level);
 
   // Level validation checks that each of them earns gold.
   it('has reference designs with different structures', () => {
@@ -64,18 +52,17 @@ describe.each(challenges)('challenge $id', (level) => {
   });
 
   it('does not award gold to the cheapest working design', () => {
-    const evaluation = evaluateDesign(
-      level,
-      getCurrentDesign(startWithRecipe(level, getCheapestRecipe(level))),
-    );
+    const evaluation = evaluateDesign(level, getCurrentDesign(startWithRecipe(level, cheapest)));
     expect(evaluation.problems).toEqual([]);
     expect(isGold(level, evaluation)).toBe(false);
   });
 
   it('cannot afford every kind of redundancy', () => {
-    const everything: Partial<Recipe> = {
-      ...getCheapestRecipe(level),
-      passiveNodes: 1,
+    const everything: Recipe = {
+      ...cheapest,
+      passiveNodes: Math.min(3, cheapest.virtualServers) as Recipe['passiveNodes'],
+      fabric: 'fc-switch-16' in catalog.devices ? 'fc-switch-16' : null,
+      storagePaths: 2,
       lanSwitch: 'core-switch-24',
       lanSwitches: 2,
       secondController: 'controller-2u',
@@ -87,18 +74,18 @@ describe.each(challenges)('challenge $id', (level) => {
       ...level,
       setup: { ...level.setup, shelf: { ...level.setup.shelf, units: 42 } },
     } as CompiledLevel;
-    const design = createAffordableDesign(roomy, { ...plainRecipe, ...everything }, Number.POSITIVE_INFINITY);
+    const design = createDesign(roomy, everything);
     expect(design && getBill(level, design).total).toBeGreaterThan(budget);
   });
 
   it(`has no absurd winner among ${SEARCHED_DESIGNS} designs, and none that wins three challenges`, () => {
     let searched = 0;
-    for (const { recipe, design } of drawDesigns(level)) {
-      const evaluation = evaluateDesign(level, design);
+    for (const candidate of searchDesigns(level)) {
+      const evaluation = evaluateDesign(level, candidate.design);
       if (isGold(level, evaluation)) {
-        expect(listFatalFailures(evaluation), JSON.stringify(recipe)).toEqual([]);
-        const others = challenges.filter((other) => other !== level && wins(other, recipe));
-        expect(others.map(({ id }) => id).slice(1), JSON.stringify(recipe)).toEqual([]);
+        const others = challenges.filter((other) => other !== level && wins(other, candidate));
+        expect(listFatalFailures(evaluation), JSON.stringify(candidate)).toEqual([]);
+        expect(others.length, JSON.stringify(candidate)).toBeLessThan(2);
       }
       searched += 1;
       if (searched === SEARCHED_DESIGNS) break;
