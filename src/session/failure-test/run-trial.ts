@@ -42,6 +42,9 @@ export const TRIAL_LIMIT_MS: number = hours(1);
 /** The Cluster service restarts forever (N-23). This many intervals without effect show that it cannot start. */
 const FUTILE_RESTART_INTERVALS = 4;
 
+/** A very high restart threshold makes a resource restart for hours. The trial then ends after this many steps. */
+const MAX_STEPS = 2_000;
+
 const isServiceRestart = ({ to }: QueueItem): boolean => to.startsWith('clussvc:') || to === 'quorum';
 
 /** Injects the failure as an instructor would. */
@@ -61,8 +64,10 @@ export function simulateAftermath(start: World, until: number, own = new CopyOnW
   const futileAfterMs = FUTILE_RESTART_INTERVALS * start.timing.serviceRestartMs;
   let world = start;
   let activeUntil = world.now;
-  for (let next = world.queue[0]; next !== undefined && next.at <= until; next = world.queue[0]) {
+  for (let step = 0; step < MAX_STEPS; step++) {
     const current = world;
+    const [next] = world.queue;
+    if (next === undefined || next.at > until) break;
     const isDue = (item: QueueItem): boolean => item.at <= until && !isBackgroundEvent(current, item);
     const isActive = world.queue.some((item) => !isServiceRestart(item) && isDue(item));
     if (isActive) activeUntil = next.at;

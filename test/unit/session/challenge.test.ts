@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Command } from '#domain';
+import { hours } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import {
   awardDesignMedal,
@@ -11,9 +12,11 @@ import {
   getChallengeRules,
   getOutcome,
   getStage,
+  listFailures,
   listReferenceDesigns,
   listTestStates,
   reportAsItStands,
+  runTrial,
 } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { getCurrentDesign, startWithDesign, startWithRecipe } from '../../support/designs/challenges.ts';
@@ -129,6 +132,22 @@ describe('expected downtime', () => {
       trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0),
       1,
     );
+  });
+
+  it('treats a resource that restarts endlessly as down until the repair', () => {
+    const change: Command = {
+      type: 'setResourceProperties',
+      resource: 'Disk S:',
+      restartThreshold: 1_000_000,
+    };
+    const design = createDesignWith(office, {}, withConsoleChanges(change));
+    const built = buildDesign(office, design);
+    const [normal] = built.ok ? listTestStates(office, design, built.value) : [];
+    const disk =
+      normal && listFailures(normal.fork).find(({ part }) => part.kind === 'disk' && part.letter === 'S');
+    const trial = disk && runTrial(normal.fork, disk, hours(72));
+    expect(trial?.recovered).toBe(false);
+    expect((trial?.lostUserMinutes ?? 0) / 600).toBeCloseTo(72 * 60, 0);
   });
 
   it('weights each maintenance state by its share of the year', () => {
