@@ -202,6 +202,7 @@ export const APP_LAYERS = [
   'handbook',
   'inspector',
   'play',
+  'challenge',
   'debrief',
   'questions',
   'try-it',
