@@ -2,6 +2,7 @@ import { type CourseReview, getLevelStorageKey, isFinishedAttempt, type Mistake 
 import { isCorrectAnswer } from '#exam';
 import type { LevelText } from '#levels';
 import type { Course, Lab } from '../class-kinds.ts';
+import { waitForDesigns } from '../design-wait.ts';
 import type { ServerServices } from '../services.ts';
 import { loadActivities } from './course-record.ts';
 import { readLabRecords } from './lab-records.ts';
@@ -29,7 +30,8 @@ export async function buildCourseReview(services: ServerServices, course: Course
 }
 
 async function countMistakes(services: ServerServices, lab: Lab): Promise<CourseReview['mistakes']> {
-  const records = [...(await readLabRecords(services, 'class', lab.id)).values()];
+  const reading = readLabRecords(services, 'class', lab.id);
+  const records = [...((await (lab.isChallenge ? waitForDesigns(reading) : reading))?.values() ?? [])];
   const finishers = records.filter(({ attempts }) => attempts.some(isFinishedAttempt));
   const found = new Map<string, { readonly mistake: Mistake; readonly trainees: Set<unknown> }>();
   for (const finisher of finishers)
