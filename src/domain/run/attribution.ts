@@ -21,12 +21,20 @@ import { isClusterRecovering, isRepairRunning, isUndetected, isWaitingForCaches 
 /** The cause and category of an interval of downtime. */
 export type Attribution = Pick<OngoingOutage, 'cause' | 'kind' | 'incidentUsers' | 'repeating'>;
 
+/** A fault's kind never changes, and searching the events after each step of a long outage is slow. */
+const survivalByCause = new WeakMap<Cause, boolean>();
+
 /** Whether the cause of the outage moves with the EVS, as an HTTP setting does, so that no failover helps (J-36). */
 function survivesFailover({ events }: World, cause: Cause): boolean {
   if (cause.kind !== 'fault') return false;
+  const known = survivalByCause.get(cause);
+  if (known !== undefined) return known;
   // The event is recent, and a long run has tens of thousands of earlier ones.
   const struck = events.findLast(({ type, data }) => type === 'fault.struck' && data.fault === cause.fault);
-  return struck?.type === 'fault.struck' && findFaultSpec(struck.data.faultKind)?.survivesFailover === true;
+  if (struck?.type !== 'fault.struck') return false;
+  const survives = findFaultSpec(struck.data.faultKind)?.survivesFailover === true;
+  survivalByCause.set(cause, survives);
+  return survives;
 }
 
 /** Returns the category of an incident's downtime. It follows from the state of the system alone. */
