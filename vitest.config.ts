@@ -30,6 +30,7 @@ const SOAK_SIZES = {
   RANDOM_SEQUENCES: '100000',
   READ_ONLY_INTERVAL: '1',
   SEARCHED_DESIGNS: '200',
+  TRIAL_INTERVAL: '1',
   VARIED_QUESTION_INTERVAL: '1',
 };
 /** The tests that read the `SOAK_SIZES` variables. */

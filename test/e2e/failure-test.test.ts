@@ -1,11 +1,11 @@
 import { expect, inject, it } from 'vitest';
 import { pageProblems, workerBrowser } from '../support/browser.ts';
 import { tabAndPress } from '../support/class/pages.ts';
-import { exportRun, importText, openGamePage } from '../support/screens/game-page.ts';
+import { exportRun, importRun, importText, openGamePage } from '../support/screens/game-page.ts';
 import { findScreenProblems } from '../support/screens/screen-problems.ts';
-import { wonSession } from '../support/screens/session-fixtures.ts';
+import { almostWonSession, wonSession } from '../support/screens/session-fixtures.ts';
 
-it('tests a sandbox design by keyboard, and leaves its run unchanged', async () => {
+it('tests a sandbox design by keyboard and a finished run, but not a case', async () => {
   const page = await openGamePage(await workerBrowser(), inject('baseUrl'), '#/sandbox/active-passive');
   const button = (name: string) => page.getByRole('button', { name, exact: true });
   await page.getByText('Accepted: power feed, storage, domain controller, switch').waitFor();
@@ -43,6 +43,12 @@ it('tests a sandbox design by keyboard, and leaves its run unchanged', async () 
   await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
   await page.getByRole('radio', { name: 'Before the first fault' }).click();
   await page.getByText('15 of 25 failures need no repair to restore service').waitFor();
+
+  await page.goto(`${inject('baseUrl')}#/course`);
+  await importRun(page, almostWonSession('06-somebody-elses-cluster'));
+  await page.goto(`${inject('baseUrl')}#/debrief/06-somebody-elses-cluster`);
+  await page.locator('summary', { hasText: 'All figures' }).waitFor();
+  expect(await page.getByText('Failure test').count()).toBe(0);
   expect(pageProblems(page)).toEqual([]);
   await page.context().close();
 });

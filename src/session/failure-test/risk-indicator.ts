@@ -48,6 +48,8 @@ function countAvailable(
 
 /** Whether the level provides the hardware that would remove a single point of failure. */
 function isFixable(world: World, part: FailedPart, area: RiskArea): boolean {
+  // The cluster survives losing a whole device at one end of this cable, so no hardware is missing.
+  if (part.kind === 'cable') return true;
   const countArea = () => countAvailable(world, ({ deviceKind }) => areaByDevice[deviceKind] === area);
   const hasTwoControllers = countAvailable(world, ({ deviceKind }) => deviceKind === 'domainController') >= 2;
   // A switch and a domain controller each have one power cord, and a domain controller has one connection.
@@ -58,7 +60,7 @@ function isFixable(world: World, part: FailedPart, area: RiskArea): boolean {
     const isFrontEnd = part.kind === 'device' && frontEnds.includes(part.name);
     return (isFrontEnd ? frontEnds.length : countArea() - frontEnds.length) >= 2;
   }
-  if (area === 'switch' || area === 'network') return hasTwoNetworks;
+  if (area === 'switch') return hasTwoNetworks;
   if (area === 'power') return hasTwoNetworks && countArea() >= 2;
   return (area === 'path' || area === 'domainController') && countArea() >= 2;
 }
@@ -72,13 +74,13 @@ function toArea(part: FailedPart): RiskArea {
       : part.kind;
 }
 
-/** Lists the parts whose failure needs a repair. A cable of such a device is not a risk of its own. */
+/** Lists the parts whose failure needs a repair. A cable between two such devices is not a risk of its own. */
 function listCriticalParts(world: World, trials: readonly Trial[]): readonly FailedPart[] {
   const parts = trials.filter(({ recovered }) => !recovered).map(({ part }) => part);
   const names = parts.flatMap((part) => (part.kind === 'device' ? part.name : []));
   const ports = rows(world, 'device').flatMap((device) => (names.includes(device.name) ? device.ports : []));
   return parts.filter(
-    (part) => part.kind !== 'cable' || !(ports.includes(part.from) || ports.includes(part.to)),
+    (part) => part.kind !== 'cable' || !(ports.includes(part.from) && ports.includes(part.to)),
   );
 }
 
