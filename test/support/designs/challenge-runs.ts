@@ -1,5 +1,5 @@
 import type { Command, Design } from '#domain';
-import { listReferenceDesigns } from '#session';
+import { createSession, listReferenceDesigns, type Session } from '#session';
 import { getBuiltInLevel } from '../../levels/support.ts';
 
 export const SMALL_CHALLENGE = '55-design-small-office';
@@ -27,3 +27,19 @@ export const varyDesign = (design: Design, index: number): Design => ({
   ...design,
   sheet: { ...design.sheet, failoverThreshold: 11 + index },
 });
+
+/** Returns the design that one of the small challenge's faulty runs loads. */
+export function getNamedFaultyDesign(id: string): Design {
+  const { script = [] } = getBuiltInLevel(SMALL_CHALLENGE).blunders.find((run) => run.id === id) ?? {};
+  const [design] = script.flatMap(({ command }) => (command.type === 'loadDesign' ? command.design : []));
+  if (design === undefined) throw new Error(`No faulty design has the ID ${id}`);
+  return design;
+}
+
+/** Returns a run in which each design was tested in turn. */
+export function testDesigns(designs: readonly Design[], id = SMALL_CHALLENGE): Session {
+  const session = createSession({ level: getBuiltInLevel(id), seed: 1 });
+  for (const design of designs)
+    for (const command of [loadDesign(design), TEST_DESIGN]) session.submit(command);
+  return session;
+}

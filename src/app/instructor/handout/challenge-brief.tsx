@@ -1,9 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
 import { getBill, getChallengeRules, listDesignMedalLimits, listReferenceDesigns } from '#session';
+import { SheetSection, StepList } from '../../print/sheet-section.tsx';
 import { formatDollars, formatDowntime } from '../../shell/design-scores-text.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
-import { SheetSection, StepList } from './sheet-section.tsx';
 
 /** The highest cost and expected downtime for each medal in a design challenge. */
 export function MedalLimits({ level }: { readonly level: HandoutLevel }) {

@@ -1,10 +1,10 @@
 import { useTranslation } from 'react-i18next';
 import type { LevelText } from '#levels';
 import { isChallenge } from '#session';
+import { SheetSection, StepList } from '../../print/sheet-section.tsx';
 import { ReferenceDesigns } from './challenge-brief.tsx';
 import { type CommonMistake, describeStep, listCommonMistakes } from './common-mistakes.ts';
 import type { HandoutLevel } from './lab-scripts.ts';
-import { SheetSection, StepList } from './sheet-section.tsx';
 import { listCauseGroups, listDiscussionQuestions, listSolutionSteps } from './teaching-notes.ts';
 
 interface Props {
