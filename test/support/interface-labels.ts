@@ -8,7 +8,9 @@ const quoted = { en: /“([^”]+)”/g, de: /„([^“]+)“/g } as const;
 /** Returns all interface strings without mnemonics or trailing ellipses. */
 function readInterfaceLabels(language: keyof typeof quoted): ReadonlySet<string> {
   const folder = new URL(`src/i18n/locales/${language}/`, root);
-  const files = readdirSync(folder).filter((name) => /^(consoles-.*|app|room|ui|common)\.json$/.test(name));
+  const files = readdirSync(folder).filter((name) =>
+    /^(consoles-.*|app|challenge|room|ui|common)\.json$/.test(name),
+  );
   const found = new Set<string>();
   const add = (value: unknown): void => {
     if (typeof value === 'string') found.add(value.replace(/&|(?:\.\.\.|…)$/g, '').trim());

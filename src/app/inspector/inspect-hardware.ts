@@ -127,7 +127,9 @@ export function inspectDevice({ world, shows }: InspectionContext, id: DeviceId)
     facts: [
       ...when(site !== undefined, fact('site', site ?? '')),
       ...when(shows.internals && feeds.length > 0, fact('feeds', formatNames(feeds))),
-      ...(device.battery === undefined ? [] : [fact('battery', describeBattery(world, device.battery))]),
+      ...(device.battery === undefined || !shows.internals
+        ? []
+        : [fact('battery', describeBattery(world, device.battery))]),
     ],
     console: null,
     page: 'hardware',

@@ -55,7 +55,10 @@ function listLeaks(world: World, selection: Selection, disclosure: Disclosure): 
     ...charts.map((chart) => `chart ${world.charts[chart]?.machine}`),
     ...facts.map(({ id }) => id.split(':')[0] ?? ''),
   ];
-  return shown.filter((item) => !permitted.includes(item)).map((item) => `${selection.id}: ${item}`);
+  // A device's site follows from the rack in which it is installed.
+  return shown
+    .filter((item) => item !== 'site' && !permitted.includes(item))
+    .map((item) => `${selection.id}: ${item}`);
 }
 
 beforeAll(loadEnglish);
