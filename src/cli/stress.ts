@@ -57,7 +57,7 @@ function prepareFork(session: Session, output: Output): World | null {
   if (!isChallenge(level)) return forkForFailureTest(world);
   const built = buildDesign(level, getChallengeState(world).submitted ?? readDesign(world));
   if (built.ok) return forkForFailureTest(getInitialWorld(built.value, DESIGN_SEED));
-  const reasons = built.error.map((problem) => describeReason({ ok: false, ...problem }, translateEnglish));
+  const reasons = built.error.map((problem) => describeReason(problem, translateEnglish));
   reportUsageError(output, {
     message: `The design cannot be built. ${reasons.join(' ')}`,
     remedy: 'Correct the design in the game, and then export the run again.',
