@@ -41,7 +41,7 @@ it('gives the report the scores from the worker', async () => {
 });
 
 it('shares one worker until the last caller cancels, and reports a crash', () => {
-  const design = getNamedFaultyDesign('one-controller');
+  const design = getNamedFaultyDesign('only-a-cluster');
   const seen: DesignTest['status'][] = [];
   const start = () =>
     startDesignTest(createInMemoryStore(), level, design, ({ status }) => seen.push(status));
