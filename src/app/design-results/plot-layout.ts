@@ -103,6 +103,27 @@ function placeLabel(point: PlacedPoint, area: Box, taken: Box[], fontSize: numbe
   return null;
 }
 
+/** Labels the most important points first, and keeps the labels clear of the points and the goal's caption. */
+function placeLabels(placed: readonly PlacedPoint[], area: Box, fontSize: number): readonly PlacedPoint[] {
+  const bottom = area.y + area.height;
+  const taken: Box[] = [
+    { x: area.x, y: bottom - 1.6 * fontSize, width: 11 * fontSize, height: 1.6 * fontSize },
+    ...placed.map(({ x, y }) => ({
+      x: x - fontSize / 2,
+      y: y - fontSize / 2,
+      width: fontSize,
+      height: fontSize,
+    })),
+  ];
+  const labels = new Map(
+    placed
+      .toReversed()
+      .toSorted((a, b) => labelOrder.indexOf(a.kind) - labelOrder.indexOf(b.kind))
+      .map((point) => [point, placeLabel(point, area, taken, fontSize)]),
+  );
+  return placed.map((point) => ({ ...point, labelBox: labels.get(point) ?? null }));
+}
+
 /** Lays out the plot in pixels. The downtime axis is logarithmic. A design that was not built has no position. */
 export function layOutPlot(
   { budget, targetMinutes }: PlotGoal,
@@ -148,21 +169,6 @@ export function layOutPlot(
     const isOffScale = shownCost !== cost || shownMinutes !== minutes;
     return { ...point, x: toX(shownCost), y: toY(shownMinutes), isOffScale, labelBox: null };
   });
-  const taken: Box[] = [
-    { x: area.x, y: bottom - 1.6 * fontSize, width: 11 * fontSize, height: 1.6 * fontSize },
-    ...placed.map(({ x, y }) => ({
-      x: x - fontSize / 2,
-      y: y - fontSize / 2,
-      width: fontSize,
-      height: fontSize,
-    })),
-  ];
-  const labels = new Map(
-    placed
-      .toReversed()
-      .toSorted((a, b) => labelOrder.indexOf(a.kind) - labelOrder.indexOf(b.kind))
-      .map((point) => [point, placeLabel(point, area, taken, fontSize)]),
-  );
   const step = 10 ** Math.round(Math.log10(budget / 4));
   const roundCosts = Array.from({ length: Math.ceil(right / step) }, (_, index) => index * step);
   const roundTimes = [1, 3].flatMap((digit) => [1, 10, 100, 1000, 10_000].map((power) => digit * power));
@@ -176,6 +182,6 @@ export function layOutPlot(
       toY,
       1.5 * fontSize,
     ),
-    points: placed.map((point) => ({ ...point, labelBox: labels.get(point) ?? null })),
+    points: placeLabels(placed, area, fontSize),
   };
 }
