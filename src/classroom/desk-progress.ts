@@ -30,7 +30,7 @@ export interface DeskProgress {
   readonly diagnosis?: GradedDiagnosis | null;
   /**
    * Present in a design challenge, which has no users and no outages. It holds the scores of the submitted design,
-   * or else of the one that was tested last, and is null if no design has been evaluated.
+   * or else of the best tested one, and is null if no design has been evaluated.
    */
   readonly design?: DesignScores | null;
 }

@@ -177,6 +177,7 @@ const subjectFormatters: { readonly [T in CommandType]: SubjectFormatter<Command
   setDesignSheet: () => '',
   loadDesign: () => '',
   testDesign: () => '',
+  markBestAttempt: ({ attempt }) => String(attempt),
   submitDesign: () => '',
   closeIncident: () => '',
   pinEvidence: ({ node }) => node,

@@ -26,7 +26,7 @@ export * from './deprecated-exchange.ts';
 export * from './deprecated-windows.ts';
 export type * from './design/challenge-rules.ts';
 export { designLimits, designSchema } from './design/design-schema.ts';
-export { emptyDesignSheet, findLatestAttempt, getChallengeState, readDesign } from './design/read-design.ts';
+export { emptyDesignSheet, findCountedAttempt, getChallengeState, readDesign } from './design/read-design.ts';
 export type * from './design/world.ts';
 export {
   type Command,

@@ -1,4 +1,4 @@
-import { type Command, type Design, findLatestAttempt, readDesign } from '#domain';
+import { type Command, type Design, findCountedAttempt, readDesign } from '#domain';
 import type { SaveFile } from '#session';
 import { type CompactRun, NO_HASH } from './compact-run.ts';
 
@@ -17,7 +17,7 @@ export function listCondensedRuns(save: SaveFile): readonly CompactRun[] {
     return [levelId, levelHash, simVersion, seed, 0, NO_HASH, 0, log];
   };
   if (challenge.submitted !== null) return [toRun([load(challenge.submitted), { type: 'submitDesign' }])];
-  const attempt = findLatestAttempt(world);
+  const attempt = findCountedAttempt(world);
   const current = load(readDesign(world));
   if (attempt === undefined) return [toRun([current])];
   const tested: readonly Command[] = [load(attempt.design), { type: 'testDesign' }];

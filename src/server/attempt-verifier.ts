@@ -88,7 +88,7 @@ export class AttemptVerifier {
   }
 
   /**
-   * Returns the scores of the design that a seat tested last, without waiting for its evaluation. Until that has
+   * Returns the scores of a seat's best tested design, without waiting for its evaluation. Until that has
    * ended, it returns the scores of the seat's previous design.
    */
   previewDesign(seat: SeatIn<Lab>): DesignScores | undefined {

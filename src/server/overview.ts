@@ -48,7 +48,7 @@ export class ClassOverviewService {
     return Promise.all(desks);
   }
 
-  /** Adds the scores of the design that was tested last. A submission has no figures until it is verified. */
+  /** Adds the scores of the best tested design. A submission has no figures until it is verified. */
   private withDesign(desk: DeskOverview, seat: SeatIn<Lab>, state: ReportedDeskState): DeskOverview {
     const { row, isVerifying } = desk;
     const isStale =

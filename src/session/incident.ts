@@ -1,4 +1,4 @@
-import { findLatestAttempt, type ScoreReport, type World } from '#domain';
+import { findCountedAttempt, type ScoreReport, type World } from '#domain';
 import { isWrappingUp, listUnfixedCauses } from '#domain/selectors';
 import { hashOf } from '#kernel';
 import { restoreSessionFromLog } from './create-session.ts';
@@ -8,11 +8,11 @@ import type { Session } from './session-types.ts';
 export const isRealTime = ({ goal }: World): boolean => goal.incident?.isRealTime === true;
 
 /**
- * Closes a run whose objectives are met, without a diagnosis, or submits the design that was tested last.
+ * Closes a run whose objectives are met, without a diagnosis, or submits the best tested design.
  * Returns false if there is nothing to close.
  */
 export function closeOpenIncident(session: Session): boolean {
-  const attempt = findLatestAttempt(session.frame().world);
+  const attempt = findCountedAttempt(session.frame().world);
   if (attempt !== undefined) return session.submit({ type: 'submitDesign', attempt: attempt.number }).ok;
   const { closesBy } = session.frame().world.goal;
   if (closesBy !== null) session.advanceTo(closesBy);
@@ -32,11 +32,11 @@ export function reportAsItStands(session: Session): ScoreReport {
 
 /**
  * Returns a short text that changes whenever the grade from `reportAsItStands` can change. Until the last objective
- * is met, only the number of open objectives matters. In a challenge, the design that was tested last does.
+ * is met, only the number of open objectives matters. In a challenge, the best tested design does.
  */
 export function getStage(world: World): string {
   const open = world.goal.objectives.filter(({ metAt }) => metAt === null).length;
-  const attempt = findLatestAttempt(world);
+  const attempt = findCountedAttempt(world);
   if (attempt !== undefined) return `${open} ${hashOf(attempt.design)}`;
   return open > 0 ? String(open) : `0 ${world.events.length} ${listUnfixedCauses(world).length}`;
 }

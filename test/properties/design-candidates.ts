@@ -20,5 +20,6 @@ export const designCommandGenerators = {
   loadDesign: ({ goal }) =>
     (goal.challenge?.attempts ?? []).map(({ design }) => ({ type: 'loadDesign', design })),
   testDesign: () => [{ type: 'testDesign' }],
+  markBestAttempt: (_, pick) => [{ type: 'markBestAttempt', attempt: pick % 3 }],
   submitDesign: (_, pick) => [{ type: 'submitDesign', attempt: pick % 50 }],
 } satisfies Record<string, (world: World, pick: number) => readonly Command[]>;

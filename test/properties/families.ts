@@ -230,6 +230,7 @@ const design = [
   'setDesignSheet',
   'testDesign',
   'loadDesign',
+  'markBestAttempt',
   'submitDesign',
 ] as const;
 

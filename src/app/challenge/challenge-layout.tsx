@@ -1,6 +1,5 @@
 import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { findLatestAttempt } from '#domain';
 import type { RatedTrial } from '#session';
 import { SegmentedControl } from '#ui';
 import { findTrialWorld } from '../design-results/largest-risk.ts';
@@ -30,7 +29,7 @@ import { RackTab } from './rack-tab.tsx';
 import { SheetTab } from './sheet-tab.tsx';
 import { SubmitDialog } from './submit-dialog.tsx';
 import { TestResults } from './test-results.tsx';
-import { type Attempts, useAttempts } from './use-attempts.ts';
+import { type Attempts, useAttempts, useBestAttemptMark } from './use-attempts.ts';
 import { useWorkbench, type Workbench } from './workbench.ts';
 import { YourDesigns } from './your-designs.tsx';
 import './challenge.css';
@@ -66,6 +65,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const { session } = game;
   const bench = useWorkbench(session);
   const attempts = useAttempts(bench);
+  useBestAttemptMark(bench, attempts, game.isOwn);
   const watched = useWatchedTrial(bench, attempts);
   const root = useRef<HTMLDivElement>(null);
   const isWide = useMinWidth(root, TWO_COLUMNS_MIN_WIDTH);
@@ -76,12 +76,8 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const { title } = useCompiledLevelTitle(session.level);
   const test = () => {
     if (!isWide) setTab('results');
-    // The design that was tested last counts if time runs out, so a restored design is recorded again.
-    const isRecorded =
-      !attempts.isOutdated &&
-      attempts.shown !== undefined &&
-      attempts.shown === findLatestAttempt(bench.world);
-    if (!isRecorded) submitWithFeedback(session, { type: 'testDesign' });
+    if (attempts.isOutdated || attempts.shown === undefined)
+      submitWithFeedback(session, { type: 'testDesign' });
     if (!attempts.isOutdated && attempts.test?.status !== 'running') attempts.test?.restart();
   };
   // The control that leads to another tab disappears with its own.

@@ -1,6 +1,7 @@
-import { useMemo } from 'react';
+import { useEffect, useMemo } from 'react';
 import { type DesignAttempt, type DesignScores, getChallengeState } from '#domain';
 import { hashOf } from '#kernel';
+import { findBestAttempt } from '#session';
 import {
   type ControlledDesignTest,
   useDesignScores,
@@ -39,4 +40,17 @@ export function useAttempts({ session, world, design }: Workbench): Attempts {
     test,
     isOutdated: shown !== undefined && hashes.at(index) !== current,
   };
+}
+
+/** Records the best attempt in the run, so that later experiments cannot lower the grade at a deadline. */
+export function useBestAttemptMark(
+  { session, rules, world }: Workbench,
+  { all }: Attempts,
+  isOwn: boolean,
+): void {
+  const marked = getChallengeState(world).best;
+  const best = findBestAttempt(rules, all, marked);
+  useEffect(() => {
+    if (isOwn && best !== null && best !== marked) session.submit({ type: 'markBestAttempt', attempt: best });
+  }, [session, isOwn, best, marked]);
 }

@@ -72,7 +72,7 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
         </DebriefHeading>
         {isScored && classRun?.panel}
         <div className="debrief-pair">
-          <Card id="scores" title={t(isOver ? 'submitted' : 'testedLast')}>
+          <Card id="scores" title={t(isOver ? 'submitted' : 'bestTested')}>
             {design === null && <p>{t('noDesign')}</p>}
             {scores && <Scores session={session} scores={scores} />}
             {test && <TestStatus test={test} />}

@@ -1,4 +1,4 @@
-import { type Design, type DesignScores, findLatestAttempt } from '#domain';
+import { type Design, type DesignScores, findCountedAttempt } from '#domain';
 import type { CompiledLevel } from '#levels';
 import {
   type DesignProblem,
@@ -142,8 +142,8 @@ export async function loadDesignScores(
   );
 }
 
-/** Returns the design that decides a run's result: the submitted one, or else the one that was tested last. */
+/** Returns the design that decides a run's result: the submitted one, or else the best tested one. */
 export function findGradedDesign(session: Session): Design | undefined {
   const { world } = session.frame();
-  return world.goal.challenge?.submitted ?? findLatestAttempt(world)?.design;
+  return world.goal.challenge?.submitted ?? findCountedAttempt(world)?.design;
 }

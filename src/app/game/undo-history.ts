@@ -19,9 +19,11 @@ export interface UndoHistory {
 
 type ListActions = (session: Session) => readonly CommandLogEntry<Command>[];
 
-/** Pinning evidence and sending a status update change nothing that needs to be undone. */
+/** Pinning evidence, sending a status update and marking the best design change nothing that needs to be undone. */
 const listTraineeActions: ListActions = (session) =>
-  session.deeds().filter(({ command }) => !isIncidentCommand(command.type));
+  session
+    .deeds()
+    .filter(({ command }) => !isIncidentCommand(command.type) && command.type !== 'markBestAttempt');
 
 /** In the sandbox, the user also acts as the instructor, who injects and repairs faults. */
 export const listSandboxActions: ListActions = (session) => {

@@ -17,9 +17,9 @@ export const emptyDesignSheet: DesignSheet = {
 
 export const getChallengeState = (world: World): ChallengeState => assertDefined(world.goal.challenge);
 
-/** Returns the attempt that the trainee tested last, which counts if they run out of time. */
-export const findLatestAttempt = (world: World): DesignAttempt | undefined =>
-  world.goal.challenge?.attempts.at(-1);
+/** Returns the attempt that counts if the trainee submits none: the best one, or else the latest. */
+export const findCountedAttempt = ({ goal: { challenge } }: World): DesignAttempt | undefined =>
+  challenge?.attempts.find(({ number }) => number === challenge.best) ?? challenge?.attempts.at(-1);
 
 const compareText = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 

@@ -1,5 +1,5 @@
 import type { Subject } from '../core/subject.ts';
-import { submitDesign, testDesign } from './commands/attempts.ts';
+import { markBestAttempt, submitDesign, testDesign } from './commands/attempts.ts';
 import { copyCabling } from './commands/copy-cabling.ts';
 import { loadDesign } from './commands/load-design.ts';
 import { returnPart } from './commands/return-part.ts';
@@ -13,6 +13,7 @@ export const designSubject = {
     setDesignSheet,
     loadDesign,
     testDesign,
+    markBestAttempt,
     submitDesign,
   },
 } satisfies Subject;

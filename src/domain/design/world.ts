@@ -48,5 +48,7 @@ export interface ChallengeState {
   readonly sheet: DesignSheet;
   /** The most recent attempts, in the order in which they were last tested. */
   readonly attempts: readonly DesignAttempt[];
+  /** The number of the attempt with the best scores. Null until one is marked. */
+  readonly best: number | null;
   readonly submitted: Design | null;
 }

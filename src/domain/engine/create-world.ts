@@ -131,7 +131,7 @@ export function beginRun(world: World, setup: WorldSetup): World {
     ...(causes === undefined ? {} : { incident: openIncident(causes) }),
     ...(challenge === undefined
       ? {}
-      : { challenge: { sheet: challenge.sheet, attempts: [], submitted: null } }),
+      : { challenge: { sheet: challenge.sheet, attempts: [], best: null, submitted: null } }),
   });
   tx.setLedger(emptyLedger);
   for (const fault of setup.faults)

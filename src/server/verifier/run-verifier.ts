@@ -8,7 +8,7 @@ import {
 import {
   type Design,
   type DesignScores,
-  findLatestAttempt,
+  findCountedAttempt,
   listInjectableFaults,
   type ScoreReport,
 } from '#domain';
@@ -44,7 +44,7 @@ export interface LogUpdate extends Omit<ExpectedRunParameters, 'level'> {
 
 export interface VerificationSummary
   extends Pick<AttemptResult, 'row' | 'doubt' | 'score' | 'faults' | 'mistakes'> {
-  /** The design that was tested last in an unfinished challenge. */
+  /** The best tested design in an unfinished challenge. */
   readonly tested?: Design;
   /** Present if the result depends on this design's scores. The summary is then empty. */
   readonly unscored?: Design;
@@ -140,7 +140,7 @@ function requireScores(
   if (follower === null) return null;
   const { world } = follower.session.frame();
   const isClosing = isAsItStands && world.goal.outcome === 'running';
-  const design = isClosing ? findLatestAttempt(world)?.design : world.goal.challenge?.submitted;
+  const design = isClosing ? findCountedAttempt(world)?.design : world.goal.challenge?.submitted;
   if (design == null) return null;
   if (doubt !== null) return { ...EMPTY_SUMMARY, doubt };
   if (scored === undefined || serializeCanonical(scored.design) !== serializeCanonical(design))
@@ -153,7 +153,7 @@ function summarize({ follower, doubt }: VerificationOutcome): VerificationSummar
   if (follower === null) return { ...EMPTY_SUMMARY, doubt };
   const { session } = follower;
   const report = session.report();
-  const attempt = findLatestAttempt(session.frame().world);
+  const attempt = findCountedAttempt(session.frame().world);
   return {
     ...(doubt === null && report.outcome === 'running' && attempt && { tested: attempt.design }),
     row: getDeskProgress(session),

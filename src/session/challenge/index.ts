@@ -14,6 +14,7 @@ export { listReferenceDesigns, type ReferenceDesign } from './reference-designs.
 export {
   awardDesignMedal,
   type DesignMedalLimit,
+  findBestAttempt,
   findDesignScores,
   getDesignKey,
   getDesignScores,

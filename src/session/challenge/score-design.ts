@@ -4,6 +4,7 @@ import {
   type Design,
   type DesignScores,
   type Medal,
+  medalOrder,
   type ScoreReport,
   type World,
 } from '#domain';
@@ -33,6 +34,31 @@ export function awardDesignMedal(rules: ChallengeRules, { cost, downtimeMinutes 
   const isWithin = (limit: DesignMedalLimit) =>
     downtimeMinutes !== null && downtimeMinutes <= limit.downtimeMinutes && cost <= limit.cost;
   return listDesignMedalLimits(rules).find(isWithin)?.medal ?? 'none';
+}
+
+/**
+ * Returns the number of the attempt with the best medal, and then the least downtime and cost. The marked attempt
+ * stays the best while its scores are unknown.
+ */
+export function findBestAttempt(
+  rules: ChallengeRules,
+  attempts: readonly { readonly number: number; readonly scores: DesignScores | undefined }[],
+  marked: number | null,
+): number | null {
+  if (attempts.some(({ number, scores }) => number === marked && scores === undefined)) return marked;
+  const ranked = attempts.flatMap(({ number, scores }) =>
+    scores === undefined || scores.downtimeMinutes === null
+      ? []
+      : {
+          number,
+          rank: medalOrder.indexOf(awardDesignMedal(rules, scores)),
+          minutes: scores.downtimeMinutes,
+          cost: scores.cost,
+        },
+  );
+  return (
+    ranked.toSorted((a, b) => b.rank - a.rank || a.minutes - b.minutes || a.cost - b.cost)[0]?.number ?? null
+  );
 }
 
 const MAX_CACHED_SCORES = 500;

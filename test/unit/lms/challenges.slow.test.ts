@@ -1,6 +1,6 @@
 import { levelIndex, loadLevel } from 'virtual:levels';
 import { afterEach, expect, it, vi } from 'vitest';
-import { findLatestAttempt, readDesign } from '#domain';
+import { findCountedAttempt, readDesign } from '#domain';
 import { computePackageResult, listCondensedRuns, packValue } from '#lms';
 import { openAnySave } from '#released';
 import { createSession, listReferenceDesigns, type Session } from '#session';
@@ -54,7 +54,7 @@ it('a challenge keeps its designs in SCORM 1.2 after a long editing history', as
   };
   const describe = (session: Session) => {
     const { world } = session.frame();
-    return { current: readDesign(world), tested: findLatestAttempt(world)?.design };
+    return { current: readDesign(world), tested: findCountedAttempt(world)?.design };
   };
   const [tested, current] = listReferenceDesigns(level).map(({ design }) => loadDesign(design));
   const session = createSession({ level, seed: 1 });

@@ -8,6 +8,7 @@ import {
   createSession,
   DESIGN_SEED,
   evaluateDesign,
+  findBestAttempt,
   getBill,
   getChallengeRules,
   getOutcome,
@@ -183,6 +184,16 @@ describe('the report', () => {
     expect(awardDesignMedal(getChallengeRules(office), { cost, downtimeMinutes })).toBe(medal);
   });
 
+  it('ranks attempts by medal before downtime, and keeps the marked one until its scores are known', () => {
+    const gold = { number: 1, scores: { cost: budget, downtimeMinutes: targetMinutes } };
+    const lavish = { number: 2, scores: { cost: budget * 1.2, downtimeMinutes: 1 } };
+    const unbuilt = { number: 3, scores: { cost: 0, downtimeMinutes: null } };
+    const rules = getChallengeRules(office);
+    expect(findBestAttempt(rules, [gold, lavish, unbuilt], 2)).toBe(1);
+    expect(findBestAttempt(rules, [{ number: 1, scores: undefined }, lavish], 1)).toBe(1);
+    expect(findBestAttempt(rules, [unbuilt], null)).toBeNull();
+  });
+
   it('counts a design without a medal as a failed run that meets no objective', () => {
     const session = createSession({ level: office, seed: 1 });
     session.submit({ type: 'submitDesign' });
@@ -190,13 +201,15 @@ describe('the report', () => {
     expect(session.report()).toMatchObject({ medal: 'none', objectives: [{ metAtMs: null }] });
   });
 
-  it('grades an unfinished run by the design that was tested last', () => {
+  it('grades an unfinished run by its best tested design', () => {
     const [solution] = listReferenceDesigns(office);
     const session = startWithDesign(office, solution?.design ?? getCurrentDesign(startWithRecipe(office)));
     const untested = getStage(session.frame().world);
     expect(reportAsItStands(session)).toMatchObject({ outcome: 'running', medal: 'none' });
     session.submit({ type: 'testDesign' });
+    session.submit({ type: 'markBestAttempt', attempt: 1 });
     session.submit({ type: 'returnPart', device: 'ARRAY1' });
+    session.submit({ type: 'testDesign' });
     expect(getStage(session.frame().world)).not.toBe(untested);
     expect(reportAsItStands(session)).toMatchObject({ outcome: 'won', medal: 'gold', floorUserMs: null });
   });

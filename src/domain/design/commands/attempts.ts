@@ -13,6 +13,11 @@ export interface TestDesign {
   readonly type: 'testDesign';
 }
 
+export interface MarkBestAttempt {
+  readonly type: 'markBestAttempt';
+  readonly attempt: number;
+}
+
 export interface SubmitDesign {
   readonly type: 'submitDesign';
   /** The number of an earlier attempt. If absent, the current design is submitted. */
@@ -28,6 +33,9 @@ function checkDesignSize(world: World): CheckResult {
 const findAttempt = (world: World, number: number | undefined): DesignAttempt | undefined =>
   getChallengeState(world).attempts.find((attempt) => attempt.number === number);
 
+const checkAttemptExists = (world: World, attempt: number): CheckResult =>
+  rejectIf(findAttempt(world, attempt) === undefined, 'design.attemptUnknown', { attempt });
+
 /** Records the current design as an attempt. A design that was tested before keeps its number. */
 export const testDesign: CommandSpec<TestDesign> = {
   type: 'testDesign',
@@ -35,7 +43,7 @@ export const testDesign: CommandSpec<TestDesign> = {
   place: 'Design challenge ▸ Build and test',
   query: (world) => runChecks([() => checkIsChallenge(world), () => checkDesignSize(world)]),
   execute(tx) {
-    const { attempts } = getChallengeState(tx.world);
+    const { attempts, best } = getChallengeState(tx.world);
     const design = readDesign(tx.world);
     const text = serializeCanonical(design);
     const attempt = attempts.find((one) => serializeCanonical(one.design) === text) ?? {
@@ -43,8 +51,23 @@ export const testDesign: CommandSpec<TestDesign> = {
       design,
     };
     const others = attempts.filter((one) => one !== attempt);
-    updateChallenge(tx, { attempts: [...others, attempt].slice(-designLimits.attempts) });
+    const dropped =
+      others.length < designLimits.attempts ? null : others.find(({ number }) => number !== best);
+    updateChallenge(tx, { attempts: [...others.filter((one) => one !== dropped), attempt] });
   },
+};
+
+/**
+ * Selects the attempt that counts if the trainee submits none. The engine does not know the scores, so the play
+ * screen issues this command. A verifier then needs to evaluate only that attempt.
+ */
+export const markBestAttempt: CommandSpec<MarkBestAttempt> = {
+  type: 'markBestAttempt',
+  schema: () => z.strictObject({ attempt: z.int() }),
+  place: 'Design challenge ▸ Build and test',
+  query: (world, { attempt }) =>
+    runChecks([() => checkIsChallenge(world), () => checkAttemptExists(world, attempt)]),
+  execute: (tx, { attempt }) => updateChallenge(tx, { best: attempt }),
 };
 
 /** Submits a design for grading, which ends the run. */
@@ -55,10 +78,7 @@ export const submitDesign: CommandSpec<SubmitDesign> = {
   query: (world, { attempt }) =>
     runChecks([
       () => checkIsChallenge(world),
-      () =>
-        attempt === undefined
-          ? checkDesignSize(world)
-          : rejectIf(findAttempt(world, attempt) === undefined, 'design.attemptUnknown', { attempt }),
+      () => (attempt === undefined ? checkDesignSize(world) : checkAttemptExists(world, attempt)),
     ]),
   execute(tx, { attempt }) {
     updateChallenge(tx, { submitted: findAttempt(tx.world, attempt)?.design ?? readDesign(tx.world) });

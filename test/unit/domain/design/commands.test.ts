@@ -95,12 +95,14 @@ describe('attempts', () => {
     expect(listAttemptNumbers(session)).toEqual([2, 1]);
   });
 
-  it('are limited to the most recent ones', () => {
+  it('are limited to the best one and the most recent others', () => {
     const session = createSession({ level, seed: 1 });
-    for (let count = 0; count <= designLimits.attempts; count++)
+    submitAll(session, setThreshold(0), test, { type: 'markBestAttempt', attempt: 1 });
+    for (let count = 1; count <= designLimits.attempts; count++)
       submitAll(session, setThreshold(count), test);
     expect(listAttemptNumbers(session)).toHaveLength(designLimits.attempts);
-    expect(session.query({ type: 'submitDesign', attempt: 1 })).toMatchObject({
+    expect(listAttemptNumbers(session).slice(0, 2)).toEqual([1, 3]);
+    expect(session.query({ type: 'submitDesign', attempt: 2 })).toMatchObject({
       reason: 'design.attemptUnknown',
     });
   });
