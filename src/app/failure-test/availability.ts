@@ -1,6 +1,6 @@
 import type { World } from '#domain';
 import type { CompiledLevel } from '#levels';
-import { isCase, isChallenge } from '#session';
+import { isCase } from '#session';
 
 /** Whether the results of a failure test would give nothing away that the trainee must find out. */
 export function allowsFailureTest(level: CompiledLevel, isExam: boolean): boolean {
@@ -14,10 +14,5 @@ export function offersFailureTest(
   { goal }: World,
   mode: { readonly isExam: boolean; readonly isSupervised: boolean },
 ): boolean {
-  // A challenge's world holds only the design, which is tested on the challenge's own screen.
-  return (
-    !isChallenge(level) &&
-    allowsFailureTest(level, mode.isExam) &&
-    !(mode.isSupervised && goal.outcome === 'running')
-  );
+  return allowsFailureTest(level, mode.isExam) && !(mode.isSupervised && goal.outcome === 'running');
 }
