@@ -8,6 +8,7 @@ export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFi
 export { createBlankLevelFiles } from './new-level.ts';
 export { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
 export { recordSetupSteps, recordSolutionSteps } from './recording.ts';
+export { computeStartingStateEdits, type StartingStateId, startingStates } from './starting-states.ts';
 export { validateLevel, validateLevelIncrementally } from './validate-level.ts';
 export {
   defaultValidationOptions,

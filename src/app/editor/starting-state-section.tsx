@@ -1,5 +1,10 @@
 import { useTranslation } from 'react-i18next';
-import { recordSetupSteps } from '#authoring';
+import {
+  computeStartingStateEdits,
+  recordSetupSteps,
+  type StartingStateId,
+  startingStates,
+} from '#authoring';
 import { createAppendEdits } from './draft.ts';
 import { toLevelKey } from './draft-errors.ts';
 import { SelectField } from './fields.tsx';
@@ -8,38 +13,15 @@ import { PendingRecordingPrompt } from './pending-recording.tsx';
 import { EditorSection, focusSection } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
-const exchange: readonly string[] = [
-  'windows-prepared',
-  'two-node-cluster',
-  'msdtc',
-  'exchange-on-node1',
-  'exchange-on-node2',
-];
-
-/** The preset combinations that the editor offers. */
-const combinations = {
-  nothing: [],
-  windows: ['windows-prepared'],
-  cluster: ['windows-prepared', 'two-node-cluster', 'msdtc'],
-  exchange,
-  mail: [...exchange, 'first-evs'],
-  servicePack: [...exchange, 'exchange-sp1', 'first-evs'],
-  two: [...exchange, 'first-evs', 'second-evs-two-disks'],
-} satisfies Readonly<Record<string, readonly string[]>>;
-
-type Combination = keyof typeof combinations;
-
-const SETUP_DURATION = '48h';
-
 /** Edits the level's starting state, which consists of presets and any recorded setup steps. */
 export function StartingStateSection() {
   const { t } = useTranslation('editor');
   const { draft, state } = useDraft();
   const { past } = state.level;
   const steps = past?.steps ?? [];
-  const ids = Object.keys(combinations) as Combination[];
-  const chosen: Combination | 'own' =
-    ids.find((id) => combinations[id].join() === (past?.presets ?? []).join()) ?? 'own';
+  const ids = Object.keys(startingStates) as StartingStateId[];
+  const chosen: StartingStateId | 'own' =
+    ids.find((id) => startingStates[id].presets.join() === (past?.presets ?? []).join()) ?? 'own';
   const edit = (path: readonly string[], value: unknown) => ({ file: 'level.yaml', path, value });
   return (
     <EditorSection id="start" values={[toLevelKey(['past'])]} title={t('start.title')} text={t('start.text')}>
@@ -48,15 +30,14 @@ export function StartingStateSection() {
         valueKeys={[toLevelKey(['past', 'presets']), 'presets/']}
         value={chosen}
         options={[
-          ...ids.map((id) => ({ id: id as Combination | 'own', text: t(`start.combination.${id}`) })),
+          ...ids.map((id) => ({ id: id as StartingStateId | 'own', text: t(`start.combination.${id}`) })),
           ...(chosen === 'own' ? [{ id: chosen, text: t('start.own') }] : []),
         ]}
         onChange={(id) => {
           if (id === 'own') return;
-          const presets = combinations[id];
-          if (presets.length === 0 && steps.length === 0) draft.edit([edit(['past'], undefined)]);
-          else if (past === undefined) draft.edit([edit(['past'], { presets, lasts: SETUP_DURATION })]);
-          else draft.edit([edit(['past', 'presets'], presets)]);
+          draft.edit(
+            computeStartingStateEdits(state.level, id).map((one) => ({ file: 'level.yaml', ...one })),
+          );
         }}
       />
       <p className="editor-hint">{t('start.needs')}</p>
