@@ -1,12 +1,14 @@
 import type { Medal } from '#domain';
+import { listTechnicianCallOptions } from '#domain/selectors';
 import {
   type CompiledLevel,
   compileSteps,
   LevelErrorCollector,
   type LevelWithFaultyRuns,
+  msToDuration,
   type ScriptStepInput,
 } from '#levels';
-import { createSession, runScript, type Session } from '#session';
+import { createSession, getInitialWorld, runScript, type Session } from '#session';
 import type { LevelEdit } from './hardware-edits.ts';
 import { recordSolutionSteps } from './recording.ts';
 
@@ -14,7 +16,7 @@ import { recordSolutionSteps } from './recording.ts';
 interface FaultyRunEntry {
   readonly id: string;
   readonly leaveOut?: readonly string[];
-  readonly insert: readonly { readonly after: 'start'; readonly steps: readonly ScriptStepInput[] }[];
+  readonly insert: readonly { readonly after: string; readonly steps: readonly ScriptStepInput[] }[];
   readonly expect: { readonly outcome: 'won' | 'lost'; readonly medal?: Medal };
 }
 
@@ -57,7 +59,7 @@ const SEEDS = [1, 2, 3] as const;
 /**
  * Searches for faulty runs that still complete the level, one with silver and one with bronze. Each
  * temporarily unplugs a server's network cable or a LAN switch's power cord. Returns none if no users have
- * mailbox access when the level starts.
+ * mailbox access when the level starts. In a case, a needless technician call and a late response are also tried.
  */
 export function findSilverAndBronzeRuns(level: LevelWithFaultyRuns): readonly FaultyRunEntry[] {
   const found = new Map<Medal, FaultyRunEntry>();
@@ -69,7 +71,7 @@ export function findSilverAndBronzeRuns(level: LevelWithFaultyRuns): readonly Fa
         { wait: index === 0 ? '60s' : `${60 - seconds}s`, do: { type: 'disconnectCable', port: from } },
         { wait: `${seconds}s`, do: { type: 'connectCable', cableKind, from, to } },
       ]);
-      const medal = getMedalAfterSteps(level, steps);
+      const medal = getMedalWithSteps(level, steps);
       if (medal === 'bronze' && found.has(medal)) break;
       if ((medal !== 'silver' && medal !== 'bronze') || found.has(medal)) continue;
       const id = `pulls-${from.replace(/[^a-z0-9]+/gi, '-').toLowerCase()}-${times === 1 ? 'once' : 'often'}`;
@@ -77,7 +79,34 @@ export function findSilverAndBronzeRuns(level: LevelWithFaultyRuns): readonly Fa
       if (found.size === 2) return [...found.values()];
     }
   }
+  for (const [medal, run] of listCaseMistakes(level))
+    if (
+      !found.has(medal) &&
+      run.insert.every(({ after, steps }) => getMedalWithSteps(level, steps, after) === medal)
+    )
+      found.set(medal, run);
   return [...found.values()];
+}
+
+/** Lists the mistakes that cost a medal in a case even if its users are down from the start. */
+function listCaseMistakes(level: CompiledLevel): readonly (readonly [Medal, FaultyRunEntry])[] {
+  const [call] = listTechnicianCallOptions(getInitialWorld(level, 1));
+  const last = level.reference.at(-1)?.name;
+  if (level.setup.causes === undefined || call === undefined || !last) return [];
+  const run = (id: string, medal: Medal, after: string, step: ScriptStepInput) =>
+    [medal, { id, insert: [{ after, steps: [step] }], expect: { outcome: 'won', medal } }] as const;
+  const update = { type: 'postStatusUpdate', to: 'manager', status: 'investigating' };
+  return [
+    run('needless-call', 'silver', last, {
+      wait: '1m',
+      patience: '1h',
+      do: { type: 'callTechnician', ...call },
+    }),
+    run('late-response', 'bronze', 'start', {
+      wait: msToDuration(Math.floor(level.setup.deadlineMs / 2)),
+      do: update,
+    }),
+  ];
 }
 
 /** Returns the server-to-switch network cables, followed by the switches' power cords. */
@@ -95,15 +124,24 @@ function listClientAccessCables({ setup }: CompiledLevel): CompiledLevel['setup'
 }
 
 /**
- * Returns the medal that the solution earns after `steps`, or null if the run fails or the medal varies by
- * seed.
+ * Returns the medal that the solution earns with `steps` at its start or after its last step, or null if the run
+ * fails or the medal varies by seed.
  */
-function getMedalAfterSteps(level: LevelWithFaultyRuns, steps: readonly ScriptStepInput[]): Medal | null {
+function getMedalWithSteps(
+  level: LevelWithFaultyRuns,
+  steps: readonly ScriptStepInput[],
+  after = 'start',
+): Medal | null {
   const errors = new LevelErrorCollector(() => ({ file: '', line: 1, column: 1 }));
-  const first = compileSteps([...steps], [], errors);
+  const added = compileSteps([...steps], [], errors);
   const medals = SEEDS.map((seed) => {
     const session = createSession({ level, seed });
-    runScript(session, [...first, ...session.level.reference], level.setup.deadlineMs + 1);
+    const { reference } = session.level;
+    runScript(
+      session,
+      after === 'start' ? [...added, ...reference] : [...reference, ...added],
+      level.setup.deadlineMs + 1,
+    );
     const { outcome, medal } = session.report();
     return outcome === 'won' ? medal : null;
   });

@@ -1,3 +1,4 @@
+export { isClueVisible } from './clue-visibility.ts';
 export { compileLevelFiles, compileParsedLevel, compileWithoutSimulation } from './compile-level-files.ts';
 export { editYaml } from './edit-yaml.ts';
 export { compileForEditorPlayMode, type EditorPlayMode, editorPlayModes } from './editor-play-mode.ts';
@@ -7,7 +8,9 @@ export { checkLaws, type LawCheck, listSeedsCoveringVariants } from './laws/chec
 export { createLevelFileReader, findLevelFolders, type ParsedLevel, parseLevelFiles } from './level-files.ts';
 export { createBlankLevelFiles } from './new-level.ts';
 export { createUnreadableYamlFile, parseYaml, type YamlFile } from './parse-yaml.ts';
+export { MIN_LAB_DEADLINE_MS, recordRepair } from './record-repair.ts';
 export { recordSetupSteps, recordSolutionSteps } from './recording.ts';
+export { setupToLevelFile, stepToLevelFile } from './setup-to-level-file.ts';
 export { computeStartingStateEdits, type StartingStateId, startingStates } from './starting-states.ts';
 export { validateLevel, validateLevelIncrementally } from './validate-level.ts';
 export {

@@ -1,6 +1,6 @@
 import type { Command, World } from '#domain';
 import { isIncidentCommand, listClusterNodes, rows } from '#domain/selectors';
-import type { ScriptStepInput } from '#levels';
+import { msToDuration, type ScriptStepInput } from '#levels';
 import type { Session } from '#session';
 
 /**
@@ -52,8 +52,14 @@ function objectivesMet({ events }: World): ReadonlyMap<number, string> {
   return found;
 }
 
-/** Converts a session's commands into setup steps, and returns them with the total setup duration. */
-export function recordSetupSteps(session: Session): {
+/**
+ * Converts log entries, by default the trainee's commands, into setup steps. Returns them with the total setup
+ * duration.
+ */
+export function recordSetupSteps(
+  session: Session,
+  entries = session.deeds(),
+): {
   readonly steps: readonly ScriptStepInput[];
   readonly lasts: string;
 } {
@@ -61,7 +67,7 @@ export function recordSetupSteps(session: Session): {
   const lengthMs = session.level.past?.lengthMs ?? 0;
   const setupCommands = world.events.filter(({ type, at }) => type === 'command.accepted' && at < 0);
   let before: number = setupCommands.at(-1)?.at ?? -lengthMs;
-  const steps = session.deeds().map(({ at, command }) => {
+  const steps = entries.map(({ at, command }) => {
     const step = {
       ...toWaitField(at - before),
       patience: STEP_TIMEOUT,
@@ -71,22 +77,14 @@ export function recordSetupSteps(session: Session): {
     return step;
   });
   const minutes = Math.ceil((lengthMs + world.now) / 60_000) + MARGIN_MINUTES;
-  return { steps, lasts: formatSpan(minutes * 60) };
+  return { steps, lasts: msToDuration(minutes * 60_000) };
 }
 
 /** Extra time added to the recorded setup duration, because the last job can take longer on other seeds. */
 const MARGIN_MINUTES = 15;
 
-/** Formats seconds as a level file duration, such as `1h30m`. */
-function formatSpan(seconds: number): string {
-  const parts = { h: Math.floor(seconds / 3600), m: Math.floor(seconds / 60) % 60, s: seconds % 60 };
-  return Object.entries(parts)
-    .map(([unit, count]) => (count === 0 ? '' : `${count}${unit}`))
-    .join('');
-}
-
 function toWaitField(ms: number): { readonly wait?: string } {
-  return ms <= 0 ? {} : { wait: formatSpan(Math.ceil(ms / 1000)) };
+  return ms <= 0 ? {} : { wait: msToDuration(Math.ceil(ms / 1000) * 1000) };
 }
 
 /** Returns the most recent fault that occurred at or before `at`. */

@@ -32,6 +32,7 @@ import type handbook from './locales/en/handbook.json';
 import type handout from './locales/en/handout.json';
 import type incident from './locales/en/incident.json';
 import type inspector from './locales/en/inspector.json';
+import type lab from './locales/en/lab.json';
 import type learn from './locales/en/learn.json';
 import type lesson from './locales/en/lesson.json';
 import type levelsSchema from './locales/en/levels-schema.json';
@@ -68,6 +69,7 @@ export interface Resources {
   room: typeof room;
   sandbox: typeof sandbox;
   study: typeof study;
+  lab: typeof lab;
   learn: typeof learn;
   rack: typeof rack;
   'cluster-view': typeof clusterView;

@@ -28,6 +28,7 @@ export const chunkByNamespace = {
   commands: 'game',
   debrief: 'game',
   editor: 'editor',
+  lab: 'editor',
   events: 'game',
   incident: 'game',
   'levels-schema': 'game',

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { faultKindSchema } from './fault-schema.ts';
 import { evsNameSchema, groupNameSchema, machineNameSchema, slugSchema } from './field-schemas.ts';
 
 const resourceTypes = [
@@ -56,6 +57,15 @@ export const objectiveConditionSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('nodesBackedUp'), nodes: count }),
   z.strictObject({ kind: z.literal('faultSurvived'), fault: slugSchema }),
   z.strictObject({ kind: z.literal('faultMended'), fault: slugSchema }),
+  z.strictObject({
+    kind: z.literal('initialFaultRepaired'),
+    faultKind: faultKindSchema,
+    target: z
+      .string()
+      .min(1)
+      .max(100)
+      .describe('The name of the object on which a setup step injects the fault.'),
+  }),
   z.strictObject({ kind: z.literal('redundancyRestored') }),
   z.strictObject({ kind: z.literal('failbackAllowed'), group: z.string().min(1).max(100) }),
   z.strictObject({

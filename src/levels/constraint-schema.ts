@@ -11,6 +11,7 @@ export const constraintSchema = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('offUntilCluster'), node: machineNameSchema }),
   z.strictObject({ kind: z.literal('exclusiveDisks') }),
   z.strictObject({ kind: z.literal('keepCabling') }),
+  z.strictObject({ kind: z.literal('noNeedlessCalls') }),
   z.strictObject({ kind: z.literal('noFailback'), group: groupNameSchema }),
   z.strictObject({ kind: z.literal('keepLogs') }),
   z.strictObject({ kind: z.literal('keepRecoverable') }),

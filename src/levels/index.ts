@@ -47,8 +47,10 @@ export type { LevelText } from './text-schema.ts';
 export {
   durationPattern,
   durationToMs,
+  msToDuration,
   sizePattern,
   sizeToMb,
   timeOfDayPattern,
   timeOfDayToMs,
+  weekdays,
 } from './units.ts';

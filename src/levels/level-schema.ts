@@ -275,8 +275,8 @@ export const levelSchema = z.strictObject({
           .describe('The offset of the system clock. By default, the clock is correct.'),
       }),
     )
-    .min(1)
-    .max(8),
+    .max(8)
+    .describe('The servers. The list can be empty only if the level has a parts shelf.'),
   windowsCds: z
     .array(z.enum(windowsEditions))
     .min(1)

@@ -11,6 +11,19 @@ export function durationToMs(text: string): number {
   return ((Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds)) * 1_000 + Number(millis);
 }
 
+/** Formats whole milliseconds as a duration, such as `1h30m`. */
+export function msToDuration(ms: number): string {
+  const seconds = Math.floor(ms / 1000);
+  const parts = {
+    h: Math.floor(seconds / 3600),
+    m: Math.floor(seconds / 60) % 60,
+    s: seconds % 60,
+    ms: ms % 1000,
+  };
+  const written = Object.entries(parts).map(([unit, count]) => (count === 0 ? '' : `${count}${unit}`));
+  return written.join('') || '0s';
+}
+
 /** Converts a string that matches `timeOfDayPattern` to milliseconds since midnight. */
 export function timeOfDayToMs(text: string): number {
   const [, hours = '0', minutes = '0'] = timeOfDayPattern.exec(text) ?? [];

@@ -34,7 +34,12 @@ export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { closeOpenIncident, getStage, isRealTime, reportAsItStands, withoutRealTime } from './incident.ts';
 export { getInitialWorld, runSetupSteps, simulateNextSetupEvent } from './initial-world.ts';
-export { filterByVariants, instantiateLevel, listEncounteredVariants } from './instantiate-level.ts';
+export {
+  filterByVariants,
+  getBackupPolicy,
+  instantiateLevel,
+  listEncounteredVariants,
+} from './instantiate-level.ts';
 export { listDeclaredClues, locateClue, locateClues } from './locate-clues.ts';
 export { createObjectiveTracker, type ObjectiveTracker, type ObjectiveView } from './objective-tracker.ts';
 export { openSave } from './open-save.ts';

@@ -10,13 +10,25 @@ import { type LevelFileContents, readCustomLevelFiles, saveCustomLevel } from '.
 /** The first number that can start a custom level's ID. Lower numbers are reserved for built-in levels. */
 const FIRST_NUMBER = 30;
 
+/** The name in the ID of a lab from the sandbox. The editor opens such a level in its short form. */
+export const SANDBOX_LAB_NAME = 'sandbox-lab';
+
+export const isSandboxLab = (levelId: string): boolean =>
+  stripCustomPrefix(levelId).slice(3).startsWith(SANDBOX_LAB_NAME);
+
+/** Returns an ID for `level.yaml` with the lowest free number. Once all numbers are taken, it gets a suffix. */
+export function getUnusedLevelId({ ownLevels }: Pick<AppServices, 'ownLevels'>, name: string): string {
+  const taken = Object.keys(ownLevels.get()).map(stripCustomPrefix);
+  let number = FIRST_NUMBER;
+  while (taken.some((id) => id.startsWith(`${number}-`)) && number < 99) number += 1;
+  let id = `${number}-${name}`;
+  for (let suffix = 2; taken.includes(id); suffix += 1) id = `${number}-${name}-${suffix}`;
+  return id;
+}
+
 /** Creates a blank custom level, or a copy of the level `from`. Returns the new ID. */
 export async function createCustomLevel(services: AppServices, from: string | null): Promise<string> {
-  const taken = Object.keys(services.ownLevels.get()).map((id) => stripCustomPrefix(id).slice(0, 2));
-  let number = FIRST_NUMBER;
-  while (taken.includes(String(number)) && number < 99) number += 1;
-  const name = from === null ? 'my-level' : stripCustomPrefix(from).slice(3);
-  const id = `${number}-${name}`;
+  const id = getUnusedLevelId(services, from === null ? 'my-level' : stripCustomPrefix(from).slice(3));
   const language = levelLanguages.find((one) => one === i18n.language);
   const files = from === null ? createBlankLevelFiles(id, language) : await copyOf(services, from, id);
   const levelId = toCustomLevelId(id);

@@ -11,10 +11,14 @@ import './validation-panel.css';
  * Validates a custom level while mounted, and reports the findings with the same messages as the command
  * line.
  */
-export function ValidationPanel(props: { readonly levelId: string; readonly onClose: () => void }) {
+export function ValidationPanel(props: {
+  readonly levelId: string;
+  readonly onClose: () => void;
+  readonly onResult?: (result: LevelValidationResult) => void;
+}) {
   const { t } = useTranslation('app');
   const { storage } = useServices();
-  const state = useLevelValidation(() => loadCustomLevel(storage, props.levelId));
+  const state = useLevelValidation(() => loadCustomLevel(storage, props.levelId), props.onResult);
   return (
     <section className="own-proof" aria-label={t('own.proofTitle')}>
       {state.kind === 'running' && (

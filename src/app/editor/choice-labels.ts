@@ -5,11 +5,11 @@ type Target = NonNullable<LevelFileInput['faults']>[number]['target'];
 
 type ItemOf<T> = T extends readonly (infer Item)[] ? Item : T;
 
-/** The union of the values of all enum fields and enum lists in `T`, except `kind`. */
+/** The union of the values of all enum fields and enum lists in `T`, except `kind` and `faultKind`. */
 type EnumValues<T> = T extends unknown
   ? { [K in keyof T]-?: string extends ItemOf<T[K]> ? never : Extract<ItemOf<T[K]>, string> }[Exclude<
       keyof T,
-      'kind'
+      'kind' | 'faultKind'
     >]
   : never;
 

@@ -1,4 +1,5 @@
 import { useTranslation } from 'react-i18next';
+import type { FaultKind } from '#domain';
 import type { FormField, FormFieldsByKind, LevelFileInput } from '#levels';
 import { choiceLabelKeys, type FieldChoiceValue } from './choice-labels.ts';
 import { toLevelKey } from './draft-errors.ts';
@@ -13,6 +14,7 @@ const defaults: Readonly<Record<string, unknown>> = {
   evs: 'EVS1',
   node: 'NODE1',
   device: 'NODE1',
+  target: 'NODE1',
   port: 'NODE1/nic1',
   letter: 'R',
   network: 'Public',
@@ -91,7 +93,7 @@ function ValueField(props: {
   readonly path: readonly (string | number)[];
   readonly value: unknown;
 }) {
-  const { t } = useTranslation(['editor', 'consoles-cluadmin']);
+  const { t } = useTranslation(['editor', 'consoles-cluadmin', 'values']);
   const { draft, state } = useDraft();
   const { name, type, choices, optional } = props.field;
   const label = t(`field.${name}` as 'field.nodes');
@@ -105,7 +107,14 @@ function ValueField(props: {
           })),
           ...listVariantFaultIds(state.level).map((id) => ({ id, text: t('faults.ofVariant', { id }) })),
         ]
-      : choices.map((id) => ({ id, text: t(choiceLabelKeys[id as FieldChoiceValue]) }));
+      : choices.map((id) => ({
+          id,
+          text: t(
+            name === 'faultKind'
+              ? `values:faultKind.${id as FaultKind}`
+              : choiceLabelKeys[id as FieldChoiceValue],
+          ),
+        }));
   if (type === 'choices')
     return (
       <CheckboxGroupField

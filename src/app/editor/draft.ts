@@ -54,6 +54,9 @@ export interface DraftLevelText {
   readonly lessons?: readonly string[];
   readonly plan?: readonly { readonly label: string; readonly value: string }[];
   readonly objectives?: Readonly<Record<string, ObjectiveText | null>>;
+  readonly causes?: Readonly<
+    Record<string, { readonly summary?: string; readonly fix?: readonly string[] } | null>
+  >;
 }
 
 /** An objective's title, hints and step labels. */

@@ -1,6 +1,7 @@
-import { useEffect } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
+import { isSandboxLab } from '../custom-levels/create-level.ts';
 import { downloadLevelZip } from '../custom-levels/export-level.ts';
 import { hrefOf } from '../routes/route.ts';
 import { useServices } from '../services/services.ts';
@@ -13,6 +14,7 @@ import { isPlayable, type LevelDraft, openDraft } from './draft.ts';
 import { FaultsSection } from './faults-section.tsx';
 import { ErrorSummary } from './field-errors.tsx';
 import { HardwareSection } from './hardware-section.tsx';
+import { LabSteps } from './lab/lab-steps.tsx';
 import { LevelSettingsSection } from './level-settings-section.tsx';
 import { LevelTextsSection } from './level-texts-section.tsx';
 import { ObjectivesSection } from './objectives-section.tsx';
@@ -41,9 +43,19 @@ export function EditorScreen({ levelId }: { readonly levelId: string }) {
   );
 }
 
+/** Remembers the chosen view while the author records something in the rack room. */
+const labsWithAllSettings = new Set<string>();
+
 function Editor({ levelId }: { readonly levelId: string }) {
-  const { t } = useTranslation('editor');
+  const { t } = useTranslation(['editor', 'lab']);
   const { draft } = useDraft();
+  const [showsAll, setShowsAll] = useState(() => labsWithAllSettings.has(levelId));
+  const showsSteps = isSandboxLab(levelId) && !showsAll;
+  const toggleView = () => {
+    if (showsAll) labsWithAllSettings.delete(levelId);
+    else labsWithAllSettings.add(levelId);
+    setShowsAll(!showsAll);
+  };
   const title = useLevelTitle(levelId);
   useUndoKey(draft);
   return (
@@ -51,28 +63,43 @@ function Editor({ levelId }: { readonly levelId: string }) {
       <main className="app-page editor" id="main" tabIndex={-1}>
         <header className="app-page-header">
           <h1>
-            {t('title')}: {title}
+            {t(showsSteps ? 'lab:page.title' : 'title')}: {title}
           </h1>
-          <Toolbar levelId={levelId} />
+          <Toolbar levelId={levelId}>
+            {isSandboxLab(levelId) && (
+              <button type="button" className="app-button" onClick={toggleView}>
+                {t(showsSteps ? 'lab:page.showAll' : 'lab:page.showSteps')}
+              </button>
+            )}
+          </Toolbar>
         </header>
-        <p className="app-text">{t('lead')}</p>
-        <ErrorSummary />
-        <LevelTextsSection />
-        <LevelSettingsSection />
-        <ClientAccessSection />
-        <HardwareSection />
-        <StartingStateSection />
-        <ObjectivesSection />
-        <FaultsSection />
-        <ScoringSection />
-        <SolutionSection />
-        <ValidationSection />
+        {showsSteps ? <LabSteps /> : <AllSettings />}
       </main>
     </div>
   );
 }
 
-function Toolbar({ levelId }: { readonly levelId: string }) {
+function AllSettings() {
+  const { t } = useTranslation('editor');
+  return (
+    <>
+      <p className="app-text">{t('lead')}</p>
+      <ErrorSummary />
+      <LevelTextsSection />
+      <LevelSettingsSection />
+      <ClientAccessSection />
+      <HardwareSection />
+      <StartingStateSection />
+      <ObjectivesSection />
+      <FaultsSection />
+      <ScoringSection />
+      <SolutionSection />
+      <ValidationSection />
+    </>
+  );
+}
+
+function Toolbar({ levelId, children }: { readonly levelId: string; readonly children: ReactNode }) {
   const { t } = useTranslation('editor');
   const { storage } = useServices();
   const { draft, state } = useDraft();
@@ -95,6 +122,7 @@ function Toolbar({ levelId }: { readonly levelId: string }) {
           {t('play')}
         </a>
       )}
+      {children}
     </div>
   );
 }

@@ -15,6 +15,8 @@ import { useDraft } from './use-draft.ts';
 export interface ApplyRecordingAction {
   readonly text: string;
   readonly apply: (session: Session) => void;
+  /** Whether the action is offered for this run. By default, it is. */
+  readonly isAvailable?: (session: Session) => boolean;
 }
 
 /** The editor section for each authoring mode. */
@@ -49,21 +51,23 @@ export function PendingRecordingPrompt(props: {
     <div className="app-notice editor-pending">
       <p>{props.text(session)}</p>
       <div className="app-row">
-        {props.actions.map(({ text, apply }) => (
-          <button
-            key={text}
-            type="button"
-            className="app-button"
-            data-kind="primary"
-            onClick={() => {
-              apply(session);
-              announce(t('pending.taken'));
-              void finish();
-            }}
-          >
-            {text}
-          </button>
-        ))}
+        {props.actions
+          .filter(({ isAvailable }) => isAvailable?.(session) ?? true)
+          .map(({ text, apply }) => (
+            <button
+              key={text}
+              type="button"
+              className="app-button"
+              data-kind="primary"
+              onClick={() => {
+                apply(session);
+                announce(t('pending.taken'));
+                void finish();
+              }}
+            >
+              {text}
+            </button>
+          ))}
         <button type="button" className="app-button" onClick={() => void finish()}>
           {t('pending.discard')}
         </button>

@@ -6,7 +6,7 @@ import { createAppendEdits, isPlayable } from './draft.ts';
 import { EditorPlayModeButton } from './hardware-section.tsx';
 import { nextUnusedId } from './objectives-section.tsx';
 import { PendingRecordingPrompt } from './pending-recording.tsx';
-import { findSilverAndBronzeRunsInWorker } from './search-faulty-runs.ts';
+import { addGeneratedFaultyRuns } from './search-faulty-runs.ts';
 import { EditorSection, RemoveButton } from './section.tsx';
 import { useDraft } from './use-draft.ts';
 
@@ -66,13 +66,8 @@ function FaultyRuns() {
   const [search, setSearch] = useState<'idle' | 'running' | number>('idle');
   const { mistakes, solution } = state;
   const find = async () => {
-    const { compiled } = draft.check();
-    if (!compiled.ok) return;
     setSearch('running');
-    const found = await findSilverAndBronzeRunsInWorker(compiled.value);
-    const added = found.filter(({ id }) => !mistakes.some((one) => one.id === id));
-    if (added.length > 0) draft.edit(createAppendEdits('blunders.yaml', ['blunders'], mistakes, added));
-    setSearch(added.length);
+    setSearch(await addGeneratedFaultyRuns(draft));
   };
   return (
     <>

@@ -4,11 +4,11 @@ import { z } from 'zod/mini';
 import { type ClassRecord, omitActivities } from '#classroom';
 import { selectTranslation } from '#i18n';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
-import { classRecordSchema } from '../api/response-schemas.ts';
 import { RowButton } from '../class/activity-item.tsx';
 import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { AccountButtons } from './account-buttons.tsx';
+import { classListSchema } from './course/instructor-schemas.ts';
 import { NEW_COURSE_ROUTE } from './course/plan-draft.ts';
 import { getDashboardRoute } from './dashboard-route.ts';
 import { NewExamSessionForm } from './exam/new-exam-session-form.tsx';
@@ -20,11 +20,6 @@ import { LoadArchiveButton } from './retention/load-archive-button.tsx';
 import { ExpiryWarning, formatExpiry, RetentionButtons } from './retention/retention-controls.tsx';
 
 const accountSchema = z.object({ role: z.enum(['administrator', 'instructor', 'lms']), name: z.string() });
-const classListSchema = z.object({
-  classes: z.array(classRecordSchema),
-  /** The names of the other instructors, by ID. Only the administrator receives them. */
-  owners: z.record(z.string(), z.string()),
-});
 
 /** Lists the instructor's courses, classes and exam sessions, with forms for creating new ones. */
 export function InstructorHomePage({ onToken }: { readonly onToken: (token: string) => void }) {

@@ -1,23 +1,9 @@
-import { type FormEvent, Suspense, useCallback, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { SWRConfig } from 'swr';
-import { ADMINISTRATOR_NAME } from '#classroom';
-import { type ApiError, apiRequest } from '../api/api-request.ts';
-import { formatApiError } from '../api/error-text.ts';
-import { INSTRUCTOR_TOKEN_KEY } from '../api/instructor-token.ts';
 import type { InstructorSubroute } from '../routes/route.ts';
-import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
-import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { ClassViewRouter } from './class-pages.tsx';
-import { Field } from './form-controls.tsx';
-import { createInstructorApi, InstructorApiProvider } from './instructor-api.ts';
 import { InstructorHomePage } from './instructor-home-page.tsx';
-import '../class/class.css';
-import './instructor.css';
-
-/** Discards cached responses at sign-out, so that the next instructor on this computer cannot see them. */
-const SESSION_CACHE = { provider: () => new Map() };
+import { InstructorSession, SignInForm } from './instructor-session.tsx';
 
 /** The instructor dashboard. After sign-in, it shows the class list or the selected class. */
 export function InstructorScreen({
@@ -27,91 +13,24 @@ export function InstructorScreen({
   readonly classId: string | null;
   readonly view: InstructorSubroute;
 }) {
-  const { storage } = useServices();
-  const storedToken = useResolvedValue(
-    async () => String((await storage.read(INSTRUCTOR_TOKEN_KEY)) ?? ''),
-    INSTRUCTOR_TOKEN_KEY,
-  );
-  const [newToken, setNewToken] = useState<string | null>(null);
-  const token = newToken ?? storedToken;
-  const setToken = useCallback(
-    (next: string) => {
-      void (next === '' ? storage.remove(INSTRUCTOR_TOKEN_KEY) : storage.write(INSTRUCTOR_TOKEN_KEY, next));
-      setNewToken(next);
-    },
-    [storage],
-  );
-  const api = useMemo(() => createInstructorApi(token ?? '', () => setToken('')), [token, setToken]);
-  if (token === null) return <LoadingScreen />;
-  if (token === '') return <SignInForm onToken={setToken} />;
-  return (
-    <InstructorApiProvider value={api}>
-      <SWRConfig value={SESSION_CACHE}>
-        {/* Suspending above the provider would discard its cache while the page still needs it. */}
-        <Suspense fallback={<LoadingScreen />}>
-          {classId === null ? (
-            <InstructorHomePage onToken={setToken} />
-          ) : (
-            <ClassViewRouter key={classId} classId={classId} view={view} />
-          )}
-        </Suspense>
-      </SWRConfig>
-    </InstructorApiProvider>
-  );
-}
-
-function SignInForm({ onToken }: { readonly onToken: (token: string) => void }) {
-  const { t } = useTranslation(['class', 'courses']);
-  const [problem, setProblem] = useState<ApiError | null>(null);
-  const field = useRef<HTMLInputElement>(null);
-  const id = useId();
-  useEffect(() => field.current?.focus(), []);
-  const submit = async (event: FormEvent<HTMLFormElement>) => {
-    event.preventDefault();
-    const body = Object.fromEntries(new FormData(event.currentTarget));
-    const response = await apiRequest<{ readonly token: string }>('POST', 'trainer', { body });
-    if (response.ok) onToken(response.value.token);
-    else setProblem(response.error);
-  };
-  return (
+  const { t } = useTranslation('class');
+  const signIn = (onToken: (token: string) => void) => (
     <div className="app-screen">
       <main className="class-join app-card" id="main" tabIndex={-1}>
         <h1>{t('trainer.title')}</h1>
-        <form onSubmit={(event) => void submit(event)}>
-          <Field
-            label={t('courses:accounts.userName')}
-            name="name"
-            autoComplete="username"
-            required
-            defaultValue={ADMINISTRATOR_NAME}
-          />
-          <label htmlFor={id}>{t('trainer.password')}</label>
-          <input
-            id={id}
-            ref={field}
-            name="password"
-            type="password"
-            autoComplete="current-password"
-            required
-            aria-describedby={`${id}-hint`}
-          />
-          <p id={`${id}-hint`} className="class-quiet">
-            {t('courses:accounts.signInHint')}
-          </p>
-          {problem !== null && (
-            <p className="app-notice" data-kind="error" role="alert">
-              {problem.code === 'noServer' && problem.cause === undefined
-                ? t('trainer.noServer')
-                : problem.code === 'wrongPassword'
-                  ? t('courses:accounts.wrongSignIn')
-                  : formatApiError(problem, t)}
-            </p>
-          )}
-          <button type="submit" className="app-button" data-kind="primary">
-            {t('trainer.enter')}
-          </button>
-        </form>
+        <SignInForm onToken={onToken} />
       </main>
     </div>
+  );
+  return (
+    <InstructorSession loading={<LoadingScreen />} signIn={signIn}>
+      {(onToken) =>
+        classId === null ? (
+          <InstructorHomePage onToken={onToken} />
+        ) : (
+          <ClassViewRouter key={classId} classId={classId} view={view} />
+        )
+      }
+    </InstructorSession>
   );
 }

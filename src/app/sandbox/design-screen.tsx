@@ -13,6 +13,7 @@ import { useStore } from '../store/external-store.ts';
 import { createDesignText } from './design-text.ts';
 import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';
 import { FaultPanel } from './fault-panel.tsx';
+import { SaveAsLabPanel } from './lab/save-as-lab-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
 import { SkipPanel } from './skip-panel.tsx';
 import './sandbox-panels.css';
@@ -54,6 +55,7 @@ export function DesignScreen({ design }: { readonly design: DesignId }) {
         <>
           <SkipPanel game={game} />
           <RewindPanel game={game} />
+          <SaveAsLabPanel game={game} />
         </>
       }
     />

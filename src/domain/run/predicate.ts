@@ -1,3 +1,5 @@
+import type { FaultKind } from '../core/faults.ts';
+
 export type CablePurpose = 'power' | 'network' | 'storage';
 
 /** A condition on the world that a level uses as an objective or trigger. Evaluated in `predicates.ts`. */
@@ -53,6 +55,8 @@ export type Predicate =
   | { readonly kind: 'faultSurvived'; readonly fault: string }
   /** The fault has occurred and is permanently resolved. A dormant intermittent fault does not count. */
   | { readonly kind: 'faultMended'; readonly fault: string }
+  /** A setup step injected this fault on the object named `target`, and the damage is repaired. */
+  | { readonly kind: 'initialFaultRepaired'; readonly faultKind: FaultKind; readonly target: string }
   | { readonly kind: 'redundancyRestored' }
   /** Failback is enabled for the group, and the group is online and not about to move (P-3, A-7). */
   | { readonly kind: 'failbackAllowed'; readonly group: string }

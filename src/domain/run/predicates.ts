@@ -32,6 +32,7 @@ import { isWindowsRunning } from '../windows/computers.ts';
 import type { ComputerNode } from '../windows/world.ts';
 import { listComplaints } from './complaints.ts';
 import { isPolicyFollowed } from './failover-policies.ts';
+import { faultSpecs } from './faults/fault-specs.ts';
 import { listUnrepairedFaults } from './faults/unrepaired-faults.ts';
 import {
   countIndependentPaths,
@@ -151,6 +152,10 @@ const evaluators: { readonly [K in PredicateKind]: Evaluator<K> } = {
     const row = world.entities.fault[`fault:${fault}`];
     return row?.felt === true && !listUnrepairedFaults(world).includes(row);
   },
+  initialFaultRepaired: (world, { faultKind, target }) =>
+    world.events.some(
+      ({ type, data }) => type === 'fault.struck' && data.faultKind === faultKind && data.hit === target,
+    ) && faultSpecs[faultKind].healed(world, target),
   mailboxesOn: (world, predicate) => countMailboxesOn(world, predicate) >= predicate.atLeast,
   separateStorageGroup: onServer((world, evs) => {
     const isMounted = (placed: StoreWithStorageGroup): boolean =>

@@ -124,6 +124,7 @@ const store = { node: 'NODE1', server: 'EVS1', storageGroup: 'First Storage Grou
 
 it.each<readonly [Constraint, readonly Command[]]>([
   [{ kind: 'keepRunning', node: 'NODE2' }, [{ type: 'shutDownComputer', node: 'NODE2' }]],
+  [{ kind: 'noNeedlessCalls' }, [{ type: 'callTechnician', fault: 'dns', target: { kind: 'cluster' } }]],
   [{ kind: 'keepCabling' }, [{ type: 'disconnectCable', port: 'NODE2/nic2' }]],
   [{ kind: 'keepLogs' }, [{ type: 'moveLogFiles', ...store, logs: 'all', destination: 'C:\\Old' }]],
   [

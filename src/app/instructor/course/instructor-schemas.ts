@@ -6,6 +6,12 @@ import { activitySchema, gradebookRowSchema } from '../../class/course-schemas.t
 
 const id = z.string();
 
+export const classListSchema = z.object({
+  classes: z.array(classRecordSchema),
+  /** The names of the other instructors, by ID. Only the administrator receives them. */
+  owners: z.record(z.string(), z.string()),
+});
+
 export const gradebookSchema: ResponseSchema<Gradebook> = z.object({
   course: classRecordSchema,
   activities: z.array(activitySchema),

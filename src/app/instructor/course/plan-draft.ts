@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { z } from 'zod/mini';
-import { type CoursePlan, gradingRules, plannedActivitySchema } from '#classroom';
+import { type CoursePlan, gradingRules, type PlannedActivity, plannedActivitySchema } from '#classroom';
 import { createRequestId } from '../../api/request-id.ts';
 import type { Route } from '../../routes/route.ts';
 
@@ -41,6 +41,15 @@ function readDraft(): PlanDraft {
   } catch {
     return unstored;
   }
+}
+
+/** Appends an activity to the plan for the page that creates a course, unless the plan already has it. */
+export function addToDraft(activity: PlannedActivity): void {
+  const plan = readDraft();
+  const isPlanned = plan.activities.some(
+    (one) => 'lab' in one && 'lab' in activity && one.lab === activity.lab,
+  );
+  if (!isPlanned) storeDraft({ ...plan, activities: [...plan.activities, activity] });
 }
 
 /** Returns the plan that is being edited, a function that changes it, and one that undoes the last change. */

@@ -52,13 +52,17 @@ export const callTechnician: CommandSpec<CallTechnician> = {
   },
 };
 
+/** Lists the faults that a technician would find when called for `faultKind` on the object `hit`. */
+export const listFaultsBehindReport = (world: World, faultKind: FaultKind, hit: string) =>
+  faultKinds.flatMap((kind) => {
+    const target = kind === faultKind ? hit : faultSpecs[kind].findByReport?.(world, faultKind, hit);
+    return target !== undefined && faultTargetNeedsRepair(world, kind, target) ? [{ kind, target }] : [];
+  });
+
 /** Ends a technician's visit and repairs the reported fault, and any fault with the same symptom. */
 export function finishTechnicianVisit(tx: Tx, event: QueuedEvent): void {
   const { faultKind, hit } = event as VisitEvent;
-  const found = faultKinds.flatMap((kind) => {
-    const target = kind === faultKind ? hit : faultSpecs[kind].findByReport?.(tx.world, faultKind, hit);
-    return target !== undefined && faultTargetNeedsRepair(tx.world, kind, target) ? [{ kind, target }] : [];
-  });
+  const found = listFaultsBehindReport(tx.world, faultKind, hit);
   const isFound = found.length > 0;
   tx.emit(isFound ? 'technician.mended' : 'technician.foundNothing', hit, { faultKind, hit });
   for (const { kind, target } of found) repairFault(tx, kind, target);

@@ -1,4 +1,5 @@
 import type { DomainEvent } from '../../core/domain-event.ts';
+import type { FaultKind } from '../../core/faults.ts';
 import type { DiskId } from '../../core/ids.ts';
 import { findResourceByName, rows, sameName } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
@@ -6,6 +7,7 @@ import { toStreamingPath } from '../../exchange/databases/database-sizes.ts';
 import { areStoresBackedUp } from '../../exchange/databases/recovery-status.ts';
 import { storesOf } from '../../exchange/stores.ts';
 import { listUncoordinatedNodes } from '../../windows/commands/disk-support.ts';
+import { listFaultsBehindReport } from '../commands/call-technician.ts';
 import type { Constraint } from './unsafe-act.ts';
 
 type Check<K extends Constraint['kind']> = (
@@ -53,6 +55,9 @@ const checks: { readonly [K in Constraint['kind']]: Check<K> } = {
     type === 'volume.corrupted' || (type === 'volume.formatted' && isUnguarded(world, subject as DiskId)),
   keepCabling: ({ type, subject }, world) =>
     type === 'cable.disconnected' && !wasConnectedDuringRun(world, subject),
+  noNeedlessCalls: ({ type, data }, world) =>
+    type === 'technician.called' &&
+    listFaultsBehindReport(world, data.faultKind as FaultKind, data.hit).length === 0,
   noFailback: ({ type, data }, _, { group }) => type === 'group.failingBack' && sameName(data.group, group),
   keepLogs: ({ type, data }) =>
     (type === 'logs.deleted' || type === 'logs.transferred') && data.leftLogFolder === true,

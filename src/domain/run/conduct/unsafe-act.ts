@@ -36,6 +36,7 @@ export type Constraint =
   | { readonly kind: 'offUntilCluster'; readonly node: string }
   | { readonly kind: 'exclusiveDisks' }
   | { readonly kind: 'keepCabling' }
+  | { readonly kind: 'noNeedlessCalls' }
   | { readonly kind: 'noFailback'; readonly group: string }
   | { readonly kind: 'keepLogs' }
   | { readonly kind: 'keepRecoverable' }

@@ -1,0 +1,148 @@
+import { type FormEvent, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { ClassRecord, PlannedActivity } from '#classroom';
+import { ApiErrorNotice } from '../../api/api-error-notice.tsx';
+import type { ApiError } from '../../api/api-request.ts';
+import { classListSchema } from '../../instructor/course/instructor-schemas.ts';
+import { addToDraft, NEW_COURSE_ROUTE } from '../../instructor/course/plan-draft.ts';
+import { planLab } from '../../instructor/course/suggested-settings.ts';
+import { withLocalLevel } from '../../instructor/course/upload-levels.ts';
+import { getDashboardRoute } from '../../instructor/dashboard-route.ts';
+import { Choice } from '../../instructor/form-controls.tsx';
+import { useInstructorApi, useInstructorQuery } from '../../instructor/instructor-api.ts';
+import { InstructorSession, SignInForm } from '../../instructor/instructor-session.tsx';
+import { hrefOf } from '../../routes/route.ts';
+import { navigate } from '../../routes/use-route.ts';
+import { useServices } from '../../services/services.ts';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+
+/** Adds a case to one of the instructor's courses or to a new one, after signing in if necessary. */
+export function AddToCourseDialog(props: {
+  readonly levelId: string;
+  readonly minutes: number | undefined;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation(['lab', 'app', 'courses']);
+  const activity = planLab({ id: props.levelId, minutes: props.minutes, isCase: true });
+  const cancel = (
+    <button type="button" className="app-button" onClick={props.onClose}>
+      {t('app:shell.cancel')}
+    </button>
+  );
+  return (
+    <ModalDialog title={t('course.dialog')} onClose={props.onClose}>
+      <InstructorSession
+        loading={<p role="status">{t('courses:loading')}</p>}
+        signIn={(onToken) => (
+          <div className="class-form lab-sign-in">
+            <p>{t('course.signIn')}</p>
+            <SignInForm onToken={onToken} />
+            {cancel}
+          </div>
+        )}
+      >
+        {() => <CourseForm activity={activity} onClose={props.onClose} />}
+      </InstructorSession>
+    </ModalDialog>
+  );
+}
+
+function CourseForm({
+  activity,
+  onClose,
+}: {
+  readonly activity: PlannedActivity;
+  readonly onClose: () => void;
+}) {
+  const { t } = useTranslation(['lab', 'app', 'courses']);
+  const services = useServices();
+  const api = useInstructorApi();
+  const { data, problem } = useInstructorQuery('classes', classListSchema);
+  const [failure, setFailure] = useState<ApiError | null>(null);
+  const [isAdding, setAdding] = useState(false);
+  const [added, setAdded] = useState<ClassRecord | null>(null);
+  // An LMS decides the activities of its own courses.
+  const courses = data?.classes.filter(({ settings }) => settings.course && !settings.course.isLms) ?? [];
+  const submit = async (event: FormEvent<HTMLFormElement>) => {
+    event.preventDefault();
+    if (isAdding) return;
+    const chosen = new FormData(event.currentTarget).get('course');
+    const course = courses.find(({ id }) => id === chosen);
+    if (course === undefined) {
+      addToDraft(activity);
+      return navigate(NEW_COURSE_ROUTE);
+    }
+    setAdding(true);
+    const response = await api(
+      'POST',
+      `courses/${course.id}/activities`,
+      await withLocalLevel(services, activity),
+    );
+    setAdding(false);
+    if (response.ok) setAdded(course);
+    else setFailure(response.error);
+  };
+  if (added !== null) return <Confirmation course={added} onClose={onClose} />;
+  return (
+    <form className="class-form" onSubmit={(event) => void submit(event)}>
+      {data !== undefined && (
+        <fieldset>
+          <legend>{t('course.choose')}</legend>
+          {[
+            ...courses.map(({ id, pin, settings }) => [id, `${settings.title} (${pin})`]),
+            ['', t('course.new')],
+          ].map(([id, label], index) => (
+            <Choice
+              key={id}
+              type="radio"
+              name="course"
+              value={id}
+              defaultChecked={index === 0}
+              autoFocus={index === 0}
+            >
+              {label}
+            </Choice>
+          ))}
+        </fieldset>
+      )}
+      <p role="status">
+        {isAdding ? t('course.adding') : data === undefined && problem === null && t('courses:loading')}
+      </p>
+      <ApiErrorNotice problem={problem ?? failure} />
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" onClick={onClose}>
+          {t('app:shell.cancel')}
+        </button>
+        <button
+          type="submit"
+          className="app-button"
+          data-kind="primary"
+          disabled={data === undefined}
+          aria-disabled={isAdding}
+        >
+          {t('course.add')}
+        </button>
+      </div>
+    </form>
+  );
+}
+
+function Confirmation({ course, onClose }: { readonly course: ClassRecord; readonly onClose: () => void }) {
+  const { t } = useTranslation(['lab', 'app']);
+  return (
+    <>
+      <p className="app-text" role="alert">
+        {t('course.added', { course: course.settings.title })}
+      </p>
+      <div className="app-row app-dialog-actions">
+        {/* biome-ignore lint/a11y/noAutofocus: the button that had the focus has been removed */}
+        <button type="button" className="app-button" autoFocus onClick={onClose}>
+          {t('app:shell.close')}
+        </button>
+        <a className="app-button" data-kind="primary" href={hrefOf(getDashboardRoute(course))}>
+          {t('course.openCourse')}
+        </a>
+      </div>
+    </>
+  );
+}

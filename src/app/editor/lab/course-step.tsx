@@ -1,0 +1,46 @@
+import { Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+import { EditorSection } from '../section.tsx';
+import { useDraft } from '../use-draft.ts';
+
+const AddToCourseDialog = lazyView(async () => {
+  const [module] = await Promise.all([import('./add-to-course-dialog.tsx'), loadTranslations('class')]);
+  return module.AddToCourseDialog;
+});
+
+/** Offers to add the finished lab to a course on the class server. */
+export function CourseStep({ isValidated }: { readonly isValidated: boolean }) {
+  const { t } = useTranslation('lab');
+  const { draft, state } = useDraft();
+  const [isOpen, setOpen] = useState(false);
+  const isIncomplete = state.problems.length > 0 || state.solution.length === 0;
+  return (
+    <EditorSection id="course" title={t('course.title')} text={t('course.text')}>
+      {!isValidated && <p>{t(isIncomplete ? 'incomplete' : 'course.notValidated')}</p>}
+      {!isIncomplete && (
+        <div className="app-row">
+          <button
+            type="button"
+            className="app-button"
+            data-kind={isValidated ? 'primary' : undefined}
+            aria-disabled={state.isChecking}
+            onClick={() => setOpen(!state.isChecking)}
+          >
+            {t('course.open')}
+          </button>
+        </div>
+      )}
+      <Suspense fallback={null}>
+        {isOpen && (
+          <AddToCourseDialog
+            levelId={draft.levelId}
+            minutes={state.level.course?.minutes}
+            onClose={() => setOpen(false)}
+          />
+        )}
+      </Suspense>
+    </EditorSection>
+  );
+}

@@ -1,0 +1,27 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { LevelFileContents } from '../../custom-levels/level-store.ts';
+import { ErrorSummary } from '../field-errors.tsx';
+import { useDraft } from '../use-draft.ts';
+import { CourseStep } from './course-step.tsx';
+import { RepairStep } from './repair-step.tsx';
+import { TicketStep } from './ticket-step.tsx';
+import { ValidationStep } from './validation-step.tsx';
+
+/** The editor's short form for a lab from the sandbox: ticket, repair, validation and course. */
+export function LabSteps() {
+  const { t } = useTranslation('lab');
+  const { state } = useDraft();
+  const [validated, setValidated] = useState<LevelFileContents | null>(null);
+  return (
+    <>
+      <p className="app-text">{t('page.lead')}</p>
+      {/* Until then, the only errors are the steps that are still to do. */}
+      {state.solution.length > 0 && <ErrorSummary />}
+      <TicketStep />
+      <RepairStep />
+      <ValidationStep onPassed={setValidated} />
+      <CourseStep isValidated={validated === state.files} />
+    </>
+  );
+}

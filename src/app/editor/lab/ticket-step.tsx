@@ -1,0 +1,42 @@
+import { useTranslation } from 'react-i18next';
+import { serviceComponents } from '#domain/selectors';
+import { joinParagraphs, LevelTextField, splitParagraphs } from '../level-text-field.tsx';
+import { EditorSection } from '../section.tsx';
+import { useDraft } from '../use-draft.ts';
+
+/** Edits the title and the ticket, which is the level's briefing, and shows the diagnoses that count. */
+export function TicketStep() {
+  const { t } = useTranslation(['lab', 'editor', 'incident']);
+  const { state } = useDraft();
+  const formatComponent = (name: string) => {
+    const service = serviceComponents.find((one) => one === name);
+    return service === undefined ? name : t(`incident:service.${service}`);
+  };
+  return (
+    <EditorSection id="ticket" title={t('ticket.title')} text={t('ticket.text')}>
+      <LevelTextField label={t('editor:story.name')} path={['title']} read={({ title }) => title ?? ''} />
+      <LevelTextField
+        label={t('ticket.field')}
+        path={['briefing']}
+        read={({ briefing }) => joinParagraphs(briefing)}
+        write={splitParagraphs}
+        lines={5}
+        hint={t('editor:story.paragraphs')}
+      />
+      <div className="editor-field">
+        <h3>{t('ticket.causes')}</h3>
+        <ul>
+          {(state.level.causes ?? []).map(({ id, kind, otherKinds = [], components = [] }) => (
+            <li key={id}>
+              {t('ticket.cause', {
+                kinds: [kind, ...otherKinds].map((one) => t(`incident:cause.${one}`)).join(' / '),
+                components: components.map(formatComponent).join(' / '),
+              })}
+            </li>
+          ))}
+        </ul>
+        <p className="editor-hint">{t('ticket.causesHint')}</p>
+      </div>
+    </EditorSection>
+  );
+}

@@ -1,0 +1,155 @@
+import { editYaml, recordSetupSteps, setupToLevelFile, stepToLevelFile } from '#authoring';
+import type { InitialMailboxLayout, World, WorldSetup } from '#domain';
+import { listClusterNodes, listCurrentRiskReasons, nodeState, rows } from '#domain/selectors';
+import { t } from '#i18n';
+import { type LevelText, msToDuration } from '#levels';
+import { fullLog, getBackupPolicy, type Session } from '#session';
+import type { LevelFileContents } from '../../custom-levels/level-store.ts';
+import { formatFault } from '../fault-labels.ts';
+import type { LabCause, RunAnalysis } from './analyze-run.ts';
+import { causeKindsByFault } from './fault-causes.ts';
+
+/** The time limit until a repair has been recorded. It allows for the longest repairs. */
+const RECORDING_DEADLINE = '24h';
+const MAX_TITLE_LENGTH = 60;
+
+const causeId = (index: number): string => `cause-${index + 1}`;
+const isRepaired = ({ fault, hit }: LabCause) => ({
+  kind: 'initialFaultRepaired',
+  faultKind: fault.fault,
+  target: hit,
+});
+
+const toYaml = (entries: Readonly<Record<string, unknown>>): string =>
+  Object.entries(entries)
+    .map(([key, value]) => editYaml('', [key], value))
+    .join('');
+
+/**
+ * Returns the files of a case that starts in the analyzed state. The run's commands and faults become setup
+ * steps. The ticket and the reference solution are left for the instructor.
+ */
+export function createLabFiles(
+  analysis: RunAnalysis,
+  id: string,
+  language: string,
+  design: Pick<LevelText, 'title' | 'plan'>,
+): LevelFileContents {
+  const { session, causes } = analysis;
+  const objectives = listObjectives(analysis);
+  const level = {
+    id,
+    chapter: 'cases',
+    course: { minutes: 10 + 10 * causes.length, difficulty: 2, skills: ['diagnosis'] },
+    deadline: RECORDING_DEADLINE,
+    horizon: '720h',
+    certification: ['70-284.run-clusters'],
+    monitoring: 'alarms',
+    tools: session.level.tools,
+    ...setupToLevelFile(getSetupAtStart(session)),
+    objectives: objectives.map(({ text: _, ...objective }) => objective),
+    // Otherwise, reporting every possible fault to the technician could earn gold.
+    constraints: [{ kind: 'noNeedlessCalls' }],
+    causes: causes.map((cause, index) => {
+      const [kind, ...otherKinds] = causeKindsByFault[cause.fault.fault];
+      const { components, clues } = cause;
+      const graded = { role: 'root', kind, ...(otherKinds.length > 0 && { otherKinds }), components };
+      return { id: causeId(index), ...graded, fixed: [isRepaired(cause)], required: true, clues };
+    }),
+    past: recordHistory(session),
+  };
+  const { world } = session.frame();
+  const text = {
+    title: t('lab:text.title', { design: design.title }).slice(0, MAX_TITLE_LENGTH),
+    summary: t('lab:text.summary'),
+    briefing: [],
+    plan: design.plan,
+    objectives: Object.fromEntries(objectives.map((objective) => [objective.id, objective.text])),
+    causes: Object.fromEntries(
+      causes.map(({ fault }, index) => [causeId(index), { summary: formatFault(world, fault) }]),
+    ),
+    lessons: [],
+  };
+  return {
+    'level.yaml': toYaml(level),
+    'solution.yaml': toYaml({ steps: [] }),
+    'blunders.yaml': toYaml({ blunders: [] }),
+    [`text.${language}.yaml`]: toYaml(text),
+  };
+}
+
+/** Lists a repair for each cause, followed by the service and redundancy that the cluster had before. */
+function listObjectives({ causes, healthy }: RunAnalysis) {
+  const textOf = (key: 'repair' | 'service' | 'redundancy' | 'nodes') => ({
+    title: t(`lab:text.${key}.title`),
+    hints: [t(`lab:text.${key}.clue`), t(`lab:text.${key}.approach`), ['{fixes}']],
+  });
+  const repairs = causes.map((cause, index) => ({
+    id: `repair-${index + 1}`,
+    need: isRepaired(cause),
+    text: {
+      ...textOf('repair'),
+      ...(causes.length > 1 && { title: t('lab:text.repair.numbered', { number: index + 1 }) }),
+    },
+  }));
+  const after = repairs.map(({ id }) => id);
+  const restore = (id: 'service' | 'redundancy' | 'nodes', need: object) => ({
+    id,
+    need,
+    after,
+    text: textOf(id),
+  });
+  const hasUsers = rows(healthy, 'evs').some(({ users }) => users > 0);
+  const nodes = listClusterNodes(healthy).filter(({ id }) => nodeState(healthy, id) === 'Up').length;
+  const isRedundant = hasUsers && listCurrentRiskReasons(healthy).length === 0;
+  return [
+    ...repairs,
+    ...(hasUsers ? [restore('service', { kind: 'everyoneServed' })] : []),
+    ...(isRedundant ? [restore('redundancy', { kind: 'redundancyRestored' })] : []),
+    ...(!isRedundant && nodes > 0 ? [restore('nodes', { kind: 'clusterFormed', nodes })] : []),
+  ];
+}
+
+/** Moves time 0 to the session's present, so that the clock and the transaction logs continue from there. */
+function getSetupAtStart(session: Session): WorldSetup {
+  const { setup } = session.level;
+  const { world } = session.frame();
+  const backupPolicy = getBackupPolicy(session.level);
+  const mailboxes = Object.entries(listMailboxLayouts(setup, world)).map(([name, layout]) => {
+    const isTruncated = (layout.backupPolicy ?? backupPolicy) === 'nightly';
+    const logsFromMs = layout.logsFromMs ?? (isTruncated ? undefined : 0);
+    return [name, logsFromMs === undefined ? layout : { ...layout, logsFromMs: logsFromMs - world.now }];
+  });
+  return {
+    ...setup,
+    startsAtMs: setup.startsAtMs + world.now,
+    // The default policy depends on the level's faults, so it could differ from the sandbox's.
+    backupPolicy,
+    mailUsers: setup.mailUsers || Math.max(1, ...rows(world, 'evs').map(({ users }) => users)),
+    mailboxes: Object.fromEntries(mailboxes),
+  };
+}
+
+/** Adds the virtual servers that were created during the run. The first of them received `mailUsers`. */
+function listMailboxLayouts(setup: WorldSetup, world: World): Readonly<Record<string, InitialMailboxLayout>> {
+  const created = rows(world, 'evs')
+    .filter(({ name }) => setup.mailboxes?.[name] === undefined)
+    .map(({ name }, index) => [name, { users: index === 0 ? setup.mailUsers : 0, storageGroups: 1 }]);
+  return { ...setup.mailboxes, ...Object.fromEntries(created) };
+}
+
+/** Returns the design's setup steps, followed by every accepted command and fault of the run. */
+function recordHistory(session: Session) {
+  const { past } = session.level;
+  const { world } = session.frame();
+  // Both lists are in the order of submission, whereas sequence numbers start over after an upgrade.
+  const verdicts = world.events.filter(
+    ({ type }) => type === 'command.accepted' || type === 'command.refused',
+  );
+  const log = fullLog(session);
+  const entries = log.filter((_, index) => verdicts.at(index - log.length)?.type === 'command.accepted');
+  return {
+    steps: [...(past?.steps ?? []).map(stepToLevelFile), ...recordSetupSteps(session, entries).steps],
+    lasts: msToDuration((past?.lengthMs ?? 0) + world.now),
+  };
+}

@@ -1,0 +1,111 @@
+import { useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import type { Session } from '#session';
+import { LevelErrorList } from '../../custom-levels/level-problems.tsx';
+import { navigate } from '../../routes/use-route.ts';
+import { useServices } from '../../services/services.ts';
+import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { useResolvedValue } from '../../shell/use-resolved-value.ts';
+import { formatFault } from '../fault-labels.ts';
+import { analyzeRun, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
+import { type SaveLabError, saveLab } from './save-lab.ts';
+import './save-as-lab.css';
+
+/** Lets the browser show the progress message before a simulation occupies the page. */
+const afterPaint = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+
+/** Shows which of the run's faults can be graded, and creates the lab. */
+export function SaveAsLabDialog({ run, onClose }: { readonly run: Session; readonly onClose: () => void }) {
+  const { t } = useTranslation(['lab', 'sandbox', 'app']);
+  const services = useServices();
+  const analysis = useResolvedValue(() => afterPaint().then(() => analyzeRun(run)), '');
+  const [state, setState] = useState<'idle' | 'creating' | 'failed' | SaveLabError>('idle');
+  const create = async () => {
+    if (analysis === null || state === 'creating') return;
+    setState('creating');
+    await afterPaint();
+    const saved = await saveLab(services, analysis);
+    if (saved.ok) navigate({ screen: 'editor', levelId: saved.value });
+    else setState(saved.error);
+  };
+  const progress =
+    analysis === null ? t('dialog.checking') : state === 'creating' ? t('dialog.creating') : null;
+  return (
+    <ModalDialog title={t('sandbox:lab.save')} onClose={onClose}>
+      <div className="save-as-lab">
+        <div role="status" className="save-as-lab">
+          {analysis !== null && <FaultSummary analysis={analysis} />}
+          {progress !== null && <p>{progress}</p>}
+        </div>
+        {progress !== null && <progress aria-label={progress} />}
+        {analysis !== null && state !== 'idle' && state !== 'creating' && (
+          <SaveError error={state} run={analysis.session} />
+        )}
+      </div>
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" onClick={onClose}>
+          {t(analysis?.causes.length === 0 ? 'app:shell.close' : 'app:shell.cancel')}
+        </button>
+        {analysis !== null && analysis.causes.length > 0 && (
+          <button
+            type="button"
+            className="app-button"
+            data-kind="primary"
+            aria-disabled={state === 'creating'}
+            onClick={() => void create().catch(() => setState('failed'))}
+          >
+            {t('dialog.create')}
+          </button>
+        )}
+      </div>
+    </ModalDialog>
+  );
+}
+
+function FaultSummary({ analysis: { session, causes, ungraded } }: { readonly analysis: RunAnalysis }) {
+  const { t } = useTranslation('lab');
+  const { world } = session.frame();
+  if (causes.length + ungraded.length === 0) return <p>{t('dialog.noFaults')}</p>;
+  return (
+    <>
+      {causes.length > 0 && (
+        <>
+          <p>{t('dialog.lead', { minutes: SETTLE_MS / 60_000 })}</p>
+          <h3>{t('dialog.graded')}</h3>
+          <ul>
+            {causes.map(({ fault }) => (
+              <li key={fault.id}>{formatFault(world, fault)}</li>
+            ))}
+          </ul>
+        </>
+      )}
+      {ungraded.length > 0 && (
+        <>
+          <h3>{t('dialog.ungraded')}</h3>
+          <ul>
+            {ungraded.map(({ fault, reason }) => (
+              <li key={fault.id}>
+                {formatFault(world, fault)}
+                <p className="save-as-lab-note">{t(`ungraded.${reason}`)}</p>
+              </li>
+            ))}
+          </ul>
+          {causes.length > 0 && <p>{t('dialog.ungradedHint')}</p>}
+        </>
+      )}
+    </>
+  );
+}
+
+function SaveError({ error, run }: { readonly error: 'failed' | SaveLabError; readonly run: Session }) {
+  const { t } = useTranslation('lab');
+  if (error !== 'failed' && error.kind === 'invalid')
+    return <LevelErrorList title={t('dialog.invalid')} problems={error.problems} />;
+  const faults =
+    error === 'failed' ? [] : error.causes.map(({ fault }) => formatFault(run.frame().world, fault));
+  return (
+    <p className="app-notice" data-kind="error" role="alert">
+      {error === 'failed' ? t('dialog.failed') : t('dialog.notReproduced', { faults: faults.join(', ') })}
+    </p>
+  );
+}

@@ -1,0 +1,38 @@
+import { Suspense, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { loadTranslations } from '#i18n';
+import { lazyView } from '#ui';
+import type { Game } from '../../game/game.ts';
+import { canOpenRoute } from '../../routes/page-host.ts';
+
+const SaveAsLabDialog = lazyView(async () => {
+  const [module] = await Promise.all([import('./save-as-lab-dialog.tsx'), loadTranslations('editor')]);
+  return module.SaveAsLabDialog;
+});
+
+/** The sandbox panel that turns the current run into a custom level. The level compiler loads on first use. */
+export function SaveAsLabPanel({ game }: { readonly game: Game }) {
+  const { t } = useTranslation('sandbox');
+  const [isOpen, setOpen] = useState(false);
+  if (!canOpenRoute({ screen: 'editor', levelId: '' })) return null;
+  const open = () => {
+    game.pacer.setPace('paused');
+    setOpen(true);
+  };
+  return (
+    <section className="side-part" aria-labelledby="sandbox-lab">
+      <h2 className="app-eyebrow" id="sandbox-lab">
+        {t('lab.title')}
+      </h2>
+      <div className="app-row">
+        <button type="button" className="app-button" data-size="small" onClick={open}>
+          {t('lab.save')}
+        </button>
+      </div>
+      <p className="side-quiet">{t('lab.hint')}</p>
+      <Suspense fallback={null}>
+        {isOpen && <SaveAsLabDialog run={game.session} onClose={() => setOpen(false)} />}
+      </Suspense>
+    </section>
+  );
+}

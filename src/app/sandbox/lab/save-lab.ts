@@ -1,0 +1,42 @@
+import { compileForEditorPlayMode, createLevelFileReader, parseLevelFiles } from '#authoring';
+import { i18n, selectTranslation } from '#i18n';
+import { err, ok, type Result } from '#kernel';
+import { levelLanguages } from '#levels';
+import { getInitialWorld } from '#session';
+import {
+  compileParsedCustomLevel,
+  encodeFilesAsUtf8,
+  summarizeCustomLevel,
+} from '../../custom-levels/compile-custom-level.ts';
+import { getUnusedLevelId, SANDBOX_LAB_NAME } from '../../custom-levels/create-level.ts';
+import { type LocalizedLevelError, localizeLevelError } from '../../custom-levels/import-levels.ts';
+import { saveCustomLevel } from '../../custom-levels/level-store.ts';
+import { getEditorPlayModeText } from '../../custom-levels/load-custom-level.ts';
+import type { AppServices } from '../../services/services.ts';
+import { toCustomLevelId } from '../../store/custom-level-index.ts';
+import { type LabCause, needsRepair, type RunAnalysis } from './analyze-run.ts';
+import { createLabFiles } from './lab-files.ts';
+
+export type SaveLabError =
+  | { readonly kind: 'invalid'; readonly problems: readonly LocalizedLevelError[] }
+  | { readonly kind: 'notReproduced'; readonly causes: readonly LabCause[] };
+
+/** Stores the lab as a custom level, after checking that its setup steps reproduce the faults. Returns its ID. */
+export async function saveLab(
+  services: AppServices,
+  analysis: RunAnalysis,
+): Promise<Result<string, SaveLabError>> {
+  const id = getUnusedLevelId(services, SANDBOX_LAB_NAME);
+  const language = levelLanguages.find((one) => one === i18n.language) ?? 'en';
+  const design = selectTranslation(analysis.session.level.texts, language) ?? { title: '', plan: [] };
+  const files = createLabFiles(analysis, id, language, design);
+  const parsed = parseLevelFiles(createLevelFileReader(encodeFilesAsUtf8(files), ''));
+  const level = compileForEditorPlayMode('solve', parsed, getEditorPlayModeText('solve'));
+  if (!level.ok) return err({ kind: 'invalid', problems: level.error.map(localizeLevelError) });
+  const world = getInitialWorld(level.value, 1);
+  const causes = analysis.causes.filter(({ fault, hit }) => !needsRepair(world, fault.fault, hit));
+  if (causes.length > 0) return err({ kind: 'notReproduced', causes });
+  const levelId = toCustomLevelId(id);
+  await saveCustomLevel(services, levelId, files, summarizeCustomLevel(compileParsedCustomLevel(parsed)));
+  return ok(levelId);
+}

@@ -1,0 +1,45 @@
+import type { Command } from '#domain';
+import { areObjectivesMet, isIncidentCommand } from '#domain/selectors';
+import { msToDuration, type ScriptStepInput } from '#levels';
+import type { Session } from '#session';
+import { recordSolutionSteps } from './recording.ts';
+
+const HOUR_MS = 3_600_000;
+/** The shortest time limit of a lab. */
+export const MIN_LAB_DEADLINE_MS = 4 * HOUR_MS;
+/** Trainees get this many times as long as the recorded repair took. */
+const DEADLINE_FACTOR = 3;
+
+/** The parts of a case that follow from its recorded repair. */
+export interface RecordedRepair {
+  readonly steps: readonly ScriptStepInput[];
+  readonly deadline: string;
+  /** The commands that led to each cause's fix, by cause ID. */
+  readonly fixes: Readonly<Record<string, readonly Command[]>>;
+}
+
+/** Converts a played case into its reference solution. Returns null if an objective has not been met. */
+export function recordRepair(session: Session): RecordedRepair | null {
+  const { world } = session.frame();
+  if (!areObjectivesMet(world)) return null;
+  const tookMs = Math.max(...world.goal.objectives.map(({ metAt }) => metAt ?? 0));
+  const causes = (world.goal.incident?.causes ?? []).toSorted(
+    (a, b) => Number(a.fixedAt) - Number(b.fixedAt),
+  );
+  const fixes = causes.map(({ id, fixedAt }, index) => {
+    // A technician works in the background, so a command cannot always be assigned to a single cause.
+    const until = index === causes.length - 1 ? tookMs : Number(fixedAt);
+    const commands = session
+      .deeds()
+      .filter(({ at, command }) => at <= until && !isIncidentCommand(command.type));
+    const own = commands.filter(({ at }) => at > (causes[index - 1]?.fixedAt ?? -1));
+    return [id, (own.length > 0 ? own : commands).map(({ command }) => command)];
+  });
+  return {
+    steps: recordSolutionSteps(session),
+    deadline: msToDuration(
+      Math.max(MIN_LAB_DEADLINE_MS, Math.ceil((DEADLINE_FACTOR * tookMs) / HOUR_MS) * HOUR_MS),
+    ),
+    fixes: Object.fromEntries(fixes),
+  };
+}

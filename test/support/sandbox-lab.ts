@@ -1,0 +1,103 @@
+import {
+  compileForEditorPlayMode,
+  compileParsedLevel,
+  createLevelFileReader,
+  editYaml,
+  type ParsedLevel,
+  parseLevelFiles,
+  recordRepair,
+} from '#authoring';
+import { type Command, type FaultKind, faultSpecs, type World } from '#domain';
+import { areObjectivesMet, rows } from '#domain/selectors';
+import { ms, type Result } from '#kernel';
+import type { LevelWithFaultyRuns } from '#levels';
+import { createSession, type Session, sessionToScriptTarget, simulateUntil } from '#session';
+import { listActiveFaults } from '../../src/app/sandbox/faults/active-faults.ts';
+import { repairFault } from '../../src/app/sandbox/faults/fault-commands.ts';
+import { type FaultOffer, listFaultOffers } from '../../src/app/sandbox/faults/fault-offers.ts';
+import { listSelectableTargets } from '../../src/app/sandbox/faults/fault-targets.ts';
+import type { RunAnalysis } from '../../src/app/sandbox/lab/analyze-run.ts';
+import { createLabFiles } from '../../src/app/sandbox/lab/lab-files.ts';
+
+type Files = Readonly<Record<string, string>>;
+
+const HOUR_MS = 3_600_000;
+const hints = ['1', '2', '3'];
+const recordingText = {
+  title: 'Repair',
+  summary: 'Repair',
+  briefing: ['Repair'],
+  plan: [],
+  objectives: { made: { title: 'Repair', hints } },
+  lessons: [],
+};
+
+export const worldOf = (session: Session): World => session.frame().world;
+export const wait = (session: Session, durationMs: number): void =>
+  session.advanceTo(ms(worldOf(session).now + durationMs));
+
+/** Returns the first offer of each fault kind in the sandbox's fault panel. */
+export function listOffersByKind(world: World): ReadonlyMap<FaultKind, FaultOffer> {
+  const selections = [null, ...listSelectableTargets(world).map(({ selection }) => selection)];
+  const offers = selections.flatMap((selection) => listFaultOffers(world, selection));
+  return new Map(offers.toReversed().map((offer) => [offer[0].fault, offer]));
+}
+
+export const createFiles = (analysis: RunAnalysis): Files =>
+  createLabFiles(analysis, '30-sandbox-lab', 'en', { title: 'Design', plan: [] });
+
+export const parseFiles = (files: Files): ParsedLevel =>
+  parseLevelFiles(
+    createLevelFileReader(
+      new Map(Object.entries(files).map(([name, text]) => [name, new TextEncoder().encode(text)])),
+      '',
+    ),
+  );
+
+export function unwrap<T>(result: Result<T, unknown>): T {
+  if (!result.ok) throw new Error(JSON.stringify(result.error));
+  return result.value;
+}
+
+/** Opens the lab as "Record repair" does. */
+export const openRecording = (files: Files, seed = 1): Session =>
+  createSession({ level: unwrap(compileForEditorPlayMode('solve', parseFiles(files), recordingText)), seed });
+
+/** Repairs the active faults with a technician or as the sandbox would, and restarts whatever stays down. */
+export function playRepair(session: Session): void {
+  const target = sessionToScriptTarget(session);
+  const waitForObjectives = (limitMs: number) =>
+    simulateUntil(target, worldOf(session).now + limitMs, () => areObjectivesMet(worldOf(session)));
+  const submitIfAllowed = (command: Command) =>
+    session.query(command).ok && session.submit(command, 'trainee:1');
+  wait(session, 60_000);
+  for (const active of listActiveFaults(worldOf(session))) {
+    const { visitMs } = faultSpecs[active.fault];
+    if (visitMs === undefined) repairFault(session, active);
+    else session.submit({ type: 'callTechnician', fault: active.fault, target: active.target }, 'trainee:1');
+    waitForObjectives(visitMs ?? 0);
+  }
+  if (waitForObjectives(HOUR_MS / 6)) return;
+  for (const { name } of rows(worldOf(session), 'node'))
+    submitIfAllowed({ type: 'startClusterService', node: name });
+  if (waitForObjectives(HOUR_MS / 12)) return;
+  for (const { name } of rows(worldOf(session), 'group'))
+    submitIfAllowed({ type: 'onlineGroup', group: name });
+  waitForObjectives(HOUR_MS);
+}
+
+/** Adds a ticket and the recorded repair, and compiles the finished lab. */
+export function finishLab(files: Files, recording: Session): LevelWithFaultyRuns {
+  const repair = recordRepair(recording);
+  if (repair === null) throw new Error('The recording does not meet all objectives');
+  const edit = (file: string, key: string, value: unknown) => ({
+    [file]: editYaml(files[file] ?? '', [key], value),
+  });
+  const finished = {
+    ...files,
+    ...edit('level.yaml', 'deadline', repair.deadline),
+    ...edit('solution.yaml', 'steps', repair.steps),
+    ...edit('text.en.yaml', 'briefing', ['Users cannot open Outlook.']),
+  };
+  return unwrap(compileParsedLevel(parseFiles(finished)));
+}
