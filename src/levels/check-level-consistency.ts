@@ -31,6 +31,7 @@ export function checkLevelConsistency(level: LevelFile, errors: LevelErrorCollec
         at('constraints', index, 'node'),
         errors,
       );
+  checkSites(level, errors, at);
   checkShelf(level, errors, at);
   checkObjectives(level, errors, at);
   checkVariants(level, errors);
@@ -200,7 +201,7 @@ function checkDisksAndComputers(level: LevelFile, errors: LevelErrorCollector, a
 }
 
 /**
- * Checks that the parts shelf has no duplicates or domain controllers, that only storage arrays have disks,
+ * Checks that the parts shelf has no duplicates, that only storage arrays have disks,
  * and that the installed devices fit the rack height.
  */
 function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
@@ -211,16 +212,8 @@ function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrorCollector, 
     const kind = findDeviceModel(model)?.deviceKind ?? '';
     if (seen.has(model)) errors.add(path, 'name.duplicate', { name: model });
     seen.add(model);
-    const isWrong = kind === 'domainController' || (disks.length > 0 && kind !== 'storageArray');
-    if (isWrong)
-      errors.add(path, 'device.kind', {
-        name: model,
-        kind,
-        expected:
-          disks.length > 0
-            ? 'storageArray'
-            : 'server, lanSwitch, hub, fcSwitch, storageArray, powerStrip, ups',
-      });
+    if (disks.length > 0 && kind !== 'storageArray')
+      errors.add(path, 'device.kind', { name: model, kind, expected: 'storageArray' });
   }
   for (const [index, { card }] of shelf.cards.entries()) {
     if (seen.has(card)) errors.add(at('shelf', 'cards', index, 'card'), 'name.duplicate', { name: card });
@@ -234,6 +227,19 @@ function checkShelf({ shelf, devices }: LevelFile, errors: LevelErrorCollector, 
         other: '',
         name: device.name,
       });
+  }
+}
+
+/** Checks that site names differ by more than their case, and that no rack is at two sites. */
+function checkSites({ sites = {} }: LevelFile, errors: LevelErrorCollector, at: PathBuilder): void {
+  const [names, racks] = [new Set<string>(), new Set<string>()];
+  for (const [site, letters] of Object.entries(sites)) {
+    if (names.has(site.toLowerCase())) errors.add(at('sites', site), 'name.duplicate', { name: site });
+    names.add(site.toLowerCase());
+    for (const [index, rack] of letters.entries()) {
+      if (racks.has(rack)) errors.add(at('sites', site, index), 'name.duplicate', { name: rack });
+      racks.add(rack);
+    }
   }
 }
 
@@ -316,6 +322,8 @@ function checkFaults(level: LevelFile, errors: LevelErrorCollector): void {
     if ('node' in target && target.node !== undefined)
       checkKnownName(target.node, computerNames(level), 'computer', [...path, 'node'], errors);
     if (target.kind === 'port') checkPort(level, target.port, [...path, 'port'], errors);
+    if (target.kind === 'site')
+      checkKnownName(target.site, Object.keys(level.sites ?? {}), 'site', [...path, 'site'], errors);
     if ('between' in target)
       for (const [side, names] of (target.between ?? []).entries())
         for (const [place, name] of names.entries())

@@ -10,4 +10,15 @@ export interface HardwareEvents {
   /** A device joined or left the Fibre Channel loop, which pauses all traffic on it (T-16). */
   'loop.initialising': { device: string };
   'loop.ready': { device: string };
+  /** A UPS lost its input power. `minutes` is the remaining runtime, rounded down. */
+  'ups.onBattery': { device: string; minutes: number };
+  'ups.depleted': { device: string };
+  'ups.powerRestored': { device: string };
+  'site.lost': { site: string };
+  'site.restored': { site: string };
+  'mirror.created': { array: string; mirror: string };
+  /** A copy of a mirrored disk has fallen behind or has failed, and no longer serves data. */
+  'mirror.copyStale': { array: string; disk: number };
+  'mirror.copyFailed': { array: string; disk: number };
+  'mirror.synchronized': { array: string; disk: number };
 }
