@@ -43,6 +43,7 @@ export function setupToLevelFile(setup: WorldSetup): Entries {
     frontEnds: setup.frontEnds,
     webAccess: setup.webAccess,
     timing: timing.length === 0 ? undefined : Object.fromEntries(timing),
+    sites: setup.sites,
     devices: setup.devices.map(toDevice),
     shelf: setup.shelf && toShelf(setup.shelf),
     cables: setup.cables.map(({ cableKind, ...ends }) => ({ kind: cableKind, ...ends })),

@@ -1,6 +1,6 @@
 import {
   compileForEditorPlayMode,
-  compileParsedLevel,
+  compileWithoutSimulation,
   createLevelFileReader,
   editYaml,
   type ParsedLevel,
@@ -86,18 +86,25 @@ export function playRepair(session: Session): void {
   waitForObjectives(HOUR_MS);
 }
 
-/** Adds a ticket and the recorded repair, and compiles the finished lab. */
-export function finishLab(files: Files, recording: Session): LevelWithFaultyRuns {
+/** Adds a ticket and the recorded repair, and returns the finished files. */
+export function finishLab(files: Files, recording: Session): Files {
   const repair = recordRepair(recording);
   if (repair === null) throw new Error('The recording does not meet all objectives');
   const edit = (file: string, key: string, value: unknown) => ({
     [file]: editYaml(files[file] ?? '', [key], value),
   });
-  const finished = {
+  return {
     ...files,
     ...edit('level.yaml', 'deadline', repair.deadline),
     ...edit('solution.yaml', 'steps', repair.steps),
     ...edit('text.en.yaml', 'briefing', ['Users cannot open Outlook.']),
   };
-  return unwrap(compileParsedLevel(parseFiles(finished)));
+}
+
+/** Checks the generated files against the level format, with stand-ins for the ticket and the repair. */
+export function compileWithPlaceholders(files: Files): LevelWithFaultyRuns {
+  const { sources, ...parsed } = parseFiles(files);
+  const text = { en: { ...(sources.text['en'] as object), briefing: ['Ticket'] } };
+  const solution = { steps: [{ do: { type: 'closeIncident' } }] };
+  return unwrap(compileWithoutSimulation({ ...parsed, sources: { ...sources, text, solution } }));
 }

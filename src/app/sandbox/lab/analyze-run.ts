@@ -1,5 +1,12 @@
 import { MIN_LAB_DEADLINE_MS } from '#authoring';
-import { type Clue, type FaultKind, faultSpecs, findAffectedObjectName, type World } from '#domain';
+import {
+  type Clue,
+  type FaultKind,
+  faultSpecs,
+  findAffectedObjectName,
+  type PortId,
+  type World,
+} from '#domain';
 import { listTechnicianCallOptions, rows } from '#domain/selectors';
 import { ms } from '#kernel';
 import type { Session } from '#session';
@@ -38,19 +45,43 @@ export interface RunAnalysis {
   readonly ungraded: readonly UngradedFault[];
 }
 
+const switchKinds = ['lanSwitch', 'hub', 'fcSwitch', 'fcHub'] as const;
+
 const worldOf = (session: Session): World => session.frame().world;
 const copyOf = (session: Session): Session => session.fork(worldOf(session).now);
 const isBusy = (world: World): boolean => rows(world, 'job').some(({ state }) => state === 'running');
 export const needsRepair = (world: World, fault: FaultKind, hit: string): boolean =>
   isFaultPresent(world, fault, hit) && !faultSpecs[fault].healed(world, hit);
 
-/** The sandbox has more targets than the list in which trainees report a fault that needs a technician. */
-function canBeReported(world: World, kind: FaultKind, hit: string): boolean {
+/**
+ * Only an instructor can restore a site. The sandbox also has more targets than the list in which trainees report
+ * a fault that needs a technician.
+ */
+function canTraineeRepair(world: World, kind: FaultKind, hit: string): boolean {
+  if (kind === 'site') return false;
   const { visitMs, findByReport } = faultSpecs[kind];
   if (visitMs === undefined || findByReport !== undefined) return true;
   return listTechnicianCallOptions(world).some(
     ({ fault, target }) => fault === kind && findAffectedObjectName(world, fault, target) === hit,
   );
+}
+
+/**
+ * Returns the name of the object whose state shows that a fault is repaired. For a cable, that is not the end at
+ * a switch or hub, because trainees can reconnect it to any free port there.
+ */
+function findRepairTarget(world: World, { id, fault, target }: ActiveFault): string {
+  const hit = findAffectedObjectName(world, fault, target) ?? '';
+  const isSwitchPort = (name: string) => {
+    const port = world.entities.port[name as PortId];
+    const kind = port && world.entities.device[port.device]?.deviceKind;
+    return port?.portKind !== 'inlet' && switchKinds.some((one) => one === kind);
+  };
+  if (fault !== 'cable' || !isSwitchPort(hit)) return hit;
+  const ends = world.events.flatMap(({ type, data, cause }) =>
+    type === 'cable.disconnected' && cause.kind === 'fault' && cause.fault === id ? [data.from, data.to] : [],
+  );
+  return ends.find((end) => !isSwitchPort(end)) ?? hit;
 }
 
 /** Decides which of a run's active faults can become the causes of a lab. Does not change the run. */
@@ -64,7 +95,7 @@ export function analyzeRun(run: Session): RunAnalysis {
   const ungraded: UngradedFault[] = [];
   let healthy = present;
   for (const fault of listActiveFaults(present)) {
-    const hit = findAffectedObjectName(present, fault.fault, fault.target) ?? '';
+    const hit = findRepairTarget(present, fault);
     if (![start, worldOf(unattended)].every((world) => needsRepair(world, fault.fault, hit))) {
       ungraded.push({ fault, reason: 'clearsAutomatically' });
       continue;
@@ -72,7 +103,7 @@ export function analyzeRun(run: Session): RunAnalysis {
     const before = findWorldBefore(run, fault.id);
     const clues = findFaultClues(run.level, { id: fault.id, fault: fault.fault, hit, before, start });
     const components = listFaultComponents(start, fault.fault, fault.target.kind, hit);
-    if (!canBeReported(start, fault.fault, hit)) ungraded.push({ fault, reason: 'noRepair' });
+    if (!canTraineeRepair(start, fault.fault, hit)) ungraded.push({ fault, reason: 'noRepair' });
     else if (components.length === 0) ungraded.push({ fault, reason: 'noComponent' });
     else if (clues.length === 0) ungraded.push({ fault, reason: 'noSymptoms' });
     else {

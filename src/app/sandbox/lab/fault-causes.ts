@@ -19,6 +19,7 @@ export const causeKindsByFault = {
   cable: ['cableUnplugged'],
   nic: ['hardwareFailure'],
   switch: ['hardwareFailure'],
+  site: ['powerLoss'],
   hang: ['windowsHang'],
   systemDisk: ['systemDiskFailure'],
   webHang: ['processFailure'],

@@ -72,8 +72,8 @@ function listStateClues({ fault, hit, start }: FaultHistory): readonly StateClue
 
 /** Lists the lookups of virtual servers that return no address. */
 const listLookupClues = (world: World, computer: string): readonly StateClue[] =>
-  rows(world, 'evs').flatMap(({ name }) => {
-    const lacks = findDnsRecord(world, name)?.address;
+  rows(world, 'evs').flatMap(({ name, group }) => {
+    const lacks = rows(world, 'resource').find((one) => one.group === group && one.resourceType === 'IP Address')?.parameters.address;
     return lacks === undefined ? [] : [{ kind: 'command', computer, line: `nslookup ${name}`, lacks }];
   });
 

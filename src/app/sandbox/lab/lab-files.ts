@@ -1,5 +1,5 @@
 import { editYaml, recordSetupSteps, setupToLevelFile, stepToLevelFile } from '#authoring';
-import type { InitialMailboxLayout, World, WorldSetup } from '#domain';
+import { findAffectedObjectName, type InitialMailboxLayout, type World, type WorldSetup } from '#domain';
 import { listClusterNodes, listCurrentRiskReasons, nodeState, rows } from '#domain/selectors';
 import { t } from '#i18n';
 import { type LevelText, msToDuration } from '#levels';
@@ -56,7 +56,7 @@ export function createLabFiles(
       const graded = { role: 'root', kind, ...(otherKinds.length > 0 && { otherKinds }), components };
       return { id: causeId(index), ...graded, fixed: [isRepaired(cause)], required: true, clues };
     }),
-    past: recordHistory(session),
+    past: recordHistory(analysis),
   };
   const { world } = session.frame();
   const text = {
@@ -139,7 +139,7 @@ function listMailboxLayouts(setup: WorldSetup, world: World): Readonly<Record<st
 }
 
 /** Returns the design's setup steps, followed by every accepted command and fault of the run. */
-function recordHistory(session: Session) {
+function recordHistory({ session, causes }: RunAnalysis) {
   const { past } = session.level;
   const { world } = session.frame();
   // Both lists are in the order of submission, whereas sequence numbers start over after an upgrade.
@@ -148,6 +148,19 @@ function recordHistory(session: Session) {
   );
   const log = fullLog(session);
   const entries = log.filter((_, index) => verdicts.at(index - log.length)?.type === 'command.accepted');
+  // A cable is unplugged at the end that its objective checks.
+  for (const { fault, hit } of causes.filter((cause) => cause.fault.fault === 'cable')) {
+    const index = entries.findLastIndex(
+      ({ command }) =>
+        command.type === 'injectFault' &&
+        command.fault === 'cable' &&
+        findAffectedObjectName(world, 'cable', command.target) ===
+          findAffectedObjectName(world, 'cable', fault.target),
+    );
+    const entry = entries[index];
+    const command = { type: 'injectFault', fault: 'cable', target: { kind: 'port', port: hit } } as const;
+    if (entry !== undefined) entries[index] = { ...entry, command };
+  }
   return {
     steps: [...(past?.steps ?? []).map(stepToLevelFile), ...recordSetupSteps(session, entries).steps],
     lasts: msToDuration((past?.lengthMs ?? 0) + world.now),

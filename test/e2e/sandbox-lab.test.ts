@@ -1,0 +1,71 @@
+import type { Locator, Page } from 'playwright-core';
+import { expect, it } from 'vitest';
+import { newPage, pageProblems } from '../support/browser.ts';
+import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { CourseClient } from '../support/class/course.ts';
+import { InstructorClient } from '../support/class/instructor-client.ts';
+import { closeBriefing, joinClass, tabAndPress } from '../support/class/pages.ts';
+import { blockRackScene } from '../support/screens/game-page.ts';
+import { findScreenProblems } from '../support/screens/screen-problems.ts';
+
+const TICKET = 'Monitoring says: <b>one storage path</b> is down. #4711';
+const fixture = setUpServerAndBrowser();
+const button = (within: Page | Locator, name: string | RegExp) => within.getByRole('button', { name });
+
+async function openPage(): Promise<Page> {
+  const page = await newPage(fixture.browser);
+  await blockRackScene(page);
+  return page;
+}
+
+async function reconnectCable(page: Page): Promise<void> {
+  await button(page, 'Connect NODE2 · HBA1').click();
+  await page.getByRole('listbox', { name: 'Connect to' }).selectOption('ARRAY1/a1');
+  await page.keyboard.press('Enter');
+  await button(page, 'Close incident…').waitFor();
+}
+
+it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000 }, async () => {
+  const { server } = fixture;
+  const api = new InstructorClient(server.url);
+  await api.signIn(server.password);
+  const course = await CourseClient.create(api, ['00-first-five-minutes']);
+  const page = await openPage();
+  await page.goto(`${server.url}/#/sandbox/active-passive`);
+  await page.getByLabel('Target', { exact: true }).selectOption({ label: 'NODE2' });
+  await page.getByLabel('Fault', { exact: true }).selectOption({ label: 'Unplugged cable: NODE2 · HBA1' });
+  await button(page, 'Inject fault').click();
+  await button(page, 'Save as lab').press('Enter');
+  await tabAndPress(button(page, 'Create lab'));
+
+  await page.getByRole('textbox', { name: 'Ticket (English)' }).fill(TICKET);
+  await tabAndPress(button(page, 'Record repair'));
+  await reconnectCable(page);
+  await page.getByRole('link', { name: 'Back to editor' }).click();
+  await tabAndPress(button(page, 'Save repair'));
+  await button(page, 'Validate').and(page.locator('[aria-disabled=false]')).press('Enter');
+  await page.locator('.own-verdict[data-proved=true]').waitFor();
+  expect(await findScreenProblems(page, 'lab steps')).toEqual([]);
+
+  await page.reload();
+  await button(page, 'Add to course…').and(page.locator('[aria-disabled=false]')).press('Enter');
+  await page.getByLabel('Password').fill(server.password);
+  await page.keyboard.press('Enter');
+  await page.getByRole('radio', { name: /^Clustering/ }).press('Enter');
+  await page.getByRole('link', { name: 'Open course' }).click();
+  await button(page, /^Start for everyone: Lab 2/).click();
+
+  const anna = await joinClass(await openPage(), server, course.record.pin, 'Anna');
+  await button(anna, /^Enter lab: Lab 2/).click();
+  await anna.getByText(TICKET).first().waitFor();
+  await closeBriefing(anna);
+  await reconnectCable(anna);
+  await button(anna, 'Close incident…').click();
+  await anna.getByLabel('Faulty component').selectOption('NODE2');
+  await anna.getByLabel('Root cause').selectOption('cableUnplugged');
+  await button(anna, 'Submit report').click();
+  // Gold is worth 70 points, and the diagnosis the other 30.
+  await button(page, /^100%/).waitFor();
+  // The blocked rack scene is reported as a failed download.
+  expect([page, anna].flatMap(pageProblems).filter((problem) => !problem.includes('ERR_FAILED'))).toEqual([]);
+});

@@ -1,0 +1,212 @@
+import { beforeAll, describe, expect, it } from 'vitest';
+import {
+  compileParsedLevel,
+  editYaml,
+  findSilverAndBronzeRuns,
+  recordRepair,
+  validateLevel,
+} from '#authoring';
+import { type Command, type FaultKind, type FaultOnTarget, faultKinds, type World } from '#domain';
+import { freeSpaceAtPathMb, gradeDiagnosis, rows } from '#domain/selectors';
+import { initI18n, loadTranslations } from '#i18n';
+import { ms } from '#kernel';
+import { type Session, sessionToScriptTarget, simulateUntil } from '#session';
+import { type DesignId, designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import { designs } from '../../../src/app/sandbox/designs/catalog.ts';
+import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
+import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { analyzeRun, SETTLE_MS } from '../../../src/app/sandbox/lab/analyze-run.ts';
+import {
+  compileWithPlaceholders,
+  createFiles,
+  finishLab,
+  listOffersByKind,
+  openRecording,
+  parseFiles,
+  playRepair,
+  unwrap,
+  wait,
+  worldOf,
+} from '../../support/sandbox-lab.ts';
+
+const MINUTE_MS = 60_000;
+const starts = new Map(designIds.map((id) => [id, createDesignSession(id)]));
+const start = (id: DesignId): Session => starts.get(id)?.fork(ms(0)) as Session;
+const inject = (session: Session, fault: FaultOnTarget) =>
+  expect(injectFaults(session, [fault]).ok).toBe(true);
+const unplug = (port: string): FaultOnTarget => ({ fault: 'cable', target: { kind: 'port', port } });
+
+function submit(session: Session, command: Command): void {
+  simulateUntil(
+    sessionToScriptTarget(session),
+    worldOf(session).now + 120 * MINUTE_MS,
+    () => session.query(command).ok,
+  );
+  const verdict = session.submit(command, 'trainee:1');
+  expect(verdict, JSON.stringify([command, verdict])).toMatchObject({ ok: true });
+}
+
+/** The state that must carry over from the sandbox to the lab. */
+const describeState = (world: World) => ({
+  cables: rows(world, 'cable').map(({ from, to }) => `${from} ${to}`),
+  owners: rows(world, 'group').map(({ name, owner }) => `${name} ${owner}`),
+  users: rows(world, 'evs').map(({ users }) => users),
+  faults: listActiveFaults(world).map(({ fault }) => fault),
+});
+
+beforeAll(async () => {
+  await initI18n('en');
+  await loadTranslations('game', 'editor');
+});
+
+describe('a lab from each design', () => {
+  it.each(designIds)('starts in the state of the %s sandbox, and can be repaired', (id) => {
+    const run = start(id);
+    wait(run, 90_000);
+    inject(run, unplug(designs[id].hasShelf ? 'DC1/nic1' : 'NODE2/hba1'));
+    const hash = run.hash();
+    const analysis = analyzeRun(run);
+    expect(run.hash()).toBe(hash);
+    const recording = openRecording(createFiles(analysis));
+    expect(describeState(worldOf(recording))).toEqual(describeState(worldOf(analysis.session)));
+    const { levelId, startsAtMs, mailUsers, mailboxes, objectives, deadlineMs, ...environment } =
+      run.level.setup;
+    expect(recording.level.setup).toMatchObject({
+      ...environment,
+      startsAtMs: startsAtMs + 2 * MINUTE_MS + SETTLE_MS,
+    });
+    expect(recordRepair(recording)).toBeNull();
+    playRepair(recording);
+    expect(recordRepair(recording)?.fixes).toMatchObject({ 'cause-1': [{ type: 'connectCable' }] });
+  });
+});
+
+describe('a lab from each fault', () => {
+  /** The faults that cannot be graded immediately after their injection. */
+  const ungraded: Readonly<Record<string, readonly FaultKind[]>> = {
+    notActive: ['serviceCrash', 'monitorCrash', 'mtaAlert'],
+    clearsAutomatically: ['serviceHang', 'sick', 'crash', 'controllerRestart', 'mailLoop'],
+    noRepair: ['site', 'switch'],
+    noSymptoms: [
+      ...(['dirty', 'signature', 'firewall', 'hangs', 'duplicateName', 'dns', 'passwordChanged'] as const),
+      ...([
+        'quorumLogCorrupt',
+        'quorumLogMissing',
+        'staticWins',
+        'badPage',
+        'tapeDrive',
+        'replay',
+        'oldServer',
+      ] as const),
+    ],
+  };
+  const offers = (['nlb', 'majority-node-set'] as const).map((id) => ({
+    id,
+    byKind: listOffersByKind(worldOf(start(id))),
+  }));
+
+  it.each(faultKinds)('grades %s or explains why it cannot', (kind) => {
+    const { id, byKind } = offers.find((one) => one.byKind.has(kind)) ?? expect.unreachable();
+    const run = start(id);
+    injectFaults(run, byKind.get(kind) ?? expect.unreachable());
+    const analysis = analyzeRun(run);
+    const reason = analysis.causes.length > 0 ? undefined : (analysis.ungraded[0]?.reason ?? 'notActive');
+    expect(reason).toBe(Object.keys(ungraded).find((key) => ungraded[key]?.includes(kind)));
+    if (reason !== undefined) return;
+    const level = compileWithPlaceholders(createFiles(analysis));
+    expect(level.setup.causes?.[0]).toMatchObject({ role: 'root', fixed: [{ faultKind: kind }] });
+    expect(level.clues?.['cause-1']?.length).toBeGreaterThan(0);
+  });
+
+  it('grades a latent fault once a move has exposed it', () => {
+    const run = start('active-passive');
+    inject(run, { fault: 'signature', target: { kind: 'resource', resource: 'Disk S:' } });
+    submit(run, { type: 'moveGroup', group: 'EVS1', to: 'NODE2' });
+    const analysis = analyzeRun(run);
+    expect(analysis.causes).toMatchObject([{ components: ['Disk S:', 'EVS1'] }]);
+    expect(analysis.causes[0]?.clues).toContainEqual({ kind: 'event', id: 1034 });
+    expect(describeState(worldOf(openRecording(createFiles(analysis), 2))).faults).toEqual(['signature']);
+  });
+});
+
+describe('a sandbox lab', () => {
+  it('passes validation with two faults, and grades the diagnosis of either', () => {
+    const run = start('active-passive');
+    inject(run, { fault: 'hang', target: { kind: 'node', node: 'NODE2' } });
+    for (const fault of listActiveFaults(worldOf(run))) repairFault(run, fault);
+    wait(run, 30 * MINUTE_MS);
+    expect(run.submit({ type: 'moveGroup', group: 'Missing', to: '' }, 'trainee:1').ok).toBe(false);
+    inject(run, { fault: 'nic', target: { kind: 'port', port: 'NODE1/nic1' } });
+    inject(run, { fault: 'cacheBattery', target: { kind: 'device', device: 'ARRAY1' } });
+    const files = createFiles(analyzeRun(run));
+    const recording = openRecording(files);
+    playRepair(recording);
+    const finished = finishLab(files, recording);
+    const faultyRuns = findSilverAndBronzeRuns(unwrap(compileParsedLevel(parseFiles(finished))));
+    const blunders = editYaml('', ['blunders'], faultyRuns);
+    const level = unwrap(compileParsedLevel(parseFiles({ ...finished, 'blunders.yaml': blunders })));
+    expect(validateLevel(level, { seeds: 3, deepSeeds: 1 })).toMatchObject({ faults: [], remarks: [] });
+    const grade = (component: string, cause: 'hardwareFailure' | 'windowsHang') => {
+      const trainee = recording.fork(worldOf(recording).now);
+      submit(trainee, { type: 'closeIncident', component, cause });
+      return gradeDiagnosis(worldOf(trainee))?.grade;
+    };
+    expect([grade('NODE1', 'hardwareFailure'), grade('ARRAY1', 'hardwareFailure')]).toEqual([
+      'correct',
+      'correct',
+    ]);
+    expect(grade('NODE2', 'windowsHang')).toBe('incorrect');
+  });
+
+  it('accepts any switch port for a cable that was unplugged at the switch', () => {
+    const run = start('active-passive');
+    inject(run, unplug('LAN-SW1/3'));
+    const recording = openRecording(createFiles(analyzeRun(run)));
+    submit(recording, { type: 'connectCable', cableKind: 'lan', from: 'NODE2/nic1', to: 'LAN-SW1/9' });
+    wait(recording, 10 * MINUTE_MS);
+    expect(recordRepair(recording)?.steps).toHaveLength(1);
+  });
+
+  it('keeps the cluster that was built in the empty racks', () => {
+    const run = start('empty-racks');
+    const { setup, past } = createDesignLevel('active-passive');
+    const servers = ['NODE1', 'NODE2'];
+    for (const [index, name] of [...servers, 'ARRAY1'].entries()) {
+      const model = servers.includes(name) ? 'server-2u' : 'storage-array';
+      submit(run, { type: 'placeDevice', name, model, rack: 'B', unit: 5 + 2 * index });
+      for (const [feed, source] of ['PDU-B', 'UPS-B'].entries())
+        submit(run, {
+          type: 'connectCable',
+          cableKind: 'power',
+          from: `${source}/out${index + 1}`,
+          to: `${name}/psu${feed + 1}`,
+        });
+      submit(run, { type: 'pressPowerButton', device: name });
+    }
+    for (const cable of setup.cables.filter(({ from }) => from.startsWith('NODE')))
+      submit(run, { type: 'connectCable', ...cable } as Command);
+    const commands = (past?.steps ?? []).map(({ command }) => command);
+    for (const command of commands.filter(({ type }) => type === 'configureConnection')) submit(run, command);
+    for (const node of servers) submit(run, { type: 'joinDomain', node, domain: 'corp.example' });
+    wait(run, 30 * MINUTE_MS);
+    for (const command of commands.filter(({ type }) => type !== 'configureConnection')) submit(run, command);
+    wait(run, 30 * MINUTE_MS);
+    inject(run, { fault: 'power', target: { kind: 'node', node: 'NODE1' } });
+    const analysis = analyzeRun(run);
+    const state = describeState(worldOf(openRecording(createFiles(analysis), 2)));
+    expect(state).toEqual(describeState(worldOf(analysis.session)));
+    expect(state).toMatchObject({ users: [300], faults: ['power'] });
+  });
+
+  it('keeps the transaction logs that accumulated in the sandbox', () => {
+    const run = start('backups');
+    inject(run, { fault: 'tapeDrive', target: { kind: 'evs', evs: 'EVS1' } });
+    wait(run, 48 * 60 * MINUTE_MS);
+    const analysis = analyzeRun(run);
+    const recording = openRecording(createFiles(analysis));
+    const freeMb = (session: Session) => freeSpaceAtPathMb(worldOf(session), 'L:\\');
+    expect(freeMb(recording)).toBeLessThan(freeMb(start('backups')) - 500);
+    expect(freeMb(recording)).toBeCloseTo(freeMb(analysis.session), -1);
+  });
+});
