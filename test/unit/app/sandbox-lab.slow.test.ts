@@ -189,6 +189,7 @@ describe('a sandbox lab', () => {
     const commands = (past?.steps ?? []).map(({ command }) => command);
     for (const command of commands.filter(({ type }) => type === 'configureConnection')) submit(run, command);
     for (const node of servers) submit(run, { type: 'joinDomain', node, domain: 'corp.example' });
+    for (const node of servers) submit(run, { type: 'restartComputer', node });
     wait(run, 30 * MINUTE_MS);
     for (const command of commands.filter(({ type }) => type !== 'configureConnection')) submit(run, command);
     wait(run, 30 * MINUTE_MS);

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { createBlankLevelFiles, editYaml } from '#authoring';
 import { validationCodes } from '#authoring';
 import { levelErrorCodes } from '#levels';
 import en from '../../../src/i18n/locales/en/levels-schema.json' with { type: 'json' };
@@ -49,6 +50,14 @@ describe('compiling a valid level', () => {
   it('supports dynamic disks (L-31)', () => {
     const text = readLevelFile('level').replace(/(number: 2, size: [^ }]+)/, '$1, dynamic: true');
     expect(compileWithFile('level', text).level?.setup.disks[1]).toMatchObject({ number: 2, dynamic: true });
+  });
+
+  it('requires a computer unless the level has a parts shelf', () => {
+    const empty = editYaml(createBlankLevelFiles('30-empty')['level.yaml'] ?? '', ['computers'], []);
+    const text = editYaml(empty, ['objectives'], [{ id: 'cluster', need: { kind: 'serviceAccountReady' } }]);
+    const paths = (yaml: string) => compileWithFile('level', yaml).errors.map(({ path }) => path);
+    expect(paths(text)).toContain('computers');
+    expect(paths(editYaml(text, ['shelf'], { units: 24 }))).not.toContain('computers');
   });
 
   it('supports computers that are not joined to the domain (L-46)', () => {

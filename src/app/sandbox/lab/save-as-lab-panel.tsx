@@ -1,4 +1,5 @@
 import { Suspense, useState } from 'react';
+import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
@@ -29,9 +30,9 @@ export function SaveAsLabPanel({ game }: { readonly game: Game }) {
           {t('lab.save')}
         </button>
       </div>
-      <p className="side-quiet">{t('lab.hint')}</p>
       <Suspense fallback={null}>
-        {isOpen && <SaveAsLabDialog run={game.session} onClose={() => setOpen(false)} />}
+        {/* On a narrow screen, the side panel can be hidden while the dialog is open. */}
+        {isOpen && createPortal(<SaveAsLabDialog run={game.session} onClose={() => setOpen(false)} />, document.body)}
       </Suspense>
     </section>
   );
