@@ -24,6 +24,10 @@ export * from './deprecated.ts';
 export * from './deprecated-databases.ts';
 export * from './deprecated-exchange.ts';
 export * from './deprecated-windows.ts';
+export type * from './design/challenge-rules.ts';
+export { designLimits, designSchema } from './design/design-schema.ts';
+export { emptyDesignSheet, findLatestAttempt, getChallengeState, readDesign } from './design/read-design.ts';
+export type * from './design/world.ts';
 export {
   type Command,
   type CommandOf,

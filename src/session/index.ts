@@ -1,4 +1,15 @@
 export { type AnswerHints, findAnswerHints, hasSeenAnswerHint, isCase } from './answer-hints.ts';
+export * from './challenge/index.ts';
+export { listClusterCommands } from './cluster-plan/cluster-commands.ts';
+export {
+  addressOf,
+  type ClusterPlan,
+  createDomainSetup,
+  evsName,
+  listDiskSizesMb,
+  standardNames,
+} from './cluster-plan/cluster-plan.ts';
+export { createFreePlayLevel, freePlayGoal } from './cluster-plan/free-play-level.ts';
 export {
   type ApproachComparison,
   type ApproachOutcome,
@@ -32,7 +43,7 @@ export { continueSession, createSession, restoreSessionFromLog } from './create-
 export * from './deprecated.ts';
 export { forkForFailureTest } from './failure-test/fork.ts';
 export { type FailedPart, type Failure, listFailures } from './failure-test/list-failures.ts';
-export { runTrial, type Trial, type TrialOutage } from './failure-test/run-trial.ts';
+export { injectFailure, runTrial, type Trial, type TrialOutage } from './failure-test/run-trial.ts';
 export { listNlbHostFaults, listScopedFaults } from './fault-scopes.ts';
 export { getExamReport, gradeTask, type TaskResult } from './grade-task.ts';
 export { closeOpenIncident, getStage, isRealTime, reportAsItStands, withoutRealTime } from './incident.ts';

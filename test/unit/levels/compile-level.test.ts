@@ -1,6 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { createBlankLevelFiles, editYaml } from '#authoring';
-import { validationCodes } from '#authoring';
+import { createBlankLevelFiles, editYaml, validationCodes } from '#authoring';
 import { levelErrorCodes } from '#levels';
 import en from '../../../src/i18n/locales/en/levels-schema.json' with { type: 'json' };
 import { compileWithFile, getFirstLevel, type LevelFileKey, readLevelFile } from '../../levels/support.ts';

@@ -32,7 +32,8 @@ export function SaveAsLabPanel({ game }: { readonly game: Game }) {
       </div>
       <Suspense fallback={null}>
         {/* On a narrow screen, the side panel can be hidden while the dialog is open. */}
-        {isOpen && createPortal(<SaveAsLabDialog run={game.session} onClose={() => setOpen(false)} />, document.body)}
+        {isOpen &&
+          createPortal(<SaveAsLabDialog run={game.session} onClose={() => setOpen(false)} />, document.body)}
       </Suspense>
     </section>
   );
