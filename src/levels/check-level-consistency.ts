@@ -181,8 +181,6 @@ function checkDisksAndComputers(level: LevelFile, errors: LevelErrorCollector, a
     }
     numbers.add(disk.number);
   }
-  if (level.computers.length === 0 && level.shelf === undefined)
-    errors.add(at('computers'), 'value.range', { bound: '≥', limit: 1, found: 0, cause: 'emptyList' });
   const usedDevices = new Set<string>();
   for (const [index, computer] of level.computers.entries()) {
     checkDevice(level, computer.device, ['server'], at('computers', index, 'device'), errors);

@@ -47,7 +47,8 @@ export function checkChallenge(level: LevelFile, errors: LevelErrorCollector): v
   const submissions = objectives.filter(({ need }) => need.kind === 'designSubmitted').length;
   if (challenge === undefined) {
     if (submissions > 0) errors.add(['level'], 'key.missing', { key: 'challenge' });
-    if (computers.length === 0) errors.add(['level', 'computers'], 'challenge.noComputers', {});
+    if (computers.length === 0 && shelf === undefined)
+      errors.add(['level', 'computers'], 'challenge.noComputers', {});
     return;
   }
   if (submissions !== 1 || objectives.length > 1)

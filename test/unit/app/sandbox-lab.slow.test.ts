@@ -10,13 +10,21 @@ import { type Command, type FaultKind, type FaultOnTarget, faultKinds, type Worl
 import { freeSpaceAtPathMb, gradeDiagnosis, rows } from '#domain/selectors';
 import { initI18n, loadTranslations } from '#i18n';
 import { ms } from '#kernel';
-import { type Session, sessionToScriptTarget, simulateUntil } from '#session';
+import {
+  buildDesign,
+  createSession,
+  DESIGN_SEED,
+  type Session,
+  sessionToScriptTarget,
+  simulateUntil,
+} from '#session';
 import { type DesignId, designIds } from '../../../src/app/routes/sandbox-designs.ts';
 import { designs } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { analyzeRun, SETTLE_MS } from '../../../src/app/sandbox/lab/analyze-run.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import {
   compileWithPlaceholders,
   createFiles,
@@ -198,6 +206,20 @@ describe('a sandbox lab', () => {
     const state = describeState(worldOf(openRecording(createFiles(analysis), 2)));
     expect(state).toEqual(describeState(worldOf(analysis.session)));
     expect(state).toMatchObject({ users: [300], faults: ['power'] });
+  });
+
+  it('keeps a design that was built for a challenge', () => {
+    const challenge = getBuiltInLevel('55-design-small-office');
+    const command = challenge.reference[0]?.command;
+    const level = unwrap(
+      buildDesign(challenge, command?.type === 'loadDesign' ? command.design : expect.unreachable()),
+    );
+    const run = createSession({ level, seed: DESIGN_SEED });
+    inject(run, { fault: 'power', target: { kind: 'node', node: 'NODE1' } });
+    const analysis = analyzeRun(run);
+    const recording = openRecording(createFiles(analysis));
+    expect(recording.level.setup.devices).toEqual(level.setup.devices);
+    expect(describeState(worldOf(recording))).toEqual(describeState(worldOf(analysis.session)));
   });
 
   it('keeps the transaction logs that accumulated in the sandbox', () => {
