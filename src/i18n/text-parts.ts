@@ -31,6 +31,7 @@ export const chunkByNamespace = {
   editor: 'editor',
   lab: 'editor',
   events: 'game',
+  'failure-test': 'game',
   incident: 'game',
   'levels-schema': 'game',
   rack: 'game',

@@ -253,6 +253,27 @@ describe('replay', () => {
   });
 });
 
+describe('stress', () => {
+  it('tests a finished run, as JSON and as a table', async () => {
+    const level = getFirstLevel();
+    const session = createSession({ level, seed: 8 });
+    runScript(session, level.reference, level.setup.deadlineMs);
+    expect(session.frame().world.goal.outcome).toBe('won');
+    const save = file('finished.json', JSON.stringify(session.save()));
+    const { code, out } = await sim('stress', '--from', save, '--json', '--limit', '10m');
+    expect(code).toBe(0);
+    expect(JSON.parse(out).trials).toContainEqual({
+      fault: 'switch',
+      target: { kind: 'device', device: 'LAN-SW1' },
+      lostUserMinutes: 10 * level.setup.mailUsers,
+      recovered: false,
+    });
+    expect((await sim('stress', '--from', save)).out).toMatch(/^ARRAY1 +Needs a repair .* EVS1: \d+ users/m);
+    for (const flags of [[], ['--from', 'no-such-file.json'], ['--from', save, '--limit', '0s']])
+      expect(await sim('stress', ...flags)).toMatchObject({ code: 2, out: '' });
+  });
+});
+
 describe('commands', () => {
   it('lists every command with its fields and its location in the interface', async () => {
     const list = JSON.parse((await sim('commands', '--json')).out) as {
