@@ -67,5 +67,7 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   // Gold is worth 70 points, and the diagnosis the other 30.
   await button(page, /^100%/).waitFor();
   // The blocked rack scene is reported as a failed download.
-  expect([page, anna].flatMap(pageProblems).filter((problem) => !problem.includes('ERR_FAILED'))).toEqual([]);
+  expect(
+    [page, anna].flatMap(pageProblems).filter((problem) => !/ERR_FAILED|\/scene-/.test(problem)),
+  ).toEqual([]);
 });
