@@ -53,6 +53,7 @@ export const chunkByNamespace = {
   exam: 'practice',
   study: 'practice',
   learn: 'practice',
+  challenge: 'challenge',
   'design-results': 'challenge',
   glossary: 'glossary',
   handbook: 'handbook',

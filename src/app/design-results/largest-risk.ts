@@ -3,6 +3,7 @@ import { isDeviceOn, rows } from '#domain/selectors';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
 import { findDeviceModel } from '#levels';
 import { injectFailure, type RatedTrial } from '#session';
+import { getFailureKey } from '../failure-test/trial-text.ts';
 import type { DesignTest } from '../game/design-tests.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { formatDowntime } from '../shell/design-scores-text.ts';
@@ -20,6 +21,17 @@ export const findTrialWorld = (
 /** Sorts trials by their contribution to the expected downtime, largest first. */
 export const sortByRisk = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
   trials.toSorted((a, b) => b.minutesPerYear - a.minutesPerYear);
+
+/** Ranks failures like `sortByRisk`, but adds the downtime of each failure in all states to its worst trial. */
+export function listRisks(trials: readonly RatedTrial[]): readonly RatedTrial[] {
+  const risks = new Map<string, RatedTrial>();
+  for (const trial of sortByRisk(trials)) {
+    const worst = risks.get(getFailureKey(trial));
+    const minutesPerYear = (worst?.minutesPerYear ?? 0) + trial.minutesPerYear;
+    risks.set(getFailureKey(trial), { ...(worst ?? trial), minutesPerYear });
+  }
+  return sortByRisk([...risks.values()]);
+}
 
 /** States a failure rate as a frequency, such as "once in 4 years". */
 export function formatFailureRate(perYear: number): string {
@@ -83,18 +95,16 @@ function explainCause(world: World, trial: RatedTrial): string {
   return t(`design-results:risk.${part.kind === 'site' ? 'site' : 'device'}`, { name });
 }
 
-/** Explains the failure that contributes the most downtime. Returns null if no failure affects users. */
-export function explainLargestRisk(test: Pick<DesignTest, 'states' | 'trials'>): string | null {
-  const [trial] = sortByRisk(test.trials);
-  const world = trial && findTrialWorld(test, trial);
-  if (trial === undefined || world === undefined || trial.minutesPerYear === 0) return null;
+/** Explains why a failure causes downtime, and how much. */
+export function explainRisk(test: Pick<DesignTest, 'states' | 'trials'>, trial: RatedTrial): string {
+  const world = findTrialWorld(test, trial);
   const total = test.trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
   const weight = t('design-results:risk.weight', {
     rate: formatFailureRate(trial.failuresPerYear),
     downtime: formatDowntime(trial.minutesPerYear),
-    share: formatPercent(trial.minutesPerYear / total, 0),
+    share: formatPercent(trial.minutesPerYear / (total || 1), 0),
   });
   const state =
     trial.maintenance && t('design-results:risk.maintenance', { device: trial.maintenance.device });
-  return [explainCause(world, trial), state ?? [], weight].flat().join(' ');
+  return [world ? explainCause(world, trial) : [], state ?? [], weight].flat().join(' ');
 }

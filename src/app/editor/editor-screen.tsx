@@ -87,6 +87,25 @@ function AllSettings() {
       <ErrorSummary />
       <LevelTextsSection />
       <LevelSettingsSection />
+      <ContentSections />
+      <ValidationSection />
+    </>
+  );
+}
+
+/** A challenge has no running cluster, so the sections that describe one would only make it invalid. */
+function ContentSections() {
+  const { t } = useTranslation('editor');
+  const { state } = useDraft();
+  if (state.level.challenge !== undefined)
+    return (
+      <>
+        <p className="app-notice">{t('challengeNote')}</p>
+        <ObjectivesSection />
+      </>
+    );
+  return (
+    <>
       <ClientAccessSection />
       <HardwareSection />
       <StartingStateSection />
@@ -94,7 +113,6 @@ function AllSettings() {
       <FaultsSection />
       <ScoringSection />
       <SolutionSection />
-      <ValidationSection />
     </>
   );
 }
