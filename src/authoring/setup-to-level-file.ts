@@ -7,7 +7,7 @@ import {
   type Shelf,
   type WorldSetup,
 } from '#domain';
-import { type CompiledScriptStep, findDeviceModel, msToDuration, weekdays } from '#levels';
+import { type CompiledScriptStep, findDeviceModel, msToDuration, timingKeys, weekdays } from '#levels';
 
 const MINUTE_MS = 60_000;
 const DAY_MINUTES = 24 * 60;
@@ -29,9 +29,9 @@ const hasAllPrerequisites = (components: readonly string[]): boolean =>
 export function setupToLevelFile(setup: WorldSetup): Entries {
   const minutes = Math.floor(setup.startsAtMs / MINUTE_MS);
   const timeOfDay = [Math.floor(minutes / 60) % 24, minutes % 60];
-  const timing = Object.entries(setup.timing)
-    .filter(([key, value]) => value !== defaultTiming[key as keyof typeof defaultTiming])
-    .map(([key, value]) => [key, msToDuration(Number(value))]);
+  const timing = timingKeys
+    .filter((key) => setup.timing[key] !== defaultTiming[key])
+    .map((key) => [key, msToDuration(setup.timing[key])]);
   const mailboxes = Object.entries(setup.mailboxes ?? {}).map(([name, one]) => [name, toMailboxes(one)]);
   return withoutUndefined({
     weekday: weekdays[Math.floor(minutes / DAY_MINUTES) % weekdays.length],

@@ -3,6 +3,7 @@ import { type FaultKind, faultSpecs } from '#domain';
 import { objectiveConditionSchema, stepConditionSchema } from './condition-schema.ts';
 import { constraintSchema } from './constraint-schema.ts';
 import { faultTargetSchema } from './fault-schema.ts';
+import { levelSchema } from './level-schema.ts';
 
 /** A form field in the level editor. */
 export interface FormField {
@@ -69,3 +70,6 @@ export const getFaultTargetFormFields = (): FormFieldsByKind => formsOf(faultTar
 export const getFaultTargetKinds = (kind: FaultKind): readonly string[] => faultSpecs[kind].hits;
 
 export const faultKinds = Object.keys(faultSpecs) as readonly FaultKind[];
+
+/** The durations that a level can override. */
+export const timingKeys = levelSchema.shape.timing.unwrap().keyof().options;

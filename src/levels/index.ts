@@ -25,6 +25,7 @@ export {
   getFaultTargetFormFields,
   getFaultTargetKinds,
   getObjectiveFormFields,
+  timingKeys,
 } from './forms.ts';
 export { levelJsonSchema, listSchemaFields, type SchemaFieldSummary } from './json-schema.ts';
 export {

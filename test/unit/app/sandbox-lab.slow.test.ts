@@ -214,7 +214,8 @@ describe('a sandbox lab', () => {
     const level = unwrap(
       buildDesign(challenge, command?.type === 'loadDesign' ? command.design : expect.unreachable()),
     );
-    const run = createSession({ level, seed: DESIGN_SEED });
+    // A run that was restored from a save has a copy of its level.
+    const run = createSession({ level: structuredClone(level), seed: DESIGN_SEED });
     inject(run, { fault: 'power', target: { kind: 'node', node: 'NODE1' } });
     const analysis = analyzeRun(run);
     const recording = openRecording(createFiles(analysis));
