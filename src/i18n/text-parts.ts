@@ -29,6 +29,7 @@ export const chunkByNamespace = {
   commands: 'game',
   debrief: 'game',
   editor: 'editor',
+  lab: 'editor',
   events: 'game',
   'failure-test': 'game',
   incident: 'game',

@@ -25,6 +25,7 @@ export {
   getFaultTargetFormFields,
   getFaultTargetKinds,
   getObjectiveFormFields,
+  timingKeys,
 } from './forms.ts';
 export { levelJsonSchema, listSchemaFields, type SchemaFieldSummary } from './json-schema.ts';
 export {
@@ -48,8 +49,10 @@ export type { LevelText } from './text-schema.ts';
 export {
   durationPattern,
   durationToMs,
+  msToDuration,
   sizePattern,
   sizeToMb,
   timeOfDayPattern,
   timeOfDayToMs,
+  weekdays,
 } from './units.ts';

@@ -26,6 +26,7 @@ import { createDesignText } from './design-text.ts';
 import { createDesignLevel, SANDBOX_SEED } from './designs/design-level.ts';
 import { FailureTestButton } from './failure-test-button.tsx';
 import { FaultPanel } from './fault-panel.tsx';
+import { SaveAsLabPanel } from './lab/save-as-lab-panel.tsx';
 import { RewindPanel } from './rewind-panel.tsx';
 import { SkipPanel } from './skip-panel.tsx';
 import './sandbox-panels.css';
@@ -75,6 +76,7 @@ export function DesignScreen({ design }: { readonly design: SandboxId }) {
           <FailureTestButton game={game} />
           <SkipPanel game={game} />
           <RewindPanel game={game} />
+          <SaveAsLabPanel game={game} />
         </>
       }
     />
