@@ -25,7 +25,7 @@ export const FOLDERS = {
     npm: ['zod'],
   },
   exam: { imports: ['kernel'], types: ['session'], npm: ['zod'] },
-  lms: { imports: ['exam', 'kernel'], types: ['session'], npm: ['fflate'] },
+  lms: { imports: ['exam', 'domain', 'kernel'], types: ['session'], npm: ['fflate'] },
   server: {
     imports: ['classroom', 'exam', 'released', 'session', 'levels', 'domain', 'kernel'],
     types: [],

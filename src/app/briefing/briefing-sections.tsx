@@ -11,11 +11,9 @@ import { TopologyDiagram } from './topology.tsx';
 import './briefing.css';
 
 async function loadChallengeBrief() {
-  const [module] = await Promise.all([
-    import('../design-results/challenge-brief.tsx'),
-    loadTranslations('challenge'),
-  ]);
-  return module;
+  await loadTranslations('challenge');
+  const { ChallengeRequirements, ChallengeScoring } = await import('../design-results/challenge-brief.tsx');
+  return { ChallengeRequirements, ChallengeScoring };
 }
 
 const ChallengeRequirements = lazyView(async () => (await loadChallengeBrief()).ChallengeRequirements);
