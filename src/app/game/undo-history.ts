@@ -19,11 +19,25 @@ export interface UndoHistory {
 
 type ListActions = (session: Session) => readonly CommandLogEntry<Command>[];
 
-/** Pinning evidence, sending a status update and marking the best design change nothing that needs to be undone. */
+/** Pinning evidence, sending a status update and testing a design change nothing that needs to be undone. */
 const listTraineeActions: ListActions = (session) =>
   session
     .deeds()
-    .filter(({ command }) => !isIncidentCommand(command.type) && command.type !== 'markBestAttempt');
+    .filter(
+      ({ command: { type } }) =>
+        !isIncidentCommand(type) && type !== 'testDesign' && type !== 'markBestAttempt',
+    );
+
+const listAttempts = (session: Session) => session.frame().world.goal.challenge?.attempts ?? [];
+
+/** Undoes log entry `seq` and all later entries, but keeps the designs that were tested since then. */
+function takeBackKeepingAttempts(session: Session, seq: number): void {
+  const attempts = listAttempts(session);
+  session.takeBack(seq);
+  const newest = Math.max(0, ...listAttempts(session).map(({ number }) => number));
+  for (const { design, number } of attempts.toSorted((a, b) => a.number - b.number))
+    if (number > newest) session.submit({ type: 'testDesign', design });
+}
 
 /** In the sandbox, the user also acts as the instructor, who injects and repairs faults. */
 export const listSandboxActions: ListActions = (session) => {
@@ -61,7 +75,7 @@ export function createUndoHistory(
     lastAction,
     undo() {
       const action = lastAction();
-      if (action !== null) session.takeBack(action.seq);
+      if (action !== null) takeBackKeepingAttempts(session, action.seq);
     },
     groupedCommandSeqs: () => [...groupedSeqs],
     stop,

@@ -520,6 +520,7 @@ export const reasonCodes = [
   'design.notOnClientNetwork',
   'design.noHeartbeatNetwork',
   'design.noStoragePath',
+  'design.otherArray',
   'design.notASetting',
   'design.notServing',
   'design.maintenanceOutage',

@@ -112,7 +112,7 @@ function assemble(
     });
   const stages = [
     () => submitAll(listAssemblyCommands(design)),
-    () => checkPower(target.world()),
+    () => checkPower(target.world(), design),
     () => submitAll(listStartCommands(design, parts)),
     () => checkCabling(target.world(), design, parts),
   ];

@@ -9,6 +9,7 @@ import {
   segmentHasUplink,
 } from '#domain/selectors';
 import type { ClusterPlan, PlannedNode } from '../cluster-plan/cluster-plan.ts';
+import { findPrimaryArray } from './check-sheet.ts';
 import { type DesignParts, listExchangeNodes } from './design-parts.ts';
 import { type DesignProblem, problemIf } from './design-problem.ts';
 
@@ -33,9 +34,10 @@ const findPublicAdapter = (world: World, server: string): Adapter | undefined =>
 const findPrivateAdapter = (world: World, server: string): Adapter | undefined =>
   listLinkedAdapters(world, server).find(({ isPublic }) => !isPublic);
 
-/** Checks that every server has power, and so does any other device that has a cable. */
-export function checkPower(world: World): readonly DesignProblem[] {
-  const isInUse = ({ deviceKind, ports }: Device) =>
+/** Checks that every device has power, except for the customer's spare switches and power equipment. */
+export function checkPower(world: World, { devices }: Design): readonly DesignProblem[] {
+  const isInUse = ({ name, deviceKind, ports }: Device) =>
+    devices.some((purchased) => purchased.name === name) ||
     deviceKind === 'server' ||
     deviceKind === 'domainController' ||
     ports.some((port) => findCableAtPort(world, port) !== undefined);
@@ -65,10 +67,14 @@ function checkNetworks(
 }
 
 /** Every owner of a virtual server needs the disks. With a quorum disk, every node does. */
-function checkStorage(world: World, design: Design, { nodes }: DesignParts): readonly DesignProblem[] {
-  const owners = design.sheet.quorum === 'disk' ? nodes : listExchangeNodes(design);
+function checkStorage(world: World, design: Design, parts: DesignParts): readonly DesignProblem[] {
+  const owners = design.sheet.quorum === 'disk' ? parts.nodes : listExchangeNodes(design);
   const isolated = owners.filter((node) => !hasStoragePath(world, nodeId(node), 'disk:1'));
-  return problemIf(isolated.length > 0, 'design.noStoragePath', { devices: isolated.join(', ') });
+  const couldMirror = parts.arrays.length > 1 && design.sheet.mirror === null;
+  return problemIf(isolated.length > 0, couldMirror ? 'design.otherArray' : 'design.noStoragePath', {
+    devices: isolated.join(', '),
+    array: findPrimaryArray(design, parts) ?? '',
+  });
 }
 
 /** Finds the cabling problems in a world whose devices are all on. */

@@ -94,6 +94,13 @@ describe('the build', () => {
     ['design.tooManyUsers', { needed: 2 }, virtualServers, {}, []],
     ['design.noFrontEnd', {}, webmail, {}, []],
     ['design.powerAcrossSites', { to: 'NODE1/psu2' }, twoSites, {}, [powerFromSalem]],
+    [
+      'design.otherArray',
+      { devices: 'NODE2' },
+      twoSites,
+      { sites: 2, isMirrored: true },
+      [sheet({ mirror: null })],
+    ],
     ['mirror.noPath', {}, twoSites, { sites: 2, isMirrored: true }, [unplug('ARRAY1/a0')]],
   ])('reports %s', (reason, params, level, recipe, edits) => {
     expect(buildDesign(level, createDesignWith(level, recipe, ...edits))).toMatchObject({

@@ -4,13 +4,16 @@ import { type CheckResult, rejectIf, runChecks } from '../../core/checks.ts';
 import type { CommandSpec } from '../../core/command-spec.ts';
 import { rows } from '../../core/tables.ts';
 import type { World } from '../../core/world.ts';
-import { designLimits } from '../design-schema.ts';
+import { designLimits, designSchema } from '../design-schema.ts';
 import { getChallengeState, readDesign } from '../read-design.ts';
-import type { DesignAttempt } from '../world.ts';
+import type { Design, DesignAttempt } from '../world.ts';
 import { checkIsChallenge, updateChallenge } from './challenge-support.ts';
+import { loadDesign } from './load-design.ts';
 
 export interface TestDesign {
   readonly type: 'testDesign';
+  /** A design other than the current one, such as an attempt that an undo would have discarded. */
+  readonly design?: Design;
 }
 
 export interface MarkBestAttempt {
@@ -39,12 +42,14 @@ const checkAttemptExists = (world: World, attempt: number): CheckResult =>
 /** Records the current design as an attempt. A design that was tested before keeps its number. */
 export const testDesign: CommandSpec<TestDesign> = {
   type: 'testDesign',
-  schema: () => z.strictObject({}),
+  schema: () => z.strictObject({ design: z.optional(designSchema()) }),
   place: 'Design challenge ▸ Build and test',
-  query: (world) => runChecks([() => checkIsChallenge(world), () => checkDesignSize(world)]),
-  execute(tx) {
+  query: (world, { design }) =>
+    design === undefined
+      ? runChecks([() => checkIsChallenge(world), () => checkDesignSize(world)])
+      : loadDesign.query(world, { type: 'loadDesign', design }),
+  execute(tx, { design = readDesign(tx.world) }) {
     const { attempts, best } = getChallengeState(tx.world);
-    const design = readDesign(tx.world);
     const text = serializeCanonical(design);
     const attempt = attempts.find((one) => serializeCanonical(one.design) === text) ?? {
       number: Math.max(0, ...attempts.map(({ number }) => number)) + 1,
