@@ -1,6 +1,6 @@
 import type { Command } from '#domain';
 import { type ClusterPlan, listClusterCommands } from '#session';
-import { type Design, listDevices } from './catalog.ts';
+import { type Design, listDevices, listOtherControllers } from './catalog.ts';
 
 /** Every node runs Exchange. Each virtual server prefers its owner, followed by the passive nodes. */
 function toClusterPlan(design: Design): ClusterPlan {
@@ -13,7 +13,7 @@ function toClusterPlan(design: Design): ClusterPlan {
       privateAdapter: 'nic2',
       hasExchange: true,
     })),
-    controllers: listDevices(design, 'DC'),
+    controllers: ['DC1', ...listOtherControllers(design)],
     frontEnds: listDevices(design, 'WEB').map((name) => ({ name, adapter: 'nic1' })),
     quorum: design.isMultiSite ? 'majorityNodeSet' : 'disk',
     virtualServers: design.evsOwners.map((owner) => ({
