@@ -55,6 +55,20 @@ async function connectCables(page: Page, { cables }: Design): Promise<void> {
   expect(missing).toEqual([]);
 }
 
+/** Jumps from the device list to the results, and returns from a playback to the same tab and button. */
+async function watchFirstFailure(page: Page): Promise<void> {
+  const focused = page.locator(':focus');
+  await page.keyboard.press('F6');
+  expect(await focused.getAttribute('aria-label')).toBe('Results');
+  const watch = page.getByRole('button', { name: /^Watch: / }).first();
+  await tabAndPress(watch);
+  await page.keyboard.press('Shift+F6');
+  expect(await focused.getAttribute('aria-label')).toBe('Work area');
+  await tabAndPress(button(page, 'Close playback'));
+  expect(await focused.getAttribute('aria-label')).toBe(await watch.getAttribute('aria-label'));
+  expect(await page.getByRole('navigation').getByRole('radio', { checked: true }).textContent()).toBe('Rack');
+}
+
 describe('a design challenge', () => {
   it('is solved by keyboard, survives a reload and opens in the sandbox', async () => {
     const [reference] = listReferenceDesigns(getBuiltInLevel(LEVEL_ID));
@@ -74,8 +88,13 @@ describe('a design challenge', () => {
     await openTab(page, 'Rack');
     await page.getByText(/Not connected to power: .*NODE2/).waitFor();
     await connectCables(page, reference.design);
-    await pressFromTop(page, 'Build and test');
+    await page.keyboard.press('Control+Enter');
     await page.getByText('Largest risk:').waitFor();
+    await watchFirstFailure(page);
+    await page.keyboard.press('?');
+    await page.getByRole('dialog').getByText('Build and test the design').waitFor();
+    problems.push(...(await findScreenProblems(page, 'challenge help', 'dialog')));
+    await page.keyboard.press('Escape');
     problems.push(...(await findScreenProblems(page, 'challenge results')));
     expect(problems).toEqual([]);
 

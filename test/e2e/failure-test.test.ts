@@ -17,7 +17,7 @@ it('tests a sandbox design by keyboard and a finished run, but not a case', asyn
   await tabAndPress(button('Cancel test'));
   await page.getByText('Canceled after 0 of 25 failures').waitFor();
   await page.keyboard.press('Enter');
-  await page.getByText('15 of 25 failures need no repair to restore service').waitFor();
+  await page.getByText('Service continues or recovers automatically in 15 of 25 failures').waitFor();
   const row = (name: string) => page.getByRole('row').filter({ has: button(`Watch: ${name}`) });
   expect(await row('LAN-SW1').textContent()).toMatch(
     /Down until repaired\s+EVS1: 300 users, 18,000 user-minutes/,
@@ -42,7 +42,7 @@ it('tests a sandbox design by keyboard and a finished run, but not a case', asyn
   await importText(page, JSON.stringify(wonSession().save()));
   await page.locator('summary', { hasText: 'Failure test' }).press('Enter');
   await page.getByRole('radio', { name: 'Before the first fault' }).click();
-  await page.getByText('15 of 25 failures need no repair to restore service').waitFor();
+  await page.getByText('Service continues or recovers automatically in 15 of 25 failures').waitFor();
 
   await page.goto(`${inject('baseUrl')}#/course`);
   await importRun(page, almostWonSession('06-somebody-elses-cluster'));

@@ -24,6 +24,8 @@ export interface DeviceCabling {
   readonly freePorts: number | null;
   /** A similar device whose cabling can be copied to this one. */
   readonly template: Device | undefined;
+  /** A similar device whose cabling cannot be copied, because it is at another site. */
+  readonly remoteTwin: Device | undefined;
 }
 
 const listedPortKinds: readonly Port['portKind'][] = ['rj45', 'fc', 'scsi', 'inlet'];
@@ -82,11 +84,12 @@ function listEditablePorts(world: World, device: Device, peers: Peers): readonly
 /** Prefers the nearest earlier device of the same model, so that each server follows its predecessor. */
 function findTemplate(world: World, devices: readonly Device[], device: Device, peers: Peers) {
   const countCables = ({ ports }: Device) => ports.filter((port) => peers.has(port)).length;
-  if (forwardsData(device) || suppliesPower(device)) return undefined;
-  return devices
-    .slice(0, devices.indexOf(device))
-    .filter((other) => findSiteOfRack(world, other.rack) === findSiteOfRack(world, device.rack))
-    .findLast((other) => other.model === device.model && countCables(other) > countCables(device));
+  const similar = devices
+    .slice(0, forwardsData(device) || suppliesPower(device) ? 0 : devices.indexOf(device))
+    .filter((other) => other.model === device.model && countCables(other) > countCables(device));
+  const site = findSiteOfRack(world, device.rack);
+  const template = similar.findLast((other) => findSiteOfRack(world, other.rack) === site);
+  return { template, remoteTwin: template === undefined ? similar.at(-1) : undefined };
 }
 
 /** Describes each device's cables, and the devices to which each of its ports can be connected. */
@@ -113,7 +116,7 @@ export function listDeviceCabling(world: World): readonly DeviceCabling[] {
         ({ port, targets }) => !forwardsData(device) || port.portKind === 'inlet' || targets.length > 0,
       ),
       freePorts: forwardsData(device) || suppliesPower(device) ? free.length : null,
-      template: findTemplate(world, devices, device, peers),
+      ...findTemplate(world, devices, device, peers),
     };
   });
 }

@@ -13,15 +13,17 @@ import type { GameLayoutProps } from '../play/challenge-layout-context.ts';
 import { ObjectivesPanel } from '../play/objectives.tsx';
 import { Dialogs } from '../play/room-panels.tsx';
 import { ActionFeedback } from '../play/room-screen.tsx';
+import { useShortcuts } from '../play/use-shortcuts.ts';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
+import { useSettings } from '../services/services.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
 import { useMinWidth } from '../shell/use-min-width.ts';
 import { type ChallengeDialog, ChallengeTopBar } from './challenge-top-bar.tsx';
 import { ClusterTab } from './cluster-tab.tsx';
-import { keepFocusInSection, SmallButton } from './controls.tsx';
+import { SmallButton } from './controls.tsx';
 import { OpenInSandboxButton } from './open-in-sandbox.tsx';
 import { PartsTab } from './parts-tab.tsx';
 import { PreviousDesignOffer } from './previous-design.tsx';
@@ -30,13 +32,12 @@ import { SheetTab } from './sheet-tab.tsx';
 import { SubmitDialog } from './submit-dialog.tsx';
 import { TestResults } from './test-results.tsx';
 import { type Attempts, useAttempts, useBestAttemptMark } from './use-attempts.ts';
+import { useChallengeKeys } from './use-challenge-keys.ts';
+import { editingTabs, type Tab, useWorkTabs } from './use-work-tabs.ts';
 import { useWorkbench, type Workbench } from './workbench.ts';
 import { YourDesigns } from './your-designs.tsx';
 import './challenge.css';
 import './challenge-pages.css';
-
-const editingTabs = ['rack', 'parts', 'sheet', 'cluster'] as const;
-type Tab = (typeof editingTabs)[number] | 'results';
 
 /** In a narrower window, the results are a tab instead of a column. */
 const TWO_COLUMNS_MIN_WIDTH = 900;
@@ -69,8 +70,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
   const watched = useWatchedTrial(bench, attempts);
   const root = useRef<HTMLDivElement>(null);
   const isWide = useMinWidth(root, TWO_COLUMNS_MIN_WIDTH);
-  const [chosenTab, setTab] = useState<Tab>('rack');
-  const tab = isWide && chosenTab === 'results' ? 'rack' : chosenTab;
+  const { tab, setTab, goTo, watch, stopWatching } = useWorkTabs(root, isWide, watched);
   const [dialog, setDialog] = useState<ChallengeDialog>(props.showsBriefing === true ? 'briefing' : 'none');
   const close = () => setDialog('none');
   const { title } = useCompiledLevelTitle(session.level);
@@ -80,24 +80,12 @@ export function ChallengeLayout(props: GameLayoutProps) {
       submitWithFeedback(session, { type: 'testDesign' });
     if (!attempts.isOutdated && attempts.test?.status !== 'running') attempts.test?.restart();
   };
-  // The control that leads to another tab disappears with its own.
-  const goTo = (next: Tab) => {
-    setTab(next);
-    root.current?.querySelector('main')?.focus();
-  };
-  const watch = (trial: RatedTrial) => {
-    watched.setChosen(trial);
-    if (isWide) setTab('cluster');
-    else goTo('cluster');
-  };
-  const stopWatching = () => {
-    keepFocusInSection();
-    watched.setChosen(null);
-  };
+  useChallengeKeys(root, () => bench.world.goal.outcome === 'running' && test());
+  useShortcuts(useSettings()[0], (action) => action === 'help' && setDialog('help'));
   return (
     <div className="app-screen challenge" data-tab={tab} data-wide={isWide} ref={root}>
       <ChallengeTopBar game={game} bench={bench} attempts={attempts} onTest={test} onDialog={setDialog} />
-      <nav className="challenge-tabs" aria-label={t('tabs.label')}>
+      <nav className="challenge-tabs" aria-label={t('tabs.label')} tabIndex={-1}>
         <SegmentedControl<Tab>
           label={t('tabs.label')}
           value={tab}
@@ -115,7 +103,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
       </nav>
       <main className="challenge-main" id="main" tabIndex={-1}>
         <h1 className="u-hidden">{t('heading', { title })}</h1>
-        <div className="challenge-work">
+        <section className="challenge-work" aria-label={t('tabs.workArea')} tabIndex={-1}>
           <div className="challenge-notices">
             <StorageWarning />
             <NewBuildNotice />
@@ -155,14 +143,19 @@ export function ChallengeLayout(props: GameLayoutProps) {
               )}
             </Pane>
           )}
-        </div>
-        <div className="challenge-results" hidden={!isWide && tab !== 'results'}>
+        </section>
+        <section
+          className="challenge-results"
+          aria-label={t('tabs.results')}
+          tabIndex={-1}
+          hidden={!isWide && tab !== 'results'}
+        >
           {props.aside}
           <ErrorBoundary name={t('tabs.results')}>
             <TestResults bench={bench} attempts={attempts} selected={watched.trial} onSelect={watch} />
             <YourDesigns bench={bench} attempts={attempts} />
           </ErrorBoundary>
-        </div>
+        </section>
         <div className="challenge-feedback">
           <ActionFeedback session={session} />
         </div>

@@ -27,7 +27,7 @@ export function ChallengeTopBar(props: {
   const isRunning = useSessionValue(game.session, ({ goal }) => goal.outcome === 'running');
   const cost = getBill(game.session.level, bench.design).total;
   return (
-    <header className="challenge-top" aria-label={t('room:play.topBar')}>
+    <header className="challenge-top" aria-label={t('room:play.topBar')} tabIndex={-1}>
       <p className="challenge-title" lang={lang} title={title}>
         {title}
       </p>
@@ -43,8 +43,17 @@ export function ChallengeTopBar(props: {
       <div className="challenge-actions">
         {isRunning ? (
           <>
-            <button type="button" className="app-button" data-kind="primary" onClick={props.onTest}>
+            <button
+              type="button"
+              className="app-button"
+              data-kind="primary"
+              aria-keyshortcuts="Control+Enter"
+              onClick={props.onTest}
+            >
               {t('top.test')}
+              <span className="challenge-key" aria-hidden="true">
+                {t('room:help.challenge.keys.test')}
+              </span>
             </button>
             {game.isOwn && (
               <button type="button" className="app-button" onClick={() => onDialog('submit')}>

@@ -21,7 +21,14 @@ export function DeviceList(props: {
 }) {
   const { t } = useTranslation(['challenge', 'room']);
   const { bench } = props;
-  const entries = useMemo(() => listDeviceCabling(bench.world), [bench]);
+  // Devices that have nothing to connect, such as power feeds, come last.
+  const entries = useMemo(
+    () =>
+      listDeviceCabling(bench.world).toSorted(
+        (a, b) => Math.sign(b.ports.length) - Math.sign(a.ports.length),
+      ),
+    [bench],
+  );
   const unpowered = entries.flatMap(({ device }) =>
     hasInputPower(bench.world, device.id) ? [] : device.name,
   );
@@ -51,7 +58,7 @@ export function DeviceList(props: {
 function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly entry: DeviceCabling }) {
   const { t } = useTranslation(['challenge', 'room']);
   const { session, world, rules } = bench;
-  const { device, template, freePorts } = entry;
+  const { device, template, remoteTwin, freePorts } = entry;
   const { name } = device;
   const isPowered = hasInputPower(world, device.id);
   const details = [
@@ -94,6 +101,9 @@ function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly ent
       <p className="challenge-note">{details.filter(Boolean).join(' · ')}</p>
       <div className="challenge-device-body" tabIndex={-1}>
         {template !== undefined && <CopyButton bench={bench} template={template} device={device} />}
+        {remoteTwin !== undefined && (
+          <p className="challenge-note">{t('devices.otherSite', { from: remoteTwin.name })}</p>
+        )}
         {device.slots !== undefined && <Cards bench={bench} device={device} />}
         <div className="challenge-ports">
           {entry.ports.map((cabling) => (

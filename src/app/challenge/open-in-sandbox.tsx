@@ -7,7 +7,7 @@ import { buildDesign, createSession, DESIGN_SEED } from '#session';
 import { getResumeRoute, replaceCurrentRun } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
-import { showNotice } from '../rack-room/notices.ts';
+import { clearNotices, showNotice } from '../rack-room/notices.ts';
 import { canOpenRoute } from '../routes/page-host.ts';
 import { hrefOf } from '../routes/route.ts';
 import { CHALLENGE_DESIGN, toSandboxLevelId } from '../routes/sandbox-designs.ts';
@@ -43,6 +43,7 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
     const texts = { en: { title, summary: title, briefing: [], plan: [], objectives: {}, lessons: [] } };
     await storeSandboxOrigin(services.storage, hrefOf(getResumeRoute(game.session)));
     await replaceCurrentRun(services, createSession({ level: { ...built.value, texts }, seed: DESIGN_SEED }));
+    clearNotices();
     navigate(SANDBOX);
   };
   return (

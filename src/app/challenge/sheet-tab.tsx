@@ -5,6 +5,7 @@ import { formatNumber, translate } from '#i18n';
 import { evsName, listDesignParts } from '#session';
 import { ChallengeRequirements, MedalLimits } from '../design-results/challenge-brief.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
+import { listChangedValues } from './console-change-text.ts';
 import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
 import { addVirtualServer, promoteStandby, toggleStandby, withActiveNode } from './virtual-server-plans.ts';
 import type { Workbench } from './workbench.ts';
@@ -194,6 +195,9 @@ function FailoverPolicy({ sheet, onChange }: SectionProps) {
         />
         {t('sheet.failback')}
       </label>
+      {sheet.consoleChanges.some(({ type }) => type === 'setGroupProperties') && (
+        <p className="challenge-note">{t('sheet.overridden')}</p>
+      )}
     </section>
   );
 }
@@ -214,12 +218,15 @@ function ConsoleChanges({ sheet: { consoleChanges }, onChange }: SectionProps) {
         const parsed = parseCommand(change);
         const name = `${index + 1}. ${parsed.ok ? describeCommand(parsed.value, translate) : change.type}`;
         return (
-          <p key={name} className="challenge-heading">
-            <span>{name}</span>
-            <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={() => remove(index)}>
-              {t('remove')}
-            </SmallButton>
-          </p>
+          <div key={name}>
+            <p className="challenge-heading">
+              <span>{name}</span>
+              <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={() => remove(index)}>
+                {t('remove')}
+              </SmallButton>
+            </p>
+            {parsed.ok && <p className="challenge-note">{listChangedValues(parsed.value).join(' · ')}</p>}
+          </div>
         );
       })}
     </section>

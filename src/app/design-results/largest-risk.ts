@@ -1,16 +1,11 @@
-import type { Device, World } from '#domain';
-import { isDeviceOn, rows } from '#domain/selectors';
+import type { World } from '#domain';
 import { formatDuration, formatNumber, formatPercent, t } from '#i18n';
-import { findDeviceModel } from '#levels';
-import { injectFailure, type RatedTrial } from '#session';
+import type { RatedTrial } from '#session';
 import { getFailureKey } from '../failure-test/trial-text.ts';
 import type { DesignTest } from '../game/design-tests.ts';
 import { formatPortName } from '../rack-room/port-text.ts';
 import { formatDowntime } from '../shell/design-scores-text.ts';
-
-/** An outage that starts later than this after a power failure waited for a battery to run out. */
-const ON_BATTERY_MS = 60_000;
-const powerKinds: readonly Device['deviceKind'][] = ['powerFeed', 'powerStrip', 'ups'];
+import { describeOutageCause } from './outage-cause.ts';
 
 /** Returns the world from which a trial started. */
 export const findTrialWorld = (
@@ -41,38 +36,6 @@ export function formatFailureRate(perYear: number): string {
   return t(`design-results:rate.${perYear >= 1 ? 'often' : 'rare'}`, { count: value, number });
 }
 
-function listRunningDevices(world: World): readonly Device[] {
-  return rows(world, 'device').filter(
-    ({ id, deviceKind }) => isDeviceOn(world, id) && !powerKinds.includes(deviceKind),
-  );
-}
-
-function explainPowerLoss(world: World, trial: RatedTrial, name: string): string {
-  const startsAfterMs = Math.min(...trial.outages.map((outage) => outage.startsAfterMs));
-  const survivors = listRunningDevices(injectFailure(world, trial)).map(({ id }) => id);
-  const lost = listRunningDevices(world).filter(({ id }) => !survivors.includes(id));
-  const hasBattery = rows(world, 'device').some(({ battery }) => battery !== undefined);
-  if (lost.length === 0 || (hasBattery && startsAfterMs > ON_BATTERY_MS))
-    return t('design-results:risk.battery', { name, duration: formatDuration(startsAfterMs) });
-  const devices = lost.map((device) => device.name).join(', ');
-  return t('design-results:risk.power', { name, devices, count: lost.length });
-}
-
-const isFrontEnd = ({ model }: { readonly model: string }): boolean =>
-  findDeviceModel(model)?.isFrontEnd === true;
-
-function classifyDevice(world: World, part: Extract<RatedTrial['part'], { kind: 'device' }>) {
-  const peers = listRunningDevices(world).filter(
-    (device) => device.deviceKind === part.deviceKind && isFrontEnd(device) === isFrontEnd(part),
-  );
-  const isOnly = peers.length === 1;
-  if (isFrontEnd(part)) return isOnly ? 'onlyFrontEnd' : 'device';
-  if (part.deviceKind === 'server') return isOnly ? 'onlyNode' : 'noTakeover';
-  if (part.deviceKind === 'domainController') return isOnly ? 'onlyController' : 'device';
-  if (part.deviceKind === 'storageArray') return isOnly ? 'onlyArray' : 'device';
-  return part.deviceKind === 'fcSwitch' || part.deviceKind === 'fcHub' ? 'storagePath' : 'networkPath';
-}
-
 function explainCause(world: World, trial: RatedTrial): string {
   const { part, outages } = trial;
   const duration = formatDuration(Math.max(...outages.map(({ durationMs }) => durationMs)));
@@ -85,14 +48,9 @@ function explainCause(world: World, trial: RatedTrial): string {
       : part.kind === 'disk'
         ? t('design-results:risk.diskName', { letter: part.letter })
         : part.name;
-  const isPower =
-    part.kind === 'cable'
-      ? part.cableKind === 'power'
-      : part.kind === 'device' && powerKinds.includes(part.deviceKind);
   if (trial.recovered) return t('design-results:risk.recovers', { name, duration });
-  if (isPower) return explainPowerLoss(world, trial, name);
-  if (part.kind === 'device') return t(`design-results:risk.${classifyDevice(world, part)}`, { name });
-  return t(`design-results:risk.${part.kind === 'site' ? 'site' : 'device'}`, { name });
+  const result = t(`design-results:risk.${part.kind === 'site' ? 'site' : 'device'}`, { name });
+  return [result, ...describeOutageCause(world, trial)].join(' ');
 }
 
 /** Explains why a failure causes downtime, and how much. */
@@ -102,7 +60,7 @@ export function explainRisk(test: Pick<DesignTest, 'states' | 'trials'>, trial: 
   const weight = t('design-results:risk.weight', {
     rate: formatFailureRate(trial.failuresPerYear),
     downtime: formatDowntime(trial.minutesPerYear),
-    share: formatPercent(trial.minutesPerYear / (total || 1), 0),
+    share: formatPercent(Math.round((100 * trial.minutesPerYear) / (total || 1)) / 100, 0),
   });
   const state =
     trial.maintenance && t('design-results:risk.maintenance', { device: trial.maintenance.device });

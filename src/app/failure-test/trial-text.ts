@@ -48,10 +48,7 @@ function formatLastingOutage(world: World, { outages }: Trial): string {
     : t('failure-test:result.down');
 }
 
-/** States whether service returned, and who lost it for how long. */
-export function describeResult(world: World, trial: Trial): Description & { readonly tone: StatusTone } {
-  const { outages, recovered } = trial;
-  if (outages.length === 0) return { tone: 'good', text: t('failure-test:result.unaffected'), detail: null };
+function summarizeOutages(outages: Trial['outages']) {
   const servers = outages.map(({ evs }) => evs).join(', ');
   const count = outages.reduce((sum, { users }) => sum + users, 0);
   const who =
@@ -59,16 +56,27 @@ export function describeResult(world: World, trial: Trial): Description & { read
       ? t('failure-test:result.mailDelayed', { servers })
       : t('failure-test:result.users', { servers, count, users: formatNumber(count) });
   const duration = formatDuration(Math.max(...outages.map(({ durationMs }) => durationMs)));
-  const values = { who, duration, loss: formatNumber(Math.round(trial.lostUserMinutes)) };
-  return recovered
-    ? {
-        tone: 'warning',
-        text: t('failure-test:result.recovers', values),
-        detail: t('failure-test:result.loss', values),
-      }
-    : {
-        tone: 'alarm',
-        text: formatLastingOutage(world, trial),
-        detail: t('failure-test:result.lossWithin', values),
-      };
+  const lostUserMs = outages.reduce((sum, outage) => sum + outage.lostUserMs, 0);
+  return { who, duration, loss: formatNumber(Math.round(lostUserMs / 60_000)) };
+}
+
+/** States whether service returned, and who lost it for how long. */
+export function describeResult(world: World, trial: Trial): Description & { readonly tone: StatusTone } {
+  const { outages, recovered } = trial;
+  if (outages.length === 0) return { tone: 'good', text: t('failure-test:result.unaffected'), detail: null };
+  if (recovered) {
+    const values = summarizeOutages(outages);
+    const detail = t('failure-test:result.loss', values);
+    return { tone: 'warning', text: t('failure-test:result.recovers', values), detail };
+  }
+  const ended = outages.filter((outage) => outage.recovered);
+  const lasting = t(
+    'failure-test:result.lossWithin',
+    summarizeOutages(outages.filter((one) => !one.recovered)),
+  );
+  const detail =
+    ended.length === 0
+      ? lasting
+      : t('failure-test:result.othersRecover', { lasting, ...summarizeOutages(ended) });
+  return { tone: 'alarm', text: formatLastingOutage(world, trial), detail };
 }

@@ -7,13 +7,35 @@ import { shortcutActions } from '../store/shortcuts.ts';
 import './help-dialog.css';
 
 const figures = ['withoutMail', 'lost', 'availability', 'atRisk'] as const;
+const challengeFigures = ['cost', 'downtime'] as const;
+const challengeKeys = ['test', 'region', 'undo'] as const;
+/** Time has no meaning in a design challenge, so only these single-key shortcuts apply. */
+const challengeActions = ['flip', 'fit', 'wiring', 'help'] as const;
 
 /** Lists the current keyboard shortcuts and explains the metrics in the top bar. */
-export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
+export function HelpDialog(props: { readonly isChallenge: boolean; readonly onClose: () => void }) {
+  const { isChallenge, onClose } = props;
   const { t } = useTranslation(['app', 'room']);
   const [settings] = useSettings();
+  const keys = [
+    ...(isChallenge ? challengeKeys : []).map((id) => [
+      t(`room:help.challenge.keys.${id}`),
+      t(`room:help.challenge.actions.${id}`),
+    ]),
+    ...(isChallenge ? challengeActions : shortcutActions).map((action) => [
+      formatKeyName(settings.shortcuts[action], t),
+      t(`shortcut.${action}`),
+    ]),
+  ];
+  const metrics = isChallenge
+    ? challengeFigures.map((id) => [
+        t(`room:help.challenge.names.${id}`),
+        t(`room:help.challenge.figure.${id}`),
+      ])
+    : figures.map((id) => [t(`room:play.${id}`), t(`room:help.figure.${id}`)]);
   return (
     <ModalDialog title={t('room:help.title')} onClose={onClose} size="wide">
+      {isChallenge && <p className="app-text">{t('room:help.challenge.lead')}</p>}
       {!settings.shortcutsOn && <p className="app-notice">{t('room:help.keysOff')}</p>}
       <table className="help-keys">
         <thead>
@@ -23,22 +45,22 @@ export function HelpDialog({ onClose }: { readonly onClose: () => void }) {
           </tr>
         </thead>
         <tbody>
-          {shortcutActions.map((action) => (
+          {keys.map(([key, action]) => (
             <tr key={action}>
               <td>
-                <kbd>{formatKeyName(settings.shortcuts[action], t)}</kbd>
+                <kbd>{key}</kbd>
               </td>
-              <td>{t(`shortcut.${action}`)}</td>
+              <td>{action}</td>
             </tr>
           ))}
         </tbody>
       </table>
       <h3>{t('room:help.figures')}</h3>
       <dl className="help-figures">
-        {figures.map((figure) => (
-          <div key={figure}>
-            <dt>{t(`room:play.${figure}`)}</dt>
-            <dd>{t(`room:help.figure.${figure}`)}</dd>
+        {metrics.map(([name, meaning]) => (
+          <div key={name}>
+            <dt>{name}</dt>
+            <dd>{meaning}</dd>
           </div>
         ))}
       </dl>

@@ -67,7 +67,13 @@ function Dialog(props: DialogsProps) {
   const { t } = useTranslation('room');
   const { open, onClose } = props;
   if (open === 'parts') return <Parts session={props.game.session} onClose={onClose} />;
-  if (open === 'help') return <HelpDialog onClose={onClose} />;
+  if (open === 'help')
+    return (
+      <HelpDialog
+        isChallenge={props.game.session.frame().world.goal.challenge !== undefined}
+        onClose={onClose}
+      />
+    );
   if (open === 'briefing') return <BriefingDialog game={props.game} onClose={onClose} />;
   if (open === 'none') return null;
   const isSandbox = props.game.home?.screen === 'sandbox';

@@ -96,6 +96,16 @@ describe('cabling by device', () => {
       { type: 'fitCard', device: 'NODE2', slot: 2, card: 'hba' },
     ]);
   });
+
+  it('does not offer to copy the cabling of a server at another site', () => {
+    const session = createSession({ level: getBuiltInLevel('58-design-two-sites'), seed: 1 });
+    for (const rack of ['A', 'B']) {
+      const command = plan(session, 'server-2u-pci', rack);
+      expect(command && session.submit(command).ok).toBe(true);
+    }
+    connect(session, 'power', 'NODE1/psu1', 'FEED1/out4');
+    expect(entryOf(session, 'NODE2')).toMatchObject({ template: undefined, remoteTwin: { name: 'NODE1' } });
+  });
 });
 
 describe('the owners of virtual servers', () => {

@@ -1,17 +1,29 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { type Design, getChallengeState, readDesign } from '#domain';
+import { type Design, type DesignSheet, getChallengeState, readDesign } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
-import { buildDesign, evaluateDesign, getChallengeRules, listTestStates } from '#session';
+import {
+  buildDesign,
+  evaluateDesign,
+  getChallengeRules,
+  listFailures,
+  listTestStates,
+  runTrial,
+  TRIAL_LIMIT_MS,
+} from '#session';
+import { listChangedValues } from '../../../src/app/challenge/console-change-text.ts';
 import { readAddressPlan } from '../../../src/app/design-results/describe-built-design.ts';
 import { explainMedal } from '../../../src/app/design-results/design-verdict.ts';
 import { explainRisk, formatFailureRate, listRisks } from '../../../src/app/design-results/largest-risk.ts';
 import { layOutPlot, overlaps, type PlotPoint } from '../../../src/app/design-results/plot-layout.ts';
 import { continueChallenge } from '../../../src/app/design-results/retry-challenge.ts';
+import { describeResult, formatPart } from '../../../src/app/failure-test/trial-text.ts';
 import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
 import { addRunToProgress, emptyProgress, parseProgress } from '../../../src/app/progress/progress.ts';
 import { formatDowntime } from '../../../src/app/shell/design-scores-text.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import { getNamedFaultyDesign, testDesigns } from '../../support/designs/challenge-runs.ts';
+import { getCurrentDesign, startWithRecipe } from '../../support/designs/challenges.ts';
+import type { Recipe } from '../../support/designs/design-recipe.ts';
 
 const level = getBuiltInLevel('55-design-small-office');
 const plainCluster = getNamedFaultyDesign('only-a-cluster');
@@ -86,10 +98,10 @@ describe('the text of a result', () => {
       .filter((trial) => trial.minutesPerYear > 0)
       .map((trial) => explainRisk(test, trial));
     for (const pattern of [
-      /^DC1 is the only running domain controller/,
-      /^If ARRAY1 fails, there is no other copy of the shared disks/,
+      /^When DC1 fails.* EVS1 is online on NODE1, which cannot reach a domain controller/,
+      /^When ARRAY1 fails.* no running node can reach the quorum disk/,
       /^When NODE1 fails, service returns automatically/,
-      /NODE1.* get their power only through FEED1\. This failure occurs about 4 times a year/,
+      /^When FEED1 fails.*NODE1.* lose power\. No cluster node is left running\. This failure occurs about 4 times/,
     ])
       expect(risks).toContainEqual(expect.stringMatching(pattern));
     const maintenance = { id: 'patching', device: 'NODE1' };
@@ -106,6 +118,79 @@ describe('the text of a result', () => {
       'network network controller adapter adapter adapter adapter cluster virtualServer',
     );
     expect(new Set(plan.map(({ address }) => address)).size).toBe(plan.length);
+  });
+});
+
+describe('the cause of a risk', () => {
+  const twoSwitches = { lanSwitches: 2 } as const;
+
+  function explain(name: string, recipe: Partial<Recipe>, sheet: Partial<DesignSheet> = {}, on = level) {
+    const original = getCurrentDesign(startWithRecipe(on, recipe));
+    const design = { ...original, sheet: { ...original.sheet, ...sheet } };
+    const built = buildDesign(on, design);
+    if (!built.ok) throw new Error(JSON.stringify(built.error));
+    const states = listTestStates(on, design, built.value);
+    const [fork] = states.map((state) => state.fork);
+    const failure = fork && listFailures(fork).find(({ part }) => formatPart(fork, part) === name);
+    if (fork === undefined || failure === undefined) throw new Error(`There is no failure for ${name}`);
+    const rating = { failuresPerYear: 1, repairMs: TRIAL_LIMIT_MS, maintenance: null, minutesPerYear: 9.6 };
+    const trial = { ...runTrial(fork, failure, TRIAL_LIMIT_MS), ...rating };
+    const trials = [trial, { ...trial, minutesPerYear: 36.5 }];
+    return { risk: explainRisk({ states, trials }, trial), row: describeResult(fork, trial) };
+  }
+
+  it('names a failover threshold that held the group back, and rounds the share', () => {
+    const { risk } = explain('LAN-SW1', { ...twoSwitches, controllerAdapters: 2 }, { failoverThreshold: 0 });
+    expect(risk).toContain('The failover threshold of 0 prevents EVS1');
+    expect(risk).toContain('21%');
+  });
+
+  it('names the missing domain controller, and not the threshold that it exhausted', () => {
+    const { risk } = explain('LAN-SW1', twoSwitches);
+    expect(risk).toMatch(/EVS1 fails on NODE2: (Active Directory cannot be reached|No domain controller)/);
+    expect(risk).not.toContain('threshold');
+  });
+
+  it('names a standby node that is taken, and separates the users who recover', () => {
+    const recipe = {
+      ...twoSwitches,
+      controllerAdapters: 2,
+      virtualServers: 3,
+      fabric: 'fc-switch-8',
+    } as const;
+    const { risk, row } = explain('LAN-SW1', recipe, {}, getBuiltInLevel('56-design-virtual-servers'));
+    expect(risk).toContain('The node already hosts an Exchange Virtual Server.');
+    expect(row.detail).toMatch(/^EVS\d: [\d,]+ users, .*\. Service returns in .* for EVS\d: [\d,]+ users/);
+  });
+
+  it('names a lost majority, a missing standby node and an empty battery', () => {
+    expect(explain('NODE1', {}, { quorum: 'majorityNodeSet' }).risk).toContain('1 of the 2 required votes');
+    const virtualServers = [{ activeNode: 'NODE1', standbyNodes: [] }];
+    expect(explain('NODE1', {}, { virtualServers }).risk).toContain('No other possible owner of EVS1');
+    expect(explain('FEED1', { circuits: ['ups-small'] }).risk).toContain('when the UPS battery runs out');
+  });
+});
+
+describe('a console change', () => {
+  it('lists the values that it sets', () => {
+    const failback = { kind: 'window', from: 1, to: 4 } as const;
+    expect(
+      listChangedValues({
+        type: 'setGroupProperties',
+        group: 'EVS1',
+        preferredOwners: [],
+        failoverThreshold: 0,
+        failback,
+      }),
+    ).toEqual(['Preferred owners: none', 'Failover threshold: 0', 'Failback: between 1:00 and 4:00']);
+    expect(
+      listChangedValues({
+        type: 'setResourceProperties',
+        resource: 'Disk S:',
+        restartAction: 'doNotRestart',
+        isAliveMs: 5000,
+      }),
+    ).toEqual(['Restart policy: do not restart', expect.stringMatching(/^IsAlive interval: 5\ss$/)]);
   });
 });
 
