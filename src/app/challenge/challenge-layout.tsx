@@ -13,10 +13,8 @@ import type { GameLayoutProps } from '../play/challenge-layout-context.ts';
 import { ObjectivesPanel } from '../play/objectives.tsx';
 import { Dialogs } from '../play/room-panels.tsx';
 import { ActionFeedback } from '../play/room-screen.tsx';
-import { useShortcuts } from '../play/use-shortcuts.ts';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
-import { useSettings } from '../services/services.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
@@ -81,7 +79,6 @@ export function ChallengeLayout(props: GameLayoutProps) {
     if (!attempts.isOutdated && attempts.test?.status !== 'running') attempts.test?.restart();
   };
   useChallengeKeys(root, () => bench.world.goal.outcome === 'running' && test());
-  useShortcuts(useSettings()[0], (action) => action === 'help' && setDialog('help'));
   return (
     <div className="app-screen challenge" data-tab={tab} data-wide={isWide} ref={root}>
       <ChallengeTopBar game={game} bench={bench} attempts={attempts} onTest={test} onDialog={setDialog} />
@@ -117,6 +114,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
               bench={bench}
               isShown={tab === 'rack'}
               onParts={() => goTo('parts')}
+              onHelp={() => setDialog('help')}
               onOpenScreen={() => goTo('cluster')}
             />
           </Pane>

@@ -18,6 +18,7 @@ export function RackTab(props: {
   readonly bench: Workbench;
   readonly isShown: boolean;
   readonly onParts: () => void;
+  readonly onHelp: () => void;
   /** The servers have screens only in the built cluster. */
   readonly onOpenScreen: () => void;
 }) {
@@ -26,6 +27,8 @@ export function RackTab(props: {
   const [isWiring, setWiring] = useState(false);
   const room = useRef<RoomHandle | null>(null);
   useShortcuts(useSettings()[0], (action) => {
+    // This tab stays mounted, so it handles the single-key shortcuts of the whole screen.
+    if (action === 'help') props.onHelp();
     if (!props.isShown) return;
     if (action === 'wiring') setWiring(!isWiring);
     if (action === 'flip' || action === 'fit') room.current?.[action]();

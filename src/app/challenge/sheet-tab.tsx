@@ -218,7 +218,7 @@ function ConsoleChanges({ sheet: { consoleChanges }, onChange }: SectionProps) {
         const parsed = parseCommand(change);
         const name = `${index + 1}. ${parsed.ok ? describeCommand(parsed.value, translate) : change.type}`;
         return (
-          <div key={name}>
+          <div key={name} className="challenge-change">
             <p className="challenge-heading">
               <span>{name}</span>
               <SmallButton kind="quiet" label={t('removeNamed', { name })} onClick={() => remove(index)}>
