@@ -70,9 +70,11 @@ export function describeResult(world: World, trial: Trial): Description & { read
     return { tone: 'warning', text: t('failure-test:result.recovers', values), detail };
   }
   const ended = outages.filter((outage) => outage.recovered);
+  const ongoing = outages.filter((outage) => !outage.recovered);
+  const includesDelay = ongoing.some(({ users, weightedUsers }) => users > 0 && weightedUsers > users);
   const lasting = t(
-    'failure-test:result.lossWithin',
-    summarizeOutages(outages.filter((one) => !one.recovered)),
+    `failure-test:result.${includesDelay ? 'lossWithDelay' : 'lossWithin'}`,
+    summarizeOutages(ongoing),
   );
   const detail =
     ended.length === 0

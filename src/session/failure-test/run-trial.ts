@@ -15,9 +15,12 @@ import type { Failure } from './list-failures.ts';
 export interface TrialOutage {
   /** The name of the EVS. */
   readonly evs: string;
-  /** The most users who could not access their mailboxes at one time. It is 0 if mail was only delayed. */
+  /**
+   * The users who could not access their mailboxes: at the peak if service returned, and otherwise at the end. It is
+   * 0 if mail was only delayed.
+   */
   readonly users: number;
-  /** The highest user count, weighted by how much service each user lost. */
+  /** The count at the same time, weighted by how much service each user lost. */
   readonly weightedUsers: number;
   /** The time from the failure until users were first affected. */
   readonly startsAfterMs: number;
@@ -86,8 +89,8 @@ function summarize(
   const outage = { evs, users: 0, weightedUsers: 0, durationMs: 0, lostUserMs: 0, recovered };
   for (const interval of intervals) {
     const [weighted, durationMs] = [getLossWeightedUserCount(interval), interval.to - interval.from];
-    outage.users = Math.max(outage.users, interval.users);
-    outage.weightedUsers = Math.max(outage.weightedUsers, weighted);
+    outage.users = recovered ? Math.max(outage.users, interval.users) : interval.users;
+    outage.weightedUsers = recovered ? Math.max(outage.weightedUsers, weighted) : weighted;
     outage.durationMs += durationMs;
     outage.lostUserMs += weighted * durationMs;
   }

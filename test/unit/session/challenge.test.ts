@@ -142,6 +142,15 @@ describe('expected downtime', () => {
     );
   });
 
+  it('reports a lost domain controller as a partial outage that also delays mail', () => {
+    const design = createDesignWith(office, { lanSwitches: 2 });
+    const { trials } = evaluateDesign(office, design);
+    const [outage] = trials.find(({ part }) => part.kind === 'device' && part.name === 'DC1')?.outages ?? [];
+    expect(outage?.recovered).toBe(false);
+    expect(outage?.users).toBeLessThan(office.setup.mailUsers);
+    expect(outage?.weightedUsers).toBeGreaterThan(outage?.users ?? 0);
+  });
+
   it('treats a resource that restarts endlessly as down until the repair', () => {
     const change: Command = {
       type: 'setResourceProperties',
