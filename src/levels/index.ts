@@ -42,6 +42,7 @@ export { levelLanguages, selectWrittenTexts, withFallbackTexts } from './level-l
 export type { LevelFileInput } from './level-schema.ts';
 export { parseWithSchema } from './parse-with-schema.ts';
 export { type ScriptStepInput, scriptSchema, solutionSchema } from './script-schema.ts';
+export { levelSizeLimits } from './size-limits.ts';
 export { type CompiledTask, compileTask } from './tasks/compile-task.ts';
 export type { TaskFile } from './tasks/task-schema.ts';
 export type { PropertyMatcher, PropertyValue, TaskCondition, TaskSubject } from './tasks/task-types.ts';

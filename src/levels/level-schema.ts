@@ -19,6 +19,7 @@ import {
 } from './field-schemas.ts';
 import { colleagueActionsSchema, scheduledFaultSchema, variantPoolSchema } from './incident-schema.ts';
 import { scriptStepsSchema } from './script-schema.ts';
+import { levelSizeLimits } from './size-limits.ts';
 import { sizePattern, timeOfDayPattern, weekdays } from './units.ts';
 import { webAccessSchema } from './web-access-schema.ts';
 
@@ -224,7 +225,7 @@ export const levelSchema = z.strictObject({
     .describe(
       'The racks at each site, keyed by site name. A site fault takes down all devices in those racks.',
     ),
-  devices: z.array(device).min(1).max(40),
+  devices: z.array(device).min(1).max(levelSizeLimits.devices),
   shelf: shelf.optional(),
   cables: z
     .array(
@@ -286,7 +287,7 @@ export const levelSchema = z.strictObject({
           .describe('The offset of the system clock. By default, the clock is correct.'),
       }),
     )
-    .max(8)
+    .max(levelSizeLimits.computers)
     .describe('The servers. The list can be empty only if the level has a parts shelf.'),
   windowsCds: z
     .array(z.enum(windowsEditions))

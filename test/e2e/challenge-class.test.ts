@@ -44,6 +44,7 @@ it('an instructor sees the designs of a class on one plot', async () => {
   }
   await waitForPlot(page);
   await page.getByRole('row', { name: /Dana finished without a medal \$/ }).waitFor();
+  await page.getByRole('row', { name: /Ben .*Gold.*Best tested design, not submitted/ }).waitFor();
   expect(await findScreenProblems(page, 'challenge-dashboard')).toEqual([]);
 
   await tabAndPress(page.getByRole('link', { name: 'Projector view' }));
@@ -53,6 +54,17 @@ it('an instructor sees the designs of a class on one plot', async () => {
   expect(await findScreenProblems(page, 'challenge-projector')).toEqual([]);
 
   await page.goBack();
+  await page.getByRole('link', { name: 'Watch Ben' }).click();
+  await page.getByText('Open screen: Design challenge').waitFor();
+  await page.goBack();
+  await page
+    .getByRole('row', { name: /Ben/ })
+    .getByRole('button', { name: /attempt/ })
+    .click();
+  await page.getByRole('link', { name: 'Open debrief Attempt 1' }).click();
+  await page.getByText('Design 1 counts as the best tested design. It earns gold (100 points).').waitFor();
+  expect(await findScreenProblems(page, 'challenge-unsubmitted')).toEqual([]);
+  await page.getByRole('link', { name: 'Close debrief for Ben (attempt 1)' }).click();
   await tabAndPress(page.getByRole('link', { name: 'Class debrief' }));
   await page.getByLabel('Sort by result').check();
   await waitForPlot(page);

@@ -85,7 +85,7 @@ it('the instructor sees an abandoned attempt and its fault', async () => {
   await anna.close();
   expect(await findScreenProblems(instructor, 'attempts')).toEqual([]);
   await instructor.getByRole('link', { name: 'Open debrief Attempt 1' }).press('Enter');
-  await instructor.getByRole('link', { name: 'Close attempt 1 by Anna' }).press('Enter');
+  await instructor.getByRole('link', { name: 'Close debrief for Anna (attempt 1)' }).press('Enter');
   const [file] = await Promise.all([instructor.waitForEvent('download'), press(instructor, 'Export CSV')]);
   expect(readFileSync(await file.path(), 'utf8')).toMatch(
     /,2,"Attempt 1: restarted or undone, .*injected faults: 1"/,

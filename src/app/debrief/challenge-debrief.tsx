@@ -1,10 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { type DesignScores, getChallengeState, type Medal } from '#domain';
+import { type DesignScores, findCountedAttempt, getChallengeState, type Medal } from '#domain';
 import { awardDesignMedal, getChallengeRules, type RatedTrial, type Session } from '#session';
 import { AttemptsPlot } from '../design-results/attempts-plot.tsx';
 import { MedalLimits } from '../design-results/challenge-brief.tsx';
-import { explainMedal } from '../design-results/design-verdict.ts';
+import { describeCountedDesign, explainMedal } from '../design-results/design-verdict.ts';
 import { findTrialWorld } from '../design-results/largest-risk.ts';
 import { LargestRiskNote } from '../design-results/largest-risk-note.tsx';
 import { PrintReportButton } from '../design-results/print-report-button.tsx';
@@ -51,10 +51,12 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
     <div className="app-screen debrief">
       <main className="debrief-main" id="main" tabIndex={-1}>
         <DebriefHeading
-          levelId={level.id}
+          level={level}
           title={t(`outcome.${outcome}`)}
           medal={medal === 'none' ? null : medal}
-          summary={scores && <p>{explainMedal(getChallengeRules(level), scores)}</p>}
+          summary={
+            scores && <Summary session={session} scores={scores} isGraded={Boolean(back ?? classRun)} />
+          }
         >
           {back}
           {!isOver && back === undefined && (
@@ -104,6 +106,27 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
         )}
       </main>
     </div>
+  );
+}
+
+function Summary(props: {
+  readonly session: Session;
+  readonly scores: DesignScores;
+  readonly isGraded: boolean;
+}) {
+  const { session, scores, isGraded } = props;
+  const { world } = session.frame();
+  const rules = getChallengeRules(session.level);
+  const counted = world.goal.outcome === 'running' ? findCountedAttempt(world) : undefined;
+  return (
+    <>
+      {counted && (
+        <p>
+          <strong>{describeCountedDesign(rules, { number: counted.number, scores }, isGraded)}</strong>
+        </p>
+      )}
+      <p>{explainMedal(rules, scores)}</p>
+    </>
   );
 }
 

@@ -1,14 +1,15 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Medal, ScoreReport } from '#domain';
+import type { CompiledLevel } from '#levels';
 import type { Session } from '#session';
 import { closeAndArchiveRun, getResumeRoute } from '../game/active-game.ts';
+import { useCompiledLevelTitle } from '../game/level-text.ts';
 import { createRandomSeed } from '../game/random-seed.ts';
 import { hrefOf } from '../routes/route.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { ContinueLink } from '../shell/continue-link.tsx';
-import { useLevelTitleLookup } from '../shell/level-title.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
 
 interface Props {
@@ -34,7 +35,7 @@ export function DebriefHeader({ session, report, rootCauses, back, classControls
   );
   return (
     <DebriefHeading
-      levelId={session.level.id}
+      level={session.level}
       title={t(`outcome.${outcome}`)}
       medal={outcome === 'won' ? medal : null}
       summary={summary}
@@ -53,14 +54,14 @@ export function DebriefHeader({ session, report, rootCauses, back, classControls
 
 /** The heading of any debrief. `children` are its actions. */
 export function DebriefHeading(props: {
-  readonly levelId: string;
+  readonly level: CompiledLevel;
   readonly title: string;
   readonly medal: Medal | null;
   readonly summary: ReactNode;
   readonly children: ReactNode;
 }) {
   const { t } = useTranslation('debrief');
-  const { title, lang } = useLevelTitleLookup()(props.levelId);
+  const { title, lang } = useCompiledLevelTitle(props.level);
   const { medal } = props;
   return (
     <header className="app-page-header">

@@ -3,10 +3,8 @@ import { type DeskOverview, getLevelStorageKey } from '#classroom';
 import { getChallengeRules } from '#session';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import { DesignPlot } from '../design-results/design-plot.tsx';
-import { useResolvedValue } from '../shell/use-resolved-value.ts';
-import { useInstructorApi } from './instructor-api.ts';
-import { fetchClassLevel } from './seat-runs.ts';
 import type { ClassSnapshot } from './use-class.ts';
+import { useClassLevel } from './use-class-level.ts';
 
 /** Plots each desk's design with the scores that the server has computed. */
 export function ClassDesignPlot(props: {
@@ -14,10 +12,9 @@ export function ClassDesignPlot(props: {
   readonly nameOf: (desk: DeskOverview, index: number) => string;
 }) {
   const { t } = useTranslation('class');
-  const api = useInstructorApi();
   const { desks, class: record } = props.snapshot;
   const key = getLevelStorageKey(record.settings);
-  const level = useResolvedValue(() => fetchClassLevel(api, key), key);
+  const level = useClassLevel(key);
   if (level === null) return null;
   if (!level.ok) return <ApiErrorNotice problem={level.error} />;
   const points = desks.flatMap((desk, index) => {

@@ -1,7 +1,9 @@
 import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
-import { type DeskStatus, getDeskStatus } from '#classroom';
+import { type DeskStatus, getDeskStatus, getLevelStorageKey } from '#classroom';
+import type { DesignScores } from '#domain';
 import { formatClock, formatDuration, formatNumber } from '#i18n';
+import { awardDesignMedal, getChallengeRules } from '#session';
 import { type StatusTone, ToneIcon } from '#ui';
 import { hrefOf } from '../routes/route.ts';
 import { formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
@@ -10,6 +12,7 @@ import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
+import { useClassLevel } from './use-class-level.ts';
 
 const toneOf: Readonly<Record<DeskStatus, StatusTone>> = {
   hand: 'warning',
@@ -50,7 +53,7 @@ export function DeskTableRow(props: DeskTableRowProps) {
       </td>
       <th scope="row">{desk.name}</th>
       <StatusCell desk={desk} clock={now.clock} />
-      {now.class.settings.isChallenge ? <DesignCells desk={desk} /> : <LabCells {...props} />}
+      {now.class.settings.isChallenge ? <DesignCells {...props} /> : <LabCells {...props} />}
       <td>
         {acted === null
           ? t('desk.never')
@@ -95,7 +98,7 @@ function LabCells({ desk, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) 
   );
 }
 
-function DesignCells({ desk }: Pick<DeskTableRowProps, 'desk'>) {
+function DesignCells({ desk, snapshot }: Pick<DeskTableRowProps, 'desk' | 'snapshot'>) {
   const row = desk.doubt === null ? desk.row : null;
   const design = row?.design;
   const medal = row?.outcome === 'won' ? desk.attempts.at(-1)?.score?.medal : undefined;
@@ -103,7 +106,24 @@ function DesignCells({ desk }: Pick<DeskTableRowProps, 'desk'>) {
     <>
       <td className="desk-number">{design && formatDollars(design.cost)}</td>
       <td className="desk-number">{design && formatDowntime(design.downtimeMinutes)}</td>
-      <td>{medal !== undefined && medal !== 'none' && <MedalBadge medal={medal} />}</td>
+      <td>
+        {medal !== undefined && medal !== 'none' && <MedalBadge medal={medal} />}
+        {design && row.outcome === 'running' && <UnsubmittedResult snapshot={snapshot} scores={design} />}
+      </td>
+    </>
+  );
+}
+
+/** Shows the medal of the best tested design, which counts if the run is graded as it stands. */
+function UnsubmittedResult(props: { readonly snapshot: ClassSnapshot; readonly scores: DesignScores }) {
+  const { t } = useTranslation('class');
+  const level = useClassLevel(getLevelStorageKey(props.snapshot.class.settings));
+  if (!level?.ok) return null;
+  const medal = awardDesignMedal(getChallengeRules(level.value), props.scores);
+  return (
+    <>
+      {medal === 'none' ? t('designs.noMedal') : <MedalBadge medal={medal} />}
+      <small>{t('designs.unsubmitted')}</small>
     </>
   );
 }

@@ -25,7 +25,7 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
     ...(isChallenge
       ? [
           { name: t('designs.submitted'), value: submitted.length, all: now.desks.length },
-          { name: t('designs.gold'), value: gold.length, all: submitted.length },
+          { name: t('designs.gold'), value: gold.length, all: now.desks.length },
         ]
       : [
           {
@@ -40,22 +40,24 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
     <div className="app-screen">
       <main className="app-page trainer trainer-wide projector" id="main" tabIndex={-1}>
         <ClassHeader snapshot={now} />
-        {isChallenge && (
-          <ClassDesigns snapshot={now} nameOf={(_, index) => t('projector.desk', { number: index + 1 })} />
-        )}
-        <dl className="projector-figures">
-          {figures.map(({ name, value, all }) => (
-            <div key={name} className="app-card">
-              <dt>{name}</dt>
-              <dd>
-                {formatNumber(value)} <small>/ {formatNumber(all)}</small>
-              </dd>
-              <dd className="projector-bar" aria-hidden="true">
-                <span style={{ inlineSize: `${(100 * value) / Math.max(1, all)}%` }} />
-              </dd>
-            </div>
-          ))}
-        </dl>
+        <div className={isChallenge ? 'projector-challenge' : undefined}>
+          {isChallenge && (
+            <ClassDesigns snapshot={now} nameOf={(_, index) => t('projector.desk', { number: index + 1 })} />
+          )}
+          <dl className="projector-figures">
+            {figures.map(({ name, value, all }) => (
+              <div key={name} className="app-card">
+                <dt>{name}</dt>
+                <dd>
+                  {formatNumber(value)} <small>/ {formatNumber(all)}</small>
+                </dd>
+                <dd className="projector-bar" aria-hidden="true">
+                  <span style={{ inlineSize: `${(100 * value) / Math.max(1, all)}%` }} />
+                </dd>
+              </div>
+            ))}
+          </dl>
+        </div>
         {!isChallenge && seats.length > 0 && (
           <label className="app-row projector-choice">
             {t('projector.cluster')}

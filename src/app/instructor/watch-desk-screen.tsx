@@ -4,6 +4,7 @@ import type { DeskView } from '#classroom';
 import { loadTranslations, selectTranslation } from '#i18n';
 import type { Result } from '#kernel';
 import { type CompiledLevel, consoleIds } from '#levels';
+import { isChallenge } from '#session';
 import { ApiErrorNotice } from '../api/api-error-notice.tsx';
 import type { ApiError } from '../api/api-request.ts';
 import { formatApiError } from '../api/error-text.ts';
@@ -111,7 +112,7 @@ function WatchPanel(props: {
   return (
     <section className="side-part class-strip" aria-label={t('follow.title', { name })}>
       <h2 className="app-eyebrow">{t('follow.title', { name })}</h2>
-      <TraineeScreen view={useStore(followed.view)} />
+      <TraineeScreen view={useStore(followed.view)} level={followed.game.session.level} />
       <RunVariants level={followed.game.session.level} />
       <p role="status">{controlStatus !== 'own' && t(`follow.${controlStatus}`, { name })}</p>
       {hasControl && <p className="class-quiet">{t('follow.body')}</p>}
@@ -150,7 +151,13 @@ function RunVariants({ level: { drawn = [], texts } }: { readonly level: Compile
 }
 
 /** Names the screen that the trainee has open, including the server and its frontmost console. */
-function TraineeScreen({ view }: { readonly view: DeskView | undefined }) {
+function TraineeScreen({
+  view,
+  level,
+}: {
+  readonly view: DeskView | undefined;
+  readonly level: CompiledLevel;
+}) {
   const { t } = useTranslation(['class', 'consoles-cluadmin']);
   if (view === undefined) return null;
   const describeServer = ({ node, tool }: Extract<DeskView, { kind: 'server' }>) => {
@@ -159,10 +166,16 @@ function TraineeScreen({ view }: { readonly view: DeskView | undefined }) {
       ? t('class:follow.view.desktop', { node })
       : t('class:follow.view.console', { node, tool: t(`consoles-cluadmin:desktop.console.${id}`) });
   };
+  // A desk does not report which tab of a challenge is open.
+  const room = isChallenge(level) ? 'challenge' : 'room';
   return (
     <p>
       {t('class:follow.viewLabel')}{' '}
-      <strong>{view.kind === 'server' ? describeServer(view) : t(`class:follow.view.${view.kind}`)}</strong>
+      <strong>
+        {view.kind === 'server'
+          ? describeServer(view)
+          : t(`class:follow.view.${view.kind === 'room' ? room : view.kind}`)}
+      </strong>
     </p>
   );
 }

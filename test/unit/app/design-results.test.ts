@@ -3,7 +3,7 @@ import { type Design, getChallengeState, readDesign } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
 import { buildDesign, evaluateDesign, getChallengeRules, listTestStates } from '#session';
 import { readAddressPlan } from '../../../src/app/design-results/describe-built-design.ts';
-import { explainMedal } from '../../../src/app/design-results/design-verdict.ts';
+import { describeCountedDesign, explainMedal } from '../../../src/app/design-results/design-verdict.ts';
 import { explainRisk, formatFailureRate, listRisks } from '../../../src/app/design-results/largest-risk.ts';
 import { layOutPlot, overlaps, type PlotPoint } from '../../../src/app/design-results/plot-layout.ts';
 import { continueChallenge } from '../../../src/app/design-results/retry-challenge.ts';
@@ -27,6 +27,15 @@ function runTest(design: Design) {
   if (!built.ok) throw new Error('The design cannot be built');
   return { states: listTestStates(level, design, built.value), trials: evaluateDesign(level, design).trials };
 }
+
+it('names the design that counts without a submission, with its medal and points', () => {
+  const rules = getChallengeRules(level);
+  const describeAt = (downtimeMinutes: number | null, isGraded: boolean) =>
+    describeCountedDesign(rules, { number: 2, scores: { cost: rules.budget, downtimeMinutes } }, isGraded);
+  expect(describeAt(rules.targetMinutes + 1, true)).toMatch(/^Design 2 counts .* silver \(85 points\)\.$/);
+  expect(describeAt(null, true)).toMatch(/no medal \(0 points\)\.$/);
+  expect(describeAt(rules.targetMinutes, false)).toMatch(/If you submit it, it earns gold\.$/);
+});
 
 describe('the plot layout', () => {
   const size = { width: 640, height: 320, fontSize: 13 };

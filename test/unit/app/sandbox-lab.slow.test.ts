@@ -18,12 +18,18 @@ import {
   sessionToScriptTarget,
   simulateUntil,
 } from '#session';
-import { type DesignId, designIds } from '../../../src/app/routes/sandbox-designs.ts';
+import {
+  CHALLENGE_DESIGN,
+  type DesignId,
+  designIds,
+  toSandboxLevelId,
+} from '../../../src/app/routes/sandbox-designs.ts';
 import { designs } from '../../../src/app/sandbox/designs/catalog.ts';
 import { createDesignLevel, createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
 import { listActiveFaults } from '../../../src/app/sandbox/faults/active-faults.ts';
 import { injectFaults, repairFault } from '../../../src/app/sandbox/faults/fault-commands.ts';
 import { analyzeRun, SETTLE_MS } from '../../../src/app/sandbox/lab/analyze-run.ts';
+import { describeOversizedDesign } from '../../../src/app/sandbox/lab/lab-files.ts';
 import { getBuiltInLevel } from '../../levels/support.ts';
 import {
   compileWithPlaceholders,
@@ -210,9 +216,13 @@ describe('a sandbox lab', () => {
 
   it('keeps a design that was built for a challenge', () => {
     const challenge = getBuiltInLevel('55-design-small-office');
+    const setup = { ...challenge.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN) };
     const command = challenge.reference[0]?.command;
     const level = unwrap(
-      buildDesign(challenge, command?.type === 'loadDesign' ? command.design : expect.unreachable()),
+      buildDesign(
+        { ...challenge, setup },
+        command?.type === 'loadDesign' ? command.design : expect.unreachable(),
+      ),
     );
     // A run that was restored from a save has a copy of its level.
     const run = createSession({ level: structuredClone(level), seed: DESIGN_SEED });
@@ -220,7 +230,17 @@ describe('a sandbox lab', () => {
     const analysis = analyzeRun(run);
     const recording = openRecording(createFiles(analysis));
     expect(recording.level.setup.devices).toEqual(level.setup.devices);
+    expect(createFiles(analysis)['text.en.yaml']).toContain('title: Cluster incident');
     expect(describeState(worldOf(recording))).toEqual(describeState(worldOf(analysis.session)));
+  });
+
+  it('explains that a design has too many servers or devices', () => {
+    const { setup } = createDesignLevel('eight-nodes');
+    expect(describeOversizedDesign(setup)).toBeNull();
+    const computers = [...setup.computers, ...setup.computers.slice(0, 1)];
+    expect(describeOversizedDesign({ ...setup, computers })).toMatch(/has 9 servers.* at most 8\./);
+    const devices = Array.from({ length: 41 }, () => setup.devices.slice(0, 1)).flat();
+    expect(describeOversizedDesign({ ...setup, devices })).toMatch(/has 41 devices.* at most 40\./);
   });
 
   it('keeps the transaction logs that accumulated in the sandbox', () => {

@@ -69,8 +69,10 @@ function RunControls(props: RowProps) {
   const [dialog, setDialog] = useState<'settings' | 'close' | null>(null);
   const update = (change: ActivityUpdate) => send('POST', pathOf(props), change);
   const working = gradebook.rows.filter(({ cells }) => isUnfinished(cells[index])).length;
-  const labWarning =
-    activity.grading.version === 2 ? 'activities.closeUnfinishedBody' : 'activities.closeLabBody';
+  const gradedWarning = activity.isChallenge
+    ? 'activities.closeChallengeBody'
+    : 'activities.closeUnfinishedBody';
+  const labWarning = activity.grading.version === 2 ? gradedWarning : 'activities.closeLabBody';
   const toggled = state === 'closed' ? 'open' : 'closed';
   const toggle = () =>
     toggled === 'closed' && working > 0 ? setDialog('close') : void update({ state: toggled });

@@ -2,9 +2,10 @@ import { editYaml, recordSetupSteps, setupToLevelFile, stepToLevelFile } from '#
 import { findAffectedObjectName, type InitialMailboxLayout, type World, type WorldSetup } from '#domain';
 import { listClusterNodes, listCurrentRiskReasons, nodeState, rows } from '#domain/selectors';
 import { t } from '#i18n';
-import { type LevelText, msToDuration } from '#levels';
+import { type LevelText, levelSizeLimits, msToDuration } from '#levels';
 import { fullLog, getBackupPolicy, type Session } from '#session';
 import type { LevelFileContents } from '../../custom-levels/level-store.ts';
+import { CHALLENGE_DESIGN, findDesignByLevelId } from '../../routes/sandbox-designs.ts';
 import { formatFault } from '../fault-labels.ts';
 import type { LabCause, RunAnalysis } from './analyze-run.ts';
 import { causeKindsByFault } from './fault-causes.ts';
@@ -59,8 +60,11 @@ export function createLabFiles(
     past: recordHistory(analysis),
   };
   const { world } = session.frame();
+  // The title of a challenge's design names the challenge, which means nothing to the lab's trainees.
+  const isFromChallenge = findDesignByLevelId(session.level.id) === CHALLENGE_DESIGN;
+  const title = isFromChallenge ? t('lab:text.genericTitle') : t('lab:text.title', { design: design.title });
   const text = {
-    title: t('lab:text.title', { design: design.title }).slice(0, MAX_TITLE_LENGTH),
+    title: title.slice(0, MAX_TITLE_LENGTH),
     summary: t('lab:text.summary'),
     briefing: [],
     plan: design.plan,
@@ -76,6 +80,16 @@ export function createLabFiles(
     'blunders.yaml': toYaml({ blunders: [] }),
     [`text.${language}.yaml`]: toYaml(text),
   };
+}
+
+/** Explains why a design is too large for a level file. Returns null if it fits. */
+export function describeOversizedDesign({ devices, computers }: WorldSetup): string | null {
+  const limits = levelSizeLimits;
+  if (computers.length > limits.computers)
+    return t('lab:dialog.tooManyComputers', { actual: computers.length, limit: limits.computers });
+  if (devices.length > limits.devices)
+    return t('lab:dialog.tooManyDevices', { actual: devices.length, limit: limits.devices });
+  return null;
 }
 
 /** Lists a repair for each cause, followed by the service and redundancy that the cluster had before. */

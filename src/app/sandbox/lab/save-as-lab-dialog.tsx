@@ -8,14 +8,37 @@ import { ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { formatFault } from '../fault-labels.ts';
 import { analyzeRun, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
+import { describeOversizedDesign } from './lab-files.ts';
 import { type SaveLabError, saveLab } from './save-lab.ts';
 import './save-as-lab.css';
 
 /** Lets the browser show the progress message before a simulation occupies the page. */
 const afterPaint = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
+interface Props {
+  readonly run: Session;
+  readonly onClose: () => void;
+}
+
+/** Offers to create a lab, unless the design is too large for one. */
+export function SaveAsLabDialog({ run, onClose }: Props) {
+  const { t } = useTranslation(['lab', 'sandbox', 'app']);
+  const problem = describeOversizedDesign(run.level.setup);
+  if (problem === null) return <CreateLabDialog run={run} onClose={onClose} />;
+  return (
+    <ModalDialog title={t('sandbox:lab.save')} onClose={onClose}>
+      <p>{problem}</p>
+      <div className="app-row app-dialog-actions">
+        <button type="button" className="app-button" onClick={onClose}>
+          {t('app:shell.close')}
+        </button>
+      </div>
+    </ModalDialog>
+  );
+}
+
 /** Shows which of the run's faults can be graded, and creates the lab. */
-export function SaveAsLabDialog({ run, onClose }: { readonly run: Session; readonly onClose: () => void }) {
+function CreateLabDialog({ run, onClose }: Props) {
   const { t } = useTranslation(['lab', 'sandbox', 'app']);
   const services = useServices();
   const analysis = useResolvedValue(() => afterPaint().then(() => analyzeRun(run)), '');
