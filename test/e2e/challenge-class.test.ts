@@ -40,6 +40,7 @@ it('an instructor sees the designs of a class on one plot', async () => {
     const client = await DeskClient.join(new InstructorClient(server.url), server.url, pin, name);
     onTestFinished(() => client.close());
     for (const command of [loadDesign(design ?? expect.fail()), last]) client.desk.session.submit(command);
+    client.desk.view = { kind: 'room' };
     client.play({ entries: [], endMs: 0 });
   }
   await waitForPlot(page);
@@ -51,6 +52,8 @@ it('an instructor sees the designs of a class on one plot', async () => {
   await page.getByText('Designs submitted').waitFor();
   await waitForPlot(page);
   expect(await page.getByRole('main').innerHTML()).not.toMatch(/Anna|Ben|Cleo|Dana/);
+  const counter = await page.locator('.projector-figures').boundingBox();
+  expect(counter && counter.y + counter.height).toBeLessThanOrEqual(page.viewportSize()?.height ?? 0);
   expect(await findScreenProblems(page, 'challenge-projector')).toEqual([]);
 
   await page.goBack();
