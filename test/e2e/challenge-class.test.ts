@@ -40,19 +40,34 @@ it('an instructor sees the designs of a class on one plot', async () => {
     const client = await DeskClient.join(new InstructorClient(server.url), server.url, pin, name);
     onTestFinished(() => client.close());
     for (const command of [loadDesign(design ?? expect.fail()), last]) client.desk.session.submit(command);
+    client.desk.view = { kind: 'room' };
     client.play({ entries: [], endMs: 0 });
   }
   await waitForPlot(page);
   await page.getByRole('row', { name: /Dana finished without a medal \$/ }).waitFor();
+  await page.getByRole('row', { name: /Ben .*Gold.*Best tested design, not submitted/ }).waitFor();
   expect(await findScreenProblems(page, 'challenge-dashboard')).toEqual([]);
 
   await tabAndPress(page.getByRole('link', { name: 'Projector view' }));
   await page.getByText('Designs submitted').waitFor();
   await waitForPlot(page);
   expect(await page.getByRole('main').innerHTML()).not.toMatch(/Anna|Ben|Cleo|Dana/);
+  const counter = await page.locator('.projector-figures').boundingBox();
+  expect(counter && counter.y + counter.height).toBeLessThanOrEqual(page.viewportSize()?.height ?? 0);
   expect(await findScreenProblems(page, 'challenge-projector')).toEqual([]);
 
   await page.goBack();
+  await page.getByRole('link', { name: 'Watch Ben' }).click();
+  await page.getByText('Open screen: Design challenge').waitFor();
+  await page.goBack();
+  await page
+    .getByRole('row', { name: /Ben/ })
+    .getByRole('button', { name: /attempt/ })
+    .click();
+  await page.getByRole('link', { name: 'Open debrief Attempt 1' }).click();
+  await page.getByText('Design 1 counts as the best tested design. It earns gold (100 points).').waitFor();
+  expect(await findScreenProblems(page, 'challenge-unsubmitted')).toEqual([]);
+  await page.getByRole('link', { name: 'Close debrief for Ben (attempt 1)' }).click();
   await tabAndPress(page.getByRole('link', { name: 'Class debrief' }));
   await page.getByLabel('Sort by result').check();
   await waitForPlot(page);
