@@ -65,7 +65,7 @@ it('an instructor sees the designs of a class on one plot', async () => {
     .getByRole('button', { name: /attempt/ })
     .click();
   await page.getByRole('link', { name: 'Open debrief Attempt 1' }).click();
-  await page.getByText('Design 1 counts as the best tested design. It earns gold (100 points).').waitFor();
+  await page.getByText('Design 1 is the best tested design. It earns gold (100 points)').waitFor();
   expect(await findScreenProblems(page, 'challenge-unsubmitted')).toEqual([]);
   await page.getByRole('link', { name: 'Close debrief for Ben (attempt 1)' }).click();
   await tabAndPress(page.getByRole('link', { name: 'Class debrief' }));

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { LevelWithFaultyRuns } from '#levels';
-import { createSession, instantiateLevel, runScript, type Session } from '#session';
+import { createSession, instantiateLevel, isChallenge, runScript, type Session } from '#session';
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 import {
@@ -55,7 +55,10 @@ function play(level: LevelWithFaultyRuns, variation: SolutionVariation, done: Se
   };
 }
 
-describe.each(listBuiltInLevelIds())('level %s', (id) => {
+/** The extra commands need running servers, and none runs while a design is edited. */
+const ids = listBuiltInLevelIds().filter((id) => !isChallenge(getBuiltInLevel(id)));
+
+describe.each(ids)('level %s', (id) => {
   it('awards gold despite harmless extra commands, different names or reordered steps', () => {
     const level = getBuiltInLevel(id);
     const done = new Set<ExtraActionKind>();

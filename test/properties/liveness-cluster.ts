@@ -81,7 +81,7 @@ export function getLivenessCluster(count: number): World {
     stage.submit({ type: 'backUpNode', node, kind: 'asr', media: 'Tape' });
   stage.advanceTo(ms(stage.world().now + stage.world().timing.asrBackupMs));
   for (const node of names.slice(0, count)) stage.submit({ type: 'writeRecoveryFloppy', node });
-  const world = { ...stage.world(), events: [] };
+  const world = { ...stage.world(), sites: { London: ['A'] }, events: [] };
   cache.set(count, world);
   return world;
 }

@@ -12,6 +12,7 @@ import { getUnusedLevelId, SANDBOX_LAB_NAME } from '../../custom-levels/create-l
 import { type LocalizedLevelError, localizeLevelError } from '../../custom-levels/import-levels.ts';
 import { saveCustomLevel } from '../../custom-levels/level-store.ts';
 import { getEditorPlayModeText } from '../../custom-levels/load-custom-level.ts';
+import { createRandomSeed } from '../../game/random-seed.ts';
 import type { AppServices } from '../../services/services.ts';
 import { toCustomLevelId } from '../../store/custom-level-index.ts';
 import { type LabCause, needsRepair, type RunAnalysis } from './analyze-run.ts';
@@ -26,7 +27,8 @@ export async function saveLab(
   services: AppServices,
   analysis: RunAnalysis,
 ): Promise<Result<string, SaveLabError>> {
-  const id = getUnusedLevelId(services, SANDBOX_LAB_NAME);
+  // Runs and medals are stored by ID, so an instructor's lab must not share one with a trainee's own lab.
+  const id = getUnusedLevelId(services, `${SANDBOX_LAB_NAME}-${createRandomSeed()}`);
   const language = levelLanguages.find((one) => one === i18n.language) ?? 'en';
   const design = selectTranslation(analysis.session.level.texts, language) ?? { title: '', plan: [] };
   const files = createLabFiles(analysis, id, language, design);

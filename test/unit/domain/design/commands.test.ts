@@ -66,6 +66,13 @@ describe('loadDesign', () => {
     expect(getCurrentDesign(session)).toEqual(design);
   });
 
+  it('gives the same document for any order of parts and cables', () => {
+    const design = getCurrentDesign(startWithRecipe(level));
+    const cables = design.cables.toReversed().map(({ kind, from, to }) => ({ kind, from: to, to: from }));
+    const reordered = { ...design, devices: design.devices.toReversed(), cables };
+    expect(getCurrentDesign(startWithDesign(level, reordered))).toEqual(design);
+  });
+
   it('restores a server whose port numbers have a gap', () => {
     const session = createSession({ level, seed: 1 });
     submitAll(
