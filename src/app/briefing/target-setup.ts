@@ -1,12 +1,16 @@
 import type { Command, DeviceSetup, WorldSetup } from '#domain';
 import type { CompiledLevel } from '#levels';
 
-/** Returns the level's setup with all the devices and cards that the reference solution installs. */
+/** Returns the level's setup with all the devices and cards that its setup steps and reference solution install. */
 export function getSetupWithSolutionHardware({
   setup,
+  past,
   reference,
-}: Pick<CompiledLevel, 'setup' | 'reference'>): WorldSetup {
-  return reference.reduce((built, { command }) => withPart(built, command), setup);
+}: Pick<CompiledLevel, 'setup' | 'past' | 'reference'>): WorldSetup {
+  return [...(past?.steps ?? []), ...reference].reduce(
+    (built, { command }) => withPart(built, command),
+    setup,
+  );
 }
 
 function withPart(setup: WorldSetup, command: Command): WorldSetup {

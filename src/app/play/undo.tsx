@@ -7,9 +7,8 @@ import { useSessionValue } from '../game/use-frame.ts';
 import { showNotice } from '../rack-room/notices.ts';
 import { formatSimulatedClock } from './clock-text.ts';
 
-/** Matches the form fields and dialogs in which Ctrl+Z does not undo game actions. */
-const IGNORED_TARGETS =
-  'input:not([type=checkbox], [type=radio]), textarea, select, dialog, [contenteditable=true]';
+/** Matches the text fields and dialogs in which Ctrl+Z does not undo game actions. */
+const IGNORED_TARGETS = 'input:not([type=checkbox], [type=radio]), textarea, dialog, [contenteditable=true]';
 
 /** A button that undoes the trainee's last action. It also binds Ctrl+Z. */
 export function UndoButton({ game }: { readonly game: Game }) {

@@ -214,6 +214,18 @@ describe('a sandbox lab', () => {
     expect(state).toMatchObject({ users: [300], faults: ['power'] });
   });
 
+  it('requires a front-end server to run again, although the others serve its users', () => {
+    const run = start('nlb');
+    inject(run, { fault: 'power', target: { kind: 'node', node: 'WEB1' } });
+    const recording = openRecording(createFiles(analyzeRun(run)));
+    submit(recording, { type: 'connectCable', cableKind: 'power', from: 'PDU-B/out1', to: 'WEB1/psu1' });
+    wait(recording, 10 * MINUTE_MS);
+    expect(recordRepair(recording)).toBeNull();
+    submit(recording, { type: 'pressPowerButton', device: 'WEB1' });
+    wait(recording, 10 * MINUTE_MS);
+    expect(recordRepair(recording)?.fixes['cause-1']).toHaveLength(2);
+  });
+
   it('keeps a design that was built for a challenge', () => {
     const challenge = getBuiltInLevel('55-design-small-office');
     const setup = { ...challenge.setup, levelId: toSandboxLevelId(CHALLENGE_DESIGN) };

@@ -19,7 +19,7 @@ async function fact(...args: readonly string[]) {
 
 const DATA_FOLDER = 'src/courseware/facts';
 /** These resemble fact IDs but are SVG path data or deliberately invalid examples. */
-const NOT_FACTS = ['M-10', 'N-0', 'P-99'];
+const NOT_FACTS = ['M-5', 'M-10', 'N-0', 'P-99'];
 /** The fixtures in this file cite fictitious IDs. */
 const EXAMPLES = 'test/unit/cli/coverage.test.ts';
 

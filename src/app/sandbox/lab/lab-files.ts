@@ -1,6 +1,12 @@
 import { editYaml, recordSetupSteps, setupToLevelFile, stepToLevelFile } from '#authoring';
 import { findAffectedObjectName, type InitialMailboxLayout, type World, type WorldSetup } from '#domain';
-import { listClusterNodes, listCurrentRiskReasons, nodeState, rows } from '#domain/selectors';
+import {
+  isWindowsRunning,
+  listClusterNodes,
+  listCurrentRiskReasons,
+  nodeState,
+  rows,
+} from '#domain/selectors';
 import { t } from '#i18n';
 import { type LevelText, levelSizeLimits, msToDuration } from '#levels';
 import { fullLog, getBackupPolicy, type Session } from '#session';
@@ -93,8 +99,8 @@ export function describeOversizedDesign({ devices, computers }: WorldSetup): str
 }
 
 /** Lists a repair for each cause, followed by the service and redundancy that the cluster had before. */
-function listObjectives({ causes, healthy }: RunAnalysis) {
-  const textOf = (key: 'repair' | 'service' | 'redundancy' | 'nodes') => ({
+function listObjectives({ causes, healthy, session }: RunAnalysis) {
+  const textOf = (key: 'repair' | 'service' | 'redundancy' | 'nodes' | 'server') => ({
     title: t(`lab:text.${key}.title`),
     hints: [t(`lab:text.${key}.clue`), t(`lab:text.${key}.approach`), ['{fixes}']],
   });
@@ -115,12 +121,23 @@ function listObjectives({ causes, healthy }: RunAnalysis) {
   });
   const hasUsers = rows(healthy, 'evs').some(({ users }) => users > 0);
   const nodes = listClusterNodes(healthy).filter(({ id }) => nodeState(healthy, id) === 'Up').length;
+  // No other objective notices a stopped server outside the cluster, such as one of several front ends.
+  const stoppedServers = rows(healthy, 'node').filter(
+    ({ id, clusterMember }) =>
+      !clusterMember && isWindowsRunning(healthy, id) && !isWindowsRunning(session.frame().world, id),
+  );
   const isRedundant = hasUsers && listCurrentRiskReasons(healthy).length === 0;
   return [
     ...repairs,
     ...(hasUsers ? [restore('service', { kind: 'everyoneServed' })] : []),
     ...(isRedundant ? [restore('redundancy', { kind: 'redundancyRestored' })] : []),
     ...(!isRedundant && nodes > 0 ? [restore('nodes', { kind: 'clusterFormed', nodes })] : []),
+    ...stoppedServers.map(({ name }, index) => ({
+      id: `server-${index + 1}`,
+      need: { kind: 'nodeRunning', node: name },
+      after,
+      text: textOf('server'),
+    })),
   ];
 }
 
