@@ -57,7 +57,13 @@ function explainCause(world: World, trial: RatedTrial): string {
 export function explainRisk(test: Pick<DesignTest, 'states' | 'trials'>, trial: RatedTrial): string {
   const world = findTrialWorld(test, trial);
   const total = test.trials.reduce((sum, { minutesPerYear }) => sum + minutesPerYear, 0);
-  const weight = t('design-results:risk.weight', {
+  const isSum = test.trials.some(
+    (one) =>
+      getFailureKey(one) === getFailureKey(trial) &&
+      one.minutesPerYear > 0 &&
+      one.maintenance?.id !== trial.maintenance?.id,
+  );
+  const weight = t(`design-results:risk.${isSum ? 'weightInAllStates' : 'weight'}`, {
     rate: formatFailureRate(trial.failuresPerYear),
     downtime: formatDowntime(trial.minutesPerYear),
     share: formatPercent(Math.round((100 * trial.minutesPerYear) / (total || 1)) / 100, 0),

@@ -45,7 +45,7 @@ export interface PlotLayout {
 }
 
 /** The axes end at these multiples of the budget and the target, so that an outlier cannot squeeze the rest. */
-const COST_RANGE = [0.25, 2] as const;
+const COST_RANGE = [0, 2] as const;
 const DOWNTIME_RANGE = [0.05, 50] as const;
 const MAX_LABEL_LENGTH = 44;
 /** The average width of a character, as a fraction of the font size. */
