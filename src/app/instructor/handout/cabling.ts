@@ -58,7 +58,7 @@ function toDeviceLinks(links: readonly Link[], isPlanned: boolean): readonly Lin
  */
 export function getCabling(level: HandoutLevel, isForInstructor: boolean): Cabling {
   const devicesAfter = (reference: readonly CompiledScriptStep[]) =>
-    getSetupWithSolutionHardware({ setup: level.setup, reference }).devices;
+    getSetupWithSolutionHardware({ setup: level.setup, past: null, reference }).devices;
   const view = isForInstructor ? 'solved' : isTroubleshootingLab(level) ? 'design' : 'start';
   const installed = new Set(devicesAfter(listSetupSteps(level)).map(({ name }) => name));
   const devices = devicesAfter(listTargetSteps(level)).map((device) => ({
