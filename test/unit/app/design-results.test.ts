@@ -44,8 +44,8 @@ it('names the design that counts without a submission, with its medal and points
   const rules = getChallengeRules(level);
   const describeAt = (downtimeMinutes: number | null, isGraded: boolean) =>
     describeCountedDesign(rules, { number: 2, scores: { cost: rules.budget, downtimeMinutes } }, isGraded);
-  expect(describeAt(rules.targetMinutes + 1, true)).toMatch(/^Design 2 counts .* silver \(85 points\)\.$/);
-  expect(describeAt(null, true)).toMatch(/no medal \(0 points\)\.$/);
+  expect(describeAt(rules.targetMinutes + 1, true)).toMatch(/^Design 2 .* silver \(85 points\), unless/);
+  expect(describeAt(null, true)).toMatch(/no medal \(0 points\)/);
   expect(describeAt(rules.targetMinutes, false)).toMatch(/If you submit it, it earns gold\.$/);
 });
 
