@@ -80,6 +80,6 @@ it('a solo player downloads no instructor code', async () => {
   // The same checks must detect the code and text when they are downloaded.
   await visit(page, 'trainer', 'input[type=password]');
   expect(findLiterals(scripts, literals).length).toBeGreaterThan(50);
-  expect([...scripts].filter((path) => /-class-[\w-]+\.js$/.test(path))).toHaveLength(1);
+  expect([...scripts].filter((path) => /\/en-class-[\w-]+\.js$/.test(path))).toHaveLength(1);
   await page.context().close();
 });
