@@ -1,4 +1,3 @@
-import { formatClock } from '#i18n';
 import { type DeviceView, getDeviceAnchors, getPortAnchors, type RackSide, type RectMm } from '#rack/model';
 import { MONO_FONT, statusColors } from './colors.ts';
 import type { RackTranslator } from './rack-text.ts';
@@ -159,7 +158,7 @@ function paintLcd(
   context.fillRect(box.x - 4, box.y - 2, box.width + 8, box.height + 4);
   const half = { ...box, height: box.height / 2 };
   if (device.batteryEndsAtMs !== undefined) {
-    const until = text('lcd.until', { time: formatClock(device.batteryEndsAtMs).slice(0, 5) });
+    const until = text('lcd.until', { time: new Date(device.batteryEndsAtMs).toISOString().slice(11, 16) });
     drawFittedText(context, text('lcd.onBattery'), half, '#ffc857', zoom, 600, 13);
     drawFittedText(context, until, { ...half, y: half.y + half.height }, '#ffc857', zoom, 600, 13);
     return;
