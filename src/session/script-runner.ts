@@ -39,7 +39,7 @@ export function runScriptOnTarget(
   return runToCompletion(runStepwise(target, script, untilMs));
 }
 
-function runToCompletion<T>(work: Generator<void, T>): T {
+export function runToCompletion<T>(work: Generator<unknown, T>): T {
   for (;;) {
     const step = work.next();
     if (step.done) return step.value;

@@ -18,7 +18,9 @@ function checkParts(setup: WorldSetup, design: Design, parts: DesignParts): read
     }),
     ...problemIf(arrays.length === 0, 'design.noArray'),
     ...problemIf(getChallengeRules({ setup }).needsFrontEnds && frontEnds.length === 0, 'design.noFrontEnd'),
-    ...crossing.flatMap(({ from, to }) => problemIf(true, 'design.powerAcrossSites', { from, to })),
+    ...crossing.map(
+      ({ from, to }): DesignProblem => ({ reason: 'design.powerAcrossSites', params: { from, to } }),
+    ),
   ];
 }
 
@@ -30,7 +32,7 @@ function checkNames(design: Design, parts: DesignParts): readonly DesignProblem[
   ];
   const isMirrorAlone = mirror !== null && (findPrimaryArray(design, parts) ?? mirror) === mirror;
   return [
-    ...unknown.flatMap((name) => problemIf(true, 'design.unknownDevice', { name })),
+    ...unknown.map((name): DesignProblem => ({ reason: 'design.unknownDevice', params: { name } })),
     ...problemIf(isMirrorAlone, 'design.mirrorsItself'),
   ];
 }

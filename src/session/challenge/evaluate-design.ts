@@ -3,6 +3,7 @@ import { invariant } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { type FailedPart, listFailures } from '../failure-test/list-failures.ts';
 import { runTrial, type Trial } from '../failure-test/run-trial.ts';
+import { runToCompletion } from '../script-runner.ts';
 import { getBill } from './bill.ts';
 import { buildDesign } from './build-design.ts';
 import { type DesignParts, getChallengeRules, isSiteLink, listDesignParts } from './design-parts.ts';
@@ -77,9 +78,5 @@ export function* evaluateDesignStepwise(
 }
 
 export function evaluateDesign(level: CompiledLevel, design: Design): DesignEvaluation {
-  const steps = evaluateDesignStepwise(level, design);
-  for (;;) {
-    const step = steps.next();
-    if (step.done) return step.value;
-  }
+  return runToCompletion(evaluateDesignStepwise(level, design));
 }

@@ -60,7 +60,7 @@ function checkNetworks(
     (node) => heartbeat === undefined || findPrivateAdapter(world, node)?.segment !== heartbeat,
   );
   if (isolated.length > 0)
-    return problemIf(true, 'design.notOnClientNetwork', { devices: isolated.join(', ') });
+    return [{ reason: 'design.notOnClientNetwork', params: { devices: isolated.join(', ') } }];
   return problemIf(nodes.length > 1 && withoutHeartbeat.length > 0, 'design.noHeartbeatNetwork', {
     devices: withoutHeartbeat.join(', '),
   });

@@ -45,7 +45,7 @@ export const TRIAL_LIMIT_MS: number = hours(1);
 /** The Cluster service restarts forever (N-23). This many intervals without effect show that it cannot start. */
 const FUTILE_RESTART_INTERVALS = 4;
 
-/** A very high restart threshold makes a resource restart for hours. The trial then ends after this many steps. */
+/** Limits a trial in which a resource with a very high restart threshold keeps restarting for hours. */
 const MAX_STEPS = 2_000;
 
 const isServiceRestart = ({ to }: QueueItem): boolean => to.startsWith('clussvc:') || to === 'quorum';
