@@ -40,11 +40,7 @@ import { findFreePort } from '../support/serve-built-app.ts';
 
 const SEED = 7;
 const POLL = { timeout: 60_000 };
-/** Every mode treats a design as an opaque document, and the other challenges take seconds to evaluate. */
-const CHALLENGES = ['55-design-small-office', '58-design-two-sites'];
-const levelIds = levelIndex.flatMap(({ id, isChallenge }) =>
-  isChallenge && !CHALLENGES.includes(id) ? [] : id,
-);
+const levelIds = levelIndex.map(({ id }) => id);
 const folder = mkdtempSync(join(tmpdir(), 'cluster-room-'));
 let server: ServerProcess;
 let platform: LtiPlatform;
