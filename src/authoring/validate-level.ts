@@ -11,6 +11,7 @@ import {
   type ScoreReport,
   type World,
 } from '#domain';
+import { exhaust } from '#kernel';
 import type { CompiledLevel, CompiledScriptStep, FaultyRun, LevelWithFaultyRuns } from '#levels';
 import {
   createSession,
@@ -76,10 +77,7 @@ export function validateLevel(
   level: LevelWithFaultyRuns,
   options: LevelValidationOptions,
 ): LevelValidationResult {
-  const runs = validateLevelIncrementally(level, options);
-  let step = runs.next();
-  while (step.done !== true) step = runs.next();
-  return step.value;
+  return exhaust(validateLevelIncrementally(level, options));
 }
 
 /**

@@ -1,6 +1,7 @@
 export { InvariantError, invariant } from './assert.ts';
 export { findClosestMatch } from './closest-match.ts';
 export * from './deprecated.ts';
+export { exhaust } from './exhaust.ts';
 export { hashOf, IncrementalHasher, serializeCanonical } from './hash.ts';
 export type { Actor, CommandLogEntry } from './log.ts';
 export type { QueuedEvent, QueueItem, QueuePriority } from './queue.ts';

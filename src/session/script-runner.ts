@@ -1,6 +1,6 @@
 import type { Command, Verdict, World } from '#domain';
 import { faultIdStartedBy, isWrappingUp, listUnfixedRequiredCauseIds } from '#domain/selectors';
-import { ms, type SimTime } from '#kernel';
+import { exhaust, ms, type SimTime } from '#kernel';
 import type { CompiledScriptStep } from '#levels';
 import { hasUnresolvedPlaceholders, resolvePlaceholders } from './script-placeholders.ts';
 
@@ -36,14 +36,7 @@ export function runScriptOnTarget(
   script: readonly CompiledScriptStep[],
   untilMs: number,
 ): ScriptResult {
-  return runToCompletion(runStepwise(target, script, untilMs));
-}
-
-export function runToCompletion<T>(work: Generator<unknown, T>): T {
-  for (;;) {
-    const step = work.next();
-    if (step.done) return step.value;
-  }
+  return exhaust(runStepwise(target, script, untilMs));
 }
 
 /** Like `runScriptOnTarget`, but yields after each event so that the caller can interleave other work. */
@@ -112,7 +105,7 @@ function isAllowed(target: ScriptTarget, template: Command): boolean {
  * value of `done`.
  */
 export function simulateUntil(target: ScriptTarget, untilMs: number, done: () => boolean): boolean {
-  return runToCompletion(advanceUntil(target, untilMs, done));
+  return exhaust(advanceUntil(target, untilMs, done));
 }
 
 function* advanceUntil(target: ScriptTarget, untilMs: number, done: () => boolean): Generator<void, boolean> {

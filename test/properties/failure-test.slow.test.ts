@@ -23,7 +23,7 @@ import { createDesignSession } from '../../src/app/sandbox/designs/design-level.
 import { listBuiltInLevelIds } from '../../src/courseware/load-level.ts';
 import { getBuiltInLevel } from '../levels/support.ts';
 
-/** In a finished level or a challenge, every nth trial is repeated by hand. In a sandbox design, all are. */
+/** In a finished level or a challenge, every nth trial is repeated manually. In a sandbox design, all are. */
 const INTERVAL = Number(process.env['TRIAL_INTERVAL'] ?? 12);
 /** Longer than the ten hours after which a domain controller outage affects everyone (O-57). */
 const LONG_LIMIT_MS = hours(11);
@@ -56,7 +56,7 @@ function expectSameResult(trial: Trial, before: World, after: World): void {
   });
 }
 
-function expectSameByHand(start: Session, trial: Trial, limitMs: number): void {
+function expectSameInSession(start: Session, trial: Trial, limitMs: number): void {
   const before = start.frame().world;
   const session = start.fork(before.now);
   const { fault, target } = trial;
@@ -77,7 +77,7 @@ function expectTruthfulIndicator(world: World, trials: readonly Trial[]): void {
 }
 
 describe('the failure test', () => {
-  it.each(designIds)('equals faults injected by hand in the %s design', (id) => {
+  it.each(designIds)('equals manually injected faults in the %s design', (id) => {
     const session = createDesignSession(id);
     const [{ world }, json] = [session.frame(), JSON.stringify(session.frame().world)];
     const trials = runAllTrials(world);
@@ -86,7 +86,7 @@ describe('the failure test', () => {
     expect(new Set(trials.map(({ target }) => JSON.stringify(target))).size).toBe(
       parts.reduce((a, b) => a + b, Object.keys(world.sites ?? {}).length),
     );
-    for (const trial of trials) expectSameByHand(session, trial, TRIAL_LIMIT_MS);
+    for (const trial of trials) expectSameInSession(session, trial, TRIAL_LIMIT_MS);
     expectTruthfulIndicator(world, trials);
   });
 
@@ -110,7 +110,7 @@ describe('the failure test', () => {
   });
 
   it.each(levels.filter(isChallenge).map((level) => [level.id, level] as const))(
-    'equals faults injected by hand in a reference design for %s',
+    'equals manually injected faults in a reference design for %s',
     (_id, level) => {
       for (const { design } of listReferenceDesigns(level).slice(0, INTERVAL === 1 ? undefined : 1)) {
         const built = buildDesign(level, design);
@@ -125,7 +125,7 @@ describe('the failure test', () => {
             (part.kind === 'device' && ['powerFeed', 'domainController'].includes(part.deviceKind)),
         );
         for (const failure of new Set([...delayed, ...sample(failures, 0)]))
-          expectSameByHand(session, runTrial(fork, failure, LONG_LIMIT_MS), LONG_LIMIT_MS);
+          expectSameInSession(session, runTrial(fork, failure, LONG_LIMIT_MS), LONG_LIMIT_MS);
       }
     },
   );

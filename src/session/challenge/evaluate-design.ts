@@ -1,9 +1,8 @@
 import type { Design, DesignScores, Reliability } from '#domain';
-import { invariant } from '#kernel';
+import { exhaust, invariant } from '#kernel';
 import type { CompiledLevel } from '#levels';
 import { type FailedPart, listFailures } from '../failure-test/list-failures.ts';
 import { runTrial, type Trial } from '../failure-test/run-trial.ts';
-import { runToCompletion } from '../script-runner.ts';
 import { getBill } from './bill.ts';
 import { buildDesign } from './build-design.ts';
 import { type DesignParts, getChallengeRules, isSiteLink, listDesignParts } from './design-parts.ts';
@@ -78,5 +77,5 @@ export function* evaluateDesignStepwise(
 }
 
 export function evaluateDesign(level: CompiledLevel, design: Design): DesignEvaluation {
-  return runToCompletion(evaluateDesignStepwise(level, design));
+  return exhaust(evaluateDesignStepwise(level, design));
 }

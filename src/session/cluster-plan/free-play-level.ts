@@ -1,8 +1,8 @@
 import type { Command, WorldSetup } from '#domain';
+import { hours } from '#kernel';
 import { type CompiledLevel, type CompiledScriptStep, consoleIds, levelHashOf } from '#levels';
 
-const HOUR_MS = 3_600_000;
-const DAY_MS = 24 * HOUR_MS;
+const DAY_MS = hours(24);
 
 /** The setup fields of a level in which nothing is planned and nothing must be achieved. */
 export const freePlayGoal = {
@@ -20,9 +20,9 @@ const toSetupSteps = (commands: readonly Command[]): readonly CompiledScriptStep
     // Likewise, service pack Setup must finish and restart its node before the next step.
     waitMs:
       command.type === 'setStorageGroupPaths' || commands[index - 1]?.type === 'installExchangeServicePack'
-        ? HOUR_MS
+        ? hours(1)
         : 0,
-    patienceMs: 2 * HOUR_MS,
+    patienceMs: hours(2),
     untilObjective: null,
     command,
   }));

@@ -1,4 +1,5 @@
 import { buildScoreReport, type World } from '#domain';
+import { exhaust } from '#kernel';
 import type { Session } from '../session-types.ts';
 import type { CounterfactualList, ExistingWeakness } from './counterfactual-types.ts';
 import { findWeaknessesBeforeOutages } from './existing-weaknesses.ts';
@@ -51,10 +52,7 @@ export function* computeCounterfactualsStepwise(
 
 /** Runs {@link computeCounterfactualsStepwise} to completion. */
 export function computeCounterfactuals(session: Session): CounterfactualList {
-  const search = computeCounterfactualsStepwise(session);
-  let step = search.next();
-  while (step.done !== true) step = search.next();
-  return step.value;
+  return exhaust(computeCounterfactualsStepwise(session));
 }
 
 /**

@@ -7,6 +7,7 @@ import {
   type ScoreReport,
   type UnsafeAct,
 } from '#domain';
+import { exhaust } from '#kernel';
 import { sumLoss } from '../scoring/allowances.ts';
 import { assessConduct } from '../scoring/assess-run.ts';
 import { isTest } from '../scoring/covered-tests.ts';
@@ -209,10 +210,7 @@ export function findMistakesStepwise(session: Session): Search<readonly Mistake[
 
 /** Runs {@link findMistakesStepwise} to completion. */
 export function findMistakes(session: Session): readonly Mistake[] {
-  const search = findMistakesStepwise(session);
-  let step = search.next();
-  while (step.done !== true) step = search.next();
-  return step.value;
+  return exhaust(findMistakesStepwise(session));
 }
 
 /** Whether a mistake accounts for most of the downtime above par, so that slow diagnosis is not to blame. */
