@@ -2,7 +2,7 @@ import { type Command, type CommandType, type DesignSheet, parseCommand } from '
 import { err, ok, type Result } from '#kernel';
 import type { DesignProblem } from './design-problem.ts';
 
-/** The commands that change settings. Others would bypass the bill, or change the placement or the users. */
+/** The commands that change settings. Others would bypass the bill or the design sheet, or change the users. */
 const settingCommands: ReadonlySet<string> = new Set<CommandType>([
   'setGroupProperties',
   'setResourceProperties',
@@ -10,7 +10,6 @@ const settingCommands: ReadonlySet<string> = new Set<CommandType>([
   'storeProperties',
   'setNetworkProperties',
   'setNetworkPriority',
-  'setQuorum',
   'configureConnection',
   'setConnectionEnabled',
   'setBindingOrder',

@@ -119,9 +119,11 @@ describe('the build', () => {
     expect(buildDesign(office, design)).toMatchObject({ error: [{ consoleChange: 1 }] });
   });
 
-  it('rejects a console change that would bypass the bill', () => {
-    const cable: Command = { type: 'connectCable', cableKind: 'power', from: 'FEED1/out4', to: 'NODE1/psu2' };
-    expect(buildDesign(office, createDesignWith(office, {}, withConsoleChanges(cable)))).toMatchObject({
+  it.each<[string, Command]>([
+    ['bill', { type: 'connectCable', cableKind: 'power', from: 'FEED1/out4', to: 'NODE1/psu2' }],
+    ['quorum model', { type: 'setQuorum', resource: 'Disk S:' }],
+  ])('rejects a console change that would bypass the %s', (_, change) => {
+    expect(buildDesign(office, createDesignWith(office, {}, withConsoleChanges(change)))).toMatchObject({
       error: [{ reason: 'design.notASetting', consoleChange: 0 }],
     });
   });
