@@ -6,6 +6,8 @@ export interface LmsStatus {
   readonly line: 'none' | 'ungraded' | 'sending' | 'arrived' | 'waiting';
   /** Whether the run is too large for the LMS to store. */
   readonly isLong: boolean;
+  /** Whether the LMS has room for only the current and best designs of a challenge. */
+  readonly isCondensed: boolean;
   /** Whether a run from an earlier visit cannot be resumed. */
   readonly isForeign: boolean;
   /** The attempt's result in the LMS, including anything that is being sent. */
@@ -17,6 +19,7 @@ export interface LmsStatus {
 export const lmsStatusStore = createStore<LmsStatus>({
   line: 'arrived',
   isLong: false,
+  isCondensed: false,
   isForeign: false,
   result: { grade: 0, status: 'incomplete' },
   run: null,

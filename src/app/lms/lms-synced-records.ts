@@ -59,13 +59,15 @@ export class LmsSyncedRecords {
 
   /**
    * Returns the records packed for the suspend data, most important first. `required` lists the runs needed
-   * to resume, with null for any that cannot be packed.
+   * to resume, with null for any that cannot be packed. `isCondensed` is true if the latest run is a challenge
+   * whose editing history was left out.
    *
    * @param space the number of characters that are available for the parts and their separators
    */
   packed(space: number): {
     readonly parts: readonly string[];
     readonly required: readonly (string | null)[];
+    readonly isCondensed: boolean;
   } {
     const runs = this.runs().filter(([key]) => !this.unreadable.has(key));
     const others = [...this.records]
@@ -84,6 +86,7 @@ export class LmsSyncedRecords {
     return {
       parts: [...chosen.values(), ...this.unreadable.values()],
       required: required.map(([key]) => chosen.get(key) ?? null),
+      isCondensed: runs.slice(0, 1).some(([key, { packed }]) => chosen.get(key) !== packed?.[0]),
     };
   }
 

@@ -38,7 +38,13 @@ export async function openLmsSyncedStore(lmsPackage: LmsPackageConfig): Promise<
   const { exam, passMark, isOneSitting = false } = lmsPackage;
   const { mode, recorded } = connection ?? NO_CONNECTION;
   lmsLaunch.set({ mode, recorded, isOneSitting });
-  updateLmsStatus({ line: stateOf(connection), isLong: false, isForeign: false, result: recorded });
+  updateLmsStatus({
+    line: stateOf(connection),
+    isLong: false,
+    isCondensed: false,
+    isForeign: false,
+    result: recorded,
+  });
   if (exam !== null) setPassMark(connection?.adoptPassMark(passMark) ?? passMark);
   const store =
     connection === null
@@ -82,12 +88,13 @@ async function syncAttempt(
     const header = { writer, attempt: attempt.id, isUnscored, reported: interactions.reported };
     const serialize = (parts: readonly string[]) =>
       serializeSuspendData({ ...header, parts }, connection.limit);
-    const { parts, required } = records.packed(connection.limit - serialize([]).text.length);
+    const { parts, required, isCondensed } = records.packed(connection.limit - serialize([]).text.length);
     const { text, left } = serialize(parts);
     sentAt = performance.now();
     connection.send(result, text);
     updateLmsStatus({
       isLong: required.some((run) => run === null || left.includes(run)) || !connection.isSuspendDataSaved,
+      isCondensed,
     });
   };
 

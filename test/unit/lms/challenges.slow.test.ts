@@ -45,7 +45,11 @@ it('a challenge keeps its designs in SCORM 1.2 after a long editing history', as
   const move = async (session: Session, credit: 'new' | 'resumed') => {
     const [here, there] = [new MockBrowser(), new MockBrowser()];
     await savePackageRun(await here.open(activity, content), session, credit);
-    expect(lmsStatusStore.get().isLong).toBe(false);
+    expect(lmsStatusStore.get()).toMatchObject({
+      isLong: false,
+      isCondensed: true,
+      result: { status: 'passed', isResumable: credit === 'new' },
+    });
     await here.dispatch('pagehide');
     const run = await readCurrentRun(await there.open(activity, content), id);
     await there.dispatch('pagehide');
@@ -63,7 +67,7 @@ it('a challenge keeps its designs in SCORM 1.2 after a long editing history', as
   const resumed = await move(session, 'new');
   expect(describe(resumed)).toEqual(describe(session));
   expect(resumed.log()).toHaveLength(3);
-  expect(activity.result.score).toBe('100');
+  expect(activity.result).toEqual({ score: '100', status: 'incomplete' });
 
   addLongHistory(resumed);
   resumed.submit({ type: 'submitDesign', attempt: 1 });
