@@ -24,7 +24,7 @@ export function BillTable({ bench: { session, design, rules, world } }: { readon
   ];
   return (
     <>
-      <table className="challenge-table">
+      <table className="data-table challenge-table">
         <caption>{t('bill.title')}</caption>
         <tbody>
           {lines.map((line) => (

@@ -1,6 +1,7 @@
 import type { Command, Device, Port, PortId, World } from '#domain';
-import { findSiteOfRack, listDevicePorts, rows } from '#domain/selectors';
-import { listDevicesByRole, listFreeSlots, suppliesPower } from './purchases.ts';
+import { findCableAtPort, findSiteOfRack, listDevicePorts, rows } from '#domain/selectors';
+import { isPowerSource, isSwitchOrHub } from '../play/parts/device-kinds.ts';
+import { listDevicesByRole, listFreeSlots } from './purchases.ts';
 
 /** A device to which a port can be connected, and the port that the cable would use there. */
 export interface CableTarget {
@@ -17,11 +18,20 @@ export interface PortCabling {
   readonly targets: readonly CableTarget[];
 }
 
+/** A device that can be connected to a switch or a power source. */
+export interface Consumer {
+  readonly device: Device;
+  /** The device's ports that are connected to it now. */
+  readonly connected: readonly PortId[];
+}
+
 export interface DeviceCabling {
   readonly device: Device;
   readonly ports: readonly PortCabling[];
   /** The free outlets of a power source, or the free data ports of a switch. Null for other devices. */
   readonly freePorts: number | null;
+  /** Empty unless the device is a switch or a power source. */
+  readonly consumers: readonly Consumer[];
   /** A similar device whose cabling can be copied to this one. */
   readonly template: Device | undefined;
   /** A similar device whose cabling cannot be copied, because it is at another site. */
@@ -32,15 +42,15 @@ const listedPortKinds: readonly Port['portKind'][] = ['rj45', 'fc', 'scsi', 'inl
 
 type Peers = ReadonlyMap<PortId, Port | undefined>;
 
-const forwardsData = ({ deviceKind }: Device): boolean =>
-  ['lanSwitch', 'hub', 'fcSwitch', 'fcHub'].includes(deviceKind);
+/** Whether the device exists to connect others, as a switch or a power source does. */
+const isDistributor = (device: Device): boolean => isSwitchOrHub(device) || isPowerSource(device);
 
 const localName = ({ id }: Port): string => id.slice(id.indexOf('/'));
 
 /** A switch lists only its links to other switches. Two computers can share only a crossover cable. */
 function isUsefulPair(device: Device, { portKind }: Port, other: Device): boolean {
-  if (portKind === 'inlet' || forwardsData(other)) return true;
-  if (forwardsData(device)) return false;
+  if (portKind === 'inlet' || isSwitchOrHub(other)) return true;
+  if (isSwitchOrHub(device)) return false;
   if (device.deviceKind === 'storageArray' || other.deviceKind === 'storageArray') return true;
   return portKind === 'rj45' && device.deviceKind === 'server' && other.deviceKind === 'server';
 }
@@ -59,7 +69,7 @@ function listTargets(
     if (other === device || !isUsefulPair(device, port, other) || (isSiteLink && kind === 'outlet'))
       return [];
     const free = listDevicePorts(world, other).filter((one) => one.portKind === kind && !peers.has(one.id));
-    const counterpart = forwardsData(other)
+    const counterpart = isSwitchOrHub(other)
       ? undefined
       : free.find((one) => localName(one) === localName(port));
     const chosen = counterpart ?? free[0];
@@ -72,20 +82,61 @@ function listEditablePorts(world: World, device: Device, peers: Peers): readonly
   const ports = listedPortKinds.flatMap((kind) =>
     listDevicePorts(world, device).filter(({ portKind }) => portKind === kind),
   );
-  if (!forwardsData(device)) return ports;
+  if (!isSwitchOrHub(device)) return ports;
   const firstFree = ports.find(({ id, portKind }) => portKind !== 'inlet' && !peers.has(id));
   return ports.filter((port) => {
     const peer = peers.get(port.id);
     const other = peer === undefined ? undefined : world.entities.device[peer.device];
-    return port.portKind === 'inlet' || port === firstFree || (other !== undefined && forwardsData(other));
+    return port.portKind === 'inlet' || port === firstFree || (other !== undefined && isSwitchOrHub(other));
   });
+}
+
+/** Returns the ports of a switch or power source that serve other devices, and the matching ones of a consumer. */
+function listMatchingPorts(world: World, source: Device, consumer: Device) {
+  const offered = listDevicePorts(world, source).filter(({ portKind }) => portKind !== 'inlet');
+  const kind = isPowerSource(source) ? 'inlet' : offered[0]?.portKind;
+  return { offered, matching: listDevicePorts(world, consumer).filter(({ portKind }) => portKind === kind) };
+}
+
+/** Omits site links and cables between two switches or two power sources, which are chosen port by port. */
+function listConsumers(
+  world: World,
+  devices: readonly Device[],
+  source: Device,
+  peers: Peers,
+): readonly Consumer[] {
+  if (!isDistributor(source)) return [];
+  const hasSameRole = isPowerSource(source) ? isPowerSource : isSwitchOrHub;
+  const site = findSiteOfRack(world, source.rack);
+  return devices.flatMap((device) => {
+    const { matching } = listMatchingPorts(world, source, device);
+    if (hasSameRole(device) || matching.length === 0 || findSiteOfRack(world, device.rack) !== site)
+      return [];
+    return {
+      device,
+      connected: matching.flatMap(({ id }) => (peers.get(id)?.device === source.id ? id : [])),
+    };
+  });
+}
+
+/** Pairs the consumer's first free port with that of the switch or power source. Null if either has none. */
+export function planConsumerCable(
+  world: World,
+  source: Device,
+  consumer: Device,
+): readonly [PortId, PortId] | null {
+  const { offered, matching } = listMatchingPorts(world, source, consumer);
+  const [from, to] = [matching, offered].map((ports) =>
+    ports.find(({ id }) => findCableAtPort(world, id) === undefined),
+  );
+  return from === undefined || to === undefined ? null : [from.id, to.id];
 }
 
 /** Prefers the nearest earlier device of the same model, so that each server follows its predecessor. */
 function findTemplate(world: World, devices: readonly Device[], device: Device, peers: Peers) {
   const countCables = ({ ports }: Device) => ports.filter((port) => peers.has(port)).length;
   const similar = devices
-    .slice(0, forwardsData(device) || suppliesPower(device) ? 0 : devices.indexOf(device))
+    .slice(0, isDistributor(device) ? 0 : devices.indexOf(device))
     .filter((other) => other.model === device.model && countCables(other) > countCables(device));
   const site = findSiteOfRack(world, device.rack);
   const template = similar.findLast((other) => findSiteOfRack(world, other.rack) === site);
@@ -113,9 +164,10 @@ export function listDeviceCabling(world: World): readonly DeviceCabling[] {
     return {
       device,
       ports: ports.filter(
-        ({ port, targets }) => !forwardsData(device) || port.portKind === 'inlet' || targets.length > 0,
+        ({ port, targets }) => !isSwitchOrHub(device) || port.portKind === 'inlet' || targets.length > 0,
       ),
-      freePorts: forwardsData(device) || suppliesPower(device) ? free.length : null,
+      freePorts: isDistributor(device) ? free.length : null,
+      consumers: listConsumers(world, devices, device, peers),
       ...findTemplate(world, devices, device, peers),
     };
   });

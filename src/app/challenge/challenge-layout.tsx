@@ -15,7 +15,7 @@ import { Dialogs } from '../play/room-panels.tsx';
 import { ActionFeedback } from '../play/room-screen.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
 import { StorageWarning } from '../saves/storage-warning.tsx';
-import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { DialogCloseActions, ModalDialog } from '../shell/confirm-dialog.tsx';
 import { ErrorBoundary } from '../shell/error-boundary.tsx';
 import { NewBuildNotice } from '../shell/new-build-notice.tsx';
 import { useMinWidth } from '../shell/use-min-width.ts';
@@ -31,13 +31,14 @@ import { SubmitDialog } from './submit-dialog.tsx';
 import { TestResults } from './test-results.tsx';
 import { type Attempts, useAttempts, useBestAttemptMark } from './use-attempts.ts';
 import { useChallengeKeys } from './use-challenge-keys.ts';
-import { editingTabs, type Tab, useWorkTabs } from './use-work-tabs.ts';
+import { type Tab, tabs, useWorkTabs } from './use-work-tabs.ts';
 import { useWorkbench, type Workbench } from './workbench.ts';
 import { YourDesigns } from './your-designs.tsx';
+import '../shell/data-table.css';
 import './challenge.css';
 import './challenge-pages.css';
 
-/** In a narrower window, the results are a tab instead of a column. */
+/** In a narrower window, the results appear only on their own tab. */
 const TWO_COLUMNS_MIN_WIDTH = 900;
 
 /** Tracks the trial that is being watched, and highlights its part in the racks of the design. */
@@ -59,7 +60,7 @@ function useWatchedTrial({ session }: Workbench, { test }: Attempts) {
 
 /** The play screen of a design challenge: the design on the left, and its test results on the right. */
 export function ChallengeLayout(props: GameLayoutProps) {
-  const { t } = useTranslation(['challenge', 'room']);
+  const { t } = useTranslation('challenge');
   const { game } = props;
   const { session } = game;
   const bench = useWorkbench(session);
@@ -87,10 +88,7 @@ export function ChallengeLayout(props: GameLayoutProps) {
           label={t('tabs.label')}
           value={tab}
           onChange={setTab}
-          segments={[...editingTabs, ...(isWide ? [] : (['results'] as const))].map((id) => ({
-            id,
-            label: t(`tabs.${id}`),
-          }))}
+          segments={tabs.map((id) => ({ id, label: t(`tabs.${id}`) }))}
         />
         <div className="challenge-tools">
           <SmallButton onClick={() => setDialog('briefing')}>{t('top.brief')}</SmallButton>
@@ -180,17 +178,13 @@ function Pane(props: { readonly name: string; readonly isHidden?: boolean; reado
 }
 
 function HintsDialog({ game, onClose }: { readonly game: Game; readonly onClose: () => void }) {
-  const { t } = useTranslation(['challenge', 'app']);
+  const { t } = useTranslation('challenge');
   return (
     <ModalDialog title={t('top.hints')} onClose={onClose}>
       <div className="challenge-hints">
         <ObjectivesPanel game={game} onBriefing={onClose} />
       </div>
-      <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={onClose}>
-          {t('app:shell.close')}
-        </button>
-      </div>
+      <DialogCloseActions onClose={onClose} />
     </ModalDialog>
   );
 }

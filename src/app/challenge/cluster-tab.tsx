@@ -16,23 +16,27 @@ const noDock: ClusterDock = { isAvailable: false, placement: 'none', toggle: () 
 
 /** The built cluster with its cluster view and consoles. */
 export function ClusterTab({ bench }: { readonly bench: Workbench }) {
-  const { t } = useTranslation('challenge');
+  const { t } = useTranslation(['challenge', 'design-results']);
   const built = useBuiltCluster(bench);
   if (built?.ok) return <RunningCluster game={built.value} />;
   return (
     <div className="challenge-page">
       <div className="challenge-section">
         <p className="challenge-status" role="status">
-          {t(built === null ? 'building' : 'results.notBuilt')}
+          {t(built === null ? 'design-results:building' : 'results.notBuilt')}
         </p>
-        {built === null ? <progress aria-label={t('building')} /> : <ProblemList problems={built.error} />}
+        {built === null ? (
+          <progress aria-label={t('design-results:building')} />
+        ) : (
+          <ProblemList problems={built.error} />
+        )}
       </div>
     </div>
   );
 }
 
 function RunningCluster({ game }: { readonly game: Game }) {
-  const { t } = useTranslation(['challenge', 'room']);
+  const { t } = useTranslation('challenge');
   const world = useThrottledWorld(game.session);
   const [node, setNode] = useState<string | null>(null);
   return (

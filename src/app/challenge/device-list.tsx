@@ -7,8 +7,10 @@ import { translate } from '#i18n';
 import { ToneIcon } from '#ui';
 import { getMarkedHardwareStore } from '../game/selection.ts';
 import { plugInCable, submitWithFeedback, unplugCable } from '../rack-room/hardware-commands.ts';
+import { showNotice } from '../rack-room/notices.ts';
 import { formatDollars } from '../shell/design-scores-text.ts';
 import { type DeviceCabling, listDeviceCabling, listMissingCards, type PortCabling } from './cabling.ts';
+import { ConsumerList } from './consumer-list.tsx';
 import { keepFocusInSection, SelectField, SmallButton } from './controls.tsx';
 import { listFreeSlots, planCardPurchase } from './purchases.ts';
 import type { Workbench } from './workbench.ts';
@@ -48,15 +50,26 @@ export function DeviceList(props: {
       )}
       <ul className="challenge-device-list">
         {entries.map((entry) => (
-          <DeviceEntry key={entry.device.id} bench={bench} entry={entry} />
+          <DeviceEntry
+            key={entry.device.id}
+            bench={bench}
+            entry={entry}
+            followers={entries.flatMap(({ device, template }) => (template === entry.device ? device : []))}
+          />
         ))}
       </ul>
     </section>
   );
 }
 
-function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly entry: DeviceCabling }) {
-  const { t } = useTranslation(['challenge', 'room']);
+function DeviceEntry(props: {
+  readonly bench: Workbench;
+  readonly entry: DeviceCabling;
+  /** The devices that have this one as their template. */
+  readonly followers: readonly Device[];
+}) {
+  const { t } = useTranslation('challenge');
+  const { bench, entry } = props;
   const { session, world, rules } = bench;
   const { device, template, remoteTwin, freePorts } = entry;
   const { name } = device;
@@ -100,7 +113,9 @@ function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly ent
       </div>
       <p className="challenge-note">{details.filter(Boolean).join(' · ')}</p>
       <div className="challenge-device-body" tabIndex={-1}>
-        {template !== undefined && <CopyButton bench={bench} template={template} device={device} />}
+        {template !== undefined && (
+          <CopyButton bench={bench} template={template} targets={[device]} side="from" />
+        )}
         {remoteTwin !== undefined && (
           <p className="challenge-note">{t('devices.otherSite', { from: remoteTwin.name })}</p>
         )}
@@ -110,6 +125,10 @@ function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly ent
             <PortField key={cabling.port.id} bench={bench} device={device} cabling={cabling} />
           ))}
         </div>
+        {entry.consumers.length > 0 && (
+          <ConsumerList bench={bench} source={device} consumers={entry.consumers} />
+        )}
+        <CopyButton bench={bench} template={device} targets={props.followers} side="to" />
       </div>
     </li>
   );
@@ -118,22 +137,36 @@ function DeviceEntry({ bench, entry }: { readonly bench: Workbench; readonly ent
 function CopyButton(props: {
   readonly bench: Workbench;
   readonly template: Device;
-  readonly device: Device;
+  readonly targets: readonly Device[];
+  /** The side that the text names. The button is on the card of the other side. */
+  readonly side: 'from' | 'to';
 }) {
   const { t } = useTranslation('challenge');
   const { session } = props.bench;
-  const names = { from: props.template.name, to: props.device.name };
-  const cards = listMissingCards(props.template, props.device);
-  const command = { type: 'copyCabling', ...names } as const;
-  if (cards.length === 0 && !session.query(command).ok) return null;
-  const text = t(cards.length === 0 ? 'devices.copy' : 'devices.copyWithCards', names);
+  const { template, side } = props;
+  const plans = props.targets
+    .map((target) => ({
+      cards: listMissingCards(template, target),
+      command: { type: 'copyCabling', from: template.name, to: target.name } as const,
+    }))
+    .filter(({ cards, command }) => cards.length > 0 || session.query(command).ok);
+  if (plans.length === 0) return null;
+  const names = { from: template.name, to: plans.map(({ command }) => command.to).join(', ') };
+  const text = t(
+    `devices.${plans.some(({ cards }) => cards.length > 0) ? 'copyWithCards' : 'copy'}.${side}`,
+    names,
+  );
   const copy = () => {
     keepFocusInSection();
-    for (const card of cards) submitWithFeedback(session, card);
-    submitWithFeedback(session, command, () => t('devices.copied', names));
+    for (const { cards, command } of plans) {
+      if (!cards.every((card) => submitWithFeedback(session, card).ok)) return;
+      // The switches and power sources can run out of ports before the last device.
+      if (session.query(command).ok) session.submit(command);
+    }
+    showNotice('done', t('devices.copied', names));
   };
   return (
-    <SmallButton label={`${names.to}: ${text}`} onClick={copy}>
+    <SmallButton label={`${side === 'from' ? names.to : names.from}: ${text}`} onClick={copy}>
       {text}
     </SmallButton>
   );

@@ -21,7 +21,7 @@ const SANDBOX = { screen: 'sandbox', design: CHALLENGE_DESIGN } as const;
 
 /** Starts a sandbox run of a design. Its save contains the built level, so the run needs nothing else. */
 export function OpenInSandboxButton({ game, design }: { readonly game: Game; readonly design: Design }) {
-  const { t, i18n } = useTranslation('challenge');
+  const { t, i18n } = useTranslation(['challenge', 'design-results']);
   const services = useServices();
   const [isBuilding, setBuilding] = useState(false);
   if (!game.isOwn || game.isExam || !canOpenRoute(SANDBOX)) return null;
@@ -48,7 +48,7 @@ export function OpenInSandboxButton({ game, design }: { readonly game: Game; rea
   };
   return (
     <SmallButton isDisabled={isBuilding} onClick={() => void open()}>
-      {t(isBuilding ? 'building' : 'sandbox.open')}
+      {t(isBuilding ? 'design-results:building' : 'sandbox.open')}
     </SmallButton>
   );
 }

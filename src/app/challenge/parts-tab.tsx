@@ -169,7 +169,7 @@ function OtherRates({ bench: { world, rules } }: { readonly bench: Workbench }) 
     ...others.map((kind) => [t(`rates.${kind}`), catalog[kind]] as const),
   ];
   return (
-    <table className="challenge-table">
+    <table className="data-table challenge-table">
       <caption>{t('rates.title')}</caption>
       <thead>
         <tr>

@@ -1,11 +1,9 @@
 import type { Command, Device, ShelfDevice, World } from '#domain';
 import { listFreeRackPositions, rows } from '#domain/selectors';
+import { isPowerSource } from '../play/parts/device-kinds.ts';
 import { findFreeDeviceName, getDeviceNamePrefix } from '../play/parts/device-names.ts';
 
-export type CommandOf<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
-
-export const suppliesPower = ({ deviceKind }: Pick<Device, 'deviceKind'>): boolean =>
-  ['powerFeed', 'powerStrip', 'ups'].includes(deviceKind);
+type CommandOf<Type extends Command['type']> = Extract<Command, { readonly type: Type }>;
 
 /**
  * Names and places a new device: power sources at the bottom of the rack, and everything else at the top.
@@ -18,10 +16,9 @@ export function planPurchase(
 ): CommandOf<'placeDevice'> | null {
   const free = listFreeRackPositions(world, part);
   const positions = free.filter((position) => position.rack === (rack ?? free[0]?.rack));
-  const position = positions.at(suppliesPower(part) ? -1 : 0);
+  const position = positions.at(isPowerSource(part) ? -1 : 0);
   if (position === undefined) return null;
-  // The customer's devices are numbered without a hyphen, as in FEED1.
-  const name = findFreeDeviceName(world, getDeviceNamePrefix(part).replace(/-$/, ''));
+  const name = findFreeDeviceName(world, getDeviceNamePrefix(part));
   return { type: 'placeDevice', model: part.model, name, ...position };
 }
 

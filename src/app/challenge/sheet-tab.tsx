@@ -105,7 +105,7 @@ function Owners(props: {
         options={toOptions([...new Set([...nodes, plan.activeNode])])}
         onChange={(node) => onChange(withActiveNode(plan, node))}
       />
-      <fieldset className="challenge-standbys">
+      <fieldset className="challenge-checks">
         <legend>
           <span className="u-hidden">{name} </span>
           {t(candidates.length === 0 ? 'sheet.noStandby' : 'sheet.standbyNodes')}

@@ -5,6 +5,7 @@ import { PrintReportButton } from '../design-results/print-report-button.tsx';
 import { ProblemList } from '../design-results/problem-list.tsx';
 import { RatedTrials } from '../design-results/rated-trials.tsx';
 import type { ControlledDesignTest } from '../design-results/use-design-test.ts';
+import { countTrials } from '../failure-test/trial-text.ts';
 import { keepFocusInSection, SmallButton } from './controls.tsx';
 import type { Attempts } from './use-attempts.ts';
 import type { Workbench } from './workbench.ts';
@@ -18,7 +19,7 @@ interface Selection {
 export function TestResults(props: Selection & { readonly bench: Workbench; readonly attempts: Attempts }) {
   const { t } = useTranslation(['challenge', 'failure-test']);
   const { test, shown, isOutdated } = props.attempts;
-  const size = props.bench.session.query({ type: 'testDesign' });
+  const verdict = props.bench.session.query({ type: 'testDesign' });
   const world = test?.states[0]?.fork;
   return (
     <section className="app-card challenge-card" aria-label={t('failure-test:title')} tabIndex={-1}>
@@ -38,7 +39,7 @@ export function TestResults(props: Selection & { readonly bench: Workbench; read
       </div>
       {isOutdated && <p className="app-notice">{t('results.outdated')}</p>}
       <Status test={test} />
-      {!size.ok && size.reason === 'design.tooLarge' && <ProblemList problems={[size]} />}
+      {!verdict.ok && verdict.reason === 'design.tooLarge' && <ProblemList problems={[verdict]} />}
       {test !== null && test.problems.length > 0 && <ProblemList problems={test.problems} />}
       {test !== null && <LargestRiskNote test={test} />}
       {test !== null && world !== undefined && (
@@ -61,9 +62,9 @@ function TestButton({ test }: { readonly test: ControlledDesignTest }) {
 
 /** Screen readers announce only the final result. */
 function Status({ test }: { readonly test: ControlledDesignTest | null }) {
-  const { t } = useTranslation(['challenge', 'failure-test']);
+  const { t } = useTranslation(['challenge', 'design-results', 'failure-test']);
   const { status, trials = [], total = 0, problems = [] } = test ?? {};
-  const counts = { done: trials.length, total, recovered: trials.filter((one) => one.recovered).length };
+  const counts = countTrials(trials, total);
   const describeEnd = () => {
     if (status === undefined || status === 'running') return null;
     if (status === 'canceled' && total === 0) return t('results.buildCanceled');
@@ -75,7 +76,7 @@ function Status({ test }: { readonly test: ControlledDesignTest | null }) {
       {status === undefined && <span className="challenge-note">{t('results.empty')}</span>}
       {status === 'running' && (
         <label>
-          {total === 0 ? t('building') : t('failure-test:progress', counts)}
+          {total === 0 ? t('design-results:building') : t('failure-test:progress', counts)}
           <progress max={total || undefined} value={total === 0 ? undefined : trials.length} />
         </label>
       )}

@@ -2,8 +2,8 @@ import { type RefObject, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import type { RatedTrial } from '#session';
 
-export const editingTabs = ['rack', 'parts', 'sheet', 'cluster'] as const;
-export type Tab = (typeof editingTabs)[number] | 'results';
+export const tabs = ['rack', 'parts', 'sheet', 'cluster', 'results'] as const;
+export type Tab = (typeof tabs)[number];
 
 /** Tracks the selected tab. A playback opens on the Cluster tab, and returns to the tab that it came from. */
 export function useWorkTabs(
@@ -11,10 +11,9 @@ export function useWorkTabs(
   isWide: boolean,
   watched: { readonly trial: RatedTrial | null; readonly setChosen: (trial: RatedTrial | null) => void },
 ) {
-  const [chosenTab, setTab] = useState<Tab>('rack');
-  const tab: Tab = isWide && chosenTab === 'results' ? 'rack' : chosenTab;
+  const [tab, setTab] = useState<Tab>('rack');
   const tabBeforePlayback = useRef(tab);
-  // The control that leads to another tab disappears with its own.
+  // The focused control disappears with its tab, so the focus moves to the main region.
   const goTo = (next: Tab) => {
     setTab(next);
     root.current?.querySelector('main')?.focus();

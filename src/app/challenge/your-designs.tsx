@@ -3,7 +3,7 @@ import type { ChallengeRules } from '#domain';
 import { awardDesignMedal } from '#session';
 import { AttemptsPlot } from '../design-results/attempts-plot.tsx';
 import { submitWithFeedback } from '../rack-room/hardware-commands.ts';
-import { formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
+import { formatDesignScores } from '../shell/design-scores-text.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
 import { SmallButton } from './controls.tsx';
 import type { Attempts, ScoredAttempt } from './use-attempts.ts';
@@ -44,15 +44,13 @@ export function YourDesigns({ bench, attempts }: { readonly bench: Workbench; re
 }
 
 export function AttemptSummary(props: { readonly attempt: ScoredAttempt; readonly rules: ChallengeRules }) {
-  const { t } = useTranslation('challenge');
+  const { t } = useTranslation(['challenge', 'design-results']);
   const { number, scores } = props.attempt;
   return (
     <>
       <span className="challenge-attempt-text">
-        <strong>{t('designs.name', { number })}</strong>{' '}
-        {scores === undefined
-          ? t('top.untested')
-          : `${formatDollars(scores.cost)} · ${formatDowntime(scores.downtimeMinutes)}`}
+        <strong>{t('design-results:attempt', { number })}</strong>{' '}
+        {scores === undefined ? t('top.untested') : formatDesignScores(scores)}
       </span>{' '}
       {scores !== undefined && <MedalBadge medal={awardDesignMedal(props.rules, scores)} />}
     </>

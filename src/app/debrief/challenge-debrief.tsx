@@ -4,19 +4,20 @@ import { type DesignScores, findCountedAttempt, getChallengeState, type Medal } 
 import { awardDesignMedal, getChallengeRules, type RatedTrial, type Session } from '#session';
 import { AttemptsPlot } from '../design-results/attempts-plot.tsx';
 import { MedalLimits } from '../design-results/challenge-brief.tsx';
+import { continueChallenge } from '../design-results/continue-challenge.ts';
 import { describeCountedDesign, explainMedal } from '../design-results/design-verdict.ts';
 import { findTrialWorld } from '../design-results/largest-risk.ts';
 import { LargestRiskNote } from '../design-results/largest-risk-note.tsx';
 import { PrintReportButton } from '../design-results/print-report-button.tsx';
 import { ProblemList } from '../design-results/problem-list.tsx';
 import { RatedTrials } from '../design-results/rated-trials.tsx';
-import { continueChallenge } from '../design-results/retry-challenge.ts';
 import {
   type ControlledDesignTest,
   useDesignScores,
   useDesignTest,
 } from '../design-results/use-design-test.ts';
 import { FailureWatch } from '../failure-test/failure-watch.tsx';
+import { countTrials } from '../failure-test/trial-text.ts';
 import { activateSession, getResumeRoute } from '../game/active-game.ts';
 import { findGradedDesign } from '../game/design-tests.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
@@ -201,7 +202,7 @@ function TestStatus({ test }: { readonly test: ControlledDesignTest }) {
   const { t } = useTranslation(['design-results', 'failure-test']);
   if (test.problems.length > 0) return <ProblemList problems={test.problems} />;
   if (test.status === 'finished') return <LargestRiskNote test={test} />;
-  const counts = { done: test.trials.length, total: test.total };
+  const counts = countTrials(test.trials, test.total);
   const isRunning = test.status === 'running';
   return (
     <div className="failure-status">
@@ -230,7 +231,7 @@ function Failures({ session, test }: { readonly session: Session; readonly test:
   const fork = selected && findTrialWorld(test, selected);
   return (
     <Card id="failures" title={t('title')}>
-      <p>{t('summary', { total: trials.length, recovered: trials.filter((one) => one.recovered).length })}</p>
+      <p>{t('summary', countTrials(trials))}</p>
       <div className="debrief-failures">
         <RatedTrials world={world} trials={trials} selected={selected} onSelect={setSelected} />
       </div>

@@ -4,6 +4,7 @@ import type { CompiledLevel } from '#levels';
 import { getChallengeRules, listDesignMedalLimits } from '#session';
 import { formatAvailability, formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
+import '../shell/data-table.css';
 import './design-results.css';
 
 interface Props {
@@ -35,7 +36,7 @@ export function ChallengeRequirements({ level }: Props) {
   ];
   return (
     <div className="design-stack">
-      <table className="design-table">
+      <table className="data-table">
         <tbody>
           {(['users', 'sites', 'budget', 'target', 'availability'] as const).map((fact) => (
             <tr key={fact}>
@@ -56,7 +57,7 @@ export function ChallengeRequirements({ level }: Props) {
 export function MedalLimits({ level }: Props) {
   const { t } = useTranslation('design-results');
   return (
-    <table className="design-table">
+    <table className="data-table">
       <thead>
         <tr>
           <th scope="col">{t('brief.medal')}</th>

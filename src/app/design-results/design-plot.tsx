@@ -1,14 +1,21 @@
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import { formatDollars, formatDowntime, formatMinutes } from '../shell/design-scores-text.ts';
+import type { ChallengeRules } from '#domain';
+import { awardDesignMedal } from '#session';
+import {
+  formatDesignScores,
+  formatDollars,
+  formatDowntime,
+  formatMinutes,
+} from '../shell/design-scores-text.ts';
 import { useElementSize } from '../shell/use-element-size.ts';
 import {
   layOutPlot,
   type PlacedPoint,
-  type PlotGoal,
   type PlotLayout,
   type PlotPoint,
 } from './plot-layout.ts';
+import '../shell/data-table.css';
 import './design-results.css';
 
 /** The outline of each kind of point, centered on the origin. The current design shows behind any other point. */
@@ -23,13 +30,13 @@ const shapes: Readonly<Record<PlotPoint['kind'], string>> = {
 const BASE_FONT_SIZE = 13;
 
 interface DesignPlotProps {
-  readonly goal: PlotGoal;
+  readonly goal: ChallengeRules;
   /** Attempts are joined by a line in this order. */
   readonly points: readonly PlotPoint[];
 }
 
-const meetsBrief = ({ budget, targetMinutes }: PlotGoal, { scores }: PlotPoint): boolean =>
-  scores.downtimeMinutes !== null && scores.downtimeMinutes <= targetMinutes && scores.cost <= budget;
+const meetsBrief = (goal: ChallengeRules, { scores }: PlotPoint): boolean =>
+  awardDesignMedal(goal, scores) === 'gold';
 
 /** Plots cost against expected downtime. Set `--design-plot-height` and the font size to scale it. */
 export function DesignPlot({ goal, points }: DesignPlotProps) {
@@ -117,7 +124,7 @@ function Points({
       <polyline className="design-plot-trail" points={trail.map(({ x, y }) => `${x},${y}`).join(' ')} />
       {points.map(({ id, kind, x, y, label, scores, labelBox: box, isOffScale }) => (
         <g key={id}>
-          <title>{`${label}: ${formatDollars(scores.cost)}, ${formatDowntime(scores.downtimeMinutes)}`}</title>
+          <title>{`${label}: ${formatDesignScores(scores)}`}</title>
           {box && (
             <line
               className="design-plot-axis"
@@ -154,7 +161,7 @@ function PointTable({ goal, points }: DesignPlotProps) {
   return (
     <details>
       <summary>{t('plot.table')}</summary>
-      <table className="design-table">
+      <table className="data-table">
         <thead>
           <tr>
             <th scope="col">{t('design')}</th>

@@ -3,12 +3,12 @@ import type { Design, DesignScores, World } from '#domain';
 import { formatDuration, formatNumber } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { awardDesignMedal, evsName, getBill, getChallengeRules, type RatedTrial } from '#session';
-import { describePart, describeResult, formatPart } from '../failure-test/trial-text.ts';
+import { countTrials, describePart, describeResult, formatPart } from '../failure-test/trial-text.ts';
 import type { DesignTest } from '../game/design-tests.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { AddressPlan } from '../print/address-plan.tsx';
 import { CablingDiagram } from '../print/cabling-diagram.tsx';
-import { SheetSection } from '../print/sheet-section.tsx';
+import { SheetSection, StepList } from '../print/sheet-section.tsx';
 import {
   formatAvailability,
   formatDollars,
@@ -17,9 +17,8 @@ import {
 } from '../shell/design-scores-text.ts';
 import { describeBillLine, getDesignCabling, readAddressPlan } from './describe-built-design.ts';
 import { explainMedal } from './design-verdict.ts';
-import { explainRisk, formatFailureRate, listRisks, sortByRisk } from './largest-risk.ts';
+import { explainRisk, formatFailureRate, listHarmfulTrials, listRisks } from './largest-risk.ts';
 import { LargestRiskNote } from './largest-risk-note.tsx';
-import { getTrialKey } from './rated-trials.tsx';
 
 export interface DesignReportProps {
   readonly level: CompiledLevel;
@@ -165,7 +164,7 @@ function PartsList({ level, design }: Omit<DesignReportProps, 'test'>) {
 
 function Failures({ world, trials }: { readonly world: World; readonly trials: readonly RatedTrial[] }) {
   const { t } = useTranslation(['design-results', 'failure-test']);
-  const harmful = sortByRisk(trials.filter(({ outages }) => outages.length > 0));
+  const harmful = listHarmfulTrials(trials);
   const harmfulParts = new Set(harmful.map(({ part }) => formatPart(world, part)));
   const harmless = new Map(trials.map(({ part }) => [formatPart(world, part), part]));
   for (const name of harmfulParts) harmless.delete(name);
@@ -173,10 +172,9 @@ function Failures({ world, trials }: { readonly world: World; readonly trials: r
   const names = [...harmless.values()].flatMap((part) =>
     part.kind === 'cable' ? [] : describePart(world, part).text,
   );
-  const counts = { total: trials.length, recovered: trials.filter(({ recovered }) => recovered).length };
   return (
     <SheetSection title={t('failure-test:title')} canSplit>
-      <p>{t('failure-test:summary', counts)}.</p>
+      <p>{t('failure-test:summary', countTrials(trials))}.</p>
       <Table
         className="design-report-failures"
         columns={[
@@ -216,11 +214,7 @@ function AcceptedRisks({ test }: Pick<DesignReportProps, 'test'>) {
   return (
     <SheetSection title={t('report.accepted')} canSplit>
       <p>{t(accepted.length === 0 ? 'report.noneAccepted' : 'report.acceptedLead')}</p>
-      <ol className="handout-steps">
-        {accepted.slice(0, MAX_EXPLAINED_RISKS).map((trial) => (
-          <li key={getTrialKey(trial)}>{explainRisk(test, trial)}</li>
-        ))}
-      </ol>
+      <StepList steps={accepted.slice(0, MAX_EXPLAINED_RISKS).map((trial) => explainRisk(test, trial))} />
       {rest.length > 0 && (
         <p>{t('report.moreAccepted', { count: rest.length, downtime: formatDowntime(restMinutes) })}</p>
       )}

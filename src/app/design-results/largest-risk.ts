@@ -14,8 +14,12 @@ export const findTrialWorld = (
 ): World | undefined => states.find(({ maintenance }) => maintenance?.id === trial.maintenance?.id)?.fork;
 
 /** Sorts trials by their contribution to the expected downtime, largest first. */
-export const sortByRisk = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
+const sortByRisk = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
   trials.toSorted((a, b) => b.minutesPerYear - a.minutesPerYear);
+
+/** Returns the trials that interrupt service, largest risk first. */
+export const listHarmfulTrials = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
+  sortByRisk(trials.filter(({ outages }) => outages.length > 0));
 
 /** Ranks failures like `sortByRisk`, but adds the downtime of each failure in all states to its worst trial. */
 export function listRisks(trials: readonly RatedTrial[]): readonly RatedTrial[] {

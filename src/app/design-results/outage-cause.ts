@@ -21,6 +21,7 @@ import {
 import { t, translate } from '#i18n';
 import { findDeviceModel } from '#levels';
 import { injectFailure, type RatedTrial, simulateAftermath } from '#session';
+import { isPowerSource } from '../play/parts/device-kinds.ts';
 
 /** The worlds before a trial's failure, immediately after it, and at the end of the trial. */
 interface Replay {
@@ -45,11 +46,11 @@ const getNodeName = (world: World, id: NodeId): string => world.entities.node[id
 
 function describePowerLoss({ before, failed, end }: Replay, { part }: RatedTrial): readonly string[] {
   const lost = rows(before, 'device').filter(
-    ({ id, name, deviceKind }) =>
-      (part.kind !== 'device' || part.name !== name) &&
-      !['powerFeed', 'powerStrip', 'ups'].includes(deviceKind) &&
-      isDeviceOn(before, id) &&
-      !hasInputPower(end, id),
+    (device) =>
+      (part.kind !== 'device' || part.name !== device.name) &&
+      !isPowerSource(device) &&
+      isDeviceOn(before, device.id) &&
+      !hasInputPower(end, device.id),
   );
   return (['power', 'battery'] as const).flatMap((key) => {
     const names = lost
@@ -79,9 +80,10 @@ function describeStoppedGroup({ before, end }: Replay, group: Group, evs: string
   for (const event of end.events)
     if (event.type === 'resource.failed' && event.at >= before.now && resources.includes(event.subject))
       reasons.set(event.data.node, describeResourceFailure(event.data.reason, translate));
-  const sentences = [...reasons].map(([node, reason]) =>
-    t('design-results:cause.failed', { evs, node, reason }),
-  );
+  const sentences = [...new Set(reasons.values())].map((reason) => {
+    const nodes = [...reasons.keys()].filter((node) => reasons.get(node) === reason).join(', ');
+    return t('design-results:cause.failed', { evs, nodes, reason });
+  });
   const members = listOperationalMemberIds(end);
   const others = listGroupPossibleOwners(end, group).filter(
     (id) => id !== group.owner && members.includes(id),

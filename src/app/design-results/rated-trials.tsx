@@ -4,11 +4,10 @@ import type { RatedTrial } from '#session';
 import { FailureTable } from '../failure-test/failure-table.tsx';
 import { getFailureKey } from '../failure-test/trial-text.ts';
 import { formatMinutes } from '../shell/design-scores-text.ts';
-import { sortByRisk } from './largest-risk.ts';
+import { listHarmfulTrials } from './largest-risk.ts';
 import './design-results.css';
 
-export const getTrialKey = (trial: RatedTrial): string =>
-  `${trial.maintenance?.id ?? ''} ${getFailureKey(trial)}`;
+const getTrialKey = (trial: RatedTrial): string => `${trial.maintenance?.id ?? ''} ${getFailureKey(trial)}`;
 
 /** Lists a design's failures by their share of the downtime. Those that affect nobody open on request. */
 export function RatedTrials(props: {
@@ -18,21 +17,25 @@ export function RatedTrials(props: {
   readonly onSelect: (trial: RatedTrial) => void;
 }) {
   const { t } = useTranslation('design-results');
-  const harmful = sortByRisk(props.trials.filter(({ outages }) => outages.length > 0));
+  const harmful = listHarmfulTrials(props.trials);
   const harmless = props.trials.filter(({ outages }) => outages.length === 0);
   const largest = harmful[0]?.minutesPerYear || 1;
-  const render = ({ minutesPerYear, maintenance }: RatedTrial) => (
-    <>
-      <span className="design-minutes">
-        <span>{formatMinutes(minutesPerYear)}</span>
-        <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-          <rect width={minutesPerYear / largest} height={1} />
-        </svg>
-      </span>
-      {maintenance !== null && <small>{t('trials.maintenance', { device: maintenance.device })}</small>}
-    </>
+  const render = ({ minutesPerYear }: RatedTrial) => (
+    <span className="design-minutes">
+      <span>{formatMinutes(minutesPerYear)}</span>
+      <svg viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
+        <rect width={minutesPerYear / largest} height={1} />
+      </svg>
+    </span>
   );
-  const table = { ...props, keyOf: getTrialKey, extraColumn: { title: t('trials.minutes'), render } };
+  const describeState = ({ maintenance }: RatedTrial) =>
+    maintenance && t('trials.maintenance', { device: maintenance.device });
+  const table = {
+    ...props,
+    keyOf: getTrialKey,
+    describeState,
+    extraColumn: { title: t('trials.minutes'), render },
+  };
   return (
     <div className="design-trials">
       {harmful.length > 0 && <FailureTable {...table} trials={harmful} />}

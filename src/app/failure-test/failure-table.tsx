@@ -4,6 +4,7 @@ import type { World } from '#domain';
 import type { Trial } from '#session';
 import { ToneIcon } from '#ui';
 import { describePart, describeResult, formatPart, getFailureKey } from './trial-text.ts';
+import '../shell/data-table.css';
 import './failure-test.css';
 
 interface FailureTableProps<T extends Trial> {
@@ -11,12 +12,13 @@ interface FailureTableProps<T extends Trial> {
   readonly world: World;
   /** The rows, in display order. */
   readonly trials: readonly T[];
-  readonly selected?: T | null;
-  /** Adds a Watch button to each row. Omit it for a printed table. */
-  readonly onSelect?: (trial: T) => void;
+  readonly selected: T | null;
+  readonly onSelect: (trial: T) => void;
   readonly extraColumn?: { readonly title: string; readonly render: (trial: T) => ReactNode };
   /** Identifies a row if the same failure occurs in several. */
   readonly keyOf?: (trial: T) => string;
+  /** Names the state in which the part failed, unless that is normal operation. */
+  readonly describeState?: (trial: T) => string | null;
 }
 
 const focusPlayback = () => document.querySelector<HTMLElement>('.failure-controls button')?.focus();
@@ -24,60 +26,60 @@ const focusPlayback = () => document.querySelector<HTMLElement>('.failure-contro
 /** Lists the results of a failure test. */
 export function FailureTable<T extends Trial>(props: FailureTableProps<T>) {
   const { t } = useTranslation('failure-test');
-  const { world, selected = null, onSelect, extraColumn, keyOf = getFailureKey } = props;
+  const { world, selected, onSelect, extraColumn, keyOf = getFailureKey } = props;
   return (
-    <table className="failure-table" aria-label={t('title')}>
+    <table className="data-table failure-table" aria-label={t('title')}>
       <thead>
         <tr>
           <th scope="col">{t('column.failure')}</th>
           <th scope="col">{t('column.result')}</th>
           {extraColumn && <th scope="col">{extraColumn.title}</th>}
-          {onSelect && (
-            <th scope="col">
-              <span className="u-hidden">{t('column.watch')}</span>
-            </th>
-          )}
+          <th scope="col">
+            <span className="u-hidden">{t('column.watch')}</span>
+          </th>
         </tr>
       </thead>
       <tbody>
         {props.trials.map((trial) => {
           const [part, result] = [describePart(world, trial.part), describeResult(world, trial)];
+          const state = props.describeState?.(trial) ?? null;
           const isSelected = selected !== null && keyOf(selected) === keyOf(trial);
           return (
             // A click on the button bubbles to the row, so both select it.
-            <tr key={keyOf(trial)} data-selected={isSelected} onClick={() => onSelect?.(trial)}>
+            <tr key={keyOf(trial)} data-selected={isSelected} onClick={() => onSelect(trial)}>
               <th scope="row">
-                {part.text} {part.detail !== null && <small>{part.detail}</small>}
+                {part.text} {part.detail !== null && <small>{part.detail}</small>}{' '}
+                {state !== null && <small>{state}</small>}
               </th>
               <td data-tone={result.tone}>
                 <ToneIcon tone={result.tone} />
                 {result.text} {result.detail !== null && <small>{result.detail}</small>}
               </td>
               {extraColumn && <td>{extraColumn.render(trial)}</td>}
-              {onSelect && (
-                <td className="failure-action">
+              <td className="failure-action">
+                <button
+                  type="button"
+                  className="app-button"
+                  data-kind="quiet"
+                  data-size="small"
+                  aria-pressed={isSelected}
+                  aria-label={t('watch.label', {
+                    part: `${formatPart(world, trial.part)} ${state ?? ''}`.trim(),
+                  })}
+                >
+                  {t('watch.open')}
+                </button>
+                {isSelected && (
                   <button
                     type="button"
-                    className="app-button"
-                    data-kind="quiet"
+                    className="app-button failure-skip"
                     data-size="small"
-                    aria-pressed={isSelected}
-                    aria-label={t('watch.label', { part: formatPart(world, trial.part) })}
+                    onClick={focusPlayback}
                   >
-                    {t('watch.open')}
+                    {t('watch.skip')}
                   </button>
-                  {isSelected && (
-                    <button
-                      type="button"
-                      className="app-button failure-skip"
-                      data-size="small"
-                      onClick={focusPlayback}
-                    >
-                      {t('watch.skip')}
-                    </button>
-                  )}
-                </td>
-              )}
+                )}
+              </td>
             </tr>
           );
         })}

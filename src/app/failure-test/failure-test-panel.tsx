@@ -7,6 +7,7 @@ import { forkForFailureTest, type Session, sortTrials, TRIAL_LIMIT_MS, type Tria
 import { FailureTable } from './failure-table.tsx';
 import { FailureWatch } from './failure-watch.tsx';
 import { type FailureTestProgress, startFailureTest } from './start-failure-test.ts';
+import { countTrials } from './trial-text.ts';
 
 /** Tests a world, lists the results as they arrive, and plays the selected one. */
 export function FailureTestPanel({ session, world }: { readonly session: Session; readonly world: World }) {
@@ -37,7 +38,7 @@ function Results({ session, fork }: { readonly session: Session; readonly fork: 
   const { t } = useTranslation('failure-test');
   const { status, trials, total, start, cancel } = useFailureTest(fork);
   const [selected, setSelected] = useState<Trial | null>(null);
-  const counts = { done: trials.length, total, recovered: trials.filter((one) => one.recovered).length };
+  const counts = countTrials(trials, total);
   const isRunning = status === 'running';
   return (
     <div className="failure-test">

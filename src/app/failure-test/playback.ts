@@ -6,7 +6,7 @@ import {
   findDiskByLetterOrMountPath,
   listSiteDevices,
 } from '#domain/selectors';
-import { ms } from '#kernel';
+import { minutes, ms } from '#kernel';
 import { type FailedPart, injectFailure, simulateAftermath, type Trial } from '#session';
 
 /** The smallest step of the playback, in simulated time. */
@@ -15,6 +15,8 @@ export const STEP_MS = 1000;
 export const LEAD_IN_MS = 12 * STEP_MS;
 /** After the last change, an outage that lasts is played to its end in this many steps. */
 const LASTING_STEPS = 30;
+/** The playback looks at least this far ahead for changes, such as a failover that no user notices. */
+const MIN_AFTERMATH_MS = minutes(10);
 
 /** A trial as a function of the time since its failure. */
 export interface Playback {
@@ -28,7 +30,8 @@ export interface Playback {
 export function createPlayback(fork: World, trial: Trial): Playback {
   const failed = injectFailure(fork, trial);
   const outageEndMs = Math.max(0, ...trial.outages.map((one) => one.startsAfterMs + one.durationMs));
-  const settledMs = simulateAftermath(failed, fork.now + Math.max(outageEndMs, 600 * STEP_MS)).now - fork.now;
+  const settledMs =
+    simulateAftermath(failed, fork.now + Math.max(outageEndMs, MIN_AFTERMATH_MS)).now - fork.now;
   const lengthMs = Math.ceil(Math.max(outageEndMs, settledMs, STEP_MS) / STEP_MS) * STEP_MS;
   let latest = failed;
   const worldAt = (elapsedMs: number): World => {

@@ -17,6 +17,13 @@ const DELAYED_AFTER_MS = 120_000;
 /** Identifies a failure among those of one world. */
 export const getFailureKey = ({ fault, target }: Failure): string => `${fault} ${JSON.stringify(target)}`;
 
+/** Returns the values for a progress or summary message. `total` includes the trials that have yet to run. */
+export const countTrials = (trials: readonly Trial[], total = trials.length) => ({
+  done: trials.length,
+  total,
+  recovered: trials.filter(({ recovered }) => recovered).length,
+});
+
 export function describePart(world: World, part: FailedPart): Description {
   if (part.kind === 'cable') {
     const ends = { from: formatPortName(world, part.from), to: formatPortName(world, part.to) };

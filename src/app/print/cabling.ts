@@ -1,4 +1,5 @@
 import type { CableKind, DeviceSetup } from '#domain';
+import { isPowerSource } from '../play/parts/device-kinds.ts';
 
 export interface CableEnd {
   readonly device: string;
@@ -28,16 +29,14 @@ export function toEnd(id: string): CableEnd {
 
 /** Lists each power source with the power supplies that it feeds, by outlet. */
 export function listPowerFeeds({ devices, links }: Cabling) {
-  return devices
-    .filter(({ deviceKind }) => ['powerFeed', 'powerStrip', 'ups'].includes(deviceKind))
-    .map(({ name }) => ({
-      source: name,
-      outlets: links
-        .flatMap(({ ends: [a, b] }) => (a.device === name ? [[a, b]] : b.device === name ? [[b, a]] : []))
-        .filter(([outlet]) => outlet?.port.startsWith('OUT'))
-        .map(([outlet, supply]) =>
-          `${outlet?.port} → ${supply?.device} ${supply?.port}`.replaceAll(' ', '\u00a0'),
-        )
-        .sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
-    }));
+  return devices.filter(isPowerSource).map(({ name }) => ({
+    source: name,
+    outlets: links
+      .flatMap(({ ends: [a, b] }) => (a.device === name ? [[a, b]] : b.device === name ? [[b, a]] : []))
+      .filter(([outlet]) => outlet?.port.startsWith('OUT'))
+      .map(([outlet, supply]) =>
+        `${outlet?.port} → ${supply?.device} ${supply?.port}`.replaceAll(' ', '\u00a0'),
+      )
+      .sort((a, b) => a.localeCompare(b, 'en', { numeric: true })),
+  }));
 }

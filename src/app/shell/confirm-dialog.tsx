@@ -27,6 +27,19 @@ export function ConfirmDialog(props: {
   );
 }
 
+/** The button row at the end of a dialog. Any children precede its Close button. */
+export function DialogCloseActions(props: { readonly onClose: () => void; readonly children?: ReactNode }) {
+  const { t } = useTranslation('app');
+  return (
+    <div className="app-row app-dialog-actions">
+      {props.children}
+      <button type="button" className="app-button" onClick={props.onClose}>
+        {t('shell.close')}
+      </button>
+    </div>
+  );
+}
+
 /** A modal dialog built on the native `dialog` element. It traps focus and restores it on close. */
 export function ModalDialog(props: {
   readonly title: ReactNode;

@@ -6,6 +6,8 @@ import {
   type DeviceModelName,
   deviceModels,
 } from '#levels';
+import { isPowerSource } from '../../../src/app/play/parts/device-kinds.ts';
+import { getDeviceNamePrefix } from '../../../src/app/play/parts/device-names.ts';
 
 /** Thrown if a recipe needs more ports or rack space than there are, or a part that is not on the shelf. */
 export class DoesNotFit extends Error {}
@@ -17,19 +19,6 @@ export interface DraftDevice {
   readonly unit: number;
   readonly freePorts: { readonly name: string; readonly portKind: PortKind }[];
 }
-
-const namePrefixes = {
-  server: 'NODE',
-  domainController: 'DC',
-  lanSwitch: 'LAN-SW',
-  hub: 'HUB',
-  fcSwitch: 'FC-SW',
-  fcHub: 'FC-HUB',
-  storageArray: 'ARRAY',
-  powerStrip: 'PDU',
-  powerFeed: 'FEED',
-  ups: 'UPS',
-} as const;
 
 const portKindsByCable = {
   lan: ['rj45', 'rj45'],
@@ -66,8 +55,9 @@ export class DesignDraft {
   acquire(model: DeviceModelName, racks: readonly string[]): DraftDevice {
     const owned = [...this.unclaimed].find((one) => one.model === model && racks.includes(one.rack));
     if (owned !== undefined && this.unclaimed.delete(owned)) return owned;
-    if (!this.level.setup.shelf?.devices.some((part) => part.model === model)) throw new DoesNotFit(model);
-    const prefix = model === 'web-server-1u' ? 'WEB' : namePrefixes[deviceModels[model].deviceKind];
+    const offer = this.level.setup.shelf?.devices.find((part) => part.model === model);
+    if (offer === undefined) throw new DoesNotFit(model);
+    const prefix = getDeviceNamePrefix(offer);
     const name = `${prefix}${this.devices.filter((one) => one.name.startsWith(prefix)).length + 1}`;
     const device = {
       name,
@@ -86,7 +76,7 @@ export class DesignDraft {
       { length: (this.level.setup.shelf?.units ?? 0) - heightUnits + 1 },
       (_, at) => at + 1,
     );
-    const isPower = ['ups', 'powerStrip', 'powerFeed'].includes(deviceKind);
+    const isPower = isPowerSource({ deviceKind });
     const positions = racks.flatMap((rack) => units.map((unit) => ({ rack, unit })));
     const isFree = ({ rack, unit }: (typeof positions)[number]) =>
       this.devices.every(

@@ -11,11 +11,11 @@ import {
   TRIAL_LIMIT_MS,
 } from '#session';
 import { listChangedValues } from '../../../src/app/challenge/console-change-text.ts';
+import { continueChallenge } from '../../../src/app/design-results/continue-challenge.ts';
 import { readAddressPlan } from '../../../src/app/design-results/describe-built-design.ts';
 import { describeCountedDesign, explainMedal } from '../../../src/app/design-results/design-verdict.ts';
 import { explainRisk, formatFailureRate, listRisks } from '../../../src/app/design-results/largest-risk.ts';
 import { layOutPlot, overlaps, type PlotPoint } from '../../../src/app/design-results/plot-layout.ts';
-import { continueChallenge } from '../../../src/app/design-results/retry-challenge.ts';
 import { describeResult, formatPart } from '../../../src/app/failure-test/trial-text.ts';
 import { mergeProgress } from '../../../src/app/progress/merge-progress.ts';
 import { addRunToProgress, emptyProgress, parseProgress } from '../../../src/app/progress/progress.ts';

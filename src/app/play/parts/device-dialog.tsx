@@ -5,7 +5,7 @@ import type { Command, Device, Verdict, World } from '#domain';
 import { getScsiPortStatus, listStorageArrayPortals, rows } from '#domain/selectors';
 import { translate } from '#i18n';
 import type { Session } from '#session';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { IscsiPortEditor } from './iscsi-ports.tsx';
 import { LunList, RecreateLunDialog } from './lun-list.tsx';
 import { MirrorSettings } from './mirror-settings.tsx';
@@ -62,7 +62,7 @@ export function DeviceSettingsDialog(props: {
           {lastVerdict !== null &&
             (lastVerdict.ok ? t('room:parts.done') : describeReason(lastVerdict, translate))}
         </p>
-        <div className="app-row app-dialog-actions">
+        <DialogCloseActions onClose={onClose}>
           {has.remove && (
             <button
               type="button"
@@ -72,10 +72,7 @@ export function DeviceSettingsDialog(props: {
               {t('room:parts.remove')}
             </button>
           )}
-          <button type="button" className="app-button" onClick={onClose}>
-            {t('shell.close')}
-          </button>
-        </div>
+        </DialogCloseActions>
       </ModalDialog>
       {recreating !== null && (
         <RecreateLunDialog {...section} disk={recreating} onClose={() => setRecreating(null)} />

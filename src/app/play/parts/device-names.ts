@@ -9,12 +9,15 @@ const prefixes: Readonly<Record<ShelfDevice['deviceKind'], string>> = {
   fcSwitch: 'FC-SW',
   fcHub: 'FC-HUB',
   storageArray: 'ARRAY',
-  powerFeed: 'FEED-',
-  powerStrip: 'PDU-',
-  ups: 'UPS-',
+  powerFeed: 'FEED',
+  powerStrip: 'PDU',
+  ups: 'UPS',
 };
 
-export const getDeviceNamePrefix = ({ deviceKind, isFrontEnd }: ShelfDevice): string =>
+export const getDeviceNamePrefix = ({
+  deviceKind,
+  isFrontEnd,
+}: Pick<ShelfDevice, 'deviceKind' | 'isFrontEnd'>): string =>
   isFrontEnd === true ? 'WEB' : prefixes[deviceKind];
 
 /** Returns the first unused name with this prefix, such as `NODE3`. */

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import type { World } from '#domain';
 import { listMissingClusterHardware } from '#domain/selectors';
 import type { Session } from '#session';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { ExpansionCardItem } from './card-item.tsx';
 import { ShelfDeviceItem } from './shelf-device-item.tsx';
 import './parts.css';
@@ -63,14 +63,11 @@ export function PartsShelfDialog(props: {
           </>
         )}
       </div>
-      <div className="app-row app-dialog-actions">
+      <DialogCloseActions onClose={onClose}>
         <p className="parts-said" role="status">
           {status}
         </p>
-        <button type="button" className="app-button" onClick={onClose}>
-          {t('shell.close')}
-        </button>
-      </div>
+      </DialogCloseActions>
     </ModalDialog>
   );
 }

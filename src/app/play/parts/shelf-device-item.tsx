@@ -5,6 +5,7 @@ import type { ShelfDevice } from '#domain';
 import { listFreeRackPositions } from '#domain/selectors';
 import { translate } from '#i18n';
 import { renderDeviceRearSvg } from '#rack/model';
+import { isPowerSource } from './device-kinds.ts';
 import { findFreeDeviceName, getDeviceNamePrefix } from './device-names.ts';
 import { formatPartSpecs } from './part-specs.ts';
 import { InstallForm, ShelfEntry, type ShelfItemProps } from './shelf-entry.tsx';
@@ -31,7 +32,9 @@ export function ShelfDeviceItem(props: ShelfItemProps<ShelfDevice>) {
 function InstallDeviceForm({ session, world, part, onDone }: ShelfItemProps<ShelfDevice>) {
   const { t } = useTranslation('room');
   const id = useId();
-  const [name, setName] = useState(() => findFreeDeviceName(world, getDeviceNamePrefix(part)));
+  // The labs write the names of power sources with a hyphen, as in UPS-A.
+  const prefix = `${getDeviceNamePrefix(part)}${isPowerSource(part) ? '-' : ''}`;
+  const [name, setName] = useState(() => findFreeDeviceName(world, prefix));
   const places = listFreeRackPositions(world, part);
   const [chosen, setChosen] = useState('');
   const keyOf = (place: { rack: string; unit: number }) => `${place.rack}${place.unit}`;

@@ -4,7 +4,7 @@ import type { Session } from '#session';
 import { LevelErrorList } from '../../custom-levels/level-problems.tsx';
 import { navigate } from '../../routes/use-route.ts';
 import { useServices } from '../../services/services.ts';
-import { ModalDialog } from '../../shell/confirm-dialog.tsx';
+import { DialogCloseActions, ModalDialog } from '../../shell/confirm-dialog.tsx';
 import { useResolvedValue } from '../../shell/use-resolved-value.ts';
 import { formatFault } from '../fault-labels.ts';
 import { analyzeRun, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
@@ -28,11 +28,7 @@ export function SaveAsLabDialog({ run, onClose }: Props) {
   return (
     <ModalDialog title={t('sandbox:lab.save')} onClose={onClose}>
       <p>{problem}</p>
-      <div className="app-row app-dialog-actions">
-        <button type="button" className="app-button" onClick={onClose}>
-          {t('app:shell.close')}
-        </button>
-      </div>
+      <DialogCloseActions onClose={onClose} />
     </ModalDialog>
   );
 }
