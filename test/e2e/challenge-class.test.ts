@@ -3,7 +3,7 @@ import { expect, it, onTestFinished } from 'vitest';
 import { listReferenceDesigns } from '#session';
 import app from '../../src/i18n/locales/en/app.json' with { type: 'json' };
 import { getBuiltInLevel } from '../levels/support.ts';
-import { newPage, pageProblems } from '../support/browser.ts';
+import { newPage, pageProblems, VIEWPORTS } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
@@ -52,8 +52,9 @@ it('an instructor sees the designs of a class on one plot', async () => {
   await page.getByText('Designs submitted').waitFor();
   await waitForPlot(page);
   expect(await page.getByRole('main').innerHTML()).not.toMatch(/Anna|Ben|Cleo|Dana/);
-  const counter = await page.locator('.projector-figures').boundingBox();
-  expect(counter && counter.y + counter.height).toBeLessThanOrEqual(page.viewportSize()?.height ?? 0);
+  await page.setViewportSize(VIEWPORTS.small);
+  const panel = await page.locator('.projector-challenge').boundingBox();
+  expect(panel && panel.y + panel.height).toBeLessThanOrEqual(VIEWPORTS.small.height);
   expect(await findScreenProblems(page, 'challenge-projector')).toEqual([]);
 
   await page.goBack();

@@ -55,6 +55,23 @@ async function connectCables(page: Page, { cables }: Design): Promise<void> {
   expect(missing).toEqual([]);
 }
 
+/** Connects every device to the UPS, clears one check box, and undoes each action in one step. */
+async function connectAllAndUndo(page: Page): Promise<void> {
+  const connected = page.getByRole('checkbox', { checked: true });
+  const summary = page.getByText('Connect devices to UPS1');
+  await tabAndPress(summary);
+  await tabAndPress(button(page, 'UPS1: Connect all'));
+  await expect.poll(() => connected.count()).toBe(7);
+  await tabAndPress(connected.first(), 'Space');
+  await expect.poll(() => connected.count()).toBe(6);
+  for (const count of [7, 0]) {
+    await page.keyboard.press('Control+z');
+    await expect.poll(() => connected.count()).toBe(count);
+  }
+  await summary.press('Enter');
+  await page.getByRole('link', { name: /^Skip/ }).focus();
+}
+
 /** Jumps from the device list to the results, and returns from a playback to the same tab and button. */
 async function watchFirstFailure(page: Page): Promise<void> {
   const focused = page.locator(':focus');
@@ -87,6 +104,7 @@ describe('a design challenge', () => {
     problems.push(...(await findScreenProblems(page, 'challenge sheet', '.challenge-sheet')));
     await openTab(page, 'Rack');
     await page.getByText(/Not connected to power: .*NODE2/).waitFor();
+    await connectAllAndUndo(page);
     await connectCables(page, reference.design);
     await page.keyboard.press('Control+Enter');
     await page.getByText('Largest risk:').waitFor();

@@ -128,7 +128,9 @@ function DeviceEntry(props: {
         {entry.consumers.length > 0 && (
           <ConsumerList bench={bench} source={device} consumers={entry.consumers} />
         )}
-        <CopyButton bench={bench} template={device} targets={props.followers} side="to" />
+        {props.followers.length > 1 && (
+          <CopyButton bench={bench} template={device} targets={props.followers} side="to" />
+        )}
       </div>
     </li>
   );

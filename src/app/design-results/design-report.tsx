@@ -102,7 +102,9 @@ function Table(props: {
           <tr key={name}>
             <th scope="row">{name}</th>
             {cells.map((cell, index) => (
-              <td key={props.columns[index + 1]}>{cell}</td>
+              <td key={props.columns[index + 1]} data-label={props.columns[index + 1]}>
+                {cell}
+              </td>
             ))}
           </tr>
         ))}
@@ -145,7 +147,7 @@ function PartsList({ level, design }: Omit<DesignReportProps, 'test'>) {
   return (
     <SheetSection title={t('report.parts')}>
       <Table
-        className="design-report-parts"
+        className="design-report-parts handout-stacked"
         columns={[t('report.part'), t('report.quantity'), t('report.unitPrice'), t('report.price')]}
         lines={[
           ...lines.map((line) => [
@@ -176,7 +178,7 @@ function Failures({ world, trials }: { readonly world: World; readonly trials: r
     <SheetSection title={t('failure-test:title')} canSplit>
       <p>{t('failure-test:summary', countTrials(trials))}.</p>
       <Table
-        className="design-report-failures"
+        className="design-report-failures handout-stacked"
         columns={[
           t('failure-test:column.failure'),
           t('failure-test:column.result'),

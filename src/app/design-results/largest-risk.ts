@@ -67,10 +67,11 @@ export function explainRisk(test: Pick<DesignTest, 'states' | 'trials'>, trial: 
       one.minutesPerYear > 0 &&
       one.maintenance?.id !== trial.maintenance?.id,
   );
+  const percent = Math.round((100 * trial.minutesPerYear) / (total || 1));
   const weight = t(`design-results:risk.${isSum ? 'weightInAllStates' : 'weight'}`, {
     rate: formatFailureRate(trial.failuresPerYear),
     downtime: formatDowntime(trial.minutesPerYear),
-    share: formatPercent(Math.round((100 * trial.minutesPerYear) / (total || 1)) / 100, 0),
+    share: percent === 0 ? `< ${formatPercent(0.01, 0)}` : formatPercent(percent / 100, 0),
   });
   const state =
     trial.maintenance && t('design-results:risk.maintenance', { device: trial.maintenance.device });

@@ -8,7 +8,7 @@ export function AddressPlan({ rows }: { readonly rows: readonly AddressRow[] }) 
   const { t } = useTranslation('handout');
   return (
     <SheetSection title={t('addresses.title')}>
-      <table className="handout-addresses">
+      <table className="handout-stacked">
         <thead>
           <tr>
             {(['name', 'use', ...COLUMNS] as const).map((column) => (

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { type PortId, readDesign } from '#domain';
 import { createSession, type Session } from '#session';
-import { listDeviceCabling, listMissingCards } from '../../../src/app/challenge/cabling.ts';
+import {
+  listDeviceCabling,
+  listMissingCards,
+  planConsumerCable,
+} from '../../../src/app/challenge/cabling.ts';
 import { listDevicesByRole, planCardPurchase, planPurchase } from '../../../src/app/challenge/purchases.ts';
 import {
   addVirtualServer,
@@ -84,6 +88,24 @@ describe('cabling by device', () => {
     const entry = entryOf(session, 'LAN-SW1');
     expect(entry?.ports.map(({ port }) => port.id)).toEqual(['LAN-SW1/2', 'LAN-SW1/3', 'LAN-SW1/psu1']);
     expect(entry?.freePorts).toBe(14);
+  });
+
+  it('lists the devices that a switch or power source can serve, and pairs their free ports', () => {
+    const session = buy('server-2u', 'uplink-switch-16', 'uplink-switch-16', 'storage-array', 'pdu-12');
+    connect(session, 'power', 'NODE1/psu1', 'PDU1/out1');
+    connect(session, 'power', 'DC1/psu1', 'FEED1/out1');
+    const namesOf = (name: string) => entryOf(session, name)?.consumers.map(({ device }) => device.name);
+    expect(namesOf('LAN-SW1')).toEqual(['DC1', 'NODE1']);
+    expect(namesOf('NODE1')).toEqual([]);
+    const { device: source, consumers } = entryOf(session, 'PDU1') ?? expect.fail();
+    expect(consumers.flatMap(({ connected }) => connected)).toEqual(['NODE1/psu1']);
+    expect(consumers.map(({ device }) => planConsumerCable(worldOf(session), source, device))).toEqual([
+      ['LAN-SW1/psu1', 'PDU1/out2'],
+      ['LAN-SW2/psu1', 'PDU1/out2'],
+      ['ARRAY1/psu1', 'PDU1/out2'],
+      null,
+      ['NODE1/psu2', 'PDU1/out2'],
+    ]);
   });
 
   it('offers to copy from a server that has more cables, together with its cards', () => {
