@@ -14,8 +14,12 @@ export const findTrialWorld = (
 ): World | undefined => states.find(({ maintenance }) => maintenance?.id === trial.maintenance?.id)?.fork;
 
 /** Sorts trials by their contribution to the expected downtime, largest first. */
-export const sortByRisk = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
+const sortByRisk = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
   trials.toSorted((a, b) => b.minutesPerYear - a.minutesPerYear);
+
+/** Returns the trials that interrupt service, largest risk first. */
+export const listHarmfulTrials = (trials: readonly RatedTrial[]): readonly RatedTrial[] =>
+  sortByRisk(trials.filter(({ outages }) => outages.length > 0));
 
 /** Ranks failures like `sortByRisk`, but adds the downtime of each failure in all states to its worst trial. */
 export function listRisks(trials: readonly RatedTrial[]): readonly RatedTrial[] {
@@ -63,10 +67,11 @@ export function explainRisk(test: Pick<DesignTest, 'states' | 'trials'>, trial: 
       one.minutesPerYear > 0 &&
       one.maintenance?.id !== trial.maintenance?.id,
   );
+  const percent = Math.round((100 * trial.minutesPerYear) / (total || 1));
   const weight = t(`design-results:risk.${isSum ? 'weightInAllStates' : 'weight'}`, {
     rate: formatFailureRate(trial.failuresPerYear),
     downtime: formatDowntime(trial.minutesPerYear),
-    share: formatPercent(Math.round((100 * trial.minutesPerYear) / (total || 1)) / 100, 0),
+    share: percent === 0 ? `< ${formatPercent(0.01, 0)}` : formatPercent(percent / 100, 0),
   });
   const state =
     trial.maintenance && t('design-results:risk.maintenance', { device: trial.maintenance.device });
