@@ -96,6 +96,14 @@ test('imports a folder, asks before replacing an existing level and stops a vali
   await validation.getByText(/run \d+ of \d+/).waitFor();
   await validation.getByRole('button', { name: 'Stop' }).click();
   await validation.waitFor({ state: 'detached' });
+
+  await chooseZip(
+    page,
+    zipOf(RELEASED, (text) => text.replace(/^title: .*/m, 'title: Another level')),
+  );
+  await page.getByRole('button', { name: 'Keep both' }).click();
+  await page.getByRole('article', { name: 'Another level' }).waitFor();
+  await page.getByRole('article', { name: 'A log that lies' }).waitFor();
   expect(pageProblems(page)).toEqual([]);
 });
 

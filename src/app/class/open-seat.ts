@@ -1,4 +1,3 @@
-import { levelIndex } from 'virtual:levels';
 import {
   Desk,
   DeskConnection,
@@ -12,6 +11,7 @@ import type { Result } from '#kernel';
 import { fullLog, hasSeenAnswerHint, isRealTime, type Session } from '#session';
 import { type ApiError, apiRequest } from '../api/api-request.ts';
 import { browserSocketHost } from '../api/browser-socket-host.ts';
+import { isLocalLevel } from '../custom-levels/level-identity.ts';
 import { activateSessionWithContext, closeActiveGame } from '../game/active-game.ts';
 import type { Game } from '../game/game.ts';
 import { getLabOptions, getRestartKind, isGradedLab } from '../game/lab-rules.ts';
@@ -146,6 +146,7 @@ async function activateSeat(
   onOver: (why: DisconnectReason) => void,
 ): Promise<Omit<ActiveSeat, 'needsBriefing'>> {
   const { storage } = services;
+  const isForeignLevel = !(await isLocalLevel(services, session));
   const receipts = await readMessageReceipts(storage, pin);
   const saveReceipts = (next: readonly string[]) => void writeMessageReceipts(storage, pin, next);
   const { realTime, fixedSeed: _, ...aids } = getLabOptions(seat.settings);
@@ -167,8 +168,10 @@ async function activateSeat(
   });
   const save = (stored: Partial<StoredSeat> & Pick<StoredSeat, 'run'>) =>
     writeSeat(storage, pin, { version: 1, token, seat, ...desk.getSavedState(), ...stored });
+  const saveRun = (record: RunRecord) => save({ run: record });
   const game = await activateSessionWithContext(services, session, run ?? { hints: {}, joined: [] }, {
     isOwn: true,
+    isForeignLevel,
     home: { screen: 'class', pin },
     debrief: { screen: 'class', pin, path: [DEBRIEF_PAGE] },
     aids,
@@ -176,7 +179,7 @@ async function activateSeat(
     grading: isGradedLab(seat.settings) ? { hasSeenAnswer: memory.hasSeenAnswer === true } : null,
     createPacer: (_session, host) =>
       new InstructorControlledPacer(desk, host, seat.settings.clock === 'class'),
-    saveRun: withPersonalCopy(services, (record) => save({ run: record })),
+    saveRun: isForeignLevel ? saveRun : withPersonalCopy(services, saveRun),
   });
   const connection = new DeskConnection(desk, token, browserSocketHost, {
     onState: state.set,
@@ -217,12 +220,11 @@ function revokeControlWhenOffline(state: ReadableStore<DeskSyncState>, channel: 
 }
 
 /** Wraps `save` to also store a finished class run as a personal run, which outlasts the class. */
-function withPersonalCopy({ storage, ownLevels }: AppServices, save: (run: RunRecord) => Promise<void>) {
+function withPersonalCopy({ storage }: AppServices, save: (run: RunRecord) => Promise<void>) {
   let isCopied = false;
   return async (run: RunRecord) => {
     await save(run);
-    const isKnown = levelIndex.some(({ id }) => id === run.levelId) || run.levelId in ownLevels.get();
-    if (run.outcome === 'running' || isCopied || !isKnown) return;
+    if (run.outcome === 'running' || isCopied) return;
     isCopied = true;
     await archiveRun(storage, run.levelId);
     await writeCurrentRun(storage, run);

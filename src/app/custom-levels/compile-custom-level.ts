@@ -1,5 +1,11 @@
 import { loadLevelFiles } from 'virtual:level-files';
-import { compileParsedLevel, createLevelFileReader, type ParsedLevel, parseLevelFiles } from '#authoring';
+import {
+  compileParsedLevel,
+  createLevelFileReader,
+  editYaml,
+  type ParsedLevel,
+  parseLevelFiles,
+} from '#authoring';
 import type { Result } from '#kernel';
 import {
   type CourseMetadata,
@@ -42,6 +48,11 @@ export function encodeFilesAsUtf8(texts: LevelFileContents, prefix = ''): Readon
   const encoder = new TextEncoder();
   return new Map(Object.entries(texts).map(([name, text]) => [prefix + name, encoder.encode(text)]));
 }
+
+export const withLevelId = (files: LevelFileContents, id: string): LevelFileContents => ({
+  ...files,
+  'level.yaml': editYaml(files['level.yaml'] ?? '', ['id'], id),
+});
 
 /** Builds a level's course map entry from whichever of its files could be parsed. */
 export function summarizeCustomLevel({ parsed, compiled }: LevelCompilation): CustomLevelSummary {

@@ -1,10 +1,15 @@
 import { loadLevelFiles } from 'virtual:level-files';
-import { createBlankLevelFiles, editYaml } from '#authoring';
+import { createBlankLevelFiles } from '#authoring';
 import { i18n } from '#i18n';
 import { levelLanguages } from '#levels';
 import type { AppServices } from '../services/services.ts';
 import { isCustomLevelId, stripCustomPrefix, toCustomLevelId } from '../store/custom-level-index.ts';
-import { compileCustomLevel, encodeFilesAsUtf8, summarizeCustomLevel } from './compile-custom-level.ts';
+import {
+  compileCustomLevel,
+  encodeFilesAsUtf8,
+  summarizeCustomLevel,
+  withLevelId,
+} from './compile-custom-level.ts';
 import { type LevelFileContents, readCustomLevelFiles, saveCustomLevel } from './level-store.ts';
 
 /** The first number that can start a custom level's ID. Lower numbers are reserved for built-in levels. */
@@ -46,5 +51,5 @@ async function copyOf({ storage }: AppServices, from: string, id: string): Promi
     ? await readCustomLevelFiles(storage, from)
     : await loadLevelFiles(from);
   if (files === null) throw new Error(`There is no level ${JSON.stringify(from)}`);
-  return { ...files, 'level.yaml': editYaml(files['level.yaml'] ?? '', ['id'], id) };
+  return withLevelId(files, id);
 }

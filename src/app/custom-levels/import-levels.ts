@@ -8,13 +8,18 @@ import {
 import { describeLevelError } from '#content';
 import { findSizeError, yamlLimits } from '#files';
 import { loadTranslations, translate } from '#i18n';
-import { err, ok, type Result } from '#kernel';
+import { err, ok, type Result, serializeCanonical } from '#kernel';
 import type { LevelError } from '#levels';
 import type { AppServices } from '../services/services.ts';
-import { type CustomLevelSummary, isCustomLevelId, toCustomLevelId } from '../store/custom-level-index.ts';
+import { type CustomLevelSummary, toCustomLevelId } from '../store/custom-level-index.ts';
 import type { ChosenFile } from './chosen-files.ts';
-import { compileCustomLevel, encodeFilesAsUtf8, summarizeCustomLevel } from './compile-custom-level.ts';
-import { type LevelFileContents, saveCustomLevel } from './level-store.ts';
+import {
+  compileCustomLevel,
+  encodeFilesAsUtf8,
+  summarizeCustomLevel,
+  withLevelId,
+} from './compile-custom-level.ts';
+import { type LevelFileContents, readCustomLevelFiles, saveCustomLevel } from './level-store.ts';
 
 /** A localized level error. */
 export interface LocalizedLevelError {
@@ -76,20 +81,34 @@ export async function readLevelImport(chosen: readonly ChosenFile[]): Promise<Le
   return { levels, problems };
 }
 
-/** Saves the custom levels from a progress file, skipping those that this browser already has. */
-export async function importLevelsFromProgressFile(
+/**
+ * Adds levels without replacing any. A level whose ID belongs to a different level gets a suffix, and a level that
+ * this browser already has is skipped. Returns each level's ID in this browser, by its original ID.
+ */
+export async function addCustomLevels(
   services: AppServices,
   levels: readonly LevelFileContents[],
-): Promise<void> {
-  for (const texts of levels) {
-    const checked = await compileCustomLevel(encodeFilesAsUtf8(texts), '');
+): Promise<ReadonlyMap<string, string>> {
+  const ids = new Map<string, string>();
+  for (const files of levels) {
+    const checked = await compileCustomLevel(encodeFilesAsUtf8(files), '');
     const { id } = (checked.parsed.sources.level ?? {}) as { readonly id?: unknown };
-    const levelId = toCustomLevelId(String(id));
-    if (isCustomLevelId(levelId) && services.ownLevels.get()[levelId] === undefined)
-      await saveCustomLevel(services, levelId, texts, summarizeCustomLevel(checked));
+    if (typeof id !== 'string') continue;
+    for (let number = 1; ; number += 1) {
+      const freeId = number === 1 ? id : `${id}-${number}`;
+      const levelId = toCustomLevelId(freeId);
+      const renamed = number === 1 ? files : withLevelId(files, freeId);
+      const stored = await readCustomLevelFiles(services.storage, levelId);
+      if (stored !== null && serializeCanonical(stored) !== serializeCanonical(renamed)) continue;
+      if (stored === null) await saveCustomLevel(services, levelId, renamed, summarizeCustomLevel(checked));
+      ids.set(toCustomLevelId(id), levelId);
+      break;
+    }
   }
+  return ids;
 }
 
+/** Saves levels, replacing those that have the same IDs. */
 export async function saveImportedLevels(
   services: AppServices,
   levels: readonly ImportableLevel[],

@@ -39,6 +39,8 @@ interface Props {
   readonly search: CounterfactualSearchState;
   readonly session: Session;
   readonly world: World;
+  /** Whether the run can be continued in this browser. */
+  readonly canFork: boolean;
   /** Moves the debrief's timeline to the given time. */
   readonly onSeek: (at: number) => void;
 }
@@ -105,9 +107,11 @@ function SavingItem(
         <span style={{ inlineSize: `${(100 * saving.without) / saving.lostUserMinutes}%` }} />
       </div>
       <div className="app-row">
-        <button type="button" className="app-button" onClick={() => void retryWithFixes()}>
-          {t('spared.try')}
-        </button>
+        {props.canFork && (
+          <button type="button" className="app-button" onClick={() => void retryWithFixes()}>
+            {t('spared.try')}
+          </button>
+        )}
         <button
           type="button"
           className="app-button"

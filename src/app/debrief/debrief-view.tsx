@@ -7,12 +7,14 @@ import { loadTranslations } from '#i18n';
 import { ms } from '#kernel';
 import { isChallenge } from '#session';
 import { lazyView } from '#ui';
+import { isLocalLevel } from '../custom-levels/level-identity.ts';
 import { offersFailureTest } from '../failure-test/availability.ts';
 import { activateSession } from '../game/active-game.ts';
 import { getLocalizedLevelText } from '../game/level-text.ts';
 import { navigate } from '../routes/use-route.ts';
 import { useServices } from '../services/services.ts';
 import { LoadingScreen } from '../shell/loading-screen.tsx';
+import { useResolvedValue } from '../shell/use-resolved-value.ts';
 import { analyzeCase } from './case-analysis.ts';
 import { formatCauseName } from './case-cards.tsx';
 import { DebriefHeader } from './debrief-header.tsx';
@@ -67,6 +69,9 @@ function LabDebrief(props: DebriefViewProps) {
     });
     document.getElementById('debrief-timeline')?.scrollIntoView({ block: 'start' });
   };
+  const isSolo = back === undefined && classRun === undefined;
+  // A fork is stored as a solo run, so this browser must have its level.
+  const canFork = useResolvedValue(async () => isSolo || isLocalLevel(services, session), session.level.hash);
   const resumeFrom = async (time: number) => {
     await activateSession(services, session.fork(ms(time)));
     navigate({ screen: 'play', levelId: session.level.id, seed: session.seed });
@@ -100,7 +105,7 @@ function LabDebrief(props: DebriefViewProps) {
             run={{ session, world, report, titleOf, unfixedCauses }}
             search={replays.search}
             onShow={showOnTimeline}
-            onRetry={back === undefined && classRun === undefined ? resumeFrom : undefined}
+            onRetry={isSolo ? resumeFrom : undefined}
           />
         )}
         <div className="debrief-sections">
@@ -109,7 +114,7 @@ function LabDebrief(props: DebriefViewProps) {
             <LazyReadingList world={world} search={replays.search} />
           </DebriefSection>
           <DebriefSection {...section('actions')}>
-            <ActionCards {...review} />
+            <ActionCards {...review} canFork={canFork === true} />
           </DebriefSection>
           <DebriefSection {...section('timeline')}>
             <ReplayCards
@@ -120,7 +125,7 @@ function LabDebrief(props: DebriefViewProps) {
               formatEvent={formatEvent}
               at={at}
               onSeek={setAt}
-              onResume={resumeFrom}
+              onResume={canFork ? resumeFrom : null}
               classRun={classRun}
             />
           </DebriefSection>

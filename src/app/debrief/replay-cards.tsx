@@ -20,7 +20,8 @@ interface Props {
   /** The selected time. */
   readonly at: number;
   readonly onSeek: (at: number) => void;
-  readonly onResume: (at: number) => Promise<void>;
+  /** Null if the run cannot be continued in this browser. */
+  readonly onResume: ((at: number) => Promise<void>) | null;
   /** Present for the trainee's own run in a class. */
   readonly classRun: { readonly hasClusterView: boolean } | undefined;
 }
@@ -59,7 +60,7 @@ export function ReplayCards({
         />
       </section>
       <div className="app-row">
-        {canInspect && (
+        {canInspect && onResume !== null && (
           <button type="button" className="app-button" onClick={() => void onResume(at)}>
             {t(classRun === undefined ? 'actions.fork' : 'actions.forkUngraded')}
           </button>

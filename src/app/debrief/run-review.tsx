@@ -67,7 +67,7 @@ export function LessonCards(props: Props) {
 }
 
 /** Shows what the trainee's actions and omissions cost, and compares the run with other approaches. */
-export function ActionCards(props: Props) {
+export function ActionCards(props: Props & { readonly canFork: boolean }) {
   const { session, world, report, text, findings, reference } = props;
   return (
     <>

@@ -66,9 +66,13 @@ export function getResumeRoute(session: Session): Route {
   return home ?? { screen: 'play', levelId: session.level.id, seed: session.seed, ...mode };
 }
 
+const findActiveGame = (levelId: string): Game | null =>
+  current?.session.level.id === levelId && !current.isForeignLevel ? current : null;
+
 /** Returns the debrief route of the level's active class run, or null if there is no such run. */
 export function findClassDebriefRoute(levelId: string): Route | null {
-  return current?.session.level.id === levelId && current.debrief.screen === 'class' ? current.debrief : null;
+  const route = findActiveGame(levelId)?.debrief;
+  return route?.screen === 'class' ? route : null;
 }
 
 /** Resumes the level's run or starts a new one. Never overwrites a run in progress. */
@@ -183,8 +187,8 @@ export async function loadLatestRun(
   | { readonly kind: 'none' }
   | Extract<OpenGameResult, { kind: 'saveProblem' }>
 > {
-  if (current?.session.level.id === levelId && !current.isExam)
-    return { kind: 'session', session: current.session };
+  const game = findActiveGame(levelId);
+  if (game !== null && !game.isExam) return { kind: 'session', session: game.session };
   const level = await loadAnyLevel(services.storage, levelId);
   const run = await readCurrentRun(services.storage, levelId);
   if (run === null) return { kind: 'none' };

@@ -33,6 +33,8 @@ export interface Game {
   readonly isLed: ReadableStore<boolean>;
   /** Whether the local user is playing rather than watching. */
   readonly isOwn: boolean;
+  /** Whether the level came from a class, and this browser has a different level under its ID, or none. */
+  readonly isForeignLevel: boolean;
   /** The route at which the game is played, or null for the level's regular play screen. */
   readonly home: Route | null;
   /** Whether this is an exam lab, whose results are withheld until the exam ends. */
@@ -67,6 +69,7 @@ export interface GameModeContext {
   createPacer(session: Session, host: PacerHost): Pacer & { readonly isLed?: ReadableStore<boolean> };
   /** Whether the result counts toward the local user's progress. */
   readonly isOwn: boolean;
+  readonly isForeignLevel?: boolean;
   readonly home: Route | null;
   /** The route to the task list. Set only for exams. */
   readonly tasks?: Route;
@@ -101,7 +104,7 @@ export function startGame(
   const isSandbox = context.home?.screen === 'sandbox';
   const isExam = context.tasks !== undefined;
   const isTrial = isSandbox || context.home?.screen === 'try';
-  const { aids = ALL_AIDS } = context;
+  const { aids = ALL_AIDS, isForeignLevel = false } = context;
   const disclosure = isTrial ? fullDisclosure : getRunDisclosure(session.level, isExam, aids.clusterView);
   const undoHistory = createUndoHistory(session, joined, isSandbox ? listSandboxActions : undefined);
   const pacer = context.createPacer(session, {
@@ -125,8 +128,8 @@ export function startGame(
     undoHistory,
     prepareReport: () => prepareDesignScores(services.storage, session),
   });
-  const stopRecording =
-    context.isOwn && !isExam && !isTrial ? recordResultOnEnd(services, session, autosaver) : () => {};
+  const isRecorded = context.isOwn && !isExam && !isTrial && !isForeignLevel;
+  const stopRecording = isRecorded ? recordResultOnEnd(services, session, autosaver) : () => {};
   const onVisibility = () => {
     pacer.setHidden(document.hidden);
     if (document.hidden) void autosaver.flush();
@@ -138,6 +141,7 @@ export function startGame(
     pacer,
     isLed: pacer.isLed ?? alwaysFalse,
     isOwn: context.isOwn,
+    isForeignLevel,
     home: context.home,
     isExam,
     isTrial,

@@ -3,8 +3,11 @@ import { describeSaveFileError } from '#content';
 import { i18n, loadTranslations, t, translate } from '#i18n';
 import type { CompiledLevel } from '#levels';
 import { openAnySave } from '#released';
+import { restoreSessionFromLog, type SaveFile, type Session } from '#session';
+import { isLocalLevel, sharesTitle } from '../custom-levels/level-identity.ts';
 import { mergeProgress } from '../progress/merge-progress.ts';
 import { isProgressFile, parseProgressFile } from '../progress/parse-progress-file.ts';
+import type { ProgressFile } from '../progress/progress-file.ts';
 import { findDesignByLevelId, isSandboxLevelId } from '../routes/sandbox-designs.ts';
 import type { AppServices } from '../services/services.ts';
 import { getLevelTitleAndSummary } from '../shell/level-title.ts';
@@ -39,8 +42,8 @@ async function importRun(value: unknown, services: AppServices): Promise<ImportR
     };
   }
   const session = opened.value;
-  const levelId = session.level.id;
-  if (isLevelMissing(services, levelId)) {
+  const levelId = await findLevelId(services, session);
+  if (levelId === null) {
     return { kind: 'refused', text: t('app:import.runRefused', { problem: t('app:import.levelMissing') }) };
   }
   const existing = await readCurrentRun(services.storage, levelId);
@@ -63,19 +66,19 @@ async function importProgress(value: unknown, services: AppServices): Promise<Im
   if (file === null) return { kind: 'refused', text: t('app:import.progressVersion') };
   const { importStudyData } = await import('../progress/import-study-data.ts');
   await services.settings.change(() => file.settings);
-  await services.progress.change((current) => mergeProgress(current, file.progress));
+  const ids = await importLevelsAndMedals(services, file);
   await importStudyData(services.storage, file.study);
-  if (file.levels.length > 0) {
-    const { importLevelsFromProgressFile: addLevels } = await import('../custom-levels/import-levels.ts');
-    await addLevels(services, file.levels);
-  }
   const levels = await loadAllLevels();
   const warnings: string[] = [];
   let count = 0;
   for (const run of file.runs) {
     const opened = await openAnySave(run.save, (id) => levels.get(id) ?? null);
-    if (opened.ok && !isLevelMissing(services, opened.value.level.id)) {
-      await storeImportedRun(services, { ...run, levelId: opened.value.level.id });
+    const levelId = opened.ok
+      ? (ids.get(opened.value.level.id) ?? (await findLevelId(services, opened.value)))
+      : null;
+    if (opened.ok && levelId !== null) {
+      const save = levelId === opened.value.level.id ? run.save : saveWithLevelId(opened.value, levelId);
+      await storeImportedRun(services, { ...run, levelId, save });
       count += 1;
     } else {
       const problem = opened.ok
@@ -92,6 +95,27 @@ async function importProgress(value: unknown, services: AppServices): Promise<Im
   return { kind: 'progress', text: [t('app:import.progressDone', { count }), ...warnings].join(' ') };
 }
 
+/** Returns the IDs that the file's custom levels have in this browser, by their IDs in the file. */
+async function importLevelsAndMedals(
+  services: AppServices,
+  { levels, progress }: ProgressFile,
+): Promise<ReadonlyMap<string, string>> {
+  const importer = levels.length === 0 ? null : await import('../custom-levels/import-levels.ts');
+  const ids = (await importer?.addCustomLevels(services, levels)) ?? new Map<string, string>();
+  // A medal whose custom level is not in the file was earned in a class, with a different level.
+  const medals = Object.entries(progress.levels)
+    .filter(([id]) => ids.has(id) || !(id in services.ownLevels.get()))
+    .map(([id, result]) => [ids.get(id) ?? id, result] as const);
+  const imported = { ...progress, levels: Object.fromEntries(medals) };
+  await services.progress.change((current) => mergeProgress(current, imported));
+  return ids;
+}
+
+function saveWithLevelId(session: Session, id: string): SaveFile {
+  const { level, seed, log, world, ...state } = session.save();
+  return restoreSessionFromLog({ ...level, id }, seed, log, world.now, state).save();
+}
+
 /** Stores an imported run. If the level has a run in progress, the imported run goes to the archive. */
 async function storeImportedRun({ storage }: AppServices, run: RunRecord): Promise<void> {
   const existing = await readCurrentRun(storage, run.levelId);
@@ -99,11 +123,14 @@ async function storeImportedRun({ storage }: AppServices, run: RunRecord): Promi
   else await writeCurrentRun(storage, run);
 }
 
-/** Whether the ID refers to a custom level or sandbox design that is not available in this browser. */
-const isLevelMissing = ({ ownLevels }: AppServices, levelId: string): boolean =>
-  isSandboxLevelId(levelId)
-    ? findDesignByLevelId(levelId) === null
-    : isCustomLevelId(levelId) && ownLevels.get()[levelId] === undefined;
+/** Returns the ID of a run's level, or null if this browser lacks that custom level or sandbox design. */
+async function findLevelId(services: AppServices, session: Session): Promise<string | null> {
+  const { id } = session.level;
+  if (isSandboxLevelId(id)) return findDesignByLevelId(id) === null ? null : id;
+  // The author may have edited the level since the run was saved, so the same title is enough.
+  const isKnown = !isCustomLevelId(id) || sharesTitle(session, services.ownLevels.get()[id]?.text);
+  return isKnown || (await isLocalLevel(services, session)) ? id : null;
+}
 
 function parseJson(text: string): unknown {
   try {

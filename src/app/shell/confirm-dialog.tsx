@@ -9,6 +9,8 @@ export function ConfirmDialog(props: {
   readonly confirm: string;
   readonly onConfirm: () => void;
   readonly onCancel: () => void;
+  /** Additional buttons. */
+  readonly children?: ReactNode;
 }) {
   const { t } = useTranslation('app');
   return (
@@ -19,6 +21,7 @@ export function ConfirmDialog(props: {
         <button type="button" className="app-button" autoFocus onClick={props.onCancel}>
           {t('shell.cancel')}
         </button>
+        {props.children}
         <button type="button" className="app-button" data-kind="danger" onClick={props.onConfirm}>
           {props.confirm}
         </button>

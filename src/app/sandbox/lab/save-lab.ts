@@ -27,7 +27,7 @@ export async function saveLab(
   services: AppServices,
   analysis: RunAnalysis,
 ): Promise<Result<string, SaveLabError>> {
-  // Runs and medals are stored by ID, so an instructor's lab must not share one with a trainee's own lab.
+  // A course plan refers to its labs by ID, so labs from different browsers must not share one.
   const id = getUnusedLevelId(services, `${SANDBOX_LAB_NAME}-${createRandomSeed()}`);
   const language = levelLanguages.find((one) => one === i18n.language) ?? 'en';
   const design = selectTranslation(analysis.session.level.texts, language) ?? { title: '', plan: [] };

@@ -19,9 +19,12 @@ function useLevelImport() {
   const services = useServices();
   const [state, setState] = useState<State>({ kind: 'idle' });
   const isKnown = (levelId: string) => services.ownLevels.get()[levelId] !== undefined;
-  const keep = async (found: LevelImportResult) => {
-    const { saveImportedLevels: keepLevels } = await import('../../custom-levels/import-levels.ts');
-    await keepLevels(services, found.levels);
+  const keep = async (found: LevelImportResult, existing: 'replace' | 'keep' = 'replace') => {
+    const { addCustomLevels, saveImportedLevels } = await import('../../custom-levels/import-levels.ts');
+    const files = found.levels.map((level) => level.files);
+    await (existing === 'keep'
+      ? addCustomLevels(services, files)
+      : saveImportedLevels(services, found.levels));
     setState({ kind: 'done', found });
   };
   const take = async (selection: readonly ChosenFile[] | Promise<readonly ChosenFile[]>) => {
@@ -91,7 +94,11 @@ export function LevelImportPanel() {
           confirm={t('own.replace')}
           onCancel={cancel}
           onConfirm={() => void keep(state.found)}
-        />
+        >
+          <button type="button" className="app-button" onClick={() => void keep(state.found, 'keep')}>
+            {t('own.keepBoth')}
+          </button>
+        </ConfirmDialog>
       )}
     </div>
   );
