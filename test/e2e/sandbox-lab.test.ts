@@ -63,9 +63,12 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   await button(anna, 'Close incident…').click();
   await anna.getByLabel('Faulty component').selectOption('NODE2');
   await anna.getByLabel('Root cause').selectOption('cableUnplugged');
+  const unfinished = page.getByText('Lab started but not finished');
+  await unfinished.waitFor();
   await button(anna, 'Submit report').click();
   // Gold is worth 70 points, and the diagnosis the other 30.
   await button(page, /^100%/).waitFor();
+  await unfinished.waitFor({ state: 'detached', timeout: 3000 });
   // The blocked rack scene is reported as a failed download.
   expect(
     [page, anna].flatMap(pageProblems).filter((problem) => !/ERR_FAILED|\/scene-/.test(problem)),

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Gradebook } from '#classroom';
 import { selectTranslation } from '#i18n';
@@ -7,7 +8,6 @@ import { useInstructorQuery } from '../instructor-api.ts';
 import { reviewSchema } from './instructor-schemas.ts';
 import { averageSkills } from './skill-averages.ts';
 
-const POLL_MS = 15_000;
 const MAX_MISTAKES = 12;
 
 interface Bar {
@@ -16,14 +16,23 @@ interface Bar {
   readonly percent: number;
 }
 
+/** Reloads the review whenever the gradebook's rows change, so that the two agree. */
+function useCourseReview({ course, rows }: Gradebook) {
+  const query = useInstructorQuery(`courses/${course.id}/review`, reviewSchema);
+  const { refresh } = query;
+  const work = JSON.stringify(rows);
+  const reviewed = useRef(work);
+  useEffect(() => {
+    if (reviewed.current !== work) void refresh();
+    reviewed.current = work;
+  }, [work, refresh]);
+  return query;
+}
+
 /** Shows which skills, exam objectives and mistakes the group needs to revisit. */
 export function ReviewSection({ gradebook }: { readonly gradebook: Gradebook }) {
   const { t, i18n } = useTranslation(['courses', 'app']);
-  const { data, problem } = useInstructorQuery(
-    `courses/${gradebook.course.id}/review`,
-    reviewSchema,
-    POLL_MS,
-  );
+  const { data, problem } = useCourseReview(gradebook);
   const names = new Map(withNames(gradebook.activities).map(({ id, name }) => [id, name]));
   const skills = averageSkills(gradebook).map(({ skill, percent, grades }) => ({
     label: t(`app:course.skill.${skill}`),
