@@ -5,11 +5,13 @@ import app from '../../src/i18n/locales/en/app.json' with { type: 'json' };
 import { getBuiltInLevel } from '../levels/support.ts';
 import { newPage, pageProblems } from '../support/browser.ts';
 import { setUpServerAndBrowser } from '../support/class/browser-fixture.ts';
+import { CourseClient, CourseTrainee } from '../support/class/course.ts';
 import { DeskClient } from '../support/class/desk-client.ts';
 import { InstructorClient } from '../support/class/instructor-client.ts';
 import { readDisplayedPin, signInAsInstructor, tabAndPress } from '../support/class/pages.ts';
 import {
   getFaultyDesign,
+  getGoldDesign,
   loadDesign,
   SMALL_CHALLENGE,
   SUBMIT_DESIGN,
@@ -75,6 +77,37 @@ it('an instructor sees the designs of a class on one plot', async () => {
   expect(await findScreenProblems(page, 'challenge-class-debrief')).toEqual([]);
   await page.getByLabel('Show names').uncheck();
   expect(await page.getByRole('main').innerHTML()).not.toMatch(/Anna|Ben|Cleo|Dana/);
+  expect(pageProblems(page)).toEqual([]);
+});
+
+it('a trainee who practices after a challenge has closed is not promised its points', async () => {
+  const { server, browser } = fixture;
+  const instructor = new InstructorClient(server.url);
+  await instructor.signIn(server.password);
+  const course = await CourseClient.create(instructor, [SMALL_CHALLENGE]);
+  await course.setState(0, 'open');
+  const anna = await CourseTrainee.join(server.url, course.record.pin, 'Anna');
+  const { pin, token } = await anna.enter(course.activities[0]);
+  const client = await DeskClient.open(server.url, token);
+  onTestFinished(() => client.close());
+  for (const design of [getFaultyDesign('bronze'), getGoldDesign()]) {
+    for (const command of [loadDesign(design), TEST_DESIGN]) client.desk.session.submit(command);
+    client.play({ entries: [], endMs: 0 });
+    await expect.poll(() => client.isFullyAcknowledged()).toBe(true);
+    await course.setState(0, 'closed');
+  }
+  client.close();
+  const page = await newPage(browser);
+  await page.goto(`${server.url}/#/class/${pin}?seat=${token}`);
+  await page.getByRole('button', { name: 'Menu' }).click();
+  await page.getByRole('link', { name: /debrief/i }).click();
+  await page.getByText('Design 2 is the best tested design.').waitFor();
+  await page.getByText('This lab is closed.').waitFor();
+  const text = await page.getByRole('main').innerText();
+  expect(await findScreenProblems(page, 'challenge-closed')).toEqual([]);
+  expect(text).not.toContain('100 points');
+  expect(text).toContain('Your course overview shows the grade that counts.');
+  expect((await anna.progress()).trainee.cells).toMatchObject([{ percent: 70 }]);
   expect(pageProblems(page)).toEqual([]);
 });
 

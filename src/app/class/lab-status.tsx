@@ -83,12 +83,10 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
         <p className="class-quiet">{t(`grading:lab.${kind}`)}</p>
       )}
       {game.grading !== null && !isRunning && (
-        <>
-          <RunResult session={game.session} hasSeenAnswer={hasSeenAnswer} />
-          <p className="class-quiet">
-            {t(notice === undefined ? `grading:rule.${rule}` : 'grading:lab.seeOverview')}
-          </p>
-        </>
+        <RunResult session={game.session} hasSeenAnswer={hasSeenAnswer} />
+      )}
+      {game.grading !== null && !isRunning && notice === undefined && (
+        <p className="class-quiet">{t(`grading:rule.${rule}`)}</p>
       )}
       {notice !== undefined && (
         <p className="app-notice" role="status">
@@ -99,6 +97,9 @@ export function LabGradingStatus({ activeSeat }: { readonly activeSeat: ActiveSe
             kind === 'case' &&
             ` ${t('grading:lab.review')}`}
         </p>
+      )}
+      {game.grading !== null && notice !== undefined && (
+        <p className="class-quiet">{t('grading:lab.seeOverview')}</p>
       )}
       {attemptsLeft !== undefined && <p>{t('strip.attemptsLeft', { count: attemptsLeft })}</p>}
     </>

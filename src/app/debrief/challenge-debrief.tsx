@@ -54,9 +54,7 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
           level={level}
           title={t(`outcome.${outcome}`)}
           medal={medal === 'none' ? null : medal}
-          summary={
-            scores && <Summary session={session} scores={scores} isGraded={Boolean(back ?? classRun)} />
-          }
+          summary={scores && <Summary session={session} scores={scores} showsPoints={back !== undefined} />}
         >
           {back}
           {!isOver && back === undefined && (
@@ -112,9 +110,10 @@ export function ChallengeDebrief({ session, back, classRun }: DebriefViewProps) 
 function Summary(props: {
   readonly session: Session;
   readonly scores: DesignScores;
-  readonly isGraded: boolean;
+  /** False for the trainee, whose run can go on after its grade is final. */
+  readonly showsPoints: boolean;
 }) {
-  const { session, scores, isGraded } = props;
+  const { session, scores, showsPoints } = props;
   const { world } = session.frame();
   const rules = getChallengeRules(session.level);
   const counted = world.goal.outcome === 'running' ? findCountedAttempt(world) : undefined;
@@ -122,7 +121,7 @@ function Summary(props: {
     <>
       {counted && (
         <p>
-          <strong>{describeCountedDesign(rules, { number: counted.number, scores }, isGraded)}</strong>
+          <strong>{describeCountedDesign(rules, { number: counted.number, scores }, showsPoints)}</strong>
         </p>
       )}
       <p>{explainMedal(rules, scores)}</p>
