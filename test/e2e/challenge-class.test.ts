@@ -103,7 +103,7 @@ it('a trainee who practices after a challenge has closed is not promised its poi
   await page.getByRole('link', { name: /debrief/i }).click();
   await page.getByText('Design 2 is the best tested design.').waitFor();
   await page.getByText('This lab is closed.').waitFor();
-  const text = await page.getByRole('main').innerText();
+  const text = await page.getByRole('main').textContent();
   expect(await findScreenProblems(page, 'challenge-closed')).toEqual([]);
   expect(text).not.toContain('100 points');
   expect(text).toContain('Your course overview shows the grade that counts.');

@@ -6,8 +6,8 @@ import { formatDateTime } from '../class/activity-text.ts';
 import { describePoints, formatPoints } from '../class/grade-text.ts';
 import { hrefOf } from '../routes/route.ts';
 import { ModalDialog } from '../shell/confirm-dialog.tsx';
+import { formatDesignScores } from '../shell/design-scores-text.ts';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
-import { describeDesign } from './class-designs.ts';
 import { formatDiagnosis } from './diagnosis-text.ts';
 
 /** Every attempt by one trainee, each with a link to its debrief. */
@@ -47,7 +47,7 @@ export function AttemptsDialog(props: {
                 {score !== null && row?.design !== undefined && (
                   <p className="class-quiet">
                     {t('designs.details', {
-                      design: row.design === null ? t('designs.untested') : describeDesign(row.design),
+                      design: row.design === null ? t('designs.untested') : formatDesignScores(row.design),
                       hints,
                     })}
                   </p>

@@ -2,19 +2,20 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { DeskOverview } from '#classroom';
 import { hrefOf } from '../routes/route.ts';
+import { formatDesignScores } from '../shell/design-scores-text.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
-import { DebriefHeader, Switch } from './class-debrief.tsx';
-import { ClassDesigns, describeDesign } from './class-designs.ts';
+import { ClassDebriefHeader, Switch } from './class-debrief.tsx';
+import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
-
-const getScore = ({ attempts, row }: DeskOverview) =>
-  row?.outcome === 'won' ? attempts.at(-1)?.score : null;
 
 /** Ranks by points, and then by expected downtime. */
 const compareDesks = (a: DeskOverview, b: DeskOverview): number => {
   const downtimeOf = ({ row }: DeskOverview) => row?.design?.downtimeMinutes ?? Number.MAX_SAFE_INTEGER;
-  return (getScore(b)?.points ?? 0) - (getScore(a)?.points ?? 0) || downtimeOf(a) - downtimeOf(b);
+  return (
+    (findSubmittedScore(b)?.points ?? 0) - (findSubmittedScore(a)?.points ?? 0) ||
+    downtimeOf(a) - downtimeOf(b)
+  );
 };
 
 /** Shows all designs in a class on one plot. The instructor can toggle ranking and names. */
@@ -31,7 +32,7 @@ export function ChallengeClassDebrief({ snapshot: now }: { readonly snapshot: Cl
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <DebriefHeader snapshot={now} />
+        <ClassDebriefHeader snapshot={now} />
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         <div className="app-row">
           <Switch label={t('debrief.ranking')} isOn={isRanked} onSwitch={setRanked} />
@@ -40,7 +41,7 @@ export function ChallengeClassDebrief({ snapshot: now }: { readonly snapshot: Cl
         <ClassDesigns snapshot={now} nameOf={nameOf} />
         <ul className="class-list">
           {(isRanked ? desks.toSorted(compareDesks) : desks).map((desk) => {
-            const medal = getScore(desk)?.medal ?? 'none';
+            const medal = findSubmittedScore(desk)?.medal ?? 'none';
             const design = desk.row?.design;
             return (
               <li key={desk.id} className="app-card">
@@ -48,7 +49,7 @@ export function ChallengeClassDebrief({ snapshot: now }: { readonly snapshot: Cl
                   <strong>{nameOf(desk)}</strong> {medal !== 'none' && <MedalBadge medal={medal} />}
                   <p className="class-quiet">
                     {formatDeskStatus(desk, now.clock)}
-                    {design && ` · ${describeDesign(design)}`}
+                    {design && ` · ${formatDesignScores(design)}`}
                   </p>
                 </div>
                 <a

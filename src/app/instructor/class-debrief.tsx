@@ -32,7 +32,7 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
   return (
     <div className="app-screen">
       <main className="app-page trainer trainer-wide" id="main" tabIndex={-1}>
-        <DebriefHeader snapshot={now} />
+        <ClassDebriefHeader snapshot={now} />
         {desks.length === 0 && <p>{t('debrief.nobody')}</p>}
         {unverified > 0 && <p className="app-notice">{t('debrief.unverified', { count: unverified })}</p>}
         {done < desks.length && <p role="status">{t('debrief.reading', { done, all: desks.length })}</p>}
@@ -76,7 +76,7 @@ export function ClassDebrief({ snapshot: now }: { readonly snapshot: ClassSnapsh
   );
 }
 
-export function DebriefHeader({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
+export function ClassDebriefHeader({ snapshot: now }: { readonly snapshot: ClassSnapshot }) {
   const { t } = useTranslation('class');
   return (
     <header className="app-page-header">

@@ -1,8 +1,6 @@
-import type { DeskProgress } from '#classroom';
-import type { DesignScores } from '#domain';
+import type { AttemptResult, DeskOverview, DeskProgress } from '#classroom';
 import { loadTranslations } from '#i18n';
 import { lazyView } from '#ui';
-import { formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import type { CellValue } from './spreadsheet/table.ts';
 
 /** The plot of a class's designs. Only a class that plays a challenge loads it. */
@@ -14,8 +12,9 @@ export const ClassDesigns = lazyView(async () => {
   return ClassDesignPlot;
 });
 
-export const describeDesign = ({ cost, downtimeMinutes }: DesignScores): string =>
-  `${formatDollars(cost)} · ${formatDowntime(downtimeMinutes)}`;
+/** Returns the score of the design that a desk has submitted, or null if there is no verified one. */
+export const findSubmittedScore = ({ row, doubt, attempts }: DeskOverview): AttemptResult['score'] =>
+  doubt === null && row !== null && row.outcome !== 'running' ? (attempts.at(-1)?.score ?? null) : null;
 
 /** The columns that an export has only if it contains a challenge. */
 export const DESIGN_COLUMNS = ['cost', 'expectedDowntime'] as const;

@@ -9,6 +9,7 @@ import { hrefOf } from '../routes/route.ts';
 import { formatDollars, formatDowntime } from '../shell/design-scores-text.ts';
 import { MedalBadge } from '../shell/medal-badge.tsx';
 import { USER_MS_PER_MINUTE } from '../shell/user-minutes.ts';
+import { findSubmittedScore } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import type { ClassSnapshot } from './use-class.ts';
@@ -101,20 +102,20 @@ function LabCells({ desk, titles }: Pick<DeskTableRowProps, 'desk' | 'titles'>) 
 function DesignCells({ desk, snapshot }: Pick<DeskTableRowProps, 'desk' | 'snapshot'>) {
   const row = desk.doubt === null ? desk.row : null;
   const design = row?.design;
-  const medal = row?.outcome === 'won' ? desk.attempts.at(-1)?.score?.medal : undefined;
+  const medal = findSubmittedScore(desk)?.medal ?? 'none';
   return (
     <>
       <td className="desk-number">{design && formatDollars(design.cost)}</td>
       <td className="desk-number">{design && formatDowntime(design.downtimeMinutes)}</td>
       <td>
-        {medal !== undefined && medal !== 'none' && <MedalBadge medal={medal} />}
+        {medal !== 'none' && <MedalBadge medal={medal} />}
         {design && row.outcome === 'running' && <UnsubmittedResult snapshot={snapshot} scores={design} />}
       </td>
     </>
   );
 }
 
-/** Shows the medal of the best tested design, which counts if the run is graded as it stands. */
+/** Shows the medal of the best tested design. Unlike the gradebook, it includes practice after a deadline. */
 function UnsubmittedResult(props: { readonly snapshot: ClassSnapshot; readonly scores: DesignScores }) {
   const { t } = useTranslation('class');
   const level = useClassLevel(getLevelStorageKey(props.snapshot.class.settings));

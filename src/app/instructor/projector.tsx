@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '#i18n';
-import { ClassDesigns } from './class-designs.ts';
+import { ClassDesigns, findSubmittedScore } from './class-designs.ts';
 import { ClassHeader } from './class-header.tsx';
 import { ProjectedCluster } from './projected-cluster.tsx';
 import type { ClassSnapshot } from './use-class.ts';
@@ -16,10 +16,8 @@ export function ProjectorView({ snapshot: now }: { readonly snapshot: ClassSnaps
   const sum = (value: (row: (typeof rows)[number]) => number) =>
     rows.reduce((total, row) => total + value(row), 0);
   const { isChallenge = false } = now.class.settings;
-  const submitted = now.desks.filter(
-    ({ row, doubt }) => doubt === null && row !== null && row.outcome !== 'running',
-  );
-  const gold = submitted.filter(({ attempts }) => attempts.at(-1)?.score?.medal === 'gold');
+  const submitted = now.desks.flatMap((desk) => findSubmittedScore(desk) ?? []);
+  const gold = submitted.filter(({ medal }) => medal === 'gold');
   const figures = [
     { name: t('projector.desks'), value: rows.length, all: now.desks.length },
     ...(isChallenge

@@ -1,8 +1,9 @@
 import type { TFunction } from 'i18next';
 import { attemptStatus, type DeskOverview } from '#classroom';
 import { i18n, selectTranslation } from '#i18n';
+import { formatDesignScores } from '../shell/design-scores-text.ts';
 import { downloadText } from '../shell/download.ts';
-import { DESIGN_COLUMNS, describeDesign, toDesignCells } from './class-designs.ts';
+import { DESIGN_COLUMNS, toDesignCells } from './class-designs.ts';
 import { formatDeskStatus } from './desk-status-text.ts';
 import { formatDiagnosisGrade } from './diagnosis-text.ts';
 import { formatElapsedTime } from './elapsed-time.ts';
@@ -45,7 +46,7 @@ function summarizeEarlierAttempts(desk: DeskOverview, t: TFunction<'class'>): st
       : t('designs.summary', {
           attempt,
           status,
-          design: score && row.design ? describeDesign(row.design) : '–',
+          design: score && row.design ? formatDesignScores(row.design) : '–',
         });
   });
   return summaries.join(' | ');

@@ -11,11 +11,16 @@ const AddToCourseDialog = lazyView(async () => {
 });
 
 /** Offers to add the finished lab to a course on the class server. */
-export function CourseStep({ isValidated }: { readonly isValidated: boolean }) {
+export function CourseStep({
+  isIncomplete,
+  isValidated,
+}: {
+  readonly isIncomplete: boolean;
+  readonly isValidated: boolean;
+}) {
   const { t } = useTranslation('lab');
   const { draft, state } = useDraft();
   const [isOpen, setOpen] = useState(false);
-  const isIncomplete = state.problems.length > 0 || state.solution.length === 0;
   return (
     <EditorSection id="course" title={t('course.title')} text={t('course.text')}>
       {!isValidated && <p>{t(isIncomplete ? 'incomplete' : 'course.notValidated')}</p>}

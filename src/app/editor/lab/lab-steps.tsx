@@ -13,15 +13,16 @@ export function LabSteps() {
   const { t } = useTranslation('lab');
   const { state } = useDraft();
   const [validated, setValidated] = useState<LevelFileContents | null>(null);
+  const isIncomplete = state.problems.length > 0 || state.solution.length === 0;
   return (
     <>
       <p className="app-text">{t('page.lead')}</p>
-      {/* Until then, the only errors are the steps that are still to do. */}
+      {/* Until a repair is recorded, the only errors are the remaining steps. */}
       {state.solution.length > 0 && <ErrorSummary />}
       <TicketStep />
       <RepairStep />
-      <ValidationStep onPassed={setValidated} />
-      <CourseStep isValidated={validated === state.files} />
+      <ValidationStep isIncomplete={isIncomplete} onPassed={setValidated} />
+      <CourseStep isIncomplete={isIncomplete} isValidated={validated === state.files} />
     </>
   );
 }

@@ -33,7 +33,13 @@ type Status =
     };
 
 /** Generates the faulty runs that a level needs, and then validates it. An edit discards the result. */
-export function ValidationStep({ onPassed }: { readonly onPassed: (files: LevelFileContents) => void }) {
+export function ValidationStep({
+  isIncomplete,
+  onPassed,
+}: {
+  readonly isIncomplete: boolean;
+  readonly onPassed: (files: LevelFileContents) => void;
+}) {
   const { t } = useTranslation(['lab', 'app']);
   const { draft, state } = useDraft();
   const [status, setStatus] = useState<Status>({ kind: 'idle' });
@@ -49,7 +55,6 @@ export function ValidationStep({ onPassed }: { readonly onPassed: (files: LevelF
     focusSection('check');
   };
   const advice = new Set(current?.result?.faults.flatMap(({ code }) => remedies[code] ?? []));
-  const isIncomplete = state.problems.length > 0 || state.solution.length === 0;
   return (
     <EditorSection id="check" title={t('validate.title')} text={t('validate.text')}>
       {isIncomplete && <p>{t('incomplete')}</p>}

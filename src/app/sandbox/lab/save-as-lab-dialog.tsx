@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Session } from '#session';
+import { afterPaint } from '../../challenge/after-paint.ts';
 import { LevelErrorList } from '../../custom-levels/level-problems.tsx';
 import { navigate } from '../../routes/use-route.ts';
 import { useServices } from '../../services/services.ts';
@@ -11,9 +12,6 @@ import { analyzeRun, type RunAnalysis, SETTLE_MS } from './analyze-run.ts';
 import { describeOversizedDesign } from './lab-files.ts';
 import { type SaveLabError, saveLab } from './save-lab.ts';
 import './save-as-lab.css';
-
-/** Lets the browser show the progress message before a simulation occupies the page. */
-const afterPaint = () => new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
 interface Props {
   readonly run: Session;
