@@ -80,7 +80,8 @@ export async function startTestServer(
   });
   const url = await server.app.listen({ host: '127.0.0.1', port });
   const trainer = new InstructorClient(url);
-  await trainer.signIn(server.password);
+  // A store that has been used before keeps its password, which the server does not know.
+  if (server.password !== '') await trainer.signIn(server.password);
   return { ...server, url, store, trainer, log };
 }
 

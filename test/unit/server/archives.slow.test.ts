@@ -1,17 +1,25 @@
+import { join } from 'node:path';
 import { gzipSync, strFromU8, strToU8, unzipSync, zipSync } from 'fflate';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
+import { compileWithoutSimulation } from '#authoring';
 import {
   ARCHIVE_LIMITS_MB,
   BYTES_PER_MB,
   type ClassRecord,
   DAY_MS,
   type Gradebook,
+  getCountedAttempt,
   getExpiryTime,
 } from '#classroom';
+import type { Command } from '#domain';
 import { initI18n, loadTranslations } from '#i18n';
-import { ClassStore, openPostgres } from '#server';
+import { ClassStore, createBackup, openPostgres, openSqlite, restoreBackup } from '#server';
+import { getDesignScores } from '#session';
 import { readArchive } from '../../../src/app/instructor/retention/read-archive.ts';
 import { replaySeatAttempt } from '../../../src/app/instructor/seat-runs.ts';
+import { createDesignSession } from '../../../src/app/sandbox/designs/design-level.ts';
+import { injectFaults } from '../../../src/app/sandbox/faults/fault-commands.ts';
+import { analyzeRun } from '../../../src/app/sandbox/lab/analyze-run.ts';
 import {
   ARCHIVE_TABLES,
   type ArchiveRecords,
@@ -20,9 +28,11 @@ import {
 import { updateCourse } from '../../../src/server/store/class-rows.ts';
 import type { SqlRow } from '../../../src/server/store/database.ts';
 import { DATA_TABLES } from '../../../src/server/store/tables.ts';
+import { getBuiltInLevel } from '../../levels/support.ts';
 import { Instructor, listGrades } from '../../support/class/archive-client.ts';
 import { Candidate } from '../../support/class/candidate.ts';
 import { CourseClient, CourseTrainee } from '../../support/class/course.ts';
+import { DeskClient } from '../../support/class/desk-client.ts';
 import { hasPostgres, TemporaryPostgres } from '../../support/class/temporary-postgres.ts';
 import {
   outcomeOf,
@@ -30,8 +40,26 @@ import {
   startTestServer,
   type TestServer,
 } from '../../support/class/test-server.ts';
+import {
+  getFaultyDesign,
+  getGoldDesign,
+  loadDesign,
+  SMALL_CHALLENGE,
+  SUBMIT_DESIGN,
+  TEST_DESIGN,
+} from '../../support/designs/challenge-runs.ts';
+import {
+  createFiles,
+  finishLab,
+  openRecording,
+  parseFiles,
+  playRepair,
+  unwrap,
+} from '../../support/sandbox-lab.ts';
 import { findFreePort } from '../../support/serve-built-app.ts';
+import { createTempDataFolder } from '../cli/data-folder.ts';
 
+const POLL = { timeout: 60_000 };
 const QUIZ = { quiz: 'Storage', topics: ['70-284.storage'], questions: 4, minutes: 10 };
 
 /** Returns a gradebook without the values that loading an archive replaces. */
@@ -55,7 +83,7 @@ let records: ArchiveRecords;
 
 beforeAll(async () => {
   await initI18n('en');
-  await loadTranslations('game', 'class');
+  await loadTranslations('game', 'class', 'editor');
   // Load the questions first, because a request that times out would be sent again and create a second course.
   questionBank();
   server = await startTestServer();
@@ -115,10 +143,10 @@ describe('an archive', () => {
     const { code, cells } = loaded.rows.find(({ name }) => name === 'Anna') ?? expect.fail();
     const debrief = await replaySeatAttempt(owner.api, cells[0]?.seat ?? '', 2);
     expect(debrief.ok && debrief.value.session.report().medal).toBe('gold');
-    const join = (name: string, password?: string) =>
+    const joinAs = (name: string, password?: string) =>
       CourseTrainee.join(target.url, first.class.pin, name, password);
-    expect(await outcomeOf(join('Stranger'))).toBe('403 notOnRoster');
-    const anna = await join('Anna', code);
+    expect(await outcomeOf(joinAs('Stranger'))).toBe('403 notOnRoster');
+    const anna = await joinAs('Anna', code);
     await anna.play(loaded.activities[0]?.id, 3, false);
     const paper = new Candidate(target.url, 'Anna').setToken(
       (await anna.enter(loaded.activities[1]?.id)).token,
@@ -188,6 +216,87 @@ describe('an archive', () => {
     expect(await outcomeOf(new Candidate(server.url, 'Stranger').join(loaded.pin))).toBe(
       '403 admissionLocked',
     );
+  });
+});
+
+describe('a course with a challenge and a lab from the sandbox', () => {
+  function createSandboxLab() {
+    const sandbox = createDesignSession('active-passive');
+    injectFaults(sandbox, [{ fault: 'cable', target: { kind: 'port', port: 'NODE2/hba1' } }]);
+    const files = createFiles(analyzeRun(sandbox));
+    const recording = openRecording(files);
+    playRepair(recording);
+    const level = unwrap(compileWithoutSimulation(parseFiles(finishLab(files, recording))));
+    const id = `own.${level.id}`;
+    return { lab: id, level: { ...level, id } };
+  }
+
+  async function openChallenge(trainee: CourseTrainee, activity: string | undefined) {
+    const client = await DeskClient.open(server.url, (await trainee.enter(activity)).token);
+    onTestFinished(() => client.close());
+    return async (...commands: readonly Command[]) => {
+      for (const command of commands) client.desk.session.submit(command);
+      client.play({ entries: [], endMs: 0 });
+      await expect.poll(() => client.isFullyAcknowledged(), POLL).toBe(true);
+    };
+  }
+
+  it('keeps its grades, costs, downtimes and runs in an archive and in a backup', async () => {
+    const [gold, bronze] = [getGoldDesign(), getFaultyDesign('bronze')];
+    const [goldScores, bronzeScores] = [gold, bronze].map((one) =>
+      getDesignScores(getBuiltInLevel(SMALL_CHALLENGE), one),
+    );
+    const source = await CourseClient.create(server.trainer, [SMALL_CHALLENGE, createSandboxLab()]);
+    const [challenge, lab] = source.activities;
+    for (const index of [0, 1]) await source.setState(index, 'open');
+    const anna = await CourseTrainee.join(server.url, source.record.pin, 'Anna');
+    const ben = await CourseTrainee.join(server.url, source.record.pin, 'Ben');
+    const report = await anna.play(lab, 1, true);
+    const [sendAsAnna, sendAsBen] = [
+      await openChallenge(anna, challenge),
+      await openChallenge(ben, challenge),
+    ];
+    await sendAsAnna(loadDesign(gold), SUBMIT_DESIGN);
+    await sendAsBen(loadDesign(bronze), TEST_DESIGN);
+    await source.setState(0, 'closed');
+    await sendAsBen(loadDesign(gold), TEST_DESIGN);
+    await expect
+      .poll(async () => listGrades(await source.gradebook()), POLL)
+      .toEqual({ Anna: [85, 100, 70], Ben: [70, 70, null] });
+    const expected = await source.gradebook();
+    expect(expected.rows.map(({ cells: [cell] }) => cell && getCountedAttempt(cell)?.row?.design)).toEqual([
+      goldScores,
+      bronzeScores,
+    ]);
+
+    const expectWholeCourse = async (owner: Instructor, record: ClassRecord) => {
+      const gradebook = await owner.gradebook(record);
+      expect(withoutIdentity(gradebook)).toEqual(withoutIdentity(expected));
+      const { cells } = gradebook.rows.find(({ name }) => name === 'Anna') ?? expect.fail();
+      const runs = await Promise.all(cells.map((cell) => replaySeatAttempt(owner.api, cell?.seat ?? '', 1)));
+      expect(runs.map((run) => run.ok && run.value.session.report())).toMatchObject([
+        { medal: 'gold', design: goldScores },
+        report,
+      ]);
+    };
+    const signIn = async ({ url, trainer }: TestServer) =>
+      new Instructor(url, await trainer.signIn(server.password));
+
+    const other = await startTestServer();
+    onTestFinished(() => other.close());
+    const olga = await Instructor.add(other, 'Olga');
+    await expectWholeCourse(
+      olga,
+      (await olga.load(await (await signIn(server)).download(source.record))).class,
+    );
+
+    const { folder } = createTempDataFolder({});
+    const [file, database] = [join(folder, 'class.backup'), openSqlite(':memory:')];
+    await createBackup(server.store.database, folder, file);
+    await restoreBackup(database, folder, file);
+    const restored = await startTestServer({ store: await ClassStore.open(database) });
+    onTestFinished(() => restored.close());
+    await expectWholeCourse(await signIn(restored), source.record);
   });
 });
 
