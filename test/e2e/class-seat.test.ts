@@ -96,6 +96,7 @@ it('a message appears above the briefing, a console and the debrief until it is 
     'We will compare results next.',
     'Ten minutes left.',
   ]);
+  await anna.getByRole('button', { name: 'Practice from selected time' }).waitFor();
   expect(await findScreenProblems(anna, 'message over debrief')).toEqual([]);
   await button(anna, 'Got it').click();
 

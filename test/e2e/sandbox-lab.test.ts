@@ -69,6 +69,11 @@ it('turns a sandbox situation into a graded lab in a course', { timeout: 180_000
   // Gold is worth 70 points, and the diagnosis the other 30.
   await button(page, /^100%/).waitFor();
   await unfinished.waitFor({ state: 'detached', timeout: 3000 });
+  // Anna's browser does not have the level, so it cannot store a practice run.
+  await anna.getByRole('link', { name: 'View debrief' }).first().click();
+  await anna.getByText('Timeline and replay').click();
+  await button(anna, 'Export run').waitFor();
+  expect(await button(anna, 'Practice from selected time').count()).toBe(0);
   // The blocked rack scene is reported as a failed download.
   expect(
     [page, anna].flatMap(pageProblems).filter((problem) => !/ERR_FAILED|\/scene-/.test(problem)),

@@ -4,7 +4,7 @@ import type { AppServices } from '../services/services.ts';
 import { loadAnyLevel } from './load-any-level.ts';
 
 type Run = Pick<Session, 'level' | 'seed'>;
-type Titles = Readonly<Record<string, { readonly title: string } | undefined>>;
+type Titles = Readonly<Record<string, { readonly title?: string } | undefined>>;
 
 /** Whether the run's level has one of these titles in the same language. */
 export const sharesTitle = ({ level }: Run, titles: Titles = {}): boolean =>
